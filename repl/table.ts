@@ -1,5 +1,7 @@
-/** Formats tables for terminals of 100 columns. */
-export const WIDTH = 100;
+/** Formats tables for the width of the terminal. */
+
+/** A pipe has no width. Below 60 columns, labels would leave no room for values. */
+const terminalWidth = (): number => Math.max(process.stdout.columns || 100, 60);
 const GAP = "  ";
 
 export interface Column<T> {
@@ -35,7 +37,7 @@ export function table<T>(
   const over = () =>
     widths.reduce((sum, width) => sum + width, 0) +
     GAP.length * (columns.length - 1) -
-    WIDTH;
+    terminalWidth();
   for (let left = over(); left > 0; left--) {
     const room = widths.map((width, at) => (width > (least[at] ?? 0) ? width : 0));
     const widest = room.indexOf(Math.max(...room));
@@ -73,7 +75,7 @@ const shownFact = (value: unknown): string =>
     : shown(value as string);
 
 function wrapped(label: string, text: string): string[] {
-  const width = WIDTH - label.length - GAP.length;
+  const width = terminalWidth() - label.length - GAP.length;
   const parts = text.match(new RegExp(`.{1,${width}}`, "gs")) ?? [""];
   return parts.map(
     (part, at) => `${at === 0 ? label : " ".repeat(label.length)}${GAP}${part}`,

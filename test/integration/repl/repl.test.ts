@@ -6,6 +6,7 @@ import { stripVTControlCharacters } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { waitFor } from "../../../proof/world/waits.ts";
 
+const COLUMNS = 100;
 /** The REPL keeps its history there. */
 const home = mkdtempSync(join(tmpdir(), "residents-repl-"));
 let child: ChildProcess;
@@ -18,7 +19,7 @@ const plain = (text: string): string =>
 
 beforeAll(async () => {
   const session = new URL("session.ts", import.meta.url).pathname;
-  const command = `stty cols 250 rows 50; exec '${process.execPath}' --disable-warning=ExperimentalWarning '${session}'`;
+  const command = `stty cols ${COLUMNS} rows 50; exec '${process.execPath}' --disable-warning=ExperimentalWarning '${session}'`;
   // A terminal of its own (util-linux).
   child = spawn("script", ["--quiet", "--return", "--command", command, "/dev/null"], {
     env: { ...process.env, HOME: home, TERM: "xterm", NODE_OPTIONS: "" },
@@ -66,7 +67,6 @@ async function tab(line: string, expected: RegExp): Promise<string> {
 }
 
 const json = async (line: string) => JSON.parse(await type(`${line} --json`));
-const COLUMNS = 100;
 const widest = (text: string): number =>
   Math.max(...text.split("\n").map((line) => line.length));
 
