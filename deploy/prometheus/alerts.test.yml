@@ -89,3 +89,135 @@ tests:
             exp_annotations:
               summary: "20 webhooks that claim to be stripe's were refused within a minute"
               runbook: docs/operations.md#webhooksrefused
+  - name: a level that turns bad in the first minute alerts after its waiting time, and not before
+    interval: 1m
+    input_series:
+      - series: 'up{job="residents",instance="a"}'
+        values: 1 0x20
+      - series: 'residents_relay_stalled'
+        values: 0 1x20
+      - series: 'residents_outbox_oldest_seconds{service="iam"}'
+        values: 30 31x20
+      - series: 'residents_relay_lost_places'
+        values: 0 2x20
+      - series: 'residents_consumer_paused{consumer="ai"}'
+        values: 0 1x20
+      - series: 'residents_consumer_oldest_seconds{consumer="ai"}'
+        values: 60 61x20
+      - series: 'residents_queue_messages{queue="parked.dlq"}'
+        values: 0 2x20
+      - series: 'nodejs_eventloop_lag_p99_seconds{node="a"}'
+        values: 0.5 0.6x20
+      - series: 'residents_payments_stuck'
+        values: 0 2x20
+      - series: 'residents_refunds_failed'
+        values: 0 2x20
+      - series: 'residents_marketplace_jobs_stuck'
+        values: 0 2x20
+    alert_rule_test:
+      - { eval_time: 1m, alertname: NodeDown }
+      - eval_time: 2m
+        alertname: NodeDown
+        exp_alerts:
+          - exp_labels: { instance: a, job: residents, severity: page }
+            exp_annotations:
+              summary: "a does not answer"
+              runbook: docs/operations.md#nodedown
+      - { eval_time: 1m, alertname: RelayStalled }
+      - eval_time: 2m
+        alertname: RelayStalled
+        exp_alerts:
+          - exp_labels: { severity: page }
+            exp_annotations:
+              summary: "Events wait, and none is published"
+              runbook: docs/operations.md#relaystalled
+      - { eval_time: 2m, alertname: OutboxOld }
+      - eval_time: 3m
+        alertname: OutboxOld
+        exp_alerts:
+          - exp_labels: { service: iam, severity: page }
+            exp_annotations:
+              summary: "An event of iam has waited for 31s"
+              runbook: docs/operations.md#outboxold
+      - { eval_time: 0m, alertname: StreamLostItsPlace }
+      - eval_time: 1m
+        alertname: StreamLostItsPlace
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: "The relay has given up 2 places of the change stream"
+              runbook: docs/operations.md#streamlostitsplace
+      - { eval_time: 2m, alertname: ConsumerPaused }
+      - eval_time: 3m
+        alertname: ConsumerPaused
+        exp_alerts:
+          - exp_labels: { consumer: ai, severity: page }
+            exp_annotations:
+              summary: "ai waits for something that is away"
+              runbook: docs/operations.md#consumerpaused
+      - { eval_time: 5m, alertname: ConsumerBehind }
+      - eval_time: 6m
+        alertname: ConsumerBehind
+        exp_alerts:
+          - exp_labels: { consumer: ai, severity: ticket }
+            exp_annotations:
+              summary: "ai is 1m 1s behind"
+              runbook: docs/operations.md#consumerbehind
+      - { eval_time: 5m, alertname: ParkedLetters }
+      - eval_time: 6m
+        alertname: ParkedLetters
+        exp_alerts:
+          - exp_labels: { severity: page }
+            exp_annotations:
+              summary: "2 dead letters could not be archived"
+              runbook: docs/operations.md#parkedletters
+      - { eval_time: 5m, alertname: EventLoopSlow }
+      - eval_time: 6m
+        alertname: EventLoopSlow
+        exp_alerts:
+          - exp_labels: { node: a, severity: ticket }
+            exp_annotations:
+              summary: "a keeps its callers waiting for 600ms"
+              runbook: docs/operations.md#eventloopslow
+      - { eval_time: 15m, alertname: PaymentsStuck }
+      - eval_time: 16m
+        alertname: PaymentsStuck
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: "2 payments should have ended by now"
+              runbook: docs/operations.md#paymentsstuck
+      - { eval_time: 5m, alertname: RefundsFailed }
+      - eval_time: 6m
+        alertname: RefundsFailed
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: "2 refunds could not be sent"
+              runbook: docs/operations.md#refundsfailed
+      - { eval_time: 15m, alertname: JobsStuck }
+      - eval_time: 16m
+        alertname: JobsStuck
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: "2 jobs of providers do not get on"
+              runbook: docs/operations.md#jobsstuck
+  - name: requests of one to two seconds alert after ten minutes
+    interval: 1m
+    input_series:
+      - series: 'residents_http_request_seconds_bucket{le="1"}'
+        values: "0x20"
+      - series: 'residents_http_request_seconds_bucket{le="2"}'
+        values: "0+100x20"
+      - series: 'residents_http_request_seconds_bucket{le="+Inf"}'
+        values: "0+100x20"
+    alert_rule_test:
+      - { eval_time: 10m, alertname: RequestsSlow }
+      - eval_time: 11m
+        alertname: RequestsSlow
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: "One request of a hundred takes longer than 1.99s"
+              runbook: docs/operations.md#requestsslow
