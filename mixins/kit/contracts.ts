@@ -162,8 +162,8 @@ export interface RestDef {
   readonly download?: true;
   /** The response contains a secret, so it is not stored, and an `Idempotency-Key` has no effect. */
   readonly shownOnce?: true;
-  /** The response stays open and sends server-sent events. */
-  readonly eventStream?: true;
+  /** The response stays open and sends server-sent events, from this hub of the gateway. */
+  readonly eventStream?: "changes" | "overview";
   /** Additional error statuses, for the documentation only. */
   readonly problems?: readonly number[];
   /** Path of the created resource for `Location`, such as `/tickets/{id}`, filled from the result. */

@@ -22,10 +22,10 @@ export class Listener {
   static async open(
     rest: Rest,
     token: string,
-    { query = "", lastId = "" } = {},
+    { path = "/stream", query = "", lastId = "" } = {},
   ): Promise<Listener> {
     const listener = new Listener();
-    const response = await fetch(`${rest.url}/api/v1/stream${query}`, {
+    const response = await fetch(`${rest.url}/api/v1${path}${query}`, {
       headers: {
         authorization: `Bearer ${token}`,
         ...(lastId && { "last-event-id": lastId }),

@@ -17,18 +17,18 @@ import { answerOptions } from "./headers.ts";
 import { limitAddress, limitRoute } from "./limits.ts";
 import type { RateLimiter } from "./rate-limit.ts";
 import { sentReader } from "./read-sent.ts";
-import {
-  bearerOf,
-  clientIpOf,
-  idempotencyKeyOf,
-  ifMatchOf,
-  traceparentOf,
-} from "./request.ts";
+import { clientIpOf, idempotencyKeyOf, ifMatchOf, traceparentOf } from "./request.ts";
 import { sendResult, sendStream } from "./respond.ts";
 import { isKeyed, type PathGroup, type Route } from "./routes.ts";
 import type { GatewaySettings } from "./settings.ts";
 import type { StreamHub } from "./streams/hub.ts";
-import { openStream, type StreamParams, withLastEventId } from "./streams/open.ts";
+import {
+  openOverview,
+  openStream,
+  type StreamParams,
+  withLastEventId,
+} from "./streams/open.ts";
+import type { OverviewHub } from "./streams/overview-hub.ts";
 
 export type PathHandler = (req: ApiRequest, res: ServerResponse) => Promise<void>;
 
@@ -36,11 +36,12 @@ export interface ApiOptions {
   settings: GatewaySettings;
   limiter: RateLimiter;
   streams: StreamHub;
+  overview: OverviewHub;
 }
 
 export function pathHandler(
   group: PathGroup,
-  { settings, limiter, streams }: ApiOptions,
+  { settings, limiter, streams, overview }: ApiOptions,
 ): PathHandler {
   const readers = new Map(
     [...group.byMethod.values()].map((route) => [
@@ -65,7 +66,7 @@ export function pathHandler(
   return async (req, res) => {
     const method = req.method ?? "GET";
     if (method === "OPTIONS") return answerOptions(req, res, allow, settings);
-    const route = group.byMethod.get(method === "HEAD" ? "GET" : method);
+    const route = routeFor(group, method);
     const reader = route && readers.get(route);
     if (!reader) throw new MethodNotAllowedError(method, allow);
     const caller = await letIn(req, route);
@@ -73,10 +74,11 @@ export function pathHandler(
     const meta = metaOf(req, route, caller);
     const { sent, file } = await reader.read(req, res);
     const { actor } = caller;
-    if (route.eventStream && actor) {
+    if (route.eventStream === "overview" && actor)
+      return openOverview(overview, req, res, { actor, params: reader.door(sent) });
+    if (route.eventStream === "changes" && actor) {
       const params = reader.door(withLastEventId(sent, req.headers)) as StreamParams;
-      const token = bearerOf(req.headers) ?? "";
-      return openStream(streams, req, res, { actor, token, params });
+      return openStream(streams, req, res, { actor, params });
     }
     const params = reader.door(sent);
     markLetIn(params, route.action);
@@ -136,6 +138,9 @@ function rangeOf({
     ? { range }
     : {};
 }
+
+const routeFor = ({ byMethod }: PathGroup, method: string): Route | undefined =>
+  byMethod.get(method === "HEAD" ? "GET" : method);
 
 function allowOf({ byMethod }: PathGroup): string[] {
   const methods = [...byMethod.keys()];

@@ -25,7 +25,9 @@ import { sendProblem } from "./respond.ts";
 import { API_PREFIX, pathGroups, routesOf, toPattern } from "./routes.ts";
 import { type GatewaySettings, gatewaySettings } from "./settings.ts";
 import { createHub } from "./streams/create-hub.ts";
+import { createOverview } from "./streams/create-overview.ts";
 import type { StreamHub } from "./streams/hub.ts";
+import type { OverviewHub } from "./streams/overview-hub.ts";
 import { inRequestSpan, requestSpan } from "./trace.ts";
 
 interface GatewayService extends Service {
@@ -34,6 +36,7 @@ interface GatewayService extends Service {
   limiter: RateLimiter;
   inFlight: InFlight;
   streams: StreamHub;
+  overview: OverviewHub;
   endSamples: () => void;
   addRoute(route: object): void;
 }
@@ -74,6 +77,7 @@ export default serviceOf("api", {
     },
     [SESSION_CHANGED](this: GatewayService, { params }: Context<{ userId: string }>) {
       this.streams.check(params.userId);
+      this.overview.check(params.userId);
     },
   },
   actions: { listAliases: false, addRoute: false, removeRoute: false },
@@ -109,9 +113,14 @@ export default serviceOf("api", {
       .collection<CounterDoc>("rate_limits");
     this.limiter = new RateLimiter({ collection, logger: this.logger });
     this.streams = createHub(broker, this.logger);
+    this.overview = createOverview(broker, this.logger, () => this.inFlight.stopping);
     const { metrics } = broker.backbone;
     this.endSamples = metrics.sample(() =>
-      metrics.set("residents.http.streams.open", this.streams.size, {}),
+      metrics.set(
+        "residents.http.streams.open",
+        this.streams.size + this.overview.size,
+        {},
+      ),
     );
     this.addRoute({ ...CLOSED_ROUTE, aliases: aliasesOf(this) });
     tellBusyPort(this);
@@ -129,12 +138,13 @@ export default serviceOf("api", {
 });
 
 async function drainOf(service: GatewayService): Promise<void> {
-  const { server, inFlight, gateway, logger, streams } = service;
+  const { server, inFlight, gateway, logger, streams, overview } = service;
   const { noticeMs, drainMs } = gateway;
   inFlight.stop();
   if (server.listening) await delay(noticeMs);
   // Load balancers have switched to other gateways, so clients will reconnect there.
   streams.stop();
+  overview.stop();
   const cut = await drain(server, inFlight, { noticeMs: 0, deadlineMs: drainMs });
   if (cut > 0)
     logger.warn(
@@ -163,14 +173,14 @@ function beginRequest(
 function aliasesOf(
   service: GatewayService,
 ): Record<string, (req: ApiRequest, res: ServerResponse) => Promise<void>> {
-  const { broker, gateway, limiter, inFlight, streams } = service;
+  const { broker, gateway, limiter, inFlight, streams, overview } = service;
   const handlers: [string, PathHandler][] = [
     ...pages({ broker, isStopping: () => inFlight.stopping }),
   ].map(([path, page]) => [path, pageHandler(page, gateway) as PathHandler]);
   for (const group of pathGroups(routesOf(broker.backbone.registry.contracts))) {
     handlers.push([
       API_PREFIX + toPattern(group.path),
-      pathHandler(group, { settings: gateway, limiter, streams }),
+      pathHandler(group, { settings: gateway, limiter, streams, overview }),
     ]);
   }
   return Object.fromEntries(

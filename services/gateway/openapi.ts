@@ -105,7 +105,7 @@ function parameters(route: Route): Json[] {
       });
     };
   const headers = ["RequestId"];
-  if (route.eventStream) headers.push("LastEventId");
+  if (route.eventStream === "changes") headers.push("LastEventId");
   if (sendsNotModified(route)) headers.push("IfNoneMatch");
   if (honoursIfMatch(route)) headers.push("IfMatch");
   if (isKeyed(route)) headers.push("IdempotencyKey");
@@ -198,6 +198,13 @@ const NOT_MODIFIED: JsonObject = {
   headers: ETAG,
 };
 
+const STREAMS = {
+  changes:
+    "The response stays open. The `data` of each event is a StreamEvent; its `id` identifies the position for resuming.",
+  overview:
+    "The response stays open. Between `ready` and `end`, each event is named after a part. Its `data` is `{ value }`, or `{ problem }` if that part can't be read.",
+};
+
 function success(route: Route, { refer }: Components): JsonObject {
   const { def, status, file, page, download, eventStream } = route;
   const headers: JsonObject = { "X-Request-Id": { schema: { type: "string" } } };
@@ -215,8 +222,7 @@ function success(route: Route, { refer }: Components): JsonObject {
     };
   if (eventStream)
     return {
-      description:
-        "The response stays open. The `data` of each event is a StreamEvent; its `id` identifies the position for resuming.",
+      description: STREAMS[eventStream],
       headers,
       content: { "text/event-stream": { schema: { type: "string" } } },
     };

@@ -70,7 +70,42 @@ const JobsOfKind = Type.Object({
   ),
 });
 
+export const OVERVIEW_PARTS = [
+  "metrics",
+  "queues",
+  "relays",
+  "deadLetters",
+  "sagas",
+  "billing",
+] as const;
+export type OverviewPart = (typeof OVERVIEW_PARTS)[number];
+const Part = oneOf(...OVERVIEW_PARTS);
+
 export const clusterActions = {
+  overview: action({
+    summary: "Stream the parts of the console's Overview as server-sent events",
+    access: "observer",
+    params: {
+      parts: Type.Optional(
+        Type.Array(Part, {
+          minItems: 1,
+          maxItems: OVERVIEW_PARTS.length,
+          uniqueItems: true,
+          description:
+            "The parts to send in addition to `health`. By default, all are sent.",
+        }),
+      ),
+    },
+    result: Type.Object({
+      items: Type.Array(Type.Object({ part: Part, value: Type.Unknown() })),
+    }),
+    rest: {
+      method: "GET",
+      path: "/ops/overview",
+      eventStream: "overview",
+      perMinute: 120,
+    },
+  }),
   metrics: action({
     summary: "Return the metrics of the last hour, or of up to a day, by minute",
     access: "observer",

@@ -24,6 +24,8 @@ import { clusterActions } from "./contract-cluster.ts";
 import * as bulk from "./schemas.ts";
 import { BULK_STATES } from "./states.ts";
 
+export { OVERVIEW_PARTS, type OverviewPart } from "./contract-cluster.ts";
+
 const admin: Access = "admin";
 const observer: Access = "observer";
 const withGaps = <S extends TObject>(schema: S) =>

@@ -111,7 +111,7 @@ export const stream = defineContract({
           description: "Some entries after `after` were already deleted.",
         }),
       }),
-      rest: { method: "GET", path: "/stream", eventStream: true, perMinute: 120 },
+      rest: { method: "GET", path: "/stream", eventStream: "changes", perMinute: 120 },
     }),
     unread: action({
       summary:

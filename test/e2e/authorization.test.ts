@@ -19,6 +19,7 @@ import { houseRows } from "../support/rows/house.ts";
 import { invoiceRows } from "../support/rows/invoices.ts";
 import { marketRows } from "../support/rows/market.ts";
 import { notificationRows } from "../support/rows/notifications.ts";
+import { opsRows } from "../support/rows/ops.ts";
 import {
   ADMIN,
   type Asked,
@@ -209,6 +210,7 @@ const rows: Record<string, Row> = {
   ...notificationRows,
   ...fileRows,
   ...houseRows,
+  ...opsRows,
   "iam.register": {
     gets: PUBLIC,
     asks: () => ({

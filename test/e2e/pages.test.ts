@@ -1,9 +1,10 @@
 /** The pages in a real browser (Debian's chromium, where it is installed): they load, alone from here, and work. */
+import { mock } from "node:test";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import type { AxeResults } from "axe-core";
 import type { ServiceBroker } from "moleculer";
-import { type Browser, chromium, type Page, type Route } from "playwright-core";
+import { type Browser, chromium, type Page } from "playwright-core";
 import { newId } from "../../mixins/kit/ids.ts";
 import type { World } from "../../proof/world/cluster.ts";
 import { unpublished } from "../../proof/world/outbox.ts";
@@ -256,7 +257,10 @@ describe("what a browser is given", () => {
       ]) {
         await page.goto(`${rest.url}/console#/${view}`);
         await page.locator("main h1").waitFor();
-        await page.waitForLoadState("networkidle");
+        // The Overview's stream never lets the network rest.
+        if (view === "")
+          await page.locator('[aria-busy="true"]').first().waitFor({ state: "detached" });
+        else await page.waitForLoadState("networkidle");
         await page.getByText("Loading …").first().waitFor({ state: "hidden" });
         const tooWide = await page.evaluate<number>(
           "document.documentElement.scrollWidth - innerWidth",
@@ -340,33 +344,68 @@ describe("what a browser is given", () => {
   });
 
   it("the overview shows each part by itself: what hangs or fails hides nothing else, and its last good data stays", async () => {
-    let answerQueues = (route: Route): Promise<void> => route.continue();
-    const page = await logIn(ADMIN.email, ADMIN.password, (opened) =>
-      opened.route("**/api/v1/ops/queues", (route) => answerQueues(route)),
-    );
+    const page = await logIn(ADMIN.email, ADMIN.password);
     const part = (name: string) =>
       page.locator("section").filter({ has: page.getByRole("heading", { name }) });
     await part("Queues").getByText("have consumers").waitFor();
-    let hung: Route | undefined;
-    answerQueues = async (route) => {
-      hung = route;
-    };
-    await waitFor(() => hung, { message: "the next question for the queues" });
-    await part("Queues").and(page.locator('[aria-busy="true"]')).waitFor();
+    const hung = mock.method(
+      broker.backbone.connection,
+      "createChannel",
+      () => new Promise(() => {}),
+    );
     const detail = "RabbitMQ did not respond within 3 seconds.";
-    const problem = {
-      status: 503,
-      contentType: "application/problem+json",
-      body: JSON.stringify({ detail }),
-    };
-    answerQueues = (route) => route.fulfill(problem);
-    await hung?.fulfill(problem);
     await part("Queues").getByRole("alert").filter({ hasText: detail }).waitFor();
     await part("Queues").getByText("have consumers").waitFor();
     expect(await part("Queues").textContent()).toMatch(/Data from \d+ s ago:/);
     expect(await part("Relay").textContent()).toMatch(/Holder.*Epoch.*Published/s);
-    answerQueues = (route) => route.continue();
+    expect(await page.getByRole("alert").count()).toBe(1);
+    hung.mock.restore();
     await part("Queues").getByRole("alert").waitFor({ state: "detached" });
+    expect(faults).toEqual([]);
+  });
+
+  it("the overview has one stream while it is seen, and asks for a log-in when the session ends", async () => {
+    const olga = await rest.newPerson(admin, "Olga");
+    await rest.ok(
+      200,
+      rest.as(admin).post(`/users/${olga.id}/roles`, { role: "observer" }),
+    );
+    const asked: string[] = [];
+    const page = await logIn(olga.email, olga.password, async (opened) =>
+      opened.on("request", (request) => asked.push(new URL(request.url()).pathname)),
+    );
+    const hide = (value: boolean) =>
+      page.evaluate(`
+        Object.defineProperty(document, "hidden", { value: ${value}, configurable: true });
+        document.dispatchEvent(new Event("visibilitychange"));`);
+    const closes = (step: () => Promise<unknown>) =>
+      Promise.all([page.waitForEvent("requestfailed"), step()]);
+    const opens = (step: () => Promise<unknown>) =>
+      Promise.all([page.waitForResponse("**/ops/overview"), step()]);
+    await page.getByText("have consumers").waitFor();
+    expect(asked.filter((path) => /ops|health/.test(path))).toEqual([
+      "/api/v1/ops/overview",
+    ]);
+    await closes(() => hide(true));
+    expect(await page.getByRole("alert").count()).toBe(0);
+    await opens(() => hide(false));
+    await closes(() => page.getByRole("link", { name: "Audit" }).click());
+    await opens(() => page.goBack());
+    await rest.ok(204, rest.as(admin).delete(`/users/${olga.id}/roles/observer`));
+    await page.getByRole("button", { name: "Log in" }).waitFor();
+    expect(faults).toEqual([]);
+  });
+
+  it("the overview shows the state even while its stream is refused", async () => {
+    const json = { detail: "No token can be checked." };
+    const page = await logIn(ADMIN.email, ADMIN.password, (opened) =>
+      opened.route("**/ops/overview", (route) => route.fulfill({ status: 503, json })),
+    );
+    await page.getByText(json.detail).first().waitFor();
+    await page.getByText("MongoDB").waitFor();
+    await page.unrouteAll();
+    await page.getByText("have consumers").waitFor();
+    await page.close();
     expect(faults).toEqual([]);
   });
 

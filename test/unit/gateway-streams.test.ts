@@ -1,13 +1,12 @@
 /** The hub of open streams, with a log of entries in place of the stream service. */
-import { EventEmitter } from "node:events";
 import { describe, expect, it } from "@jest/globals";
 import type { Actor } from "../../mixins/kit/actor.ts";
 import { hearingOf, mayHear } from "../../mixins/kit/audience.ts";
 import { UnauthenticatedError } from "../../mixins/kit/errors.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { StreamHub } from "../../services/gateway/streams/hub.ts";
-import type { Line } from "../../services/gateway/streams/line.ts";
 import { entryOf, type Streamed } from "../../services/stream/model.ts";
+import { FakeLine } from "../support/fake-line.ts";
 
 const person = (userId: string, more: Partial<Actor> = {}): Actor => ({
   userId,
@@ -28,32 +27,6 @@ const entry = (eventType: Streamed, payload: object) => {
 const ticket = (reporterId: string, buildingId = "lime") =>
   entry("ticket.created", { ticketId: "t", buildingId, reporterId, version: 1 });
 const place = (n: number): string => String(n).padStart(15, "0");
-
-/** It keeps what is written to it. */
-class FakeLine extends EventEmitter implements Line {
-  text = "";
-  isFull = false;
-  writableEnded = false;
-  destroyed = false;
-  write(part: string): boolean {
-    this.text += part;
-    return !this.isFull;
-  }
-  end(part = ""): void {
-    this.text += part;
-    this.writableEnded = true;
-    this.emit("close");
-  }
-  destroy(): void {
-    this.destroyed = true;
-    this.emit("close");
-  }
-  get ids(): number[] {
-    return [...this.text.matchAll(/^id: (\d+)\nevent: ticket/gm)].map(([, id]) =>
-      Number(id),
-    );
-  }
-}
 
 function house() {
   const log: ReturnType<typeof entry>[] = [];

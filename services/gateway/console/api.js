@@ -5,9 +5,8 @@ import { session } from "./session.js";
 export class ApiError extends Error {
   /** @param {number} status @param {{ detail?: string, title?: string, code?: string, errors?: { path: string, message: string }[] }} problem */
   constructor(status, problem) {
-    const fields = (problem.errors ?? []).map(
-      ({ path, message }) => `${path || "/"} ${message}`,
-    );
+    const fields = (problem.errors ?? [])
+      .map(({ path, message }) => `${path || "/"} ${message}`);
     super(
       [problem.detail ?? problem.title ?? `The response was ${status}.`, ...fields].join(
         " · ",
@@ -50,14 +49,21 @@ export async function logOut() {
  * @param {Record<string, string>} [headers]
  * @returns {Promise<any>}
  */
-export async function api(method, path, body, headers) {
+export const api = (method, path, body, headers) =>
+  withToken(() => send(method, path, body, headers));
+
+/** Opens a response that stays open. @param {string} path @param {AbortSignal} signal closes it */
+export const stream = (path, signal) => withToken(() => request(path, { signal }));
+
+/** Repeats a request whose token has expired. @template T @param {() => Promise<T>} ask */
+async function withToken(ask) {
   try {
-    return await send(method, path, body, headers);
+    return await ask();
   } catch (error) {
     const { tokens } = session;
     if (!(error instanceof ApiError && error.status === 401 && tokens)) throw error;
     await renew(tokens.refreshToken);
-    return send(method, path, body, headers);
+    return ask();
   }
 }
 
@@ -93,21 +99,29 @@ const renew = (expired) =>
 
 /** @param {string} method @param {string} path @param {object} [body] @param {Record<string, string>} [headers] */
 async function send(method, path, body, headers = {}) {
-  const isOpen = path.startsWith("/auth/login") || path.startsWith("/auth/refresh");
-  const { tokens } = session;
-  const response = await connection.fetch(`/api/v1${path}`, {
+  const response = await request(path, {
     method,
-    headers: {
-      ...(tokens && !isOpen ? { authorization: `Bearer ${tokens.accessToken}` } : {}),
-      ...(body ? { "content-type": "application/json" } : {}),
-      ...headers,
-    },
+    headers: { ...(body ? { "content-type": "application/json" } : {}), ...headers },
     ...(body ? { body: JSON.stringify(body) } : {}),
   });
+  return bodyOf(response);
+}
+
+/** @param {string} path @param {RequestInit} options */
+async function request(path, options) {
+  const isOpen = path.startsWith("/auth/login") || path.startsWith("/auth/refresh");
+  const { tokens } = session;
+  const headers = new Headers(options.headers);
+  if (tokens && !isOpen) headers.set("authorization", `Bearer ${tokens.accessToken}`);
+  const response = await connection.fetch(`/api/v1${path}`, { ...options, headers });
+  if (!response.ok) throw new ApiError(response.status, (await bodyOf(response)) ?? {});
+  return response;
+}
+
+/** @param {Response} response */
+async function bodyOf(response) {
   const text = await response.text();
-  const answer = text === "" ? undefined : JSON.parse(text);
-  if (!response.ok) throw new ApiError(response.status, answer ?? {});
-  return answer;
+  return text === "" ? undefined : JSON.parse(text);
 }
 
 /** `{ a: "1", b: "" }` -> `?a=1`. @param {Record<string, string | undefined | null>} fields */

@@ -11,6 +11,7 @@ import { clock } from "./ui.js";
  * @typedef {object} Visit
  * @property {string} id decoded last part of the path, if it has one
  * @property {Record<string, string>} query
+ * @property {AbortSignal} left aborted when the user leaves the view
  * @property {() => Promise<void>} reload loads the view again
  * @property {(error: unknown) => void} fail shows an error
  * @property {(content: import("lit-html").TemplateResult) => void} show displays a preliminary result
@@ -24,8 +25,8 @@ const root = /** @type {HTMLElement} */ (document.getElementById("app"));
 let content = nothing;
 /** Errors of the page itself, and of the last action. */
 const trouble = { page: "", step: "" };
-/** Number of the current visit. A slow response must not replace a later view. */
-let visits = 0;
+/** Aborted when the next visit begins. A slow response must not replace a later view. */
+let current = new AbortController();
 /** Delay before asking an unresponsive server again, in milliseconds. */
 const RETRY_MS = 3_000;
 
@@ -46,7 +47,9 @@ const seen = () =>
   });
 
 async function visit() {
-  const number = ++visits;
+  current.abort();
+  current = new AbortController();
+  const left = current.signal;
   const { place, id, search } = placeOf(location.hash);
   if (!isLoggedIn()) return draw();
   Object.assign(trouble, { page: "", step: "" });
@@ -54,10 +57,11 @@ async function visit() {
   const here = {
     id,
     query: Object.fromEntries(new URLSearchParams(search)),
+    left,
     reload: visit,
     fail,
     show(shown) {
-      if (number !== visits) return;
+      if (left.aborted) return;
       content = shown;
       trouble.page = "";
       draw();
@@ -65,20 +69,20 @@ async function visit() {
     async pause(ms) {
       await new Promise((resolve) => setTimeout(resolve, ms));
       await seen();
-      return number === visits && isLoggedIn();
+      return !left.aborted && isLoggedIn();
     },
   };
   /** @type {number | undefined} */
   let inMs;
-  do inMs = await look(here, place, () => number === visits);
+  do inMs = await look(here, place);
   while (inMs !== undefined && (await here.pause(inMs)));
 }
 
 /**
- * @param {Visit} here @param {import("./places.js").Place} place @param {() => boolean} isHere @returns {Promise<number
- * | undefined>} milliseconds until the next refresh
+ * @param {Visit} here @param {import("./places.js").Place} place
+ * @returns {Promise<number | undefined>} milliseconds until the next refresh
  */
-async function look(here, { view, everyMs }, isHere) {
+async function look(here, { view, everyMs }) {
   const askedAt = performance.now();
   try {
     here.show(await view(here));
@@ -86,7 +90,7 @@ async function look(here, { view, everyMs }, isHere) {
   } catch (error) {
     // Keep the content; the page header shows how old it is.
     if (error instanceof ConnectionError) return RETRY_MS;
-    if (!isHere()) return undefined;
+    if (here.left.aborted) return undefined;
     if (everyMs === undefined) content = nothing;
     trouble.page = textOf(error);
     draw();

@@ -30,6 +30,9 @@ export const connection = {
   onChange(hear) {
     hearers.add(hear);
   },
+  lose() {
+    become(lostAt ?? Date.now());
+  },
   /** `fetch` that records whether the server responded. @param {string} url @param {RequestInit} [options] */
   async fetch(url, options) {
     try {
@@ -37,7 +40,7 @@ export const connection = {
       become(undefined);
       return response;
     } catch {
-      become(lostAt ?? Date.now());
+      if (!options?.signal?.aborted) connection.lose();
       throw new ConnectionError();
     }
   },

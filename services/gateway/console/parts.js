@@ -80,18 +80,6 @@ export async function inParts(visit, place, parts, page) {
   return draw();
 }
 
-/** Shares one request between several parts. @template T @param {() => Promise<T>} load @returns {() => Promise<T>} */
-export function asked(load) {
-  /** @type {Promise<T> | undefined} */
-  let answer;
-  return () => {
-    answer ??= load().finally(() => {
-      answer = undefined;
-    });
-    return answer;
-  };
-}
-
 /** @template T @param {Promise<T>} answer @returns {Promise<T>} */
 function inTime(answer) {
   /** @type {Promise<never>} */
@@ -104,8 +92,8 @@ function inTime(answer) {
   return Promise.race([answer, late]);
 }
 
-/** @param {Part} part @param {Known} known */
-function section({ title, draw }, { data, at, trouble, isLoading }) {
+/** @param {Pick<Part, "title" | "draw">} part @param {Known} known */
+export function section({ title, draw }, { data, at, trouble, isLoading }) {
   // A lost connection is shown once for the whole page.
   const isOwn = trouble !== undefined && !(trouble instanceof ConnectionError);
   const isStale = isOwn && at !== undefined;

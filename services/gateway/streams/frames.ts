@@ -10,6 +10,12 @@ const frame = (fields: Readonly<Record<string, string | undefined>>): string =>
 export const eventFrame = (id: string, event: { type: string }): string =>
   frame({ id, event: event.type, data: JSON.stringify(event) });
 
+/** The current value of a part of the Overview, or why there is none. */
+export const sampleFrame = (
+  part: string,
+  sample: { value: unknown } | { problem: object },
+): string => frame({ event: part, data: JSON.stringify(sample) });
+
 /** The stream is open and starts at this position. @param retryMs delay before clients reconnect */
 export const readyFrame = (id: string, retryMs: number): string =>
   frame({ retry: String(retryMs), id, event: "ready", data: "{}" });

@@ -12,20 +12,11 @@ import { withoutSpan } from "../../../mixins/tracing/span.ts";
 import { TooManyStreamsError } from "../errors.ts";
 import { Audiences } from "./audiences.ts";
 import { eventFrame, gapFrame, readyFrame } from "./frames.ts";
+import { MOST_PER_PERSON, nextCheck, retryMs, TICK_MS } from "./limits.ts";
 import { OpenStream, type StreamOptions } from "./open-stream.ts";
 
-/** Streams of one person (devices and tabs) per gateway. */
-const MOST_PER_PERSON = 10;
 /** Entries added within this time are read together, in milliseconds. */
 const GATHER_MS = 10;
-const TICK_MS = 1_000;
-/**
- * Changed permissions are announced immediately. If the announcement is lost, they are noticed within this time.
- * Milliseconds.
- */
-const CHECK_WITHIN_MS = 60_000;
-/** When a gateway stops, its clients reconnect spread over this time. Milliseconds. */
-const SPREAD_MS = 3_000;
 
 export interface HubOptions {
   /** New entries for all streams. */
@@ -39,11 +30,6 @@ export interface HubOptions {
   authenticate(token: string): Promise<Actor>;
   logger: Logger;
 }
-
-/** `performance.now()` of the next check of a stream's permissions, randomised so that they are not all due at once. */
-const nextCheck = (): number =>
-  performance.now() + CHECK_WITHIN_MS * (0.5 + Math.random() / 2);
-const retryMs = (): number => 500 + Math.floor(Math.random() * SPREAD_MS);
 
 export class StreamHub {
   readonly #options: HubOptions;

@@ -9,12 +9,15 @@ const HEARTBEAT_MS = 20_000;
 /** A client that reads nothing for this long is considered gone. Milliseconds. */
 const PATIENCE_MS = 30_000;
 
-export interface StreamOptions {
+export interface Client {
   line: Line;
   actor: Actor;
   token: string;
   /** Expiry of the token by the host's clock, in milliseconds. */
   expiresAt: number;
+}
+
+export interface StreamOptions extends Client {
   topics: readonly Topic[] | undefined;
   position: string;
 }
@@ -79,6 +82,8 @@ export class OpenStream {
   }
 
   end(reason: EndReason, retryMs: number): void {
-    if (this.isOpen) this.#line.end(endFrame(reason, retryMs));
+    // A client that does not read would hold up a shutdown.
+    if (this.#isFull) this.#line.destroy();
+    else if (this.isOpen) this.#line.end(endFrame(reason, retryMs));
   }
 }

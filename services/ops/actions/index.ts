@@ -11,6 +11,7 @@ export * from "./list-dead-letters.ts";
 export * from "./metrics.ts";
 export * from "./names.ts";
 export * from "./nodes.ts";
+export * from "./overview.ts";
 export * from "./queues.ts";
 export * from "./relays.ts";
 export * from "./replay-dead-letter.ts";

@@ -1,9 +1,10 @@
-/** The state of the cluster. Each part loads separately, so a hanging one does not hide the others. */
-import { api, queryOf } from "../api.js";
+/** The state of the cluster. The gateway pushes each part separately, so a hanging one does not hide the others. */
+import { ApiError, queryOf } from "../api.js";
 import { connection } from "../connection.js";
 import { html } from "../lit-html.js";
+import { follow } from "../live.js";
 import { drawMinutes } from "../minutes.js";
-import { asked, inParts } from "../parts.js";
+import { section } from "../parts.js";
 import {
   agoOf,
   badge,
@@ -15,11 +16,6 @@ import {
   table,
   when,
 } from "../ui.js";
-
-/** Refresh interval in milliseconds. The nodes store their counts for the charts at the same interval. */
-const EVERY_MS = 5_000;
-/** The details ask every service or queue, and cost ten times as much. */
-const DETAILS_EVERY_MS = 10_000;
 
 /**
  * Retry queues normally contain messages, so they do not indicate a problem. @param {{ name: string, messages: number |
@@ -58,30 +54,17 @@ function drawHealth({
   </div>`;
 }
 
-/** Everything that needs a person's action. @param {() => Promise<any>} groups */
-const waiting = async (groups) => {
-  const [letters, { items }, billing] = await Promise.all([
-    groups(),
-    api("GET", "/ops/sagas?limit=100"),
-    api("GET", "/ops/billing/state"),
-  ]);
-  const open = letters.items.reduce(
-    (/** @type {number} */ sum, /** @type {any} */ group) => sum + group.count,
-    0,
-  );
-  return { ...billing, open, processes: items.length };
-};
+/** @param {{ items: { count: number }[] }} groups */
+const lettersIn = ({ items }) => items.reduce((sum, group) => sum + group.count, 0);
 
-/** @param {any} state */
-const drawWaiting = ({
-  open,
-  processes,
-  stuck,
-  failedRefunds,
-  imbalance,
-}) => html`<div class="tiles">
-    ${tile("Dead letters", troubles(open, "#/dead-letters?status=open"))}
-    ${tile("Stuck processes", troubles(processes, "#/sagas"))}
+/** Everything that needs a person's action. @param {any} groups @param {any} sagas @param {any} billing */
+const drawWaiting = (
+  groups,
+  sagas,
+  { stuck, failedRefunds, imbalance },
+) => html`<div class="tiles">
+    ${tile("Dead letters", troubles(lettersIn(groups), "#/dead-letters?status=open"))}
+    ${tile("Stuck processes", troubles(sagas.items.length, "#/sagas"))}
     ${tile("Stuck payments", troubles(stuck, "#/billing"))}
     ${tile("Failed refunds", troubles(failedRefunds, "#/billing"))}
     ${tile("Books", imbalance.length === 0 ? badge("balance") : html`<a href="#/billing">${badge("differ")}</a>`)}
@@ -161,26 +144,59 @@ const drawQueues = ({ items }) =>
     `All ${items.length} queues are empty and have consumers.`,
   );
 
-/** @param {import("../app.js").Visit} visit */
-export function overview(visit) {
-  // Both parts use the same response.
-  const relays = asked(() => api("GET", "/ops/relays"));
-  const groups = asked(() =>
-    api("GET", `/ops/dead-letters/groups${queryOf({ status: "open" })}`),
-  );
-  const parts = [
-    { title: "State", load: health, draw: drawHealth, everyMs: EVERY_MS },
-    { title: "Needs action", load: () => waiting(groups), draw: drawWaiting },
-    { title: "Dead letters by cause", load: groups, draw: drawGroups },
+/** @typedef {{ title: string, parts: string[], draw: (...values: any[]) => import("../ui.js").Content }} Section */
+/** @type {Section[]} */
+const SECTIONS = [
+  { title: "State", parts: ["health"], draw: drawHealth },
+  {
+    title: "Needs action",
+    parts: ["deadLetters", "sagas", "billing"],
+    draw: drawWaiting,
+  },
+  { title: "Dead letters by cause", parts: ["deadLetters"], draw: drawGroups },
+  { title: "The last hour", parts: ["metrics"], draw: drawMinutes },
+  { title: "Queues", parts: ["queues"], draw: drawQueues },
+  { title: "Outbox", parts: ["relays"], draw: drawOutbox },
+  { title: "Relay", parts: ["relays"], draw: drawRelay },
+];
+
+/** The last good value of each part in this tab. @type {Map<string, { value: unknown, at: number }>} */
+const latest = new Map();
+
+/** @param {Section} shown @param {Map<string, unknown>} heard each part that has arrived, with its error if any */
+function drawSection({ title, parts, draw }, heard) {
+  const known = parts.flatMap((part) => latest.get(part) ?? []);
+  return section(
+    { title, draw: (values) => draw(...values) },
     {
-      title: "The last hour",
-      load: () => api("GET", "/ops/metrics"),
-      draw: drawMinutes,
-      everyMs: EVERY_MS,
+      ...(known.length === parts.length && {
+        data: known.map(({ value }) => value),
+        at: Math.min(...known.map(({ at }) => at)),
+      }),
+      trouble: parts.map((part) => heard.get(part)).find(Boolean),
+      isLoading: !parts.every((part) => heard.has(part)),
     },
-    { title: "Queues", load: () => api("GET", "/ops/queues"), draw: drawQueues },
-    { title: "Outbox", load: relays, draw: drawOutbox },
-    { title: "Relay", load: relays, draw: drawRelay },
-  ].map((part) => ({ everyMs: DETAILS_EVERY_MS, ...part }));
-  return inParts(visit, "/", parts, (sections) => html`<h1>Overview</h1> ${sections}`);
+  );
+}
+
+/** @param {import("../app.js").Visit} visit */
+export async function overview(visit) {
+  const heard = new Map();
+  const page = () =>
+    html`<h1>Overview</h1> ${SECTIONS.map((one) => drawSection(one, heard))}`;
+  /** @param {string} part @param {{ value?: unknown, problem?: any }} sample */
+  const hear = (part, { value, problem }) => {
+    if (value) latest.set(part, { value, at: Date.now() });
+    heard.set(part, problem && new ApiError(problem.status, problem));
+    visit.show(page());
+  };
+  /** Without MongoDB or iam no token can be checked. The state needs none, and shows why. @param {ApiError} error */
+  const refused = async (error) => {
+    const value = await health().catch(() => undefined);
+    for (const part of SECTIONS.flatMap(({ parts }) => parts)) heard.set(part, error);
+    if (value?.dependencies) hear("health", { value });
+    else visit.show(page());
+  };
+  void follow(visit, "/ops/overview", { hear, refused });
+  return page();
 }

@@ -1,0 +1,96 @@
+/** GET /ops/overview: who may watch, what they get, and when it ends. */
+import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import type { ServiceBroker } from "moleculer";
+import { testClock } from "../../proof/world/clock.ts";
+import type { World } from "../../proof/world/cluster.ts";
+import { Listener } from "../../proof/world/listener.ts";
+import {
+  createProductWorld,
+  type Person,
+  type Rest,
+  startProduct,
+} from "../../proof/world/product.ts";
+import { OVERVIEW_PARTS } from "../../services/ops/contract.ts";
+
+const path = "/ops/overview";
+const TOKEN_LIFE_MS = 15 * 60_000;
+
+describe("the Overview's stream", () => {
+  let world: World;
+  let broker: ServiceBroker;
+  let rest: Rest;
+  let admin: Person;
+  const clock = testClock();
+
+  beforeAll(async () => {
+    world = await createProductWorld();
+    ({ broker, rest } = await startProduct(world, { clock }));
+    admin = await rest.admin();
+  });
+  afterAll(() => world.dispose());
+
+  const watch = ({ token }: Person, query = "") =>
+    Listener.open(rest, token, { path, query });
+  const dataOf = async (listener: Listener, name: string) =>
+    (await listener.hears(({ event }) => event === name, name)).data;
+  const endOf = async (listener: Listener) => {
+    await listener.ends();
+    return (await dataOf(listener, "end")).reason;
+  };
+  const observer = async (name: string): Promise<Person> => {
+    const person = await rest.newPerson(admin, name);
+    await rest.ok(
+      200,
+      rest.as(admin).post(`/users/${person.id}/roles`, { role: "observer" }),
+    );
+    await rest.renew(person);
+    return person;
+  };
+
+  it("is refused without a token, without the role, and for an unknown part", async () => {
+    await rest.ok(401, rest.get(path));
+    await rest.ok(403, rest.as(await rest.newPerson(admin, "Ann")).get(path));
+    await rest.ok(422, rest.as(admin).get(`${path}?parts=secrets`));
+  });
+
+  it("sends an observer every part, or those asked for", async () => {
+    const otto = await observer("Otto");
+    const [some, all] = [await watch(otto, "?parts=queues"), await watch(otto)];
+    for (const part of ["health", ...OVERVIEW_PARTS])
+      expect(Object.keys(await dataOf(all, part))).toEqual(["value"]);
+    expect(await dataOf(some, "queues")).toEqual(await dataOf(all, "queues"));
+    expect(new Set(some.heard.map(({ event }) => event))).toEqual(
+      new Set(["ready", "health", "queues"]),
+    );
+  });
+
+  it("is open ten times for one person, and all end with the session", async () => {
+    const olga = await observer("Olga");
+    const tabs = await Promise.all(Array.from({ length: 10 }, () => watch(olga)));
+    await rest.ok(429, rest.as(olga).get(path));
+    await rest.ok(204, rest.as(olga).post("/auth/logout"));
+    for (const tab of tabs) expect(await endOf(tab)).toBe("signed_out");
+  });
+
+  it("ends when the role is revoked", async () => {
+    const omar = await observer("Omar");
+    const listener = await watch(omar);
+    await rest.ok(204, rest.as(admin).delete(`/users/${omar.id}/roles/observer`));
+    expect(await endOf(listener)).toBe("signed_out");
+  });
+
+  it("ends when the token expires", async () => {
+    clock.ahead = 2_000 - TOKEN_LIFE_MS;
+    const reason = await endOf(await watch(await rest.admin()));
+    clock.ahead = 0;
+    expect(reason).toBe("token_expired");
+  });
+
+  it("ends at shutdown, which does not wait for it", async () => {
+    const listener = await watch(admin);
+    const since = performance.now();
+    await broker.stop();
+    expect(await endOf(listener)).toBe("restart");
+    expect(performance.now() - since).toBeLessThan(world.env.REQUEST_TIMEOUT_MS);
+  });
+});

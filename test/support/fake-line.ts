@@ -1,0 +1,28 @@
+import { EventEmitter } from "node:events";
+import type { Line } from "../../services/gateway/streams/line.ts";
+
+/** It keeps what is written to it. */
+export class FakeLine extends EventEmitter implements Line {
+  text = "";
+  isFull = false;
+  writableEnded = false;
+  destroyed = false;
+  write(part: string): boolean {
+    this.text += part;
+    return !this.isFull;
+  }
+  end(part = ""): void {
+    this.text += part;
+    this.writableEnded = true;
+    this.emit("close");
+  }
+  destroy(): void {
+    this.destroyed = true;
+    this.emit("close");
+  }
+  get ids(): number[] {
+    return [...this.text.matchAll(/^id: (\d+)\nevent: ticket/gm)].map(([, id]) =>
+      Number(id),
+    );
+  }
+}
