@@ -73,11 +73,11 @@ function knownEvent(type: string, owner: string, def: EventDef): KnownEvent {
       };
     const { value, errors } = open(payload);
     if (errors.length > 0) {
-      const first = errors[0];
+      const violations = errors.map(({ path, message }) => `${path || "/"} ${message}`);
       return {
         ok: false,
         code: "CONTRACT_VIOLATED",
-        message: `${type} ${version}: ${first?.path || "/"} ${first?.message}`,
+        message: `${type} ${version}: ${violations.join("; ")}`,
       };
     }
     return { ok: true, payload: upcast(def, version, value) };

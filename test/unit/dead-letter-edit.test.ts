@@ -55,6 +55,11 @@ describe("editing a payload", () => {
       /building can't be edited: it is b1/,
     ],
     [
+      "has two violations, and names both",
+      { size: "big", buildingId: "b1", note: 1 },
+      /\/size .+; \/note /,
+    ],
+    [
       "is too large",
       { size: 1, buildingId: "b1", note: "x".repeat(300_000) },
       /limit is 262144/,

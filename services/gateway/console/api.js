@@ -6,6 +6,7 @@ export class ApiError extends Error {
   /** @param {number} status @param {{ detail?: string, title?: string, code?: string, errors?: { path: string, message: string }[] }} problem */
   constructor(status, problem) {
     const fields = (problem.errors ?? [])
+      .filter(({ message }) => message !== problem.detail)
       .map(({ path, message }) => `${path || "/"} ${message}`);
     super(
       [problem.detail ?? problem.title ?? `The response was ${status}.`, ...fields].join(
