@@ -145,17 +145,30 @@ export async function claimJobs(
       },
     },
   ];
-  if (most > 1) return claimSeveral(jobs, dueOf(claim), most, token, taken);
-  const job = await jobs.findOneAndUpdate(dueOf(claim), taken, {
+  const due = dueOf([claim.lane], claim);
+  if (most > 1) return claimSeveral(jobs, due, most, token, taken);
+  const job = await jobs.findOneAndUpdate(due, taken, {
     sort: { dueAt: 1 },
     returnDocument: "after",
   });
   return job ? [job] : [];
 }
 
-const dueOf = ({ lane, kinds, now }: Claim): Filter<JobDoc> => ({
+/** Whether one of the lanes has a job to claim. A single read, which costs much less than a claim in each lane. */
+export async function hasDueJob(
+  jobs: Collection<JobDoc>,
+  lanes: readonly string[],
+  claim: Omit<Claim, "lane">,
+): Promise<boolean> {
+  return (await jobs.findOne(dueOf(lanes, claim), { projection: { _id: 1 } })) !== null;
+}
+
+const dueOf = (
+  lanes: readonly string[],
+  { kinds, now }: Omit<Claim, "lane">,
+): Filter<JobDoc> => ({
   // Jobs in the default lane have no lane field.
-  lane: lane === DEFAULT_LANE ? { $in: [null, lane] as string[] } : lane,
+  lane: { $in: (lanes.includes(DEFAULT_LANE) ? [null, ...lanes] : lanes) as string[] },
   dueAt: { $lte: now },
   kind: { $in: kinds },
   $expr: { $lte: ["$leasedUntil", "$$NOW"] },

@@ -20,6 +20,8 @@ export interface PoolOptions {
 }
 
 export interface PoolWork {
+  /** Whether one of the lanes has a job to claim. */
+  hasDue(lanes: readonly string[]): Promise<boolean>;
   /** Claims at most `most` jobs. */
   claim(lane: string, most: number): Promise<JobDoc[]>;
   run(job: JobDoc): Promise<void>;
@@ -38,6 +40,8 @@ export class JobPool {
   #claiming: Promise<void> | undefined;
   /** Nothing is claimed before this time (`performance.now()`), because the rate limit is exhausted. */
   #shutUntil = 0;
+  /** Time of the next poll (`performance.now()`). */
+  #pollAt = 0;
   readonly #beforeJobs = new Pause();
 
   constructor(options: PoolOptions, work: PoolWork) {
@@ -49,7 +53,7 @@ export class JobPool {
   start(): void {
     if (this.#running) return;
     this.#running = true;
-    this.#look();
+    this.#claim();
   }
 
   /** Waits for running jobs and returns those waiting for a slot. */
@@ -68,11 +72,14 @@ export class JobPool {
     this.#claim();
   }
 
-  /** Checks all lanes. */
-  #look(): void {
-    if (!this.#running) return;
-    this.#lanes.openAll();
-    this.#claim();
+  /**
+   * Looks for jobs that nobody has announced: timers, retries, and those of nodes that have died. It has its own
+   * deadline, so that a steady flow of announced jobs can't postpone it.
+   */
+  async #pollIfDue(): Promise<void> {
+    if (performance.now() < this.#pollAt) return;
+    this.#pollAt = performance.now() + POLL_MS;
+    if (await this.#work.hasDue(this.#lanes.names)) this.#lanes.openAll();
   }
 
   #claim(): void {
@@ -82,7 +89,7 @@ export class JobPool {
       // A job may have been added or finished since the last check.
       if (readable && this.#mayClaim() && this.#lanes.anyOpen) return this.#claim();
       clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.#look(), this.#pollMs());
+      this.#timer = setTimeout(() => this.#claim(), this.#pollMs());
     });
   }
 
@@ -96,15 +103,17 @@ export class JobPool {
 
   #pollMs(): number {
     const shut = this.#shutUntil - performance.now();
-    return shut > 0 ? Math.min(shut, 60_000) : POLL_MS;
+    return shut > 0
+      ? Math.min(shut, 60_000)
+      : Math.max(0, Math.ceil(this.#pollAt - performance.now()));
   }
 
   /** @returns false if MongoDB could not be read; the next poll tries again */
   async #claimAll(): Promise<boolean> {
     clearTimeout(this.#timer);
     try {
-      // The jobs of one transaction are announced one after the other.
-      await null;
+      // Waiting here also lets the other jobs of the same transaction be announced.
+      await this.#pollIfDue();
       while (this.#mayClaim()) {
         const turns = this.#turns();
         if (turns.size === 0) break;
@@ -114,9 +123,11 @@ export class JobPool {
           else this.#lanes.empty(lane);
           for (const job of jobs) await this.#admit(job);
         }
+        await this.#pollIfDue();
       }
       return true;
     } catch (error) {
+      this.#pollAt = performance.now() + POLL_MS;
       this.#work.logger.warn(`jobs: can't be read (${codeOf(error)}); trying again`);
       return false;
     }
@@ -143,6 +154,8 @@ export class JobPool {
     });
     if (granted) return this.#launch(job, inMs);
     this.#shutUntil = performance.now() + inMs;
+    // The poll finds the returned job as soon as the limit permits it.
+    this.#pollAt = this.#shutUntil;
     await this.#work.release(job);
   }
 

@@ -15,6 +15,7 @@ import {
   awayPauseMs,
   claimJobs,
   ensureJobIndexes,
+  hasDueJob,
   isAwayTooLong,
   type Retry,
   releaseJob,
@@ -59,14 +60,15 @@ export class JobRunner<O extends string> {
   constructor(options: JobRunnerOptions<O>) {
     this.#options = options;
     const { tools, pools = [] } = options;
+    const wanted = () => ({
+      kinds: [...this.#kinds.keys()],
+      now: options.backbone.clock(),
+    });
     const work = {
       logger: tools.logger,
+      hasDue: (lanes: readonly string[]) => hasDueJob(this.#jobs, lanes, wanted()),
       claim: (lane: string, most: number) =>
-        claimJobs(
-          this.#jobs,
-          { lane, kinds: [...this.#kinds.keys()], now: options.backbone.clock() },
-          most,
-        ),
+        claimJobs(this.#jobs, { lane, ...wanted() }, most),
       run: (job: JobDoc) => this.#run(job),
       release: (job: JobDoc) => releaseJob(this.#jobs, job),
     };

@@ -1,0 +1,56 @@
+import { describe, expect, it } from "@jest/globals";
+import { JobPool } from "../../mixins/jobs/pool.ts";
+import type { JobDoc } from "../../mixins/outbox/job-row.ts";
+import { waitFor } from "../../proof/world/waits.ts";
+
+/** A pool with two lanes, whose jobs are the names in `due`. */
+function startPool() {
+  const due = { urgent: [] as string[], bulk: [] as string[] };
+  const asked: ("poll" | "claim")[] = [];
+  const done: string[] = [];
+  const pool = new JobPool(
+    { concurrency: 2, lanes: { urgent: 1, bulk: 1 } },
+    {
+      hasDue: async () => {
+        asked.push("poll");
+        return due.urgent.length + due.bulk.length > 0;
+      },
+      claim: async (lane: keyof typeof due, most) => {
+        asked.push("claim");
+        return due[lane].splice(0, most).map((_id) => ({ _id }) as JobDoc);
+      },
+      run: async ({ _id }) => void done.push(_id),
+      release: async () => {},
+      logger: console,
+    },
+  );
+  pool.start();
+  return { pool, due, asked, done };
+}
+
+describe("a pool of jobs", () => {
+  it("polls with one read for all its lanes, and claims nothing while it is idle", async () => {
+    const { pool, asked } = startPool();
+    await waitFor(() => asked.length >= 2, { message: "the second poll" });
+    await pool.stop();
+    expect(asked).not.toContain("claim");
+  });
+
+  it("finds a timer in one lane while new jobs keep arriving in another", async () => {
+    const { pool, due, asked, done } = startPool();
+    await waitFor(() => asked.length > 0, { message: "the first poll" });
+    await new Promise(setImmediate);
+    due.bulk.push("timer");
+    const arrivals = setInterval(() => {
+      due.urgent.push("announced");
+      pool.add("urgent");
+    }, 20);
+    try {
+      await waitFor(() => done.includes("timer"), { message: "the timer's run" });
+    } finally {
+      clearInterval(arrivals);
+      await pool.stop();
+    }
+    expect(done).toContain("announced");
+  });
+});
