@@ -4,6 +4,9 @@ import type { EventHandler } from "./handler.ts";
 /** Deliveries without a result after which a message is suspected of killing its process. */
 export const SUSPECT_AFTER = 5;
 
+/** Nobody waits for an ignored event, so it may wait this long for others, in milliseconds. */
+export const IGNORED_LINGER_MS = 500;
+
 /** The properties that decide about a delivery. */
 export interface Candidate {
   readonly event: { readonly meta: { readonly aggregateId?: string } };
@@ -43,12 +46,11 @@ export function lingerOf(
   now: number,
 ): number {
   if (buffer.length >= batch) return 0;
-  return Math.max(
-    0,
-    Math.min(
-      ...buffer.map(({ handler, since }) => since + (handler?.lingerMs ?? 0) - now),
-    ),
+  const dueTimes = buffer.map(
+    ({ handler, since }) =>
+      since + (handler ? (handler.lingerMs ?? 0) : IGNORED_LINGER_MS),
   );
+  return Math.max(0, Math.min(...dueTimes) - now);
 }
 
 /**

@@ -12,7 +12,7 @@
  * therefore waits out short outages without a pause, and a stop returns all its messages at once.
  */
 import { stateOf } from "../amqp/delivery.ts";
-import { decode, type Refusal } from "../amqp/envelope.ts";
+import { decode, type IncomingEvent, type Refusal } from "../amqp/envelope.ts";
 import { metaOf } from "../amqp/message.ts";
 import { queueOf } from "../amqp/names.ts";
 import type { ConsumerState } from "../amqp/pausing.ts";
@@ -29,7 +29,7 @@ import type { Tools } from "../kit/tools.ts";
 import { Attempts } from "./attempts.ts";
 import { type Limits, lingerOf, type Plan, takeNext } from "./buffer.ts";
 import { Failures } from "./failures.ts";
-import { type EventHandler, type Handlers, handlerFor } from "./handler.ts";
+import { concerns, type EventHandler, type Handlers, handlerFor } from "./handler.ts";
 import { ConsumerMeter } from "./meter.ts";
 import type { Work } from "./work.ts";
 
@@ -57,6 +57,7 @@ export class Consumer {
   /** Running work that a stop waits for: transactions, refusals, the probe. */
   #active = 0;
   #running: readonly Plan<Work>[] = [];
+  #arriving: NodeJS.Immediate | undefined;
   #lingering: NodeJS.Timeout | undefined;
   readonly #pumpInTurn = (overdue: boolean): void => this.#pump(overdue);
   readonly #probing: Probing<Work>;
@@ -158,27 +159,34 @@ export class Consumer {
     const work = {
       delivery,
       event,
-      handler: this.#handlerOf(event.eventType),
+      handler: this.#handlerOf(event),
       state: stateOf(delivery.message),
       since,
     };
     if (!this.#probing.takes(work)) return;
     this.#buffer.push(work);
     // Messages that arrived in the same read of the socket can then share a transaction.
-    if (this.#buffer.length === 1) setImmediate(() => this.#pump());
+    this.#arriving ??= setImmediate(() => {
+      this.#arriving = undefined;
+      this.#pump();
+    });
   }
 
-  #handlerOf(eventType: string): EventHandler | undefined {
+  #handlerOf(event: IncomingEvent): EventHandler | undefined {
+    const { eventType } = event;
     if (!this.#handlers.has(eventType))
       this.#handlers.set(eventType, handlerFor(this.#options.handlers, eventType));
-    return this.#handlers.get(eventType);
+    const handler = this.#handlers.get(eventType);
+    return handler && concerns(handler, event) ? handler : undefined;
   }
 
   /** `outOfTurn`: the first transaction does not wait for other services of the node. */
   #pump(outOfTurn = false): void {
     const { slots } = this.#options.backbone;
+    // The broker sends no more than the prefetch, so a larger batch would never fill.
+    const full = Math.min(LIMITS.batch, this.#prefetch());
     while (this.state === "running" && this.#buffer.length > 0) {
-      const lingerMs = lingerOf(this.#buffer, LIMITS.batch, performance.now());
+      const lingerMs = lingerOf(this.#buffer, full, performance.now());
       if (lingerMs > 0) return this.#pumpAfter(lingerMs);
       const taken = slots.taken && !outOfTurn;
       const plan = takeNext(this.#buffer, this.#running, LIMITS, { taken });

@@ -1,6 +1,6 @@
 /** Event handlers. Each has its own file: `handlers/on-<event>.ts`. */
 import type { IncomingEvent } from "../amqp/envelope.ts";
-import type { EventName } from "../kit/contracts.ts";
+import type { EventName, PayloadOf } from "../kit/contracts.ts";
 import type { Tools } from "../kit/tools.ts";
 import type { Tx } from "../outbox/transaction.ts";
 
@@ -46,6 +46,20 @@ export interface EventHandler<K extends EventName = EventName, O extends string 
   readonly handle: Handle<K, O>;
   /** Consecutive events in a batch with the same function are passed to it in one call. */
   readonly handleAll?: HandleAll<K, O>;
+  /**
+   * Selects the events that concern the service. Others are ignored, which is much cheaper than a handler that does
+   * nothing: they wait to share a transaction for their inbox entries. Must depend on the payload only.
+   */
+  readonly when?: (payload: PayloadOf<K>) => boolean;
+}
+
+/** A condition that throws selects the event, so that a mistake in it neither loses the event nor ends the process. */
+export function concerns({ when }: EventHandler, { payload }: IncomingEvent): boolean {
+  try {
+    return when?.(payload) ?? true;
+  } catch {
+    return true;
+  }
 }
 
 /** A plain function is enough for most events. */

@@ -32,7 +32,8 @@ export class ConsumerMeter {
     const now = clock().getTime();
     const ageOf = ({ event }: Work): number =>
       Math.max(0, now - event.timestamp.getTime()) / 1000;
-    for (const work of works)
+    // Ignored events wait on purpose, and have no effect that could be late.
+    for (const work of works.filter(({ handler }) => handler))
       metrics.observe("residents.consumer.lag.seconds", ageOf(work), { consumer });
     this.counts.handled += works.length;
     this.#count("handled", works.length);

@@ -20,7 +20,7 @@ import type { Arrival, EventHandler } from "./handler.ts";
 export interface Work {
   readonly delivery: Delivery;
   readonly event: IncomingEvent;
-  /** undefined: a binding matched, but the service has no handler. */
+  /** undefined: a binding matched, but the service has no handler for this event. */
   readonly handler: EventHandler | undefined;
   readonly state: DeliveryState;
   /** Time of arrival, in monotonic milliseconds. */
@@ -45,18 +45,18 @@ export async function runTransaction(
 ): Promise<void> {
   const { backbone, service, db, tools } = context;
   const { registry } = backbone;
+  const goneOf = ({ event }: Work) =>
+    goneIn(registry.event(event.eventType)?.def, event.payload);
+  const effective = works.filter((work) => work.handler ?? goneOf(work));
   const committed = await withTransaction(backbone.client, async (session) => {
     const hooks: (() => void)[] = [];
     const rows: OutboxRow[] = [];
     const now = backbone.clock();
     const entries = works.map((work) => inboxEntry(service, work, attempt(work), now));
     await bookkeeping("The inbox's claim", claim(db, session, entries));
-    for (const group of groupsOf(works)) {
+    for (const group of groupsOf(effective)) {
       const { handler } = group[0];
-      const gone = group.flatMap(
-        ({ event }) => goneIn(registry.event(event.eventType)?.def, event.payload) ?? [],
-      );
-      if (!handler && gone.length === 0) continue;
+      const gone = group.flatMap((work) => goneOf(work) ?? []);
       // Write the events published in this transaction first, so that the person's data in them are erased too.
       if (gone.length > 0) await insertRows({ db, session }, rows.splice(0));
       const arrivals = group.map(({ event }) => {

@@ -18,7 +18,7 @@ export interface InboxEntry {
   /** The attempt that succeeded, 1 to 6. */
   attempt: number;
   episode: number;
-  /** `ignored`: a binding matched, but the service has no handler. */
+  /** `ignored`: a binding matched, but the service has no handler for this event. */
   result: "handled" | "ignored";
 }
 

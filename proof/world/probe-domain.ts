@@ -88,15 +88,18 @@ export type ProbeHandle = (
   tx: LooseTx,
 ) => Promise<void>;
 
+interface ProbeOptions {
+  pattern?: string;
+  batch?: boolean;
+  lingerMs?: number;
+  when?: (payload: ProbePayload) => boolean;
+}
+
 export const handler = (
   handle: ProbeHandle,
-  {
-    pattern = "ticket.created",
-    batch = true,
-    lingerMs = 0,
-  }: { pattern?: string; batch?: boolean; lingerMs?: number } = {},
+  { pattern = "ticket.created", batch = true, lingerMs = 0, when }: ProbeOptions = {},
 ): Handlers => ({
-  [pattern]: { batch, lingerMs, handle: handle as unknown as EventHandler["handle"] },
+  [pattern]: { batch, lingerMs, when, handle } as unknown as EventHandler,
 });
 
 export const consumerService = (

@@ -3,6 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
   type Candidate,
+  IGNORED_LINGER_MS,
   lingerOf,
   type Plan,
   SUSPECT_AFTER,
@@ -232,7 +233,7 @@ describe("what shares a call of its handler, and what waits for company", () => 
 
   it("until the first of them has waited its time, one comes that does not wait, or they fill a batch", () => {
     const work = (lingerMs: number | undefined, since: number) =>
-      ({ handler: lingerMs === undefined ? undefined : { lingerMs }, since }) as Pick<
+      ({ handler: lingerMs === undefined ? {} : { lingerMs }, since }) as Pick<
         Work,
         "handler" | "since"
       >;
@@ -241,6 +242,12 @@ describe("what shares a call of its handler, and what waits for company", () => 
     expect(lingerOf([work(100, 0)], 64, 101)).toBe(0);
     expect(lingerOf([work(100, 0), work(undefined, 50)], 64, 60)).toBe(0);
     expect(lingerOf([work(100, 0), work(100, 0)], 2, 0)).toBe(0);
+  });
+
+  it("ignored events wait longest, and hold up no others", () => {
+    const ignored = { handler: undefined, since: 0 };
+    expect(lingerOf([ignored], 64, 60)).toBe(IGNORED_LINGER_MS - 60);
+    expect(lingerOf([ignored, { handler: {}, since: 50 }], 64, 60)).toBe(0);
   });
 });
 

@@ -11,9 +11,10 @@ const isContent = (type: string): type is ContentType => type in CONTENT;
 
 export const onAi = {
   "ai.moderation_result": {
+    when: ({ flagged }) => flagged,
     handle: async ({ payload }, tx) => {
-      const { subject, revision, flagged, categories } = payload;
-      if (!flagged || !isContent(subject.type)) return;
+      const { subject, revision, categories } = payload;
+      if (!isContent(subject.type)) return;
       const doc = await loadContent(tx, subject.type, subject.id);
       if (
         doc?.revision !== revision ||
@@ -26,9 +27,9 @@ export const onAi = {
     ...SLOW,
   },
   "ai.summary_ready": {
+    when: ({ subject }) => subject.type === "post",
     handle: async ({ payload }, tx) => {
       const { subject, revision, summary, sources, provider, model } = payload;
-      if (subject.type !== "post") return;
       const post = await loadContent(tx, "post", subject.id);
       if (post?.revision !== revision || post.status === "removed") return;
       // One of the summarised texts may have been removed in the meantime.

@@ -40,9 +40,9 @@ async function hideReview(tx: MarketTx, _id: string): Promise<void> {
 export const onModerationResult = {
   /** Applies AI results, which can hide a text until a manager decides. */
   "ai.moderation_result": {
+    when: ({ flagged }) => flagged,
     handle: async ({ payload }, tx) => {
-      const { subject, revision, flagged } = payload;
-      if (!flagged) return;
+      const { subject, revision } = payload;
       if (subject.type === "listing") await hideListing(tx, subject.id, revision);
       if (subject.type === "review") await hideReview(tx, subject.id);
     },

@@ -22,6 +22,7 @@ const add = onTogether<Streamed, "stream">(
 
 export const onChange = {
   ...tableOf(CHANGES, () => add),
+  "notification.sent": { ...add, when: ({ channel }) => channel === "in_app" },
   "resident.verified": add,
   "resident.unverified": add,
   "user.role_changed": add,

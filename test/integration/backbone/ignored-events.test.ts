@@ -1,0 +1,88 @@
+import { afterAll, describe, expect, it } from "@jest/globals";
+import { INBOX, type InboxEntry } from "../../../mixins/idempotency/inbox.ts";
+import { HOUR_MS } from "../../../mixins/kit/clock.ts";
+import { publicationTimes } from "../../../mixins/outbox/receipts.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
+import {
+  consumerContract,
+  consumerService,
+  handler,
+  type LooseTx,
+  type ProbeHandle,
+  type ProbePayload,
+  producer,
+  producerService,
+} from "../../../proof/world/probe-domain.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { relay } from "../../../services/relay/contract.ts";
+import relayService from "../../../services/relay/relay.service.ts";
+
+const PREFETCH = 4;
+const handled: number[] = [];
+const note: ProbeHandle = async ({ payload }) => void handled.push(payload.n);
+const when = ({ mode }: ProbePayload): boolean => {
+  if (mode === "breaks") throw new TypeError("a mistake in the condition");
+  return mode !== "foreign";
+};
+const handlers = [
+  handler(note, { when }),
+  handler(note, { pattern: "ticket.closed", lingerMs: HOUR_MS }),
+];
+const world = await createWorld({ CONSUMER_PREFETCH: PREFETCH });
+afterAll(world.dispose);
+const { backbone } = await world.startBroker({
+  contracts: [producer, relay, consumerContract("search", ["ticket.*"])],
+  services: [
+    producerService(),
+    relayService,
+    consumerService("search", handlers, ["ticket.*"]),
+  ],
+});
+
+const publish = (eventType: string, payload: ProbePayload): Promise<string> =>
+  backbone
+    .store("tickets", { actorId: "system:test" })
+    .inTransaction(async (tx) => (tx as unknown as LooseTx).publish(eventType, payload));
+
+async function resultOf(eventId: string): Promise<InboxEntry["result"]> {
+  const inbox = backbone.database("search").collection<InboxEntry>(INBOX);
+  return (await waitFor(() => inbox.findOne({ eventId }), { message: "the inbox entry" }))
+    .result;
+}
+
+describe("a handler with a condition", () => {
+  it("runs for the events it selects; the others are in the inbox as ignored", async () => {
+    expect(
+      await resultOf(await publish("ticket.created", { n: 1, mode: "foreign" })),
+    ).toBe("ignored");
+    expect(await resultOf(await publish("ticket.created", { n: 2 }))).toBe("handled");
+    expect(handled).toEqual([2]);
+  });
+
+  it("runs if the condition throws", async () => {
+    expect(
+      await resultOf(await publish("ticket.created", { n: 3, mode: "breaks" })),
+    ).toBe("handled");
+  });
+});
+
+describe("an event that waits for others to share its transaction", () => {
+  it("does not hold up an urgent one that arrives after it", async () => {
+    const patient = await publish("ticket.closed", { n: 4 });
+    const tickets = backbone.database("tickets");
+    await waitFor(async () => (await publicationTimes(tickets, [patient])).size > 0, {
+      message: "the first event's publication",
+    });
+    await resultOf(await publish("ticket.created", { n: 5 }));
+    expect(handled.slice(-2)).toEqual([4, 5]);
+  });
+
+  it("stops waiting when the prefetch permits no more of them", async () => {
+    const eventIds = await Promise.all(
+      Array.from({ length: PREFETCH }, () => publish("ticket.closed", { n: 6 })),
+    );
+    expect(await Promise.all(eventIds.map(resultOf))).toEqual(
+      Array(PREFETCH).fill("handled"),
+    );
+  });
+});
