@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { create, type Font } from "fontkit";
+import { lazy } from "../kit/lazy.ts";
 
 export interface Fonts {
   regular: Font;
@@ -12,7 +13,6 @@ export interface Fonts {
 }
 
 const { resolve } = createRequire(import.meta.url);
-let fonts: Fonts | undefined;
 
 /** @param file in a package, such as `dejavu-fonts-ttf/ttf/DejaVuSans.ttf` */
 export function loadFont(file: string): Font {
@@ -21,10 +21,7 @@ export function loadFont(file: string): Font {
   return font;
 }
 
-export function loadFonts(): Fonts {
-  fonts ??= {
-    regular: loadFont("dejavu-fonts-ttf/ttf/DejaVuSans.ttf"),
-    bold: loadFont("dejavu-fonts-ttf/ttf/DejaVuSans-Bold.ttf"),
-  };
-  return fonts;
-}
+export const loadFonts = lazy<Fonts>(() => ({
+  regular: loadFont("dejavu-fonts-ttf/ttf/DejaVuSans.ttf"),
+  bold: loadFont("dejavu-fonts-ttf/ttf/DejaVuSans-Bold.ttf"),
+}));

@@ -1,8 +1,8 @@
 /** Which font prints which part of a line, and in which order. */
-import { createRequire } from "node:module";
 import anyAscii from "any-ascii";
 import type { Bidi } from "bidi-js";
 import type { Font } from "fontkit";
+import { requirePackage } from "../kit/lazy.ts";
 import { covers, fontFor } from "./more-fonts.ts";
 
 export interface Run {
@@ -11,7 +11,7 @@ export interface Run {
 }
 
 /** Its types describe an ES module, but Node loads CommonJS. */
-const bidi: Bidi = createRequire(import.meta.url)("bidi-js")();
+const bidi = requirePackage<() => Bidi>("bidi-js")();
 /** Characters as people see them: an accent belongs to its letter. */
 const characters = new Intl.Segmenter(undefined, { granularity: "grapheme" });
 

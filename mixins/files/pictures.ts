@@ -1,10 +1,15 @@
 /** Resizes pictures, and removes the metadata that cameras store, such as time and place (sharp, libvips). */
-import sharp, { type Metadata, type Sharp } from "sharp";
+import type { Metadata, Sharp } from "sharp";
+import { lazy, requirePackage } from "../kit/lazy.ts";
 import { PictureUnreadableError } from "./errors.ts";
 
-// Leaves CPU and memory for the service: one thread, no cache.
-sharp.concurrency(1);
-sharp.cache(false);
+const loadSharp = lazy(() => {
+  const sharp = requirePackage<typeof import("sharp").default>("sharp");
+  // One thread and no cache leave CPU and memory for the service.
+  sharp.concurrency(1);
+  sharp.cache(false);
+  return sharp;
+});
 
 export interface Box {
   width: number;
@@ -16,7 +21,7 @@ const MOST_PIXELS = 100_000_000;
 
 /** Applies the camera's orientation, because the metadata are removed later. */
 const open = (content: Buffer): Sharp =>
-  sharp(content, { limitInputPixels: MOST_PIXELS, failOn: "error" }).autoOrient();
+  loadSharp()(content, { limitInputPixels: MOST_PIXELS, failOn: "error" }).autoOrient();
 
 /**
  * Reduces a picture to a maximum size; smaller ones are not enlarged. @param fit `cover` fills the box and crops the
@@ -55,7 +60,7 @@ function held(orientation: number): Buffer {
 
 /** Reads the header only, so even huge pictures are not decompressed. */
 const metadataOf = (content: Buffer): Promise<Metadata> =>
-  sharp(content, { limitInputPixels: false }).metadata();
+  loadSharp()(content, { limitInputPixels: false }).metadata();
 
 /**
  * Overwrites the metadata in place, so that the picture data do not move.

@@ -1,5 +1,5 @@
 /** Currencies that can be used for payments (ISO 4217), and their number of decimal digits. */
-import { createRequire } from "node:module";
+import { lazy, requirePackage } from "./lazy.ts";
 
 /** Codes that begin with X stand for metals, funds and tests, except these. */
 const MONEY_WITH_X = ["XAF", "XCD", "XOF", "XPF"];
@@ -10,22 +10,17 @@ interface Listed {
   codes(): string[];
   code(code: string): { digits: number };
 }
-let known: ReadonlyMap<string, number> | undefined;
 
-/** Loaded on first use. */
-function digits(): ReadonlyMap<string, number> {
-  if (!known) {
-    const listed = createRequire(import.meta.url)("currency-codes") as Listed;
-    const codes = listed.codes().filter((code) => !code.startsWith("X"));
-    known = new Map([
-      ...[...codes, ...MONEY_WITH_X].map(
-        (code) => [code, listed.code(code).digits] as const,
-      ),
-      ...NEWER,
-    ]);
-  }
-  return known;
-}
+const digits = lazy((): ReadonlyMap<string, number> => {
+  const listed = requirePackage<Listed>("currency-codes");
+  const codes = listed.codes().filter((code) => !code.startsWith("X"));
+  return new Map([
+    ...[...codes, ...MONEY_WITH_X].map(
+      (code) => [code, listed.code(code).digits] as const,
+    ),
+    ...NEWER,
+  ]);
+});
 
 export const currencyFault = (code: string): string | undefined =>
   digits().has(code) ? undefined : "must be a currency code (ISO 4217), such as EUR";

@@ -1,21 +1,14 @@
 /** Time zones by their IANA names. */
-import { createRequire } from "node:module";
-
-let known: ReadonlyMap<string, string> | undefined;
+import { lazy, requirePackage } from "./lazy.ts";
 
 /**
  * Zones and links by name in lower case, loaded on first use. Intl alone is not sufficient: it accepts offsets and
  * names known only to ICU, and returns outdated names.
  */
-function ianaNames(): ReadonlyMap<string, string> {
-  if (!known) {
-    const { zones } = createRequire(import.meta.url)("tzdata") as {
-      zones: Record<string, unknown>;
-    };
-    known = new Map(Object.keys(zones).map((name) => [name.toLowerCase(), name]));
-  }
-  return known;
-}
+const ianaNames = lazy(() => {
+  const { zones } = requirePackage<{ zones: object }>("tzdata");
+  return new Map(Object.keys(zones).map((name) => [name.toLowerCase(), name]));
+});
 
 /** Intl and luxon must support it. This excludes the placeholder "Factory" and zones newer than Node. */
 function isComputable(timeZone: string): boolean {

@@ -2,9 +2,9 @@
  * An issued invoice for machines: EN 16931 in the syntax of UBL 2.1. The order of the elements is the standard's. Pure.
  */
 import { DateTime } from "luxon";
-import { create } from "xmlbuilder2";
 import { exponentOf } from "../../../mixins/kit/currency.ts";
 import { decimal } from "../../../mixins/kit/money.ts";
+import { xmlOf } from "../xml.ts";
 import { pointed } from "./decimals.ts";
 import { type InvoiceDoc, type Party, type PricedLine, restOf } from "./model.ts";
 import { WORDS } from "./pdf/words.ts";
@@ -81,9 +81,7 @@ export function ublOf(invoice: InvoiceDoc, timeZone: string): string {
       lineOf(line, index, isInvoice, amount),
     ),
   };
-  return create({ version: "1.0", encoding: "UTF-8" }, { [name]: present(content) }).end({
-    prettyPrint: true,
-  });
+  return xmlOf({ [name]: present(content) });
 }
 
 /** @param id by which the buyer knows the seller, also where there is no tax id */

@@ -1,7 +1,7 @@
 /** A payout run as a file that banks take: credit transfers of SEPA, pain.001.001.09 of ISO 20022. Pure. */
-import { create } from "xmlbuilder2";
 import { excerpt } from "../../../mixins/kit/excerpt.ts";
 import { decimal } from "../../../mixins/kit/money.ts";
+import { xmlOf } from "../xml.ts";
 import { NotSepaError } from "./errors.ts";
 import type { Payout, RunDoc } from "./run.ts";
 
@@ -51,7 +51,5 @@ export function painOf(run: RunDoc): string {
       },
     },
   };
-  return create({ version: "1.0", encoding: "UTF-8" }, { Document: content }).end({
-    prettyPrint: true,
-  });
+  return xmlOf({ Document: content });
 }

@@ -1,7 +1,8 @@
 /** Stripe by its own SDK: PaymentIntents, which the payer confirms with Stripe's form in the client. */
-import Stripe from "stripe";
+import type Stripe from "stripe";
 import { exponentOf } from "../../../../mixins/kit/currency.ts";
 import { isId } from "../../../../mixins/kit/ids.ts";
+import { lazy, requirePackage } from "../../../../mixins/kit/lazy.ts";
 import { shareOf } from "../../money.ts";
 import {
   ProviderRefusedError,
@@ -43,6 +44,8 @@ export function fromStripe(amount: number, currency: string): number {
   return more >= 0 ? shareOf(amount, 1, 10 ** more) : amount * 10 ** -more;
 }
 
+const sdk = lazy(() => requirePackage<typeof Stripe>("stripe"));
+
 const STATUS: Readonly<Partial<Record<Stripe.PaymentIntent.Status, Seen["status"]>>> = {
   processing: "processing",
   succeeded: "succeeded",
@@ -64,7 +67,7 @@ export function stripeProvider({
   url,
 }: StripeSettings): PaymentProvider {
   const { protocol, hostname, port } = new URL(url);
-  const stripe = new Stripe(secretKey, {
+  const stripe = new (sdk())(secretKey, {
     host: hostname,
     protocol: protocol === "http:" ? "http" : "https",
     ...(port !== "" && { port }),
@@ -170,18 +173,16 @@ function seenRefund({ id, status, failure_reason }: Stripe.Refund): SeenRefund {
   return { ref: id, status: "pending", failure: null };
 }
 
-const { errors } = Stripe;
-
 /** Stripe's errors as ours. Wrong keys are ours to mend: what waits for that is not lost. */
 async function asked<T>(answer: Promise<T>): Promise<T> {
   try {
     return await answer;
   } catch (error) {
     const isRefusal =
-      error instanceof errors.StripeInvalidRequestError ||
-      error instanceof errors.StripeCardError;
+      error instanceof sdk().errors.StripeInvalidRequestError ||
+      error instanceof sdk().errors.StripeCardError;
     if (isRefusal) throw new ProviderRefusedError(error.message);
-    throw error instanceof errors.StripeError ? providerAway("stripe") : error;
+    throw error instanceof sdk().errors.StripeError ? providerAway("stripe") : error;
   }
 }
 
@@ -205,7 +206,7 @@ function verified(
         now.getTime(),
       );
     } catch (error) {
-      if (!(error instanceof errors.StripeSignatureVerificationError))
+      if (!(error instanceof sdk().errors.StripeSignatureVerificationError))
         throw new WebhookRefusedError("malformed");
       if (why !== "old") why = reasonOf(error, signature);
     }
