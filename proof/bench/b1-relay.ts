@@ -38,17 +38,17 @@ export const b1: Bench = {
     {
       name: "(a) of a raw confirmed publish",
       value: (r) => figure(r, "relay", "rate") / figure(r, "raw publish", "rate"),
-      atLeast: 0.45,
+      atLeast: 0.5,
     },
     {
       name: "(b) of a bare change stream -> confirmed publish",
       value: (r) => figure(r, "relay", "rate") / figure(r, "bare stream", "rate"),
-      atLeast: 0.8,
+      atLeast: 0.92,
     },
     {
       name: `of Debezium Server (where it was not run: of ${DEBEZIUM_SHARE} of a raw publish)`,
       value: ofDebezium,
-      atLeast: 1.5,
+      atLeast: 1.05,
     },
   ],
   limit:

@@ -4,9 +4,10 @@ import { deskOf } from "../../services/tickets/desk/desk.ts";
 import { newTicket, type TicketDoc } from "../../services/tickets/model.ts";
 import { percentile } from "../world/figures.ts";
 import { Listener } from "../world/listener.ts";
-import { type Person, type Rest, startProduct } from "../world/product.ts";
+import type { Person, Rest } from "../world/product.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
 import { atSteadyRate, post } from "./lib/load.ts";
+import { startMeasuredNode } from "./lib/node.ts";
 import { figure } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
 
@@ -57,7 +58,8 @@ export const b14: Bench = {
     "Lists: names, validation of the answer and HTTP; MongoDB reads 20 documents off one index.",
   async open() {
     const world = await openWorld();
-    const { rest } = await startProduct(world);
+    const { rest, ready, stop } = await startMeasuredNode(world);
+    await ready();
     const admin = await rest.admin();
     const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Bench");
     const house = { buildingId, unitId, reporterId: manager.id };
@@ -71,7 +73,7 @@ export const b14: Bench = {
         { name: "import", measure: () => importHouse(rest, admin) },
         { name: "stream", measure: () => changes(rest, manager, unitId) },
       ],
-      close: () => world.dispose(),
+      close: () => stop().then(world.dispose),
     };
   },
 };

@@ -1,11 +1,13 @@
 import { newId } from "../../mixins/kit/ids.ts";
+import { startSandbox } from "../../sandbox/server.ts";
 import { signatureOf } from "../../sandbox/webhooks.ts";
 import { openCourt } from "../world/court.ts";
 import { percentile } from "../world/figures.ts";
-import { SECRET, startTill } from "../world/paying.ts";
+import { paidAt, SECRET, tillOf, webhooksOf } from "../world/paying.ts";
 import { waitFor } from "../world/waits.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
 import { atSteadyRate } from "./lib/load.ts";
+import { startMeasuredNode } from "./lib/node.ts";
 import { figure } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
 
@@ -31,7 +33,14 @@ export const b15: Bench = {
     "Four events one after the other, each with its transaction, and the PDF of the invoice.",
   async open() {
     const world = await openWorld();
-    const till = await startTill(world);
+    const sandbox = await startSandbox({ secret: SECRET });
+    const node = await startMeasuredNode(world, {
+      ...paidAt(sandbox),
+      NODE_ENV: "development",
+    });
+    await node.ready();
+    sandbox.webhooks.url = webhooksOf(node.rest);
+    const till = tillOf(node.rest);
     const house = await openCourt(till);
     const ann = await house.moveIn("Ann");
     const [billing, booking] = ["billing", "booking"].map((name) =>
@@ -48,11 +57,9 @@ export const b15: Bench = {
         const data = { payment: `pay_${newId()}`, reference: newId() };
         const now = new Date();
         const body = JSON.stringify({
-          ...{
-            id: `evt_${newId()}`,
-            type: "payment.succeeded",
-            createdAt: now.toISOString(),
-          },
+          id: `evt_${newId()}`,
+          type: "payment.succeeded",
+          createdAt: now.toISOString(),
           data,
         });
         const headers = {
@@ -60,7 +67,7 @@ export const b15: Bench = {
           "sandbox-signature": signatureOf(body, SECRET, now),
         };
         const since = performance.now();
-        const { status } = await fetch(till.sandbox.webhooks.url, {
+        const { status } = await fetch(sandbox.webhooks.url, {
           method: "POST",
           headers,
           body,
@@ -81,16 +88,16 @@ export const b15: Bench = {
           payUrl: await till.confirm(ann, (await till.paymentOf(ann, id)).id),
         });
       }
-      const paidAt = new Map<string, number>();
+      const paidSince = new Map<string, number>();
       const times: number[] = [];
       const paying = atSteadyRate(BOOKINGS_A_SECOND, SECONDS, async () => {
         const next = waiting.shift();
         if (!next) return;
-        paidAt.set(next.id, performance.now());
+        paidSince.set(next.id, performance.now());
         await till.pay(next.payUrl);
       });
       const areDone = async (): Promise<boolean> => {
-        const ids = [...paidAt.keys()];
+        const ids = [...paidSince.keys()];
         const invoiced = await billing
           ?.collection("invoices")
           .distinct("subject.id", { "subject.id": { $in: ids } });
@@ -99,8 +106,8 @@ export const b15: Bench = {
           ?.collection("bookings")
           .find(confirmed, { projection: { _id: 1 } })
           .toArray()) ?? []) {
-          times.push(performance.now() - (paidAt.get(String(_id)) ?? 0));
-          paidAt.delete(String(_id));
+          times.push(performance.now() - (paidSince.get(String(_id)) ?? 0));
+          paidSince.delete(String(_id));
         }
         return times.length === BOOKINGS_A_SECOND * SECONDS;
       };
@@ -120,7 +127,8 @@ export const b15: Bench = {
         { name: "booking", measure: bookings },
       ],
       close: async () => {
-        await till.close();
+        await node.stop();
+        await sandbox.close();
         await world.dispose();
       },
     };

@@ -104,8 +104,10 @@ export const b16: Bench = {
         const entries = Array.from({ length: ENTRIES_A_DAY }, (_, index) => {
           const buildingId = houses[index % BUILDINGS] ?? "";
           const lines = [
-            ...[debit(receivable(newId()), 300), credit(revenue(buildingId), 300)],
-            ...[debit(bank(buildingId), 200), credit(providerClearing("stripe"), 200)],
+            debit(receivable(newId()), 300),
+            credit(revenue(buildingId), 300),
+            debit(bank(buildingId), 200),
+            credit(providerClearing("stripe"), 200),
           ];
           const subject = { type: "booking" as const, id: newId() };
           return {

@@ -14,6 +14,8 @@ export const b17: Bench = {
   title: "scale: one service (search) on 1, 2 and 4 nodes that share its queue",
   units: {
     rate: "events/s",
+    p50: "ms at 200/s",
+    p99: "ms at 200/s",
     "node ms": "an event",
     "mongod ms": "an event",
     "RabbitMQ ms": "an event",

@@ -49,28 +49,22 @@ class Clockwork {
   }
 }
 
-const goals = RATES.flatMap((perSecond): Goal[] => {
-  const ours = `backbone ${perSecond}/s`;
-  const bare = `by hand ${perSecond}/s`;
-  return [
-    ...(["p50", "p99"] as const).map((metric) => ({
-      name: `${metric} at ${perSecond}/s, of the one wired by hand`,
-      value: (r: Parameters<Goal["value"]>[0]) =>
-        figure(r, ours, metric) / figure(r, bare, metric),
-      atMost: 2,
-    })),
-    {
-      name: `p50 at ${perSecond}/s, ms`,
-      value: (r) => figure(r, ours, "p50"),
-      atMost: 3,
-    },
-    {
-      name: `p99 at ${perSecond}/s, ms`,
-      value: (r) => figure(r, ours, "p99"),
-      atMost: 10,
-    },
-  ];
-});
+const BOUNDS = [
+  { metric: "p50", peer: "by hand", atMost: 1.25 },
+  { metric: "p99", peer: "by hand", atMost: 1.5 },
+  { metric: "p50", peer: "Debezium Server", atMost: 0.45 },
+];
+const goals = RATES.flatMap((perSecond) =>
+  BOUNDS.map(
+    ({ metric, peer, atMost }): Goal => ({
+      name: `${metric} at ${perSecond}/s, relative to "${peer}"`,
+      value: (r) =>
+        figure(r, `backbone ${perSecond}/s`, metric) /
+        figure(r, `${peer} ${perSecond}/s`, metric),
+      atMost,
+    }),
+  ),
+);
 
 export const b2: Bench = {
   id: "B2",

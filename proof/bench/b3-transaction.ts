@@ -19,7 +19,7 @@ export const b3: Bench = {
     {
       name: "of a driver transaction with two inserts",
       value: (r) => figure(r, "inTransaction", "rate") / figure(r, "driver", "rate"),
-      atLeast: 0.9,
+      atLeast: 0.95,
     },
   ],
   async open() {

@@ -24,12 +24,12 @@ export const b4: Bench = {
     {
       name: "one message to a transaction, of a bare consumer that does the same",
       value: (r) => figure(r, "consumer", "rate") / figure(r, "by hand", "rate"),
-      atLeast: 0.9,
+      atLeast: 0.95,
     },
     {
       name: "several messages to a transaction, of the bare one",
       value: (r) => figure(r, "consumer, batched", "rate") / figure(r, "by hand", "rate"),
-      atLeast: 2,
+      atLeast: 3,
     },
   ],
   async open() {

@@ -1,16 +1,13 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import autocannon from "autocannon";
 import { ServiceBroker, type ServiceSchema } from "moleculer";
 import ApiGateway from "moleculer-web";
 import type { Env } from "../../mixins/kit/env.ts";
 import { startProduct } from "../world/product.ts";
 import type { Bench, Figures, Variant } from "./lib/bench.ts";
+import { readAtFullSpeed, reportTicket } from "./lib/read-ticket.ts";
 import { figure } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
-
-const SECONDS = 4;
-const CONNECTIONS = 20;
 
 export const b5: Bench = {
   id: "B5",
@@ -21,7 +18,7 @@ export const b5: Bench = {
       name: "of a bare moleculer-web with the same read and no authentication",
       value: (r) =>
         figure(r, "product", "rate") / figure(r, "bare moleculer-web", "rate"),
-      atLeast: 0.7,
+      atLeast: 0.8,
     },
     {
       name: "processor time with every request traced, of the same without tracing",
@@ -40,7 +37,7 @@ export const b5: Bench = {
       { name: "product, traced", measure: () => load(traced.url, traced.headers) },
       {
         name: "bare moleculer-web",
-        measure: () => load(`${bare.url}/tickets/${plain.ticketId}`, {}),
+        measure: () => load(bare.url + plain.path, {}),
       },
     ];
     const close = async (): Promise<void> => {
@@ -56,20 +53,11 @@ export const b5: Bench = {
 async function startWithTicket(settings: Partial<Env>) {
   const world = await openWorld(settings);
   const { rest } = await startProduct(world);
-  const { unitId, manager } = await rest.newBuilding(await rest.admin(), "Bench");
-  const resident = await rest.newPerson(await rest.admin(), "Benita");
-  await rest.moveIn(resident, manager, unitId);
-  const ticket = {
-    unitId,
-    category: "plumbing",
-    title: "Leaking tap",
-    description: "It drips.",
-  };
-  const { body } = await rest.ok(201, rest.as(resident).post("/tickets", ticket));
+  const { path, headers } = await reportTicket(rest);
   return {
-    ticketId: body.id,
-    url: `${rest.url}/api/v1/tickets/${body.id}`,
-    headers: { authorization: `Bearer ${resident.token}` },
+    path,
+    url: rest.url + path,
+    headers,
     tickets: world.client.db(`${world.env.DB_PREFIX}_tickets`).collection("tickets"),
     dispose: world.dispose,
   };
@@ -90,13 +78,9 @@ async function startSink(): Promise<{ url: string; stop: () => Promise<void> }> 
 }
 
 async function load(url: string, headers: Record<string, string>): Promise<Figures> {
-  const run = () =>
-    autocannon({ url, headers, connections: CONNECTIONS, duration: SECONDS, workers: 1 });
   const before = process.cpuUsage();
-  const { requests, latency, non2xx, errors } = await run();
+  const { requests, latency } = await readAtFullSpeed(url, headers);
   const { user, system } = process.cpuUsage(before);
-  if (non2xx + errors > 0)
-    throw new Error(`${url}: ${non2xx} answers were no 2xx, ${errors} failed.`);
   /** Processor time of this process for a request, sending it included. */
   const processor = (user + system) / 1000 / requests.total;
   return { rate: requests.average, p99: latency.p99, processor };
@@ -122,7 +106,7 @@ async function startBare(
     settings: {
       port: 0,
       ip: "127.0.0.1",
-      routes: [{ aliases: { "GET /tickets/:id": "bare.get" } }],
+      routes: [{ aliases: { "GET /api/v1/tickets/:id": "bare.get" } }],
     },
   } as object as ServiceSchema);
   await broker.start();

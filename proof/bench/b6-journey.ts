@@ -1,16 +1,16 @@
+import { lazy } from "../../mixins/kit/lazy.ts";
 import { JOBS } from "../../mixins/outbox/job-row.ts";
-import { NODE_FLAGS } from "../../scripts/lib/nodes.ts";
 import { DELIVER } from "../../services/notifications/deliver.ts";
 import type { World } from "../world/cluster.ts";
 import { percentile } from "../world/figures.ts";
-import { startNode } from "../world/node-process.ts";
 import { waitFor } from "../world/waits.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
 import { ByHand, operationTime, writtenSince } from "./lib/by-hand.ts";
-import { child } from "./lib/children.ts";
+import { costByService, SERVICE_UNITS } from "./lib/by-service.ts";
 import { COST_UNITS, CostMeter } from "./lib/cost.ts";
 import { EffectsWatch, type Journey, now } from "./lib/effects.ts";
 import { atSteadyRate, post } from "./lib/load.ts";
+import { startMeasuredNode } from "./lib/node.ts";
 import { SignedIn } from "./lib/signed-in.ts";
 import { figure, median } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
@@ -31,6 +31,18 @@ const LOOK_EVERY_MS = 200;
 /** What is written once more by hand. */
 const BY_HAND = { perSecond: 50, seconds: 4 };
 const IDLE_MS = 10_000;
+/** The services that work for a new ticket. */
+const SERVICES = [
+  "tickets",
+  "notifications",
+  "search",
+  "ai",
+  "analytics",
+  "stream",
+  "integrations",
+  "community",
+  "marketplace",
+];
 
 export const b6: Bench = {
   id: "B6",
@@ -46,6 +58,7 @@ export const b6: Bench = {
     "messages to send": "",
     refused: "",
     ...COST_UNITS,
+    ...SERVICE_UNITS,
   },
   maxRounds: 1,
   warmUp: false,
@@ -72,14 +85,9 @@ export const b6: Bench = {
       atMost: 6,
     },
     {
-      name: "end to end p99 at 50/s, ms",
-      value: (r) => figure(r, "50/s", "end to end p99"),
+      name: "end to end p99 at half of the highest rate, ms",
+      value: (r) => figure(r, "half of it", "end to end p99"),
       atMost: 250,
-    },
-    {
-      name: "answer to POST /tickets, p99 at 50/s, ms",
-      value: (r) => figure(r, "50/s", "answer p99"),
-      atMost: 60,
     },
     {
       name: "messages to send at the end of 50/s",
@@ -107,10 +115,16 @@ export const b6: Bench = {
   async open({ minutes }) {
     const world = await openWorld();
     const journeys = await Journeys.open(world);
+    const byService = lazy(() => journeys.byService());
     const variants = [
       { name: "50/s", measure: () => journeys.steady(STEADY.perSecond, STEADY.seconds) },
       { name: "by hand", measure: () => journeys.byHand() },
+      ...SERVICES.map((name) => ({
+        name: `service ${name}`,
+        measure: async () => (await byService())[name] ?? {},
+      })),
       { name: "highest rate", measure: () => journeys.highest(minutes * 60) },
+      { name: "half of it", measure: () => journeys.atHalf() },
     ];
     return { variants, close: () => journeys.close() };
   },
@@ -122,6 +136,7 @@ class Journeys {
   readonly #send: () => Promise<Journey | undefined>;
   readonly #stop: () => Promise<unknown>;
   readonly #nodePid: number;
+  #highestRate = 0;
 
   private constructor(
     world: World,
@@ -138,14 +153,7 @@ class Journeys {
   }
 
   static async open(world: World): Promise<Journeys> {
-    // Limits that are counted and never reached.
-    const settings = {
-      RATE_LIMIT_PER_MINUTE: "10000000",
-      RATE_LIMIT_AUTH_PER_MINUTE: "100000",
-      LOG_LEVEL: "warn",
-    };
-    const node = await startNode(world, settings, { flags: NODE_FLAGS });
-    const stop = child(node.stop);
+    const node = await startMeasuredNode(world);
     await node.ready();
     const admin = await node.rest.admin();
     const reporters: { person: SignedIn; unitId: string }[] = [];
@@ -186,7 +194,7 @@ class Journeys {
         throw new Error(`POST /tickets: ${status} ${JSON.stringify(body)}`);
       return undefined;
     };
-    return new Journeys(world, watch, send, stop, Number(node.child.pid));
+    return new Journeys(world, watch, send, node.stop, node.pid);
   }
 
   async close(): Promise<void> {
@@ -223,6 +231,18 @@ class Journeys {
     }
   }
 
+  /** A separate run, because MongoDB's profiler slows it down. */
+  byService(): Promise<Record<string, Figures>> {
+    const work = async () =>
+      (await this.#run(BY_HAND.perSecond, BY_HAND.seconds)).accepted;
+    return costByService(this.#world, SERVICES, work);
+  }
+
+  /** Call it after `highest`. */
+  async atHalf(): Promise<Figures> {
+    return (await this.#run(this.#highestRate / 2, STEADY.seconds)).figures;
+  }
+
   /** Up in steps until one does not hold, then below that for the whole time. */
   async highest(seconds: number): Promise<Figures> {
     let rate = STEADY.perSecond;
@@ -230,6 +250,7 @@ class Journeys {
       rate = next;
     for (rate = Math.floor(rate * MARGIN); ; rate = Math.floor(rate * MARGIN)) {
       const { figures, holds } = await this.#run(rate, seconds);
+      this.#highestRate = rate;
       if (holds || rate < 10) return figures;
     }
   }

@@ -19,12 +19,12 @@ export const b8: Bench = {
     {
       name: "start to ready, servers up, s",
       value: (r) => figure(r, "npm start", "start"),
-      atMost: 8,
+      atMost: 4,
     },
     {
       name: "RSS of the idle node, MB",
       value: (r) => figure(r, "npm start", "rss"),
-      atMost: 250,
+      atMost: 200,
     },
   ],
   async open() {

@@ -30,6 +30,7 @@ import { b14 } from "./b14-first-day.ts";
 import { b15 } from "./b15-money.ts";
 import { b16 } from "./b16-books.ts";
 import { b17 } from "./b17-scale.ts";
+import { b18 } from "./b18-gateways.ts";
 import type { Bench } from "./lib/bench.ts";
 import { busyRemark, serverVersions } from "./lib/machine.ts";
 import { readArguments } from "./lib/options.ts";
@@ -54,6 +55,7 @@ const benches: readonly Bench[] = [
   b15,
   b16,
   b17,
+  b18,
 ];
 
 run(async () => {

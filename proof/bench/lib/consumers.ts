@@ -3,11 +3,12 @@ import amqp from "amqplib";
 import { messageOf } from "../../../mixins/amqp/message.ts";
 import { queueOf } from "../../../mixins/amqp/names.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
-import { startNode } from "../../world/node-process.ts";
+import { percentile } from "../../world/figures.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Figures } from "./bench.ts";
-import { child } from "./children.ts";
 import { CostMeter } from "./cost.ts";
+import { atSteadyRate } from "./load.ts";
+import { startMeasuredNode } from "./node.ts";
 import { RawPublisher } from "./raw-publish.ts";
 import { outboxRows } from "./rows.ts";
 import { openWorld } from "./world.ts";
@@ -15,6 +16,7 @@ import { openWorld } from "./world.ts";
 const MESSAGES = 10_000;
 /** For each process: a fresh one is still being compiled for its first seconds. */
 const WARM_UP = 3_000;
+const STEADY = { perSecond: 200, seconds: 4 };
 
 export interface ConsumerLab {
   drain: (processes: number) => Promise<Figures>;
@@ -28,12 +30,10 @@ const payload = (n: number): object => ({
   buildingId: newId(),
   unitId: newId(),
   reporterId: newId(),
-  ...{
-    category: "plumbing",
-    priority: "normal",
-    title: "Leaking tap",
-    description: `Tap ${n} drips, day and night.`,
-  },
+  category: "plumbing",
+  priority: "normal",
+  title: "Leaking tap",
+  description: `Tap ${n} drips, day and night.`,
   version: 1,
   dueAt: null,
 });
@@ -45,11 +45,34 @@ export async function openConsumers(): Promise<ConsumerLab> {
   const connection = await amqp.connect(env.AMQP_URL, { noDelay: true });
   const channel = await connection.createConfirmChannel();
   const queue = queueOf("search");
-  /** @returns how many a second */
-  const consume = async (count: number): Promise<number> => {
-    const messages = outboxRows(count, { version: "v2", payload }).map((row) =>
+  const messagesOf = (count: number) =>
+    outboxRows(count, { version: "v2", payload }).map((row) =>
       messageOf({ ...row, target: { queue, headers: {} } }),
     );
+  /** From publishing an event to the commit of its effect, at a rate that one node holds easily. */
+  const latency = async (): Promise<Figures> => {
+    const publisher = new RawPublisher(channel, 1_000);
+    const sentAt = new Map<unknown, number>();
+    const commits = inbox.watch();
+    await commits.tryNext();
+    await atSteadyRate(STEADY.perSecond, STEADY.seconds, async () => {
+      for (const message of messagesOf(1)) {
+        sentAt.set(message.options.messageId, Date.now());
+        await publisher.publish(message);
+      }
+    });
+    const times: number[] = [];
+    for await (const change of commits) {
+      if (change.operationType !== "insert") continue;
+      const since = sentAt.get(change.fullDocument.eventId);
+      if (since) times.push(Number(change.wallTime) - since);
+      if (times.length === sentAt.size) break;
+    }
+    return { p50: percentile(times, 0.5), p99: percentile(times, 0.99) };
+  };
+  /** @returns how many a second */
+  const consume = async (count: number): Promise<number> => {
+    const messages = messagesOf(count);
     const before = await inbox.countDocuments({});
     const publisher = new RawPublisher(channel, 1_000);
     const since = performance.now();
@@ -66,33 +89,32 @@ export async function openConsumers(): Promise<ConsumerLab> {
   const drain = async (processes: number): Promise<Figures> => {
     const nodes = await Promise.all(
       Array.from({ length: processes }, (_, index) =>
-        startNode(world, {
+        startMeasuredNode(world, {
           SERVICES: "search",
-          LOG_LEVEL: "warn",
           NODE_ID: `${env.DB_PREFIX}-${index}`,
         }),
       ),
     );
-    const stops = nodes.map((node) => child(node.stop));
     try {
       await waitFor(() => isEachThere(processes), {
         deadlineMs: 120_000,
         message: `${processes} consumers of ${queue}`,
       });
       await consume(WARM_UP * processes);
-      const meter = new CostMeter(client, ...nodes.map((node) => Number(node.child.pid)));
+      const meter = new CostMeter(client, ...nodes.map(({ pid }) => pid));
       const { result: rate, cost } = await meter.of(
         () => consume(MESSAGES),
         () => MESSAGES,
       );
       return {
         rate,
+        ...(await latency()),
         "node ms": cost["node ms"],
         "mongod ms": cost["mongod ms"],
         "RabbitMQ ms": cost["RabbitMQ ms"],
       };
     } finally {
-      await Promise.all(stops.map((stop) => stop()));
+      await Promise.all(nodes.map(({ stop }) => stop()));
     }
   };
   const close = async (): Promise<void> => {

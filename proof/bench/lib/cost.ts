@@ -31,7 +31,7 @@ const TICK_MS = 10;
 const COUNTED_AFTER_MS = 6_000;
 
 /** User and system time of a process with all its threads, milliseconds. */
-function processorMs(pid: number): number {
+export function processorMs(pid: number): number {
   const text = readFileSync(`/proc/${pid}/stat`, "utf8");
   // The name may hold spaces and parentheses: the third field follows the last one.
   const fields = text.slice(text.lastIndexOf(")") + 2).split(" ");

@@ -1,0 +1,84 @@
+/** The second part of `npm run scale`; docs/scaling.md explains the result. */
+import { allServices } from "../world/product.ts";
+import { TcpProxy } from "../world/proxy.ts";
+import type { Bench, Figures } from "./lib/bench.ts";
+import { CostMeter, processorMs } from "./lib/cost.ts";
+import { startMeasuredNode } from "./lib/node.ts";
+import { readAtFullSpeed, reportTicket } from "./lib/read-ticket.ts";
+import { figure } from "./lib/summary.ts";
+import { openWorld } from "./lib/world.ts";
+
+export const b18: Bench = {
+  id: "B18",
+  title:
+    "scale: GET one ticket through a balancer and 1 or 2 gateways; the services run on another node",
+  units: {
+    rate: "requests/s",
+    p50: "ms",
+    p99: "ms",
+    "gateway ms": "a request",
+    "node ms": "a request",
+    "mongod ms": "a request",
+    "RabbitMQ ms": "a request",
+  },
+  maxRounds: 3,
+  goals: [
+    {
+      name: "processor time of the gateways for a request, 2 gateways, of 1",
+      value: (r) =>
+        figure(r, "2 gateways", "gateway ms") / figure(r, "1 gateway", "gateway ms"),
+      atMost: 1.5,
+    },
+  ],
+  async open() {
+    const world = await openWorld();
+    const start = (NODE_ID: string, services: readonly string[]) =>
+      startMeasuredNode(world, { NODE_ID, SERVICES: services.join(",") });
+    const node = await start(
+      "services",
+      allServices.filter((name) => name !== "gateway"),
+    );
+    const first = await start("gateway-1", ["gateway"]);
+    const second = await start("gateway-2", ["gateway"]);
+    await Promise.all([first.ready(), second.ready()]);
+    const { path, headers } = await reportTicket(first.rest);
+
+    async function through(gateways: readonly (typeof first)[]): Promise<Figures> {
+      const balancer = await TcpProxy.to(
+        gateways.map(({ rest }) => ({
+          host: "127.0.0.1",
+          port: Number(new URL(rest.url).port),
+        })),
+      );
+      const gatewayMs = () =>
+        gateways.reduce((sum, { pid }) => sum + processorMs(pid), 0);
+      const before = gatewayMs();
+      const { result, cost } = await new CostMeter(world.client, node.pid)
+        .of(
+          () => readAtFullSpeed(balancer.through(first.rest.url + path), headers),
+          ({ requests }) => requests.total,
+        )
+        .finally(() => balancer.close());
+      return {
+        rate: result.requests.average,
+        p50: result.latency.p50,
+        p99: result.latency.p99,
+        "gateway ms": (gatewayMs() - before) / result.requests.total,
+        "node ms": cost["node ms"],
+        "mongod ms": cost["mongod ms"],
+        "RabbitMQ ms": cost["RabbitMQ ms"],
+      };
+    }
+
+    return {
+      variants: [
+        { name: "1 gateway", measure: () => through([first]) },
+        { name: "2 gateways", measure: () => through([first, second]) },
+      ],
+      close: async () => {
+        await Promise.all([first, second, node].map(({ stop }) => stop()));
+        await world.dispose();
+      },
+    };
+  },
+};
