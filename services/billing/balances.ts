@@ -1,6 +1,6 @@
 /**
- * What the ledger's accounts come to, by building, each day and all in all: a projection that is written with every entry.
- * Those who post at the same moment would wait for one document of a busy account, so its sum is spread over a few.
+ * Account balances per building, daily and all-time: a projection updated with every ledger entry. Each balance is
+ * sharded over several documents, so that concurrent postings to a busy account don't contend for one.
  */
 import type { Db } from "mongodb";
 import { WITHOUT_DEADLINE } from "../../mixins/mongo/client.ts";
@@ -15,15 +15,15 @@ export interface BalanceDoc {
   /** `{building}/{account}/{currency}/{day}/{slot}` */
   _id: string;
   buildingId: string;
-  /** Receivables and payables of all persons are one each. */
+  /** Per-person accounts are grouped as `receivable` and `payable`. */
   account: string;
   currency: string;
-  /** `YYYY-MM-DD`, UTC; `ALWAYS`: of all days. */
+  /** `YYYY-MM-DD` in UTC, or `ALWAYS` for the all-time balance. */
   day: string;
   amount: number;
 }
 
-/** Less than any day. */
+/** The `day` of an all-time balance. It sorts before every date. */
 export const ALWAYS = "";
 
 export const dayOf = (at: Date): string => at.toISOString().slice(0, 10);
@@ -34,7 +34,7 @@ export interface Posted {
   lines: readonly Line[];
 }
 
-/** One write, however many they are. */
+/** Adds any number of entries in one bulk write. */
 export async function addToBalances(
   tx: Tx<"billing">,
   posted: readonly Posted[],
@@ -77,7 +77,7 @@ export async function ensureBalanceIndexes(db: Db): Promise<void> {
     await balances.aggregate(SUMMED_UP, WITHOUT_DEADLINE).toArray();
 }
 
-/** Balances from before there were those of all days. */
+/** Backfills all-time balances in a database that has only daily ones. */
 const SUMMED_UP = [
   {
     $group: {

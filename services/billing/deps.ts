@@ -1,4 +1,4 @@
-/** What the parts of billing need beside their context; one set a broker. */
+/** Dependencies shared by the parts of billing, created once per broker. */
 import type { ServiceBroker } from "moleculer";
 import type { Clock } from "../../mixins/kit/clock.ts";
 import type { Metrics } from "../../mixins/metrics/metrics.ts";
@@ -9,7 +9,7 @@ import { sandboxProvider } from "./payments/providers/sandbox.ts";
 import { stripeProvider } from "./payments/providers/stripe.ts";
 
 export interface BillingDeps {
-  /** New payments go there. @throws PaymentsOffError */
+  /** The provider for new payments. @throws PaymentsOffError */
   provider: () => PaymentProvider;
   /** The provider with which a payment was begun. @throws PaymentsOffError */
   providerOf: (name: ProviderName) => PaymentProvider;

@@ -11,7 +11,7 @@ import type { Subject } from "./payments/model.ts";
 
 export const POSTINGS = "postings";
 
-/** What money was about; a transfer, until somebody knows what it has paid. */
+/** The subject of an entry. It is the bank transfer itself until that is matched to an invoice. */
 export interface About {
   type: Subject["type"] | "transfer";
   id: string;
@@ -26,10 +26,10 @@ export interface PostingDoc {
   currency: string;
   buildingId: string;
   at: Date;
-  /** What has happened, once: `payment.succeeded/{id}`. */
+  /** The idempotency key, which names the business event: `payment.succeeded/{id}`. */
   cause: string;
   subject: About;
-  /** The request that it all began with. */
+  /** Identifies the originating request. */
   correlationId: string | null;
 }
 
@@ -52,7 +52,7 @@ export const credit = (account: Account, amount: number): Line => ({
   amount: -amount,
 });
 
-/** 500: a mistake of the programmer, found before anything is written. */
+/** A programming error (500), detected before anything is written. */
 export class UnbalancedEntryError extends Error {
   constructor(cause: string, sum: number) {
     super(`The entry ${cause} adds up to ${sum}, not to 0.`);
@@ -60,7 +60,7 @@ export class UnbalancedEntryError extends Error {
   }
 }
 
-/** Pure: one line an account, none of 0. @throws UnbalancedEntryError, RangeError for what is no whole number */
+/** Merges lines per account and drops zero amounts. Pure. @throws UnbalancedEntryError, RangeError for a non-integer */
 export function balanced({ cause, lines }: Pick<Entry, "cause" | "lines">): Line[] {
   const sums = new Map<Account, number>();
   for (const { account, amount } of lines) {
@@ -79,7 +79,7 @@ export function balanced({ cause, lines }: Pick<Entry, "cause" | "lines">): Line
 export const postEntry = async (tx: Tx<"billing">, entry: Entry): Promise<boolean> =>
   (await postEntries(tx, [entry])) === 1;
 
-/** In as many steps as one. @returns how many were new */
+/** Posts any number of entries in as many round trips as one. @returns how many were new */
 export async function postEntries(
   tx: Tx<"billing">,
   entries: readonly Entry[],

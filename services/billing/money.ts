@@ -1,10 +1,10 @@
-/** Money: whole minor units. Whatever is divided is divided in integers, and nothing gets lost. Pure. */
-/** Most that one payment, price or line may come to, minor units. */
+/** Money arithmetic in integer minor units. Splitting an amount never loses a unit. Pure. */
+/** The maximum for one payment, price or line, in minor units. */
 export const MAX_AMOUNT = 99_999_999;
-/** Rates and shares are in basis points: 10,000 are the whole. */
+/** Rates and shares are in basis points: 10,000 is 100 %. */
 export const BASIS_POINTS = 10_000;
 
-/** `amount * part / whole`, halves away from zero. Exact: no floating point takes part. */
+/** `amount * part / whole`, rounded half away from zero, without floating point. */
 export function shareOf(amount: number, part: number, whole: number): number {
   const [a, p, w] = [BigInt(Math.abs(amount)), BigInt(part), BigInt(whole)];
   const share = Number((2n * a * p + w) / (2n * w));
@@ -12,9 +12,9 @@ export function shareOf(amount: number, part: number, whole: number): number {
 }
 
 /**
- * Splits by weights so that the parts add up to the whole: each gets its share rounded down, and what is left goes, one
- * minor unit each, to those with the largest remainders; of equal ones to the first.
- * @param weights whole numbers that are not all 0
+ * Splits an amount by the largest remainder method, so that the parts add up exactly. Each share is rounded down, and
+ * the leftover minor units go to the largest remainders; ties go to the first.
+ * @param weights integers, not all 0
  */
 export function split(amount: number, weights: readonly number[]): number[] {
   const whole = weights.reduce((sum, weight) => sum + BigInt(weight), 0n);
@@ -33,6 +33,6 @@ export function split(amount: number, weights: readonly number[]): number[] {
   return shares.map(({ share }) => Number(sign * share));
 }
 
-/** The tax that a gross amount holds. @param rate basis points: 1900 is 19 % */
+/** The tax included in a gross amount. @param rate basis points: 1900 is 19 % */
 export const taxWithin = (gross: number, rate: number): number =>
   shareOf(gross, rate, BASIS_POINTS + rate);

@@ -1,4 +1,4 @@
-/** What else happens in the transaction in which money comes or goes: each part of billing fills its own entry. */
+/** Hooks that let each part of billing join the transaction of a payment or refund. */
 import type { Db } from "mongodb";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { bookHooks } from "./books/on-paid.ts";
@@ -7,8 +7,8 @@ import type { PaymentDoc, RefundDoc } from "./payments/model.ts";
 import { payoutHooks } from "./payouts/on-paid.ts";
 
 /**
- * All of it is part of one transaction that may run several times. What is owed is `receivable` of the payer: the payment
- * has credited it before `paid` is called, and a refund has debited it before `refunded` is.
+ * Hooks run in one transaction, which may be retried. A payment has credited the payer's `receivable` before `paid` is
+ * called, and a refund has debited it before `refunded` is called.
  */
 export interface MoneyHooks {
   /** A payment has succeeded: the invoice is issued and settled. */
@@ -17,7 +17,7 @@ export interface MoneyHooks {
   refunded?: (tx: Tx<"billing">, payment: PaymentDoc, refund: RefundDoc) => Promise<void>;
   /** Somebody has deleted their account. */
   forgotten?: (tx: Tx<"billing">, userId: string) => Promise<void>;
-  /** What is kept of a person, for the export of their data. */
+  /** Returns a person's records for their data export. */
   exported?: (db: Db, userId: string) => Promise<object[]>;
 }
 

@@ -1,4 +1,4 @@
-/** The part of billing's contract that managers keep books with. */
+/** The bookkeeping part of billing's contract. */
 import Type from "typebox";
 import { action } from "../../../mixins/kit/contracts.ts";
 import { byId, command, Id } from "../../../mixins/kit/fields.ts";

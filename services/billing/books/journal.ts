@@ -1,4 +1,4 @@
-/** The ledger as an accountant reads it: a line for each account of an entry. Pure. */
+/** The journal export for accountants: one row per account of an entry. Pure. */
 import { DateTime } from "luxon";
 import { decimal } from "../../../mixins/kit/money.ts";
 import { groupOf } from "../accounts.ts";
@@ -20,7 +20,7 @@ export const journalRow = (
   name: document?.name ?? "",
   /** `invoice.issued`, `payment.succeeded` */
   what: cause.split("/", 1)[0] ?? "",
-  // Those of persons by their group, those of a building without its id.
+  // The account type, without the id of the person or building.
   account: groupOf(account).split(":", 1)[0] ?? "",
   debit: amount > 0 ? decimal({ amount, currency }) : "",
   credit: amount < 0 ? decimal({ amount: -amount, currency }) : "",

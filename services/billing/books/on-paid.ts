@@ -1,4 +1,4 @@
-/** What the books forget with a person: who has written something down. */
+/** Removes a deleted user from the receipts that they recorded. */
 import type { MoneyHooks } from "../on-paid.ts";
 import type { ReceiptDoc } from "./receipt.ts";
 import { RECEIPTS } from "./repository.ts";

@@ -1,4 +1,4 @@
-/** The part of the service that managers keep books with. */
+/** The bookkeeping part of the service. */
 import * as actions from "./actions/index.ts";
 import { ensureBookIndexes } from "./repository.ts";
 

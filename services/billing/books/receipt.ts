@@ -1,4 +1,4 @@
-/** Money that came past the bank's statement and the payment provider: cash, a cheque, a transfer that no file tells of. Pure. */
+/** A manually recorded payment: cash, a cheque, or a transfer that is in no imported bank statement. Pure. */
 import type { Static } from "typebox";
 import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
 import type { StateOf } from "../../../mixins/kit/states.ts";
@@ -19,14 +19,14 @@ export interface ReceiptDoc extends ResourceDoc {
   amount: number;
   currency: string;
   way: Static<typeof WaySchema>;
-  /** A day of the building's calendar. */
+  /** A date in the building's time zone. */
   day: string;
   note: string | null;
   recordedBy: string | null;
 }
 
 export type Received = Pick<ReceiptDoc, "way" | "day" | "note"> & {
-  /** Default: all that is left. */
+  /** Defaults to the outstanding amount. */
   amount?: number;
   recordedBy: string;
 };
@@ -79,7 +79,7 @@ export function reverse(
   };
 }
 
-/** Books a receipt as it has become: what was received, or the same taken back. */
+/** The ledger entry for the receipt's status: the payment, or its reversal. */
 export function entryOfReceipt(receipt: ReceiptDoc, invoice: InvoiceDoc): Entry {
   const { _id, status, way, buildingId, account, amount, currency } = receipt;
   const place = way === "cash" ? cash(buildingId) : bank(buildingId);

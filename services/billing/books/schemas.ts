@@ -1,4 +1,4 @@
-/** Shapes of what managers keep books with, as clients see them. */
+/** API schemas for bookkeeping. */
 import Type from "typebox";
 import {
   described,

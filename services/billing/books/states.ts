@@ -1,6 +1,6 @@
 import { stateMachine } from "../../../mixins/kit/states.ts";
 
-/** Money that has come by hand. Reversed: it was written down by mistake, or did not stay. */
+/** A manually recorded payment. `reversed`: it was recorded by mistake, or it bounced. */
 export const receiptStates = stateMachine(["booked"], {
   booked: ["reversed"],
   reversed: [],

@@ -1,6 +1,6 @@
 /**
- * Plans that are charged by themselves: on the first morning of each period its drafts are written, and issued where the
- * manager wants that. What stands in the way is told once, and looked at again every morning until the period is over.
+ * Charges plans automatically. On the first morning of each period it writes the drafts, and issues them if the plan
+ * says so. A blocking problem is reported once, and the job retries every morning until the period ends.
  */
 import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
 import { isAppError } from "../../../mixins/kit/app-error-regenerator.ts";
@@ -29,7 +29,7 @@ interface Data {
   planId: string;
   period: string;
   timeZone: string;
-  /** The manager knows that something stands in the way. */
+  /** The manager was already notified that the plan is blocked. */
   isTold: boolean;
 }
 
@@ -42,13 +42,13 @@ const jobOf = (data: Data, day: string) => ({
 
 type Timers = Pick<Tx<"billing">, "now" | "reschedule" | "unschedule">;
 
-/** Sets the timer of the periods to come, in place of the one that may be there; or takes it away. */
+/** Replaces the plan's timer with one for the next period, or removes it if there is nothing more to charge. */
 export function chargeNext(tx: Timers, plan: PlanDoc, timeZone: string): Promise<void> {
   const today = localDay(tx.now.toISOString(), timeZone);
   return chargeFrom(tx, plan, timeZone, nextBegin(plan.interval, today));
 }
 
-/** @param day the first one of a period; in the past, where nobody was there to charge it in time */
+/** @param day the first day of a period; in the past when catching up after downtime */
 function chargeFrom(
   tx: Timers,
   { _id: planId, automatic, interval, from, to }: PlanDoc,
@@ -64,7 +64,7 @@ function chargeFrom(
 
 type Outcome =
   | { charging: Charging; drafts: InvoiceDoc[] }
-  /** The code of what stands in the way. */
+  /** The code of the error that blocks charging. */
   | { problem: string };
 
 async function prepare(asking: Asking, plan: PlanDoc, period: string): Promise<Outcome> {
@@ -72,7 +72,7 @@ async function prepare(asking: Asking, plan: PlanDoc, period: string): Promise<O
     const charging = await charge(asking, plan, period);
     return { charging, drafts: draftsOf(charging, asking.now) };
   } catch (error) {
-    // 503: somebody is away, and asked again.
+    // A 5xx error, such as an unavailable service, is rethrown so that the job retries.
     if (isAppError(error) && error.status < 500) return { problem: error.code };
     throw error;
   }
@@ -92,7 +92,7 @@ export const chargeByItself: JobKind<"billing", Data> = {
 
 async function settle(tx: Tx<"billing">, data: Data, outcome: Outcome): Promise<void> {
   const plan = await tx.collection<PlanDoc>(PLANS).findOne({ _id: data.planId });
-  // Switched off meanwhile.
+  // Automatic charging was disabled in the meantime.
   if (!plan?.automatic) return;
   const { planId, period, isTold } = data;
   const { name, buildingId, automatic, interval } = plan;

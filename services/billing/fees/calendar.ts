@@ -1,9 +1,9 @@
-/** Days and periods of a building's calendar, as texts: `2026-01-31`, and `2026-01`, `2026-Q1`, `2026`. Pure. */
+/** Dates (`2026-01-31`) and periods (`2026-01`, `2026-Q1`, `2026`) in a building's calendar, as strings. Pure. */
 import { DateTime } from "luxon";
 
 export type Interval = "month" | "quarter" | "year";
 
-/** Both days belong to it. */
+/** A date range; both ends are inclusive. */
 export interface Span {
   from: string;
   to: string;
@@ -23,7 +23,7 @@ export const EXAMPLES: Readonly<Record<Interval, string>> = {
 const dayOf = (text: string): DateTime => DateTime.fromISO(text, { zone: "UTC" });
 const isoDay = (day: DateTime): string => day.toISODate() ?? "";
 
-/** undefined: no period of that interval. */
+/** @returns undefined if the period's format doesn't match the interval */
 export function spanOf(interval: Interval, period: string): Span | undefined {
   if (!FORMS[interval].test(period)) return undefined;
   const quarter = /^(\d{4})-Q(\d)$/.exec(period);
@@ -49,7 +49,7 @@ export const nextBegin = (interval: Interval, day: string): string =>
       .plus({ [interval]: 1 }),
   );
 
-/** The days that both have; undefined: none. Days as texts sort by time. */
+/** The intersection of two spans, or undefined if it is empty. ISO dates sort chronologically. */
 export function common(one: Span, other: Span): Span | undefined {
   const [, from = one.from] = [one.from, other.from].toSorted();
   const [to = one.to] = [one.to, other.to].toSorted();
@@ -62,14 +62,14 @@ export const daysOf = ({ from, to }: Span): number =>
 export const dayAfter = (day: string): string => isoDay(dayOf(day).plus({ days: 1 }));
 export const dayBefore = (day: string): string => isoDay(dayOf(day).minus({ days: 1 }));
 
-/** The day of a building on which something has happened. */
+/** The date of a timestamp in the building's time zone. */
 export const localDay = (time: string, timeZone: string): string =>
   isoDay(DateTime.fromISO(time, { zone: "UTC" }).setZone(timeZone));
 
-/** In the morning of a day, on the building's clock. */
+/** 06:00 on that day in the building's time zone. */
 export const morningOf = (day: string, timeZone: string): Date =>
   DateTime.fromISO(day, { zone: timeZone }).set({ hour: 6 }).toJSDate();
 
-/** The end of a day of the period's first month, on the building's clock. */
+/** The end of the given day of the period's first month, in the building's time zone. */
 export const dueOn = ({ from }: Span, day: number, timeZone: string): Date =>
   DateTime.fromISO(from, { zone: timeZone }).set({ day }).endOf("day").toJSDate();

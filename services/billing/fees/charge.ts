@@ -1,4 +1,4 @@
-/** What a plan comes to in a period, with all that its invoices need. */
+/** Computes a plan's charges for a period, and loads the data for their invoices. */
 import { CurrencyMissingError } from "../invoicing/errors.ts";
 import { type Asking, knownSettings } from "../invoicing/house.ts";
 import { chargesOf, type PlanDoc } from "./plan.ts";

@@ -16,7 +16,7 @@ import {
 } from "./schemas.ts";
 import { runStates } from "./states.ts";
 
-/** Resources by the names that clients see. */
+/** Resource schemas, keyed by their public names. */
 export const feeSchemas = {
   ChargePlan: PlanSchema,
   ChargeRun: RunSchema,
@@ -30,7 +30,7 @@ const ofPlan = {
   buildingId: Id,
   period: Type.String({ description: "2027-01, 2027-Q1 or 2027." }),
 };
-/** What plans do by themselves; whoever charges one by hand knows it. */
+/** Only automatic charging publishes these: a manager who charges manually already knows the result. */
 export const feeEvents = {
   "charge_plan.charged": event({
     ...ofPlan,

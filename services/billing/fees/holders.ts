@@ -1,27 +1,26 @@
-/** Who owns or rents a unit, and from which day to which: who moves within a period pays for their days. Pure. */
+/** Who owns or rents a unit, and for which dates. Fees are prorated by day for someone who moves within a period. Pure. */
 import type { ResultOf } from "../../../mixins/kit/contracts.ts";
 import { common, dayAfter, dayBefore, localDay, type Span } from "./calendar.ts";
 
-/** null: no beginning or no end is known. */
+/** `from` and `to` are null if no start or end date is known. */
 export interface Holder {
   /** null: somebody without an account. */
   payerId: string | null;
-  /** null: as the account is called. */
+  /** null: use the account's display name. */
   name: string | null;
-  /** null: the unit's. */
+  /** null: use the unit's address. */
   address: string | null;
   from: string | null;
   to: string | null;
 }
 
-/** As residency tells it. */
+/** An occupant as returned by the residency service. */
 export type Occupant = ResultOf<"residency.occupancy">["people"][number];
 
 /**
- * Who pays, and for which days. One person is asked where several own a unit together: the first of them; somebody
- * without an account only where nobody has one. The first one known has been there before the house had this software,
- * unless a first day is known; an owner follows the other without a gap, since somebody always owns a unit, and a tenant
- * pays from their own first day on.
+ * Determines who pays for which days. Of joint owners, only the first is charged. People without an account are
+ * considered only if nobody has one. The first holder is assumed to predate this system, unless a start date is known.
+ * Owners follow each other without a gap, since a unit always has an owner; a tenant pays from their own start date.
  */
 export function holdersOf(
   people: readonly Occupant[],
@@ -37,7 +36,7 @@ export function holdersOf(
   const holders: Holder[] = [];
   for (const one of inOrder) {
     const last = holders.at(-1);
-    // Somebody else is there already, and stays.
+    // The previous holder has no end date, so they keep paying.
     if (last?.to === null) continue;
     const to = one.to ?? (one.until === null ? null : localDay(one.until, timeZone));
     const next = last?.to ? dayAfter(last.to) : null;
@@ -52,7 +51,7 @@ export function holdersOf(
 const firstDay = (began: string, next: string, payer: "owner" | "tenant"): string =>
   payer === "owner" || began < next ? next : began;
 
-/** Their days within a span; who has none is left out. */
+/** Each holder's days within a span. Holders with none are omitted. */
 export const within = (
   holders: readonly Holder[],
   span: Span,
@@ -65,7 +64,7 @@ export const within = (
     return days ? [{ holder, days }] : [];
   });
 
-/** Nobody is asked for a day that somebody else pays: undefined, or the first day that two of them have. */
+/** Finds days that would be charged twice. @returns the first day that two holders share, or undefined */
 export function overlap(holders: readonly Holder[]): string | undefined {
   const sorted = holders.toSorted((a, b) => (a.from ?? "").localeCompare(b.from ?? ""));
   const clash = sorted.findIndex((one, index) => {

@@ -1,6 +1,6 @@
 /**
- * Issues the invoices of a run in batches, each a transaction of its own. Whatever ends the process between two of them,
- * or within one: what was issued is, with its number, and the next run of the job goes on with the first draft left.
+ * Issues the invoices of a run in batches, one transaction each. After a crash, committed batches keep their numbers,
+ * and the job resumes with the first remaining draft.
  */
 import {
   type JobKind,
@@ -15,12 +15,12 @@ import { findSettings, INVOICES } from "../invoicing/repository.ts";
 import { RUNS, type RunDoc } from "./repository.ts";
 
 const KIND = "issue-run";
-/** Some 0.5 s: others of the building, who want a number too, wait for no longer. */
+/** A batch takes about 0.5 s, which bounds the wait of others who need the building's invoice counter. */
 const BATCH = 50;
-/** Well below the lease of a job; the rest is done by the next one, milliseconds. */
+/** The time budget of one job, well below its lease. A follow-up job does the rest. */
 const MOST_MS = 30_000;
 
-/** From here on it goes by itself. Done twice it is done once. */
+/** Schedules the job that issues the run. Idempotent. */
 export async function beginIssuing(tx: Tx<"billing">, run: RunDoc): Promise<RunDoc> {
   if (run.status !== "draft") return run;
   const version = run.version + 1;
@@ -34,7 +34,7 @@ export async function beginIssuing(tx: Tx<"billing">, run: RunDoc): Promise<RunD
 interface Data {
   runId: string;
   buildingId: string;
-  /** Counts the jobs of one run: each has a key of its own. */
+  /** The job's sequence number within the run, which makes its key unique. */
   part: number;
 }
 

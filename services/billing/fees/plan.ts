@@ -26,7 +26,7 @@ import { type PlanInputSchema, PlanSchema } from "./schemas.ts";
 export interface PlanDoc extends ResourceDoc {
   buildingId: string;
   name: string;
-  /** What `amount` is about: each unit; all of them together, by their shares; one square metre. */
+  /** What `amount` applies to: each unit, the whole building (split by shares), or one square metre. */
   basis: "unit" | "share" | "area";
   amount: number;
   taxRate: number;
@@ -37,17 +37,17 @@ export interface PlanDoc extends ResourceDoc {
   from: string;
   to: string | null;
   payer: "owner" | "tenant";
-  /** Absent in plans of releases before. */
+  /** Absent in plans created by earlier releases. */
   automatic?: "draft" | "issue" | null;
 }
 
-/** What is known of a unit for its charges. */
+/** The data that a unit's charges depend on. */
 export interface UnitFacts {
   unitId: string;
   name: string;
-  /** Basis points of the house, where managers have set them for its fees. */
+  /** The unit's share of the building in basis points, if a manager has set one for fees. */
   share: number | null;
-  /** In the house's own measure, as the unit has it in the list of residents. */
+  /** The unit's share from the list of residents, on the building's own scale. */
   part: number | null;
   /** Hundredths of a square metre. */
   area: number | null;
@@ -65,7 +65,7 @@ export interface Charge {
 export interface Charges {
   span: Span;
   charges: Charge[];
-  /** Units with days for which nobody is known who could be asked. */
+  /** Units with days for which no payer is known. */
   open: { unitId: string; unitName: string; days: number }[];
 }
 
@@ -91,7 +91,7 @@ export const newPlan = (
 /** Hundredths in a square metre. */
 const SQUARE_METRE = 100;
 
-/** What was set for the fees counts; where nothing was, the units' own parts do. @throws SharesNotWholeError, ShareMissingError */
+/** Uses the shares set for fees, or each unit's `part` if none are set. @throws SharesNotWholeError, ShareMissingError */
 function sharesOf(units: readonly UnitFacts[]): number[] {
   if (units.every(({ share }) => share === null))
     return units.map(({ name, part }) => {
@@ -114,9 +114,9 @@ function fullAmounts({ basis, amount }: PlanDoc, units: readonly UnitFacts[]): n
 }
 
 /**
- * What everybody owes for a period. Who was there for a part of it pays for their days; the parts of a unit always add
- * up to what it owes.
- * @throws PeriodUnknownError, PlanNotDueError, PlanWithoutUnitsError, SharesNotWholeError, ShareMissingError, AreaMissingError
+ * Computes what everybody owes for a period, prorated by day. A unit's parts always add up to its total.
+ * @throws PeriodUnknownError, PlanNotDueError, PlanWithoutUnitsError, SharesNotWholeError, ShareMissingError,
+ * AreaMissingError
  */
 export function chargesOf(
   plan: PlanDoc,

@@ -10,7 +10,7 @@ export const PLANS = "charge_plans";
 export const RUNS = "charge_runs";
 export const FEE_UNITS = "fee_units";
 
-/** `_id`: the unit's. */
+/** `_id` is the unit's id. */
 export interface FeeUnitDoc extends Omit<Static<typeof FeeUnitSchema>, "unitId"> {
   _id: string;
 }
@@ -38,7 +38,7 @@ export async function ensureFeeIndexes(db: Db): Promise<void> {
   ]);
 }
 
-/** @throws NotFoundError, also for who does not manage its building */
+/** @throws NotFoundError, also if the actor doesn't manage the building */
 export async function findPlan(db: Db, id: string, actor: Actor): Promise<PlanDoc> {
   const plan = await plans(db).findOne({ _id: id });
   if (!plan || !isManagerOf(actor, plan.buildingId))
@@ -46,7 +46,7 @@ export async function findPlan(db: Db, id: string, actor: Actor): Promise<PlanDo
   return plan;
 }
 
-/** @throws NotFoundError, also for who does not manage its building */
+/** @throws NotFoundError, also if the actor doesn't manage the building */
 export async function findRun(db: Db, id: string, actor: Actor): Promise<RunDoc> {
   const run = await runs(db).findOne({ _id: id });
   if (!run || !isManagerOf(actor, run.buildingId)) throw new NotFoundError("The run");

@@ -1,4 +1,4 @@
-/** A run charges a plan for one period: drafts first, which a manager can look at, then all of them issued in batches. */
+/** A run charges a plan for one period. It creates drafts for a manager to review, then issues them in batches. */
 import pLimit from "p-limit";
 import { newId } from "../../../mixins/kit/ids.ts";
 import type { Call } from "../../../mixins/kit/tools.ts";
@@ -14,7 +14,7 @@ import { RUNS, type RunDoc } from "./repository.ts";
 
 const QUESTIONS_AT_A_TIME = 16;
 
-/** Accounts by their names. */
+/** Looks up the payers' display names, keyed by user id. */
 export async function namesOf(
   call: Call,
   charges: readonly Charge[],
@@ -30,7 +30,7 @@ export async function namesOf(
   return new Map(await Promise.all([...ids].map((userId) => limit(ask, userId))));
 }
 
-/** A plan's period with all that its invoices need. */
+/** A plan's charges for one period, with the data for their invoices. */
 export interface Charging extends Charges {
   plan: PlanDoc;
   period: string;
@@ -39,7 +39,7 @@ export interface Charging extends Charges {
   names: ReadonlyMap<string, string>;
 }
 
-/** What makes a charge one of its kind: the same is never asked twice. */
+/** The idempotency key that prevents a charge from being invoiced twice. */
 const sourceOf = ({ plan, period }: Charging, { unitId, days }: Charge): string =>
   `fee/${plan._id}/${period}/${unitId}/${days.from}`;
 
@@ -83,20 +83,17 @@ function draftOf(charging: Charging, charge: Charge, now: Date): InvoiceDoc {
   );
 }
 
-/** @throws AmountTooLargeError, and whatever else stands in the way of an invoice: before anything is written */
+/** @throws AmountTooLargeError and other invoice validation errors, before anything is written */
 export const draftsOf = (charging: Charging, now: Date): InvoiceDoc[] =>
   charging.charges.map((charge) => draftOf(charging, charge, now));
 
 export interface Written {
   run: RunDoc;
-  /** Those that were missing. */
+  /** The newly inserted drafts. */
   added: InvoiceDoc[];
 }
 
-/**
- * Writes the drafts of a run. A second run of the same plan and period adds what is missing, and changes nothing that is
- * there: a unit that was charged for the period is left alone.
- */
+/** Writes the drafts of a run. Repeating it for the same plan and period only adds drafts for units not yet charged. */
 export async function writeRun(
   tx: Tx<"billing">,
   { plan, period, open }: Charging,

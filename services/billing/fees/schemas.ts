@@ -1,4 +1,4 @@
-/** Shapes of charge plans, units and runs, as clients see them. */
+/** API schemas for charge plans, units and runs. */
 import Type from "typebox";
 import {
   closed,

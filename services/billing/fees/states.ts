@@ -1,6 +1,6 @@
 import { stateMachine } from "../../../mixins/kit/states.ts";
 
-/** Units that come later give a run that was issued drafts again. */
+/** An issued run returns to `draft` when drafts for more units are added. */
 export const runStates = stateMachine(["draft"], {
   draft: ["issuing"],
   issuing: ["issued"],

@@ -1,4 +1,4 @@
-/** The units of a building with all that their charges depend on. */
+/** Loads a building's units with the data that their charges depend on. */
 import type { Db } from "mongodb";
 import type { Call } from "../../../mixins/kit/tools.ts";
 import { holdersOf } from "./holders.ts";

@@ -3,7 +3,7 @@ import { onForgotten } from "../on-paid.ts";
 import { forgetPayer } from "../payments/forget.ts";
 
 export const onUserDeleted = {
-  /** Sums stay, for the books; nothing of them leads to the person any more. */
+  /** Amounts are kept for accounting, but unlinked from the person. */
   "user.deleted": async ({ payload: { userId } }, tx) => {
     await forgetPayer(tx, userId);
     await onForgotten(tx, userId);

@@ -13,7 +13,7 @@ import { WHOLE } from "./tax.ts";
 export const chargeReminder: JobKind<"billing", ReminderFee> = {
   kind: FEE_KIND,
   async run({ data }, { store }): Promise<Settle<"billing">> {
-    // A transaction of its own, as for every invoice; the source shows a repeated run what is done.
+    // Issuing uses its own transaction; the invoice's `source` makes a retry idempotent.
     await store.inTransaction((tx) => charge(tx, data), issuingGroup(data.buildingId));
     return async () => {};
   },

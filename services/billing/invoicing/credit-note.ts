@@ -1,11 +1,11 @@
-/** A credit note takes back an invoice, or a part of it, with the tax that was in it. Pure. */
+/** A credit note cancels all or part of an invoice, including its tax. Pure. */
 import { split } from "../money.ts";
 import { type InvoiceDoc, type Line, newDraft } from "./model.ts";
 import { WHOLE } from "./tax.ts";
 
 /**
- * The amount by the rates of the invoice, in the measure of their sums. Counted from the first credit note on, so that
- * all of them together take back of each rate exactly what there was.
+ * Splits the amount over the invoice's tax rates in proportion to their gross sums. The split is cumulative, so that
+ * all credit notes together reverse exactly what was charged at each rate.
  */
 function partsOf({ taxes, credited }: InvoiceDoc, amount: number): number[] {
   const weights = taxes.map(({ gross }) => gross);
@@ -13,7 +13,7 @@ function partsOf({ taxes, credited }: InvoiceDoc, amount: number): number[] {
   const parts = split(credited + amount, weights).map(
     (part, index) => part - (before[index] ?? 0),
   );
-  // Largest remainders may take one minor unit back from a third rate when the sum grows.
+  // With three or more rates, the largest remainder method can shrink one part by a minor unit as the sum grows.
   return parts.some((part) => part < 0) ? split(amount, weights) : parts;
 }
 
@@ -29,13 +29,13 @@ const linesOf = (invoice: InvoiceDoc, amount: number, text: string): Line[] =>
 export interface Credit {
   id: string;
   amount: number;
-  /** Why: the text of its lines. */
+  /** The reason, used as the text of its lines. */
   text: string;
-  /** What it was made by, once. */
+  /** The idempotency key, which names what caused it. */
   source?: string;
 }
 
-/** The draft; the invoice that it corrects has to be issued. */
+/** Drafts a credit note. The invoice that it corrects must already be issued. */
 export function newCreditNote(
   invoice: InvoiceDoc,
   { id, amount, text, source }: Credit,
@@ -64,7 +64,7 @@ export function newCreditNote(
     seller,
     buyer,
     paymentDays: null,
-    // In whose name it is.
+    // A provider's invoice is also credited in the provider's name.
     ...(soldBy && { soldBy, note }),
   };
   const lines = linesOf(invoice, amount, text);

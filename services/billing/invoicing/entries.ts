@@ -1,11 +1,11 @@
-/** What invoices write into the ledger. Pure. */
+/** Ledger entries for invoices. Pure. */
 import { receivable, revenue, tax } from "../accounts.ts";
 import { credit, debit, type Entry, type Line } from "../ledger.ts";
 import type { InvoiceDoc } from "./model.ts";
 
 /**
- * An invoice is owed from its issue on; a credit note takes back what was owed. What a provider has sold is no revenue of
- * the building: what they earn is written when the job is completed.
+ * Issuing an invoice posts a receivable; a credit note reverses it. A provider's sale posts nothing here, because it is
+ * not the building's revenue: their earnings are posted when the job is completed.
  */
 export function entryOf(invoice: InvoiceDoc): Entry {
   const { _id, kind, account, buildingId, total, taxes, subject, currency, soldBy } =

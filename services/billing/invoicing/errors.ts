@@ -42,7 +42,7 @@ const TAX_FAULTS = {
   mix: "can't be O (outside of the scope of tax) beside lines of another category",
 } as const;
 
-/** `line` from 0. */
+/** `line` is zero-based. */
 export const TaxCategoryError = invalid(
   "TAX_CATEGORY",
   (line: number, fault: keyof typeof TAX_FAULTS) =>
@@ -87,11 +87,11 @@ export const NotElectronicError = conflict(
   "INVOICE_NOT_ELECTRONIC",
   "This invoice has no XML: its seller had not told country or tax id when it was issued, or its currency has three digits behind the point. Its PDF is there.",
 );
-/** A link that was changed, or is too old. */
+/** The link was altered or has expired. */
 export const LinkInvalidError = notFound(
   "LINK_INVALID",
   "This link has ended, or was not copied whole. Log in to see the invoice.",
 );
 
-/** The invoice of the payment is being made at this moment. Only jobs throw it, and they are tried again. */
+/** The payment's invoice is still being created. Only jobs throw this, and they are retried. */
 export const InvoiceComingError = failure("INVOICE_COMING");

@@ -1,4 +1,4 @@
-/** What invoicing tells the others. */
+/** Publishes invoicing's events. */
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { type InvoiceDoc, restOf } from "./model.ts";
 
@@ -37,7 +37,7 @@ export function publishIssued(tx: Tx<"billing">, invoice: InvoiceDoc): void {
   );
 }
 
-/** @param level how many reminders there are with this one */
+/** @param level the number of this reminder, starting at 1 */
 export function publishOverdue(
   tx: Tx<"billing">,
   invoice: InvoiceDoc,

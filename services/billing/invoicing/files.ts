@@ -1,4 +1,4 @@
-/** Files of invoices, written in the transaction that issues: a number without its document there never is. */
+/** Invoice files are stored in the issuing transaction, so every numbered invoice has its document. */
 import { createHash } from "node:crypto";
 import type { Readable } from "node:stream";
 import type { Db } from "mongodb";

@@ -1,4 +1,4 @@
-/** A payment that has succeeded gets its invoice, issued and paid at once; that of a job, when the job is completed. */
+/** Issues an invoice, already paid, for a successful payment. For a marketplace job, this happens on completion. */
 import {
   type JobKind,
   type JobTools,
@@ -23,7 +23,7 @@ export interface PaymentJob {
   paymentId: string;
 }
 
-/** What an invoice was made by: there is one for each payment. */
+/** The idempotency key that ensures one invoice per payment. */
 export const sourceOfPayment = (paymentId: string): string => `payment/${paymentId}`;
 export const invoiceJob = (paymentId: string) => ({
   kind: KIND,
@@ -56,7 +56,7 @@ export const invoicePayment: JobKind<"billing", PaymentJob> = {
       payment.buildingId,
     );
     const sale = await saleOf(tools, payment, settings);
-    // Ended by itself, and known by its source when the job runs again.
+    // This commits separately from the job; the invoice's `source` makes a retry idempotent.
     const issued = (tx: Tx<"billing">) => issuePaid(tx, payment._id, settings, sale);
     await tools.store.inTransaction(issued, issuingGroup(payment.buildingId));
     return async () => {};
@@ -74,7 +74,7 @@ async function issuePaid(
   const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: paymentId });
   if (!payment) return;
   const left = payment.amount - payment.refundedAmount;
-  // All of it has gone back meanwhile, as after a hold that had ended: nothing was sold.
+  // The payment was fully refunded meanwhile, for example after an expired hold, so nothing was sold.
   if (left === 0) return;
   if (
     await tx

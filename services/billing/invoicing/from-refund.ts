@@ -1,4 +1,4 @@
-/** Money that goes back takes back what it was paid for: a credit note, for as much as was not paid too much. */
+/** Issues a credit note for a refund, except for the part that returns an overpayment. */
 import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
@@ -19,7 +19,7 @@ export interface RefundJob {
   refundId: string;
   paymentId: string;
   amount: number;
-  /** Where an invoice was paid by card; else the payment has made its own. */
+  /** Set if the payment was for an existing invoice; null if the invoice is created from the payment. */
   invoiceId: string | null;
 }
 
@@ -32,7 +32,7 @@ export const creditJob = (payment: PaymentDoc, { _id: refundId, amount }: Refund
   };
 };
 
-/** What of a refund is taken off the invoice: money that was paid too much goes back without. Pure. */
+/** The part of a refund to credit against the invoice. Returning an overpayment needs no credit note. Pure. */
 function creditOfRefund(invoice: InvoiceDoc, amount: number): number {
   const tooMuch = Math.max(0, -restOf(invoice));
   return Math.min(Math.max(0, amount - tooMuch), invoice.total - invoice.credited);

@@ -1,4 +1,7 @@
-/** How a building bills. One that is older than billing is known to residency alone, until somebody asks for the first time. */
+/**
+ * Loads a building's billing settings. If the building predates billing, they are created from residency's data on
+ * first use.
+ */
 import type { Db } from "mongodb";
 import type { Call } from "../../../mixins/kit/tools.ts";
 import { readSettings, settingsOf } from "./repository.ts";
@@ -10,7 +13,7 @@ export interface Asking {
   now: Date;
 }
 
-/** Outside of transactions. @throws NotFoundError for what is no building */
+/** Call this outside a transaction. @throws NotFoundError if the building doesn't exist */
 export async function knownSettings(
   { db, call, now }: Asking,
   buildingId: string,

@@ -1,12 +1,12 @@
 /** Account numbers (ISO 13616), by the rules of each country. Pure. */
 import { composeIBAN, isValidIBAN } from "ibantools";
 
-/** Between the groups: any space, also those of letters and PDFs, any dash, and signs that nobody sees. */
+/** Group separators: any whitespace (as in letters and PDFs), any dash, and invisible format characters. */
 const BETWEEN = /[\s\p{Pd}\p{Cf}]/gu;
-/** Copied with the number. */
+/** The "IBAN" label, which people copy along with the number. */
 const LABEL = /^IBAN:?(?=[A-Z]{2}\d{2})/;
 
-/** As people write and copy it, in groups, to what banks compare. */
+/** Normalizes a typed or pasted IBAN to its electronic format. */
 export const plainIban = (text: string): string =>
   text.normalize("NFKC").replace(BETWEEN, "").toUpperCase().replace(LABEL, "");
 

@@ -1,4 +1,4 @@
-/** The one way in which an invoice or a credit note gets its number. */
+/** The only place where an invoice or a credit note gets its number. */
 import { DateTime } from "luxon";
 import { newId } from "../../../mixins/kit/ids.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
@@ -17,23 +17,26 @@ import { isElectronic, ublOf } from "./ubl.ts";
 export interface Issuing {
   settings: SettingsDoc;
   kind: Kind;
-  /** All are one building's, in its own name or in those of providers. They are written here, whether they are there or not. */
+  /**
+   * Drafts of one building, in its own name or on behalf of providers. They are upserted, so they need not be stored
+   * yet.
+   */
   drafts: readonly InvoiceDoc[];
-  /** What has come before, as it does for a booking. */
+  /** Applies a payment that was made in advance, as for a booking. */
   settle?: (invoice: InvoiceDoc) => InvoiceDoc;
 }
 
 /**
- * For transactions that issue: all of a building take their number from one counter, and documents that are made twice
- * because of it cost the most.
+ * Serializes a building's issuing transactions. They share one counter, and retrying after a write conflict is
+ * expensive because the documents are rendered again.
  */
 export const issuingGroup = (buildingId: string) => ({
   group: `invoices of ${buildingId}`,
 });
 
 /**
- * Numbers, documents, ledger and news of all of them, or of none: it is one transaction. The documents are made in it,
- * since they show the number; that takes some 10 ms each, in which others of the building wait.
+ * Writes the numbers, documents, ledger entries and events of all drafts atomically. Documents show the number, so they
+ * are rendered inside the transaction. Each takes about 10 ms, during which the building's other invoices wait.
  */
 export async function issueAll(
   tx: Tx<"billing">,

@@ -1,6 +1,6 @@
 /**
- * Links in e-mails that open one document without a log-in. A link is signed, ends after some months, and opens nothing
- * else. Its secret is made at the first one and kept in the database: all nodes sign alike.
+ * Signed, expiring links for e-mails, each of which opens one document without a login. The secret is generated on
+ * first use and stored in the database, so that all nodes share it.
  */
 import type { Db } from "mongodb";
 import { DAY_MS } from "../../../mixins/kit/clock.ts";

@@ -29,11 +29,11 @@ export interface Line extends Priced {
 }
 export type PricedLine = Line & Amounts;
 
-/** As it was when the invoice was issued: whoever moves or changes their name later changes no invoice. */
+/** A snapshot: a later change of name or address doesn't alter an issued invoice. */
 export interface Party {
   name: string;
   address: string;
-  /** ISO 3166-1, two letters; null: not known, and then there is no electronic invoice. */
+  /** ISO 3166-1 alpha-2. null if unknown, in which case there is no electronic invoice. */
   country: string | null;
   taxId: string | null;
 }
@@ -42,7 +42,7 @@ export interface Seller extends Party {
 }
 
 export interface StoredFile {
-  /** In GridFS. */
+  /** The GridFS file id. */
   id: string;
   bytes: number;
   /** Hex. */
@@ -50,37 +50,37 @@ export interface StoredFile {
 }
 
 export interface Period {
-  /** Days, the last one included: 2026-01-31. */
+  /** Inclusive dates, such as 2026-01-31. */
   from: string;
   to: string;
 }
 
-/** A provider of services, in whose name the building has written an invoice. */
+/** The service provider on whose behalf the building issued an invoice. */
 export interface SoldBy {
   providerId: string;
-  /** null: they have left. */
+  /** null: the provider has deleted their account. */
   userId: string | null;
 }
 
 export interface InvoiceDoc extends ResourceDoc {
   kind: Kind;
   status: InvoiceStatus;
-  /** null: a draft has none. */
+  /** null for a draft. */
   number: string | null;
   buildingId: string;
-  /** null: nobody with an account, or a former resident. */
+  /** null: the payer has no account, or has deleted it. */
   payerId: string | null;
-  /** The payer's account in the ledger: it stays when they have gone, and leads to nobody then. */
+  /** The payer's ledger account. It is kept after the user is deleted, but no longer identifies anyone. */
   account: string;
   subject: Subject;
-  /** What made it, once: a unique index. Absent where somebody wrote it by hand. */
+  /** The idempotency key, which names what caused the invoice (unique index). Absent on manual invoices. */
   source?: string;
-  /** The run that made it, and its unit. */
+  /** The charge run that created it, and the unit charged. */
   runId?: string;
   unitId?: string;
-  /** Absent: the building. */
+  /** Absent if the building is the seller. */
   soldBy?: SoldBy;
-  /** Refunds that had gone out before: it is about what was left. */
+  /** Refunds made before it was issued, which are already deducted from its total. */
   refundIds?: string[];
   currency: string;
   language: Language;
@@ -91,23 +91,23 @@ export interface InvoiceDoc extends ResourceDoc {
   net: number;
   tax: number;
   total: number;
-  /** Minor units that have come, and that credit notes have taken off. */
+  /** The amounts paid and credited so far, in minor units. */
   paid: number;
   credited: number;
   period: Period | null;
-  /** For a bank transfer (ISO 11649). */
+  /** The creditor reference for bank transfers (ISO 11649). */
   reference: string | null;
   issuedAt: Date | null;
-  /** Days after the issue; null: it was paid when it was issued. */
+  /** The payment term in days from issue; null if it was already paid when issued. */
   paymentDays: number | null;
   dueAt: Date | null;
   /** The invoice that a credit note corrects. */
   corrects: { id: string; number: string } | null;
   note: string | null;
   files: { pdf: StoredFile; xml: StoredFile | null } | null;
-  /** Reminders that were sent. */
+  /** The number of reminders sent. */
   reminders: number;
-  /** When a card payment was begun last: a write, so that whatever settles it at that moment meets the payment. */
+  /** When a card payment was last started. Writing it forces a write conflict with any concurrent settlement. */
   cardAt?: Date;
 }
 
@@ -136,10 +136,10 @@ export type Content = Pick<
     >
   > & { lines: readonly Line[]; dueAt?: Date };
 
-/** Those that say that no tax is due. */
+/** Categories under which no tax is due. */
 const UNTAXED = new Set(["Z", "E", "AE", "O"]);
 
-/** @throws TaxCategoryError for what no tax office would read */
+/** @throws TaxCategoryError if a category doesn't fit the rate, the buyer or the other lines */
 function checkTax(lines: readonly Line[], buyer: Party): void {
   lines.forEach(({ taxCategory, taxRate }, index) => {
     if (UNTAXED.has(taxCategory) !== (taxRate === 0))
@@ -202,7 +202,7 @@ export function issue(draft: InvoiceDoc, number: string, now: Date): InvoiceDoc 
   const { kind, paymentDays, soldBy } = draft;
   const owed = kind === "invoice" && paymentDays !== null;
   const latest = owed ? later(now, paymentDays * DAY_MS) : null;
-  // Nobody owes anything before they were told of it.
+  // An invoice can't fall due before it is issued.
   const dueAt = draft.dueAt && latest && draft.dueAt > now ? draft.dueAt : latest;
   const reference = kind === "invoice" && !soldBy ? referenceOfNumber(number) : null;
   return {
@@ -221,14 +221,14 @@ const changed = (invoice: InvoiceDoc, now: Date): InvoiceDoc => ({
   updatedAt: now,
 });
 
-/** What is still to be paid; below 0: so much too much has come. */
+/** The outstanding amount; negative if overpaid. */
 export const restOf = ({
   total,
   paid,
   credited,
 }: Pick<InvoiceDoc, "total" | "paid" | "credited">): number => total - credited - paid;
 
-/** What a card is charged. @throws NotIssuedError, NothingToPayError */
+/** The amount to charge. @throws NotIssuedError, NothingToPayError */
 export function payableOf(invoice: InvoiceDoc): number {
   if (invoice.status === "draft" || invoice.kind === "credit_note")
     throw new NotIssuedError();
@@ -237,7 +237,7 @@ export function payableOf(invoice: InvoiceDoc): number {
   return rest;
 }
 
-/** What an issued invoice is, by its amounts and the day. */
+/** Derives an issued invoice's status from its amounts and due date. */
 export function statusOf(invoice: InvoiceDoc, now: Date): InvoiceStatus {
   if (
     invoice.status === "draft" ||
@@ -256,13 +256,13 @@ const settled = (invoice: InvoiceDoc, now: Date): InvoiceDoc => ({
   status: statusOf(invoice, now),
 });
 
-/** Time has gone on, and nothing else has happened. */
+/** Updates the status when only time has passed. */
 export const aged = (invoice: InvoiceDoc, now: Date): InvoiceDoc => {
   const status = statusOf(invoice, now);
   return status === invoice.status ? invoice : { ...changed(invoice, now), status };
 };
 
-/** Money has come for it; what is above the rest stays visible. @param amount below 0: it has gone back */
+/** Applies a payment; an overpayment stays visible. @param amount negative for a refund or reversal */
 export const receive = (invoice: InvoiceDoc, amount: number, now: Date): InvoiceDoc =>
   settled({ ...changed(invoice, now), paid: invoice.paid + amount }, now);
 
@@ -278,15 +278,15 @@ export function credit(invoice: InvoiceDoc, amount: number, now: Date): InvoiceD
   return settled({ ...changed(invoice, now), credited: invoice.credited + amount }, now);
 }
 
-/** A draft is thrown away; it never had a number. @throws NotDraftError */
+/** Voids a draft, which never had a number. @throws NotDraftError */
 export function discard(draft: InvoiceDoc, now: Date): InvoiceDoc {
   if (draft.status !== "draft") throw new NotDraftError(draft.status, draft.number);
   return { ...changed(draft, now), status: "void" };
 }
 
 /**
- * Payers see their own once they are issued, providers those in their name, managers those of their buildings. Staff
- * learn nothing of money.
+ * Payers see their own issued invoices, providers those issued in their name, and managers those of their buildings.
+ * The staff role gives no access to financial data.
  */
 export const canSee = (
   actor: Actor,

@@ -1,6 +1,6 @@
 /**
- * Numbers of invoices and credit notes: `LIME-2026-17`, `LIME-CN-2026-3`. Those in the name of providers have rows of
- * their own, `LIME-JOB-2026-5`: the building's have no gaps then.
+ * Numbers of invoices and credit notes: `LIME-2026-17`, `LIME-CN-2026-3`. Those issued on behalf of providers use
+ * separate series (`LIME-JOB-2026-5`), so that the building's own have no gaps.
  */
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { referenceOf } from "./reference.ts";
@@ -17,7 +17,7 @@ interface CounterDoc {
 export interface Series {
   buildingId: string;
   kind: Kind;
-  /** Letters only, so that a reference made of it can be read in one way. */
+  /** Letters only, so that the creditor reference derived from a number is unambiguous. */
   prefix: string;
   year: number;
   ofProviders: boolean;
@@ -36,13 +36,13 @@ export const numberOf = (
     count,
   ].join("-");
 
-/** What a bank transfer names, made of an invoice's number. Pure. */
+/** Derives the creditor reference for bank transfers from an invoice number. Pure. */
 export const referenceOfNumber = (number: string): string =>
   referenceOf(number.replaceAll("-", ""));
 
 /**
- * The next numbers of a building's year, `count` of them. The counter is part of the transaction that issues: no number
- * is lost or used twice, whatever becomes of it.
+ * Allocates the next `count` numbers of a series. The counter is updated in the issuing transaction, so no number is
+ * skipped or reused, even after an abort.
  */
 export async function nextNumbers(
   tx: Tx<"billing">,

@@ -1,4 +1,4 @@
-/** What invoicing does with money that has come, or goes back. */
+/** Invoicing's hooks for payments, refunds and personal data. */
 import { FEE_UNITS, type FeeUnitDoc } from "../fees/repository.ts";
 import type { MoneyHooks } from "../on-paid.ts";
 import { invoiceJob } from "./from-payment.ts";
@@ -11,7 +11,7 @@ import { viewInvoice } from "./view.ts";
 export const invoicingHooks: MoneyHooks = {
   async paid(tx, payment) {
     const { subject, amount } = payment;
-    // A job's invoice is written at its end.
+    // A marketplace job is invoiced on completion instead.
     if (subject.type === "booking") return tx.schedule(invoiceJob(payment._id));
     if (subject.type !== "invoice") return;
     const invoice = await tx
@@ -20,7 +20,7 @@ export const invoicingHooks: MoneyHooks = {
     if (invoice) await saveSettled(tx, receive(invoice, amount, tx.now));
   },
   refunded: (tx, payment, refund) => tx.schedule(creditJob(payment, refund)),
-  /** The law keeps invoices with name and address; nothing leads from them to the account any more. */
+  /** Invoices must by law be retained with name and address; only their link to the account is removed. */
   async forgotten(tx, userId) {
     await tx
       .collection<FeeUnitDoc>(FEE_UNITS)

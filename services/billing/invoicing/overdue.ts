@@ -1,4 +1,4 @@
-/** What is not paid in time becomes overdue by itself, and its payer is reminded where the building wants that. */
+/** Marks unpaid invoices overdue on their due date, and schedules reminders if the building uses them. */
 import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
 import type { NewJob } from "../../../mixins/outbox/job-row.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
@@ -12,7 +12,7 @@ interface Data {
   buildingId: string;
 }
 
-/** One timer for all that a building is owed on one day: of a run they are hundreds. */
+/** Schedules one timer per building and due date, because a run has hundreds of invoices. */
 export async function scheduleDue(
   tx: Tx<"billing">,
   issued: readonly InvoiceDoc[],

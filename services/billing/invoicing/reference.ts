@@ -1,6 +1,6 @@
 /**
- * Creditor references (ISO 11649): `RF`, two check digits, up to 21 letters and digits. Whoever pays by bank transfer
- * names one, and the bank's form refuses it where a sign is wrong. Pure.
+ * Creditor references (ISO 11649): `RF`, two check digits, and up to 21 letters and digits. Payers quote one in a bank
+ * transfer, and the bank's form rejects it if it is mistyped. Pure.
  */
 
 const MAX_LENGTH = 25;
@@ -21,7 +21,7 @@ export function referenceOf(body: string): string {
   return `RF${String(check).padStart(2, "0")}${body}`;
 }
 
-/** As people and banks write it: in groups of four, in lower case. */
+/** Normalizes a reference that was written in groups or in lower case. */
 const plainReference = (text: string): string => text.replace(/\s+/g, "").toUpperCase();
 
 export function isReference(text: string): boolean {
@@ -35,12 +35,12 @@ export function isReference(text: string): boolean {
 export const groupedReference = (reference: string): string =>
   reference.replace(/(.{4})(?=.)/g, "$1 ");
 
-/** Every valid reference in free text, as the purpose of a transfer is: groups may be apart, words may stand beside it. */
+/** Finds all valid references in free text such as remittance information, even if spaced out or surrounded by words. */
 export function referencesIn(text: string): string[] {
   const found = new Set<string>();
   for (const { index } of text.matchAll(/RF\s?\d\s?\d/gi)) {
     let plain = "";
-    // What follows may belong to it or not: each beginning that is valid may be meant.
+    // A reference has no end marker, so every valid prefix is a candidate.
     for (const [part] of text.slice(index).matchAll(/\s?[0-9A-Z]|./gi)) {
       if (plain.length === MAX_LENGTH || !/[0-9A-Z]$/i.test(part)) break;
       plain += plainReference(part);

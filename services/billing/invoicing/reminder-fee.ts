@@ -13,7 +13,7 @@ export interface ReminderFee {
   amount: number;
 }
 
-/** What the fee's invoice was made by, once. */
+/** The idempotency key of the fee's invoice. */
 export const sourceOfFee = (invoiceId: string, level: number): string =>
   `${SOURCE}${invoiceId}/${level}`;
 

@@ -1,4 +1,4 @@
-/** Payers of overdue invoices are reminded on the days that the building has set. Without such days nobody is. */
+/** Reminds payers of overdue invoices on the building's `reminderDays`, if it has any. */
 import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
 import { DAY_MS, later } from "../../../mixins/kit/clock.ts";
 import type { NewJob } from "../../../mixins/outbox/job-row.ts";
@@ -13,13 +13,13 @@ const KIND = "invoice-reminders";
 
 interface Data {
   buildingId: string;
-  /** When the invoices were due: all of one day share a timer. */
+  /** The invoices' due date. All invoices with that date share a timer. */
   dueAt: Date;
-  /** Reminders that they have had. */
+  /** The number of reminders already sent. */
   level: number;
 }
 
-/** undefined: there is no further one. Pure. */
+/** The job for the next reminder, or undefined after the last. Pure. */
 function reminderJob(
   { reminderDays }: SettingsDoc,
   data: Data,
@@ -57,7 +57,7 @@ export const remind: JobKind<"billing", Data> = {
       const settings = await tx
         .collection<SettingsDoc>(SETTINGS)
         .findOne({ _id: buildingId });
-      // Switched off meanwhile.
+      // This reminder was disabled in the meantime.
       if (settings?.reminderDays[level] === undefined) return;
       const late = { buildingId, dueAt, status: "overdue" as const, reminders: level };
       const invoices = tx.collection<InvoiceDoc>(INVOICES);

@@ -15,7 +15,7 @@ export const settingsOf = (db: Db) => db.collection<SettingsDoc>(SETTINGS);
 export async function ensureInvoiceIndexes(db: Db): Promise<void> {
   await Promise.all([
     invoices(db).createIndexes([
-      // The counter's promise, kept by the data too.
+      // The index enforces unique numbers independently of the counter.
       {
         key: { buildingId: 1, number: 1 },
         unique: true,
@@ -38,27 +38,27 @@ export async function ensureInvoiceIndexes(db: Db): Promise<void> {
   ]);
 }
 
-/** Outside of transactions. */
+/** Reads outside a transaction. */
 export const readSettings = (db: Db, buildingId: string): Promise<SettingsDoc | null> =>
   settingsOf(db).findOne({ _id: buildingId });
 export const readInvoice = (db: Db, id: string): Promise<InvoiceDoc | null> =>
   invoices(db).findOne({ _id: id });
 
-/** @throws NotFoundError, also for what the actor may not know of */
+/** @throws NotFoundError, also if the actor may not see it */
 export async function findInvoice(db: Db, id: string, actor: Actor): Promise<InvoiceDoc> {
   const invoice = await readInvoice(db, id);
   if (!invoice || !canSee(actor, invoice)) throw new NotFoundError("The invoice");
   return invoice;
 }
 
-/** Issued to somebody, or in their name as a provider. */
+/** Matches invoices issued to the user, or on their behalf as a provider. */
 export const ownInvoices = (userId: string) =>
   ({
     $or: [{ payerId: userId }, { "soldBy.userId": userId }],
     number: { $type: "string" },
   }) satisfies Filter<InvoiceDoc>;
 
-/** What the caller may see, inside the query. @throws NotFoundError for a building that is not theirs to manage */
+/** The query filter for what the caller may see. @throws NotFoundError if they don't manage the given building */
 export function visibleInvoices(
   actor: Actor,
   buildingId: string | undefined,
@@ -91,7 +91,7 @@ export interface ManagedChange {
   ifMatch: number | undefined;
 }
 
-/** In the transaction that changes it. @throws NotFoundError for who is not its manager, VersionMismatchError */
+/** Loads an invoice for update. @throws NotFoundError unless the actor manages its building, VersionMismatchError */
 export async function findManaged(
   tx: Tx<"billing">,
   { id, actor, ifMatch }: ManagedChange,

@@ -1,4 +1,4 @@
-/** What a payment was for, as its invoice tells it: the building sells bookings, a provider of services their work. Pure. */
+/** Describes a sale for its invoice: the building sells bookings, and service providers sell their work. Pure. */
 import { DateTime } from "luxon";
 import type { ResultOf } from "../../../mixins/kit/contracts.ts";
 import { split } from "../money.ts";
@@ -19,7 +19,7 @@ export interface Sale
   lines: readonly Sold[];
 }
 
-/** What was booked, in the words of the building. */
+/** Describes a booking in the building's language. */
 export function saleOfBooking(
   { resourceName, from, to }: ResultOf<"booking.receipt">,
   amount: number,
@@ -50,7 +50,7 @@ export function saleOfJob(
   const name = party.name || words.formerProvider;
   const { iban: _, ...house } = sellerOf(settings);
   const isTaxed = lines.some(({ taxRate }) => taxRate > 0);
-  // Without a rate: nobody who owes tax, or somebody who is exempt from it.
+  // A line without tax is exempt (E) if the seller is liable for tax, and otherwise out of scope (O).
   const untaxed = isTaxed || party.taxId !== null ? "E" : "O";
   const day = (time: string): string =>
     DateTime.fromISO(time, { zone: settings.house.timeZone }).toFormat("yyyy-MM-dd");
@@ -68,7 +68,7 @@ export function saleOfJob(
   };
 }
 
-/** @param amount what is left of it: where a part has gone back, each line gives its share */
+/** @param amount the total after refunds, which is split proportionally over the lines */
 export function linesOf({ lines }: Pick<Sale, "lines">, amount: number): Line[] {
   const parts = split(
     amount,

@@ -1,4 +1,4 @@
-/** Shapes of invoices, as clients see them. */
+/** API schemas for invoices. */
 import Type from "typebox";
 import {
   Country,
@@ -43,7 +43,7 @@ export const taxCategory = described(
   "UNCL 5305: S standard, Z zero rated, E exempt, AE reverse charge, O outside of the scope of tax.",
 );
 
-/** What a manager writes. */
+/** An invoice line as a manager enters it. */
 export const LineInputSchema = Type.Object(
   {
     text: line(300),

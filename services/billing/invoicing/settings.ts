@@ -7,7 +7,7 @@ import type { Language, Party, Seller } from "./model.ts";
 import type { SettingsChangeSchema } from "./schemas.ts";
 import type { TaxCategory } from "./tax.ts";
 
-/** What residency tells of it. */
+/** The building's details from the residency service. */
 export interface House {
   name: string;
   address: string;
@@ -30,15 +30,15 @@ export interface SettingsDoc extends ResourceDoc {
   /** The tax rate on what is booked. */
   taxRate: number;
   taxCategory: TaxCategory;
-  /** The law wants invoices to be kept so long, also those of people who have left. */
+  /** The legal retention period of invoices, which also applies to those of deleted users. */
   retentionYears: number;
   /** Days after the due date on which a reminder is sent; none: nobody is reminded. */
   reminderDays: number[];
-  /** For the first reminder, the second, ... Absent: none. */
+  /** The fees for the first reminder, the second, and so on. Absent: no fees. */
   reminderFees?: number[];
 }
 
-/** `_id`: the building's. */
+/** `_id` is the building's id. */
 export const newSettings = (
   buildingId: string,
   house: House,
@@ -109,7 +109,7 @@ export const sellerOf = ({
   iban,
 });
 
-/** Somebody who lives there. */
+/** A resident as the buyer, at the building's address. */
 export const residentOf = (
   { house, country }: SettingsDoc,
   name: string,

@@ -1,4 +1,4 @@
-/** Writes what money, or a credit note, has made of issued invoices, and what follows from it. */
+/** Saves invoices after a payment or credit note, and withdraws card payments that are now outdated. */
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { holdOf, type PaymentDoc } from "../payments/model.ts";
 import { PAYMENTS } from "../payments/repository.ts";
@@ -19,7 +19,10 @@ export async function saveSettled(
   await withdrawOutdated(tx, invoices);
 }
 
-/** A card is never charged what was paid in another way since: whoever wants to pay the rest begins anew. */
+/**
+ * Withdraws card payments that no longer match the outstanding amount, so that nothing is paid twice. The payer starts
+ * a new payment for the rest.
+ */
 async function withdrawOutdated(
   tx: Tx<"billing">,
   invoices: readonly InvoiceDoc[],

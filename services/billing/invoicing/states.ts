@@ -1,8 +1,8 @@
 import { stateMachine } from "../../../mixins/kit/states.ts";
 
 /**
- * What is issued is never changed: its state follows from what was paid and credited, and from the day. Void: a draft
- * that was thrown away, or an invoice that credit notes have taken back as a whole.
+ * An issued invoice is immutable; its status follows from the amounts paid and credited, and from the date. `void`: a
+ * discarded draft, or a fully credited invoice.
  */
 export const invoiceStates = stateMachine(["draft"], {
   draft: ["issued", "void"],

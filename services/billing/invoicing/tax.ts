@@ -26,7 +26,7 @@ export interface TaxSum extends Amounts {
   tax: number;
 }
 
-/** Thousandths in one. */
+/** A quantity of one, in thousandths. */
 export const WHOLE = 1_000;
 
 const grossOf = ({
@@ -36,7 +36,7 @@ const grossOf = ({
 
 const keyOf = ({ taxCategory, taxRate }: Priced): string => `${taxCategory}/${taxRate}`;
 
-/** Lines with what they come to. The net amounts of the lines of a rate add up to its net sum, to the last minor unit. */
+/** Computes line amounts and tax totals. The net amounts of a rate's lines add up exactly to its net total. */
 export function priced<L extends Priced>(
   lines: readonly L[],
 ): { lines: (L & Amounts)[]; taxes: TaxSum[] } {

@@ -1,6 +1,4 @@
-/**
- * An issued invoice for machines: EN 16931 in the syntax of UBL 2.1. The order of the elements is the standard's. Pure.
- */
+/** Renders an electronic invoice: EN 16931 in UBL 2.1 syntax. The standard prescribes the element order. Pure. */
 import { DateTime } from "luxon";
 import { create } from "xmlbuilder2";
 import { exponentOf } from "../../../mixins/kit/currency.ts";
@@ -10,15 +8,15 @@ import { type InvoiceDoc, type Party, type PricedLine, restOf } from "./model.ts
 import { WORDS } from "./pdf/words.ts";
 import type { TaxCategory, TaxSum } from "./tax.ts";
 
-/** What an element holds; undefined: there is no such element. */
+/** An XML element's content. Undefined children are omitted. */
 type Node = { [name: string]: Node | Node[] | string | undefined };
 
 const UBL = "urn:oasis:names:specification:ubl:schema:xsd";
 const VAT = { "cac:TaxScheme": { "cbc:ID": "VAT" } };
-/** UN/ECE Recommendation 20: one. */
+/** The unit code for "one" in UN/ECE Recommendation 20. */
 const ONE = "C62";
 
-/** The standard knows no amounts of three digits behind the point, no party without a country, no tax without a tax id. */
+/** The standard allows at most two decimals, and requires both parties' countries and, where tax applies, a tax id. */
 export const isElectronic = ({ seller, buyer, currency, taxes }: InvoiceDoc): boolean =>
   seller.country !== null &&
   buyer.country !== null &&
@@ -86,7 +84,7 @@ export function ublOf(invoice: InvoiceDoc, timeZone: string): string {
   });
 }
 
-/** @param id by which the buyer knows the seller, also where there is no tax id */
+/** @param id identifies the seller to the buyer, even without a tax id */
 function partyOf(
   { name, address, country, taxId }: Party,
   untaxed: boolean,
@@ -106,7 +104,7 @@ function partyOf(
   };
 }
 
-/** By bank transfer, as long as something is to be paid. */
+/** Bank transfer details, included only if an amount is outstanding. */
 function paymentMeans(invoice: InvoiceDoc): Node | undefined {
   const { seller, reference, kind } = invoice;
   if (seller.iban === null || kind === "credit_note" || restOf(invoice) <= 0)
@@ -143,7 +141,7 @@ function subtotal(
 const percentOf = (category: TaxCategory, rate: number): string | undefined =>
   category === "O" ? undefined : percent(rate);
 
-/** Prices are without tax here: that of the whole quantity is exact, one divided by it would have to be rounded. */
+/** UBL prices are net. The price is given for the whole quantity, because a unit price would need rounding. */
 function lineOf(
   line: PricedLine,
   index: number,
@@ -168,7 +166,7 @@ function lineOf(
   };
 }
 
-/** Without the elements that are not there. */
+/** Removes undefined elements recursively. */
 function present(node: Node): Node {
   const kept = Object.entries(node).flatMap(([name, value]): [string, Node[string]][] => {
     if (value === undefined) return [];

@@ -1,4 +1,4 @@
-/** The trial balance, out of the projection; and the projection, out of the postings. */
+/** Computes the trial balance from the balances projection, and recomputes that projection from the postings. */
 import type { Db } from "mongodb";
 import { WITHOUT_DEADLINE } from "../../../mixins/mongo/client.ts";
 import { groupOf } from "../accounts.ts";
@@ -43,7 +43,7 @@ export const balancesOf = (
     ])
     .toArray();
 
-/** Pure: what each currency's accounts add up to, where that is not 0. */
+/** The currencies whose accounts don't sum to 0, with the difference. Pure. */
 export function imbalanceOf(
   lines: readonly AccountBalance[],
 ): { currency: string; amount: number }[] {
@@ -67,7 +67,7 @@ const keyOf = ({
   day,
 }: Omit<DayBalance, "balance">): string => [buildingId, account, currency, day].join("/");
 
-/** What the postings add up to, by building, account, currency and day, and all in all. */
+/** Sums the postings by building, account and currency, both daily and all-time. */
 export async function addedUp(
   db: Db,
 ): Promise<{ postings: number; balances: Map<string, DayBalance> }> {
@@ -106,7 +106,7 @@ export async function addedUp(
   return { postings, balances };
 }
 
-/** What the projection has kept, by the same keys. */
+/** The projection's stored balances, keyed as in `addedUp`. */
 export async function keptBalances(db: Db): Promise<Map<string, DayBalance>> {
   const balances = new Map<string, DayBalance>();
   const all = db.collection<BalanceDoc>(BALANCES).find({}, WITHOUT_DEADLINE);

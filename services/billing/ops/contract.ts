@@ -1,4 +1,4 @@
-/** What operators see of the money, and may do: the part of billing's contract that only administrators reach. */
+/** The operators' part of billing's contract: observers may read, and administrators may intervene. */
 import Type from "typebox";
 import { action, event } from "../../../mixins/kit/contracts.ts";
 import {
@@ -30,7 +30,7 @@ const observer = { access: "observer" } as const;
 const OPS = "/ops/billing";
 
 const Reason = text(500);
-/** Told with the step, in the audit of the building. */
+/** The reason is recorded with the intervention in the building's audit log. */
 const withReason = { id: Id, reason: Reason };
 const mayHaveReason = { id: Id, reason: Type.Optional(Reason) };
 

@@ -1,4 +1,4 @@
-/** What an operator does about one payment: each step tells who, what and why, and the building's audit keeps it. */
+/** Publishes an operator's intervention in a payment (who, what and why) for the building's audit log. */
 import type { PayloadOf } from "../../../mixins/kit/contracts.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import type { PaymentDoc } from "../payments/model.ts";

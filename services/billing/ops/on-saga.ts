@@ -1,4 +1,4 @@
-/** An operator steps in where a booking, a job or an invoice is stuck: its money may be what holds it up. */
+/** Handles an operator's intervention in a stuck booking, job or invoice, which may be waiting on a payment or refund. */
 import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { isOver } from "../payments/decisions.ts";
@@ -13,7 +13,7 @@ import { PAYMENTS, REFUNDS } from "../payments/repository.ts";
 import { withdrawPayment } from "../payments/withdraw.ts";
 import { sendAgain } from "./refunds.ts";
 
-/** What is under way is looked at now, and refunds that have failed are sent again. */
+/** Polls pending payments immediately and retries failed refunds. */
 async function moveMoney(tx: Tx<"billing">, { id }: Subject): Promise<void> {
   const refunds = tx.collection<RefundDoc>(REFUNDS);
   for (const payment of await tx
@@ -30,7 +30,7 @@ async function moveMoney(tx: Tx<"billing">, { id }: Subject): Promise<void> {
 
 export const onSaga = {
   "saga.resumed": ({ payload }, tx) => moveMoney(tx, payload.subject),
-  /** Who owns the booking or the job says what goes back; an invoice stays open, and is paid in another way. */
+  /** The service that owns the booking or job decides on refunds. An invoice stays open, to be paid another way. */
   "saga.compensated": async ({ payload: { subject } }, tx) => {
     await moveMoney(tx, subject);
     if (subject.type === "invoice") await withdrawPayment(tx, holdOf(subject));

@@ -1,4 +1,4 @@
-/** Payments that need somebody. */
+/** Operator actions for stuck payments. */
 import { implement } from "../../../mixins/domain/implement.ts";
 import { checkVersion } from "../../../mixins/kit/check-version.ts";
 import { NotFoundError } from "../../../mixins/kit/errors.ts";

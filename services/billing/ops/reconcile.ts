@@ -1,4 +1,4 @@
-/** Do we and the payment provider say the same? */
+/** Reconciles our payments with the payment provider's records. */
 import type { Db } from "mongodb";
 import pLimit from "p-limit";
 import { implement } from "../../../mixins/domain/implement.ts";
@@ -7,7 +7,7 @@ import type { PaymentDoc, RefundDoc } from "../payments/model.ts";
 import type { Seen } from "../payments/provider.ts";
 import { payments, REFUNDS } from "../payments/repository.ts";
 
-/** Questions to the provider at a time. */
+/** The maximum number of concurrent requests to the provider. */
 const AT_A_TIME = 5;
 
 export interface Difference {
@@ -16,7 +16,7 @@ export interface Difference {
   theirs: string;
 }
 
-/** Pure. @param refunded what we know to have been sent back, minor units */
+/** Pure. @param refunded the refunded amount according to our records, in minor units */
 export function differencesOf(
   payment: PaymentDoc,
   refunded: number,
@@ -35,7 +35,10 @@ export function differencesOf(
   );
 }
 
-/** By payment. What a dispute has taken, or an operator has paid in another way, is no refund to the provider. */
+/**
+ * Sums refunds per payment. Chargebacks and manual refunds are excluded, since the provider doesn't count them as
+ * refunds.
+ */
 async function sentBack(db: Db, ids: readonly string[]): Promise<Map<string, number>> {
   const sums = await db
     .collection<RefundDoc>(REFUNDS)

@@ -39,7 +39,7 @@ async function failedOne(
   return { refund, payment };
 }
 
-/** What the provider has said of the failed attempt is of no interest any more. */
+/** Updates a refund, clearing the provider's reference and error from the failed attempt. */
 async function changed(
   tx: Tx<"billing">,
   before: RefundDoc,
@@ -58,7 +58,7 @@ async function changed(
   return after;
 }
 
-/** As a new attempt: the provider knows it by another key. */
+/** Starts a new attempt, which has a new idempotency key at the provider. */
 export async function sendAgain(
   tx: Tx<"billing">,
   payment: PaymentDoc,
@@ -89,7 +89,7 @@ export const retryRefund = implement(
     }),
 );
 
-/** Who is owed the money has got it from the building's bank account. */
+/** Records that the refund was paid from the building's bank account. */
 export const settleRefund = implement(
   "billing.settleRefund",
   ({ params, actor, store, ifMatch }) =>

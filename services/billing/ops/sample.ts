@@ -1,4 +1,4 @@
-/** What the money's metrics are made of. Sums of all postings cost more than a gauge: asked once a minute. */
+/** Samples billing's metrics, at most once a minute because summing the ledger is expensive. */
 import type { Backbone } from "../../../mixins/backbone.ts";
 import { unallocated } from "../accounts.ts";
 import { payments, refunds } from "../payments/repository.ts";

@@ -5,9 +5,9 @@ import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
 import { FOLLOW } from "../payments/look.ts";
 import type { PaymentDoc } from "../payments/model.ts";
 
-/** After its end a payment is cancelled at the provider: that takes seconds. */
+/** The time allowed for cancelling an expired payment at the provider, which normally takes seconds. */
 const GRACE_MS = 2 * MINUTE_MS;
-/** A bank may take its time; after a day somebody should ask. */
+/** Banks can be slow, but a payment still processing after a day needs attention. */
 const LONGEST_MS = 24 * 60 * MINUTE_MS;
 
 export const stuckAt = (now: Date): Filter<PaymentDoc> => ({
@@ -18,7 +18,7 @@ export const stuckAt = (now: Date): Filter<PaymentDoc> => ({
   ],
 });
 
-/** What the job that follows each payment is held up by. */
+/** Loads each payment's polling job, which shows why it is stuck. */
 export async function looksOf(
   db: Db,
   payments: readonly PaymentDoc[],

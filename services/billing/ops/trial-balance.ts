@@ -10,7 +10,7 @@ export const trialBalance = implement(
   },
 );
 
-/** In the transaction that reads both: what is posted meanwhile conflicts, or comes after. */
+/** Corrects each stored balance by its difference from the postings. The two are not read from one snapshot. */
 export const rebuildBalances = implement("billing.rebuildBalances", async ({ store }) => {
   const { postings, balances } = await addedUp(store.db);
   const kept = await keptBalances(store.db);

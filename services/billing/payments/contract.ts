@@ -52,7 +52,7 @@ export const paymentEvents = {
     reason: Type.String({ description: "A sentence for people." }),
   }),
   "payment.disputed": event({ ...head, status: DisputeStatusSchema }, {}),
-  /** Billing's own: a payment provider says that something has happened, and is asked what. */
+  /** Internal to billing: a payment provider has reported a change, so the payment is polled. */
   "webhook.received": event({
     webhookId: Type.String(),
     provider: ProviderNameSchema,

@@ -1,10 +1,10 @@
-/** What a payment becomes by what its provider shows of it. Pure. */
+/** Derives a payment's next state from its state at the provider. Pure. */
 import { DAY_MS, later, MINUTE_MS } from "../../../mixins/kit/clock.ts";
 import type { FailureCode, PaymentDoc } from "./model.ts";
 import type { Seen } from "./provider.ts";
 import { paymentStates } from "./states.ts";
 
-/** Whoever tries card after card is stopped. */
+/** Limits card testing. */
 export const MAX_DECLINES = 5;
 
 const REASONS: Readonly<Record<FailureCode, string>> = {
@@ -22,8 +22,8 @@ export const isExpired = (
 ): boolean => expiresAt !== null && expiresAt <= now;
 
 /**
- * Why a payment that still waits for its payer is to be cancelled at the provider; undefined: it is not. The same of one
- * that is cancelled there: whoever did it may not have come to write it down.
+ * The reason to cancel a pending payment at the provider, or undefined if there is none. It also applies to a payment
+ * already cancelled there, since an earlier run may have crashed before recording that.
  */
 export function endOf(
   payment: PaymentDoc,
@@ -33,12 +33,17 @@ export function endOf(
   if (isOver(payment) || seen.status === "succeeded" || seen.status === "processing")
     return undefined;
   if (payment.withdrawn) return "cancelled";
-  // A bank that takes its time has said no in the end: what was on its way does not wait for another card.
+  // A payment that falls back from `processing` was declined late by the bank. It fails without waiting for another
+  // card.
   if (seen.declines >= MAX_DECLINES || payment.status === "processing") return "declined";
   return isExpired(payment, now) ? "expired" : undefined;
 }
 
-/** Never backwards: what is over stays as it is. @param end what `endOf` says @returns the same when nothing is new */
+/**
+ * Applies the provider's state; a final status never changes.
+ * @param end the result of `endOf`
+ * @returns the same object if nothing has changed
+ */
 export function observe(
   payment: PaymentDoc,
   seen: Seen,
@@ -61,7 +66,7 @@ export function observe(
     : { ...next, status, failure };
 }
 
-/** Nobody has begun to pay it: it ends without its provider. */
+/** Ends a payment that was never started at a provider. */
 export const dropped = (payment: PaymentDoc, now: Date): PaymentDoc =>
   ended(
     { ...payment, version: payment.version + 1, updatedAt: now },
@@ -76,7 +81,7 @@ const ended = (payment: PaymentDoc, code: FailureCode): PaymentDoc => ({
 
 const LOOKS_MINUTES = [1, 5, 30];
 
-/** When a payment is looked at again of which nothing was heard: a webhook may have been lost. */
+/** When to poll a payment next, in case a webhook was lost. */
 export function nextLook(
   { expiresAt }: Pick<PaymentDoc, "expiresAt">,
   looks: number,
@@ -87,10 +92,10 @@ export function nextLook(
   return new Date(isToCome ? Math.min(next, expiresAt.getTime()) : next);
 }
 
-/** A provider that has not told its fee by then tells it in another currency. */
+/** A fee still unknown after this many polls is assumed to be in another currency. */
 const FEE_LOOKS = 4;
 
-/** When something is still to come of a payment; undefined: nothing that it has to be looked at for. */
+/** When to poll again, or undefined if no further change is expected. */
 export function lookAgainAt(
   payment: PaymentDoc,
   { fee }: Pick<Seen, "fee">,

@@ -1,4 +1,7 @@
-/** A payer's bank takes the money back until a dispute is decided; what is lost is a refund that nobody has to send. */
+/**
+ * Chargebacks: the payer's bank withholds the money until the dispute is decided. A lost dispute is recorded as a
+ * refund that needs no sending.
+ */
 import { newId } from "../../../mixins/kit/ids.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { disputeReserve, providerClearing, refundsPending } from "../accounts.ts";
@@ -10,7 +13,7 @@ import { acceptRefund, newRefund, refundAsPromised, restOf } from "./refund.ts";
 import { entryOf, savePayment } from "./settle.ts";
 import { disputeStates } from "./states.ts";
 
-/** Pure: the states that it has gone through since; a webhook of one of them may have been lost. */
+/** The transitions from one dispute status to another, including any whose webhook was lost. Pure. */
 export function stepsOf(
   from: PaymentDoc["dispute"],
   to: NonNullable<PaymentDoc["dispute"]>,
@@ -19,7 +22,7 @@ export function stepsOf(
   return from === null && to !== "opened" ? ["opened", to] : [to];
 }
 
-/** @returns the payment as it is then */
+/** @returns the updated payment */
 export async function settleDispute(
   tx: Tx<"billing">,
   payment: PaymentDoc,

@@ -45,7 +45,7 @@ export const RefundNotFailedError = conflict(
     `The refund is ${status}; only a failed one is sent again, or paid in another way.`,
 );
 
-/** The provider has understood, and does not do it. */
+/** The provider understood the request and rejected it. */
 export const ProviderRefusedError = conflict(
   "PROVIDER_REFUSED",
   (reason: string) => `The payment provider has refused it: ${reason}`,
@@ -55,7 +55,7 @@ export const PaymentsOffError = unavailable(
   "PAYMENTS_OFF",
   "Nothing can be paid here at the moment: no payment provider is set up (STRIPE_SECRET_KEY).",
 );
-/** No answer, or one that says nothing. Whether it was done is not known: ask again with the same key. */
+/** There was no usable response, so the outcome is unknown. Retry with the same idempotency key. */
 export const providerAway = (provider: string) =>
   new UnavailableError(
     `The payment provider (${provider}) does not answer at the moment. Try again.`,
@@ -72,7 +72,7 @@ const REFUSALS: Readonly<Record<Refusal, string>> = {
   malformed: "The webhook is signed, and is no event.",
   unexpected: "No payments go to this provider here, so nothing is expected of it.",
 };
-/** Not the provider's, or too old. */
+/** The webhook is not authentic, or is too old. */
 export const WebhookRefusedError = errorsOf(400)(
   "WEBHOOK_REFUSED",
   (why: Refusal) => REFUSALS[why],

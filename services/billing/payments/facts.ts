@@ -1,4 +1,4 @@
-/** What payments tell the others. */
+/** Publishes payment events. */
 import { aggregateOf } from "../../../mixins/kit/fields.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import type { DisputeStatus, Failure, PaymentDoc, RefundDoc } from "./model.ts";
@@ -41,7 +41,7 @@ export const publishDisputed = (
     aggregateOf(payment),
   );
 
-/** `amount`: what goes back, not what was paid. */
+/** The event's `amount` is the refund's, not the payment's. */
 export const publishRefunded = (
   tx: Tx<"billing">,
   payment: PaymentDoc,

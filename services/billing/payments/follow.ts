@@ -1,6 +1,6 @@
 /**
- * Follows a payment to its end: one job for each, that asks the provider what has become of it. It runs at once when a
- * webhook comes, by itself when none does, and ends what has expired.
+ * One job per payment polls the provider until the payment is final. It runs immediately after a webhook and otherwise
+ * on a timer, and it cancels an expired payment.
  */
 import type { JobKind, Settle } from "../../../mixins/jobs/job.ts";
 import { untilDone } from "../../../mixins/jobs/job.ts";
@@ -29,7 +29,7 @@ export const followPayment: JobKind<"billing", FollowData> = {
     const provider = deps.providerOf(name);
     const seen = await provider.read(ref);
     const end = endOf(payment, seen, deps.clock());
-    // By its answer: whoever has paid in this very moment has paid.
+    // The response to `cancel` is authoritative: a last-moment payment still counts.
     const last = end && seen.status !== "cancelled" ? await provider.cancel(ref) : seen;
     return async (tx) => {
       const before = await read(tx, paymentId);
@@ -53,7 +53,7 @@ async function settleUnbegun(
 ): Promise<void> {
   const payment = await read(tx, paymentId);
   if (!payment || isOver(payment)) return;
-  // Somebody has begun to pay in this moment.
+  // The payer has started paying since the job read the payment.
   if (payment.provider) return tx.reschedule(lookAt(payment, tx.now));
   const isToEnd = payment.withdrawn || isExpired(payment, tx.now);
   if (isToEnd) return settle(tx, deps, payment, dropped(payment, tx.now));

@@ -4,7 +4,7 @@ import type { PaymentDoc, RefundDoc } from "./model.ts";
 import { PAYMENTS, REFUNDS } from "./repository.ts";
 import { withdrawPayment } from "./withdraw.ts";
 
-/** What they have not paid, nobody pays. What goes back to them still does: the provider knows the card, we do not. */
+/** Withdraws their pending payments. Refunds still go through, because the provider holds the card details, not we. */
 export async function forgetPayer(tx: Tx<"billing">, userId: string): Promise<void> {
   const payments = tx.collection<PaymentDoc>(PAYMENTS);
   const own = await payments
@@ -13,7 +13,7 @@ export async function forgetPayer(tx: Tx<"billing">, userId: string): Promise<vo
   for (const { holds } of own) if (holds !== undefined) await withdrawPayment(tx, holds);
   await payments.updateMany({ payerId: userId }, { $set: { payerId: null } });
   const ids = own.map(({ _id }) => _id);
-  // Managers may have written about the person.
+  // Managers' notes may contain personal data.
   await tx
     .collection<RefundDoc>(REFUNDS)
     .updateMany({ paymentId: { $in: ids } }, { $set: { note: null } });

@@ -1,24 +1,24 @@
-/** When a payment is looked at: the timer of the job that follows it. */
+/** Schedules the job that polls a payment. */
 import type { NewJob } from "../../../mixins/outbox/job-row.ts";
 import type { PaymentDoc } from "./model.ts";
 
-/** Jobs that call a payment provider: one that is slow keeps nothing else waiting. */
+/** Provider calls have their own job lane, so a slow provider doesn't delay other jobs. */
 export const PROVIDER_LANE = "provider";
 export const FOLLOW = "follow-payment";
 
 export interface FollowData {
   paymentId: string;
-  /** Looked at so often since the last news of it. */
+  /** The number of polls since the last notification about the payment. */
   looks: number;
 }
 
-/** What it leads to belongs to the request that has asked for the payment. */
+/** Correlates the job's effects with the request that created the payment. */
 export const causeOf = ({ correlationId }: Pick<PaymentDoc, "correlationId">) => ({
   actorId: "system:billing",
   ...(correlationId !== null && { correlationId }),
 });
 
-/** To be rescheduled: a run that is under way settles nothing any more. */
+/** Pass this to `reschedule`, which keeps a run in progress from committing its result. */
 export const lookAt = (
   payment: PaymentDoc,
   dueAt: Date,

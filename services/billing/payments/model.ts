@@ -33,15 +33,15 @@ export interface PaymentDoc extends ResourceDoc {
   subject: Subject;
   /** null: a former resident. */
   payerId: string | null;
-  /** The payer's account in the ledger: it stays when they have gone, and leads to nobody then. */
+  /** The payer's ledger account. It is kept after the user is deleted, but no longer identifies anyone. */
   account: string;
   buildingId: string;
   amount: number;
   currency: string;
   status: PaymentStatus;
-  /** `{type}/{id}` of the subject while no other payment may be begun for it, with a unique index. */
+  /** The subject's `{type}/{id}`. While it is set, a unique index prevents another payment for that subject. */
   holds?: string;
-  /** Claimed by refunds, sent or not, minor units: never more than the amount. */
+  /** Minor units reserved by refunds, whether sent or not. It never exceeds `amount`. */
   refundedAmount: number;
   dispute: DisputeStatus | null;
   /** Taken back by the payer's bank, minor units. */
@@ -51,26 +51,26 @@ export interface PaymentDoc extends ResourceDoc {
   failure: Failure | null;
   expiresAt: Date | null;
   paidAt: Date | null;
-  /** Where it is paid, and by what name it is known there; null: nobody has begun to pay. */
+  /** The provider and its id for the payment; null until the payer starts paying. */
   provider: { name: ProviderName; ref: string } | null;
-  /** Whoever had asked for it does not want it any more. */
+  /** The request for payment was withdrawn. */
   withdrawn?: true;
-  /** What a later step of it belongs to, in the event log. */
+  /** Links later steps to the originating request in the event log. */
   correlationId: string | null;
 }
 
 export interface RefundDoc extends ResourceDoc {
   paymentId: string;
-  /** What it was asked for by: the same never pays twice. Unique. */
+  /** The unique idempotency key, which names what caused the refund. */
   key: string;
   subject: Subject;
   buildingId: string;
   amount: number;
   currency: string;
   status: RefundStatus;
-  /** Sent so often; a part of the key that the provider gets. */
+  /** The attempt number, which is part of the idempotency key sent to the provider. */
   attempt: number;
-  /** The provider's name for it. */
+  /** The provider's id for the refund. */
   ref: string | null;
   reason: RefundReason;
   note: string | null;
@@ -111,7 +111,7 @@ export const newPayment = (
   updatedAt: now,
 });
 
-/** Payers see their own, managers those of their buildings. Staff learn nothing of money. */
+/** Payers see their own payments, managers those of their buildings. The staff role gives no access to financial data. */
 export const canSee = (
   actor: Actor,
   { payerId, buildingId }: Pick<PaymentDoc, "payerId" | "buildingId">,

@@ -1,23 +1,23 @@
-/** What billing asks of a payment provider. Each adapter speaks one provider's language; nothing else knows it. */
+/** The interface to a payment provider. Only the adapters know a provider's API. */
 import type { DisputeStatus, ProviderName } from "./model.ts";
 
-/** A payment as its provider has it: its own state decides, whatever was told before, and in whatever order. */
+/** A payment's state at the provider. It is authoritative, whichever webhooks arrived and in whatever order. */
 export interface Seen {
-  /** The provider's name for it. */
+  /** The provider's id for the payment. */
   ref: string;
   status: "requires_action" | "processing" | "succeeded" | "cancelled";
   amount: number;
   currency: string;
-  /** Attempts that were declined, and why the last one was. */
+  /** The number of declined attempts, and the reason for the last one. */
   declines: number;
   declined: string | null;
-  /** What the provider keeps for itself, minor units; null: not known yet. */
+  /** The provider's fee in minor units; null if not yet known. */
   fee: number | null;
   dispute: { amount: number; status: DisputeStatus } | null;
-  /** Sent back so far, minor units. */
+  /** The amount refunded so far, in minor units. */
   refundedAmount: number;
   refunds: readonly SeenRefund[];
-  /** Where, and with what, the payer pays. Never stored, never logged. */
+  /** The checkout URL and client secret that the payer needs. Never stored or logged. */
   payUrl: string | null;
   clientSecret: string | null;
 }
@@ -29,7 +29,7 @@ export interface SeenRefund {
 }
 
 export interface StartRequest {
-  /** The same key never makes a second payment. */
+  /** The idempotency key. */
   key: string;
   paymentId: string;
   amount: number;
@@ -42,30 +42,30 @@ export interface RefundRequest {
   ref: string;
   amount: number;
   currency: string;
-  /** The same key never sends it twice. */
+  /** The idempotency key. */
   key: string;
   refundId: string;
 }
 
-/** A webhook that was proven to be the provider's. It names a payment; what has become of that is asked. */
+/** A verified webhook. It only identifies a payment, whose state is then fetched. */
 export interface Notice {
   id: string;
   type: string;
   createdAt: Date;
-  /** Our payment, or the provider's name for it; both null: it is about something else. */
+  /** Our id and the provider's id for the payment. Both are null for an unrelated event. */
   paymentId: string | null;
   ref: string | null;
 }
 
 /**
- * Every method but `notice` calls the provider, and may be called again with the same.
+ * Every method except `notice` calls the provider and is idempotent.
  * @throws UnavailableError, ProviderRefusedError
  */
 export interface PaymentProvider {
   readonly name: ProviderName;
   start(request: StartRequest): Promise<Seen>;
   read(ref: string): Promise<Seen>;
-  /** What is paid by then stays paid: look at the answer. */
+  /** A payment that has already succeeded stays paid, so check the returned status. */
   cancel(ref: string): Promise<Seen>;
   refund(request: RefundRequest): Promise<SeenRefund>;
   /** @throws WebhookRefusedError */

@@ -1,4 +1,4 @@
-/** Money goes back: claimed in the payment's own document first, so that no two refunds take the same. */
+/** A refund first reserves its amount on the payment document, so that the same money can't be refunded twice. */
 import { newId } from "../../../mixins/kit/ids.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { receivable, refundsPending } from "../accounts.ts";
@@ -15,7 +15,7 @@ import { refundJob } from "./send-refund.ts";
 import { entryOf, savePayment } from "./settle.ts";
 
 export interface RefundAsked {
-  /** What it is asked for by: the same never pays twice. */
+  /** The idempotency key, which names what caused the refund. */
   key: string;
   /** Minor units; default: all that is left. */
   amount?: number | undefined;
@@ -63,7 +63,7 @@ export function newRefund(
   };
 }
 
-/** @returns the refund, also one that was asked for by the same before @throws what `newRefund` does */
+/** @returns the new refund, or the existing one with the same key @throws the errors of `newRefund` */
 export async function claimRefund(
   tx: Tx<"billing">,
   payment: PaymentDoc,
@@ -77,7 +77,7 @@ export async function claimRefund(
   return refund;
 }
 
-/** Claims its amount, and writes that it is owed. */
+/** Reserves the refund's amount and posts it as a liability. */
 export async function acceptRefund(
   tx: Tx<"billing">,
   payment: PaymentDoc,
@@ -102,8 +102,8 @@ export async function acceptRefund(
 }
 
 /**
- * A refund that somebody has been promised: what has gone back in another way since is not paid twice. While a dispute
- * is open, the payer has the money already; if the building wins it, the promise is kept then.
+ * Refunds a promised amount, capped at what has not been refunded yet. During a dispute the payer already has the
+ * money, so the refund is deferred and made only if the building wins.
  */
 export async function refundAsPromised(
   tx: Tx<"billing">,

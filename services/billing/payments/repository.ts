@@ -11,7 +11,7 @@ export const refunds = (db: Db) => db.collection<RefundDoc>(REFUNDS);
 export async function ensurePaymentIndexes(db: Db): Promise<void> {
   await Promise.all([
     payments(db).createIndexes([
-      // The data's own promise: nobody is charged twice for one thing.
+      // This index guarantees that nobody is charged twice for one subject.
       { key: { holds: 1 }, unique: true, sparse: true },
       { key: { payerId: 1, _id: -1 } },
       { key: { buildingId: 1, _id: -1 } },
@@ -27,14 +27,14 @@ export async function ensurePaymentIndexes(db: Db): Promise<void> {
   ]);
 }
 
-/** @throws NotFoundError, also for what the actor may not know of */
+/** @throws NotFoundError, also if the actor may not see it */
 export async function findPayment(db: Db, id: string, actor: Actor): Promise<PaymentDoc> {
   const payment = await payments(db).findOne({ _id: id });
   if (!payment || !canSee(actor, payment)) throw new NotFoundError("The payment");
   return payment;
 }
 
-/** What the caller may see, inside the query. @throws NotFoundError for a building that is not theirs to manage */
+/** The query filter for what the caller may see. @throws NotFoundError if they don't manage the given building */
 export function visiblePayments(
   actor: Actor,
   buildingId: string | undefined,

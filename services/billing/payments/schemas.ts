@@ -1,4 +1,4 @@
-/** Shapes of payments and refunds, as clients and other services see them. */
+/** Schemas of payments and refunds, for clients and other services. */
 import Type from "typebox";
 import {
   described,
@@ -64,7 +64,7 @@ export const PaymentSchema = Type.Object({
   paidAt: nullable(Time),
 });
 
-/** With where, or with what, it is paid. */
+/** A payment with the checkout URL or client secret needed to pay it. */
 export const BegunPaymentSchema = Type.Object({
   ...PaymentSchema.properties,
   payUrl: nullable(

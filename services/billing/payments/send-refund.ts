@@ -1,4 +1,4 @@
-/** Has the provider send a refund, and writes what came of it. */
+/** Sends a refund through the provider and records the result. */
 import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
 import { later } from "../../../mixins/kit/clock.ts";
 import type { NewJob } from "../../../mixins/outbox/job-row.ts";
@@ -49,7 +49,7 @@ export const sendRefund: JobKind<"billing", Data> = {
   ...untilDone,
 };
 
-/** Also later: banks send refunds back. */
+/** Records a refund's status. This can also happen after success, because banks may return a refund. */
 export async function settleRefund(
   tx: Tx<"billing">,
   refundId: string,
@@ -71,7 +71,7 @@ export async function settleRefund(
   };
   if (isNews || before.ref === null)
     await refunds.updateOne({ _id }, { $set: { ...changes, version: version + 1 } });
-  // Nobody may tell when it has arrived.
+  // Poll later, since no webhook may announce its completion.
   if (sent.status === "pending")
     return tx.schedule(lookAt(payment, later(tx.now, 3_600_000)));
   if (!isNews) return;
@@ -86,7 +86,7 @@ export async function settleRefund(
   }
 }
 
-/** What the provider shows of refunds that we know. */
+/** Updates known refunds from the provider's state. */
 export async function settleRefunds(
   tx: Tx<"billing">,
   seen: readonly SeenRefund[],

@@ -1,4 +1,4 @@
-/** Writes what a payment has become, and all that follows from it, in one transaction. */
+/** Saves a payment's new state and all its effects in one transaction. */
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { fees, providerClearing, receivable } from "../accounts.ts";
 import type { BillingDeps } from "../deps.ts";
@@ -9,7 +9,10 @@ import { publishFailed, publishSucceeded } from "./facts.ts";
 import type { PaymentDoc } from "./model.ts";
 import { PAYMENTS } from "./repository.ts";
 
-/** A payment that has ended, and an invoice's that is paid, lets others be begun: the invoice knows what is left of it. */
+/**
+ * Whether a payment blocks others for its subject: while it is pending, or paid and not fully refunded. A successful
+ * invoice payment doesn't, since the invoice tracks its own outstanding amount.
+ */
 const holds = ({ status, subject, amount, refundedAmount }: PaymentDoc): boolean =>
   status === "succeeded"
     ? subject.type !== "invoice" && refundedAmount < amount
@@ -30,7 +33,7 @@ export const entryOf = (
   lines: Entry["lines"],
 ): Entry => ({ cause, lines, subject, currency, buildingId });
 
-/** @param after what `before` was decided to become */
+/** @param after the new state of `before` */
 export async function settle(
   tx: Tx<"billing">,
   { metrics }: Pick<BillingDeps, "metrics">,
@@ -57,7 +60,7 @@ export async function settle(
     );
 }
 
-/** What the provider has kept for itself: once, whenever it is told. */
+/** Posts the provider's fee once, whenever it becomes known. */
 export async function settleFee(
   tx: Tx<"billing">,
   payment: PaymentDoc,

@@ -1,4 +1,4 @@
-/** Proves that a webhook was sent by who knows the secret, now: `t={seconds},v1={HMAC-SHA-256 of "t.body"}`. Pure. */
+/** Verifies a webhook's signature and age: `t={seconds},v1={HMAC-SHA-256 of "t.body"}`. Pure. */
 
 import { createHmac } from "node:crypto";
 import { isSame } from "../../../mixins/kit/signed.ts";

@@ -7,8 +7,8 @@ import { type Charge, holdOf, newPayment, type PaymentDoc } from "./model.ts";
 import { PAYMENTS } from "./repository.ts";
 
 /**
- * In the transaction of what asks for it. A subject that has a live payment, or is paid, keeps that one.
- * @returns the payment that is there now
+ * Runs in the caller's transaction. A subject that has a pending payment, or is paid, keeps that payment.
+ * @returns the new or existing payment
  */
 export async function startPayment(
   tx: Tx<"billing">,

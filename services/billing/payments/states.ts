@@ -1,8 +1,8 @@
 import { stateMachine } from "../../../mixins/kit/states.ts";
 
 /**
- * A payment goes forwards only, and ends by the word of its provider. A card that is declined ends nothing: the payer
- * may try another one until the payment expires.
+ * A payment only moves forwards, and its provider decides the outcome. A declined card is not final: the payer may try
+ * another until the payment expires.
  */
 export const paymentStates = stateMachine(["initiated"], {
   initiated: ["requires_action", "processing", "succeeded", "failed", "cancelled"],

@@ -1,4 +1,4 @@
-/** Webhooks of payment providers: proven, kept once, and told to ourselves; whatever they lead to, the consumer does. */
+/** Stores verified provider webhooks once each, and publishes `webhook.received` for billing's own consumer to process. */
 import type { Db } from "mongodb";
 import { newId } from "../../../mixins/kit/ids.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
@@ -9,31 +9,31 @@ import type { Notice } from "./provider.ts";
 export const WEBHOOKS = "webhooks";
 
 export interface WebhookDoc {
-  /** `{provider}/{its id of the event}`: the same comes again and again until it is answered. */
+  /** `{provider}/{provider's event id}`. It deduplicates, since providers redeliver until they get a response. */
   _id: string;
-  /** Ours, for lists. */
+  /** Our own id, used in listings. */
   id: string;
   provider: ProviderName;
   type: string;
   paymentId: string | null;
   ref: string | null;
-  /** `ignored`: about nothing of ours. */
+  /** `ignored`: it concerns none of our payments. */
   status: "received" | "handled" | "ignored";
   createdAt: Date;
-  /** TTL. */
+  /** This field has a TTL index. */
   receivedAt: Date;
 }
 
 const KEPT_S = 90 * 24 * 3600;
 
-/** Those that were no provider's are counted, by provider, reason and day: whoever forges them fills no database. */
+/** Rejected webhooks are only counted, by provider, reason and day, so that forgeries can't fill the database. */
 interface RefusalDoc {
   /** `{provider}/{why}/{day}` */
   _id: string;
   day: string;
   why: string;
   count: number;
-  /** TTL. */
+  /** This field has a TTL index. */
   at: Date;
 }
 const refusals = (db: Db) => db.collection<RefusalDoc>("webhook_refusals");
@@ -74,7 +74,7 @@ export async function refusalsOf(
   return today.map(({ why, count }) => ({ status: `refused: ${why}`, count }));
 }
 
-/** @returns false for one that is known */
+/** @returns false for a duplicate */
 export async function keepWebhook(
   tx: Tx<"billing">,
   provider: ProviderName,

@@ -1,4 +1,4 @@
-/** Nobody is to pay any more. What is being paid at this moment may still come: then it goes back, or stays as credit. */
+/** Withdraws a request for payment. A payment in flight may still succeed; it is then refunded or kept as credit. */
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { isOver } from "./decisions.ts";
 import { lookAt } from "./look.ts";

@@ -1,4 +1,4 @@
-/** Asks a customer to pay for a job that was accepted once more, when the payment of the first time has ended. */
+/** Requests payment for a quote that was accepted again, once the earlier payment has ended. */
 import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import type { Charge } from "../payments/model.ts";
@@ -11,7 +11,7 @@ export interface Ask extends Omit<Charge, "expiresAt"> {
   expiresAt: Date;
 }
 
-/** @returns false: another payment for the same quote is still there */
+/** @returns false if an earlier payment still holds the quote */
 export async function ask(tx: Tx<"billing">, charge: Ask): Promise<boolean> {
   const payment = await startPayment(tx, charge);
   return payment.expiresAt?.getTime() === charge.expiresAt.getTime();
@@ -28,7 +28,7 @@ export const askAgain: JobKind<"billing", Ask> = {
   run:
     async ({ data }): Promise<Settle<"billing">> =>
     async (tx) => {
-      // Too late: the hours are free for others again.
+      // The deadline has passed, and the provider's time slot was released.
       if (data.expiresAt <= tx.now) return;
       if (!(await ask(tx, data))) throw new PaymentEndingError();
     },

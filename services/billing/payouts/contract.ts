@@ -27,7 +27,7 @@ export const payoutEvents = {
   }),
 };
 export const payoutStateMachines = { "what a provider earns": earningStates };
-/** The guide's bindings of marketplace jobs, and what else becomes of them and their money. */
+/** The marketplace bindings from the guide, plus the other events that affect a job's money. */
 export const payoutConsumes = [
   "job.booked",
   "quote.accepted",

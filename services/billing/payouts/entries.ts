@@ -1,4 +1,4 @@
-/** What jobs write into the ledger: a customer's payment becomes the provider's and the platform's. */
+/** Ledger entries for jobs: a customer's payment is split between the provider and the platform. */
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { commission, payable, receivable } from "../accounts.ts";
 import { credit, debit, postEntry } from "../ledger.ts";
@@ -10,10 +10,10 @@ type Parts = Pick<EarningDoc, "amount" | "commission">;
 
 export const postEarned = (tx: Tx<"billing">, earning: EarningDoc) =>
   post(tx, earning, `job.earned/${earning._id}/${earning.version}`, earning, 1);
-/** Back to the customer's account, until it is decided whose it is. */
+/** Moves the earning back to the customer's account until it is decided who gets it. */
 export const postReversed = (tx: Tx<"billing">, earning: EarningDoc) =>
   post(tx, earning, `job.reversed/${earning._id}/${earning.version}`, earning, -1);
-/** What a refund takes back of what was earned already; of what was paid out too: the provider owes it then. */
+/** Reverses the refunded part of an earning. If that was already paid out, the provider now owes it. */
 export const postReturned = (
   tx: Tx<"billing">,
   earning: EarningDoc,
@@ -29,7 +29,7 @@ async function post(
   sign: 1 | -1,
 ): Promise<void> {
   const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: paymentId });
-  // A payment that is not known leaves its own account behind: the reconciliation shows it.
+  // An unknown payment is posted to an account under its own id, which shows up in reconciliation.
   const customer = receivable(payment?.account ?? paymentId);
   const lines = [
     debit(customer, sign * parts.amount),

@@ -21,5 +21,5 @@ export const NotSepaError = conflict(
   (currency: string) =>
     `Credit transfers of SEPA are in EUR, not in ${currency}: take the list as CSV.`,
 );
-/** The payment of the first time is being ended at this moment. */
+/** The quote's earlier payment is still being cancelled. */
 export class PaymentEndingError extends failure("PAYMENT_ENDING") {}

@@ -1,4 +1,4 @@
-/** What providers earn: decided by what becomes of their jobs. Pure. */
+/** Derives providers' earnings from the status of their jobs. Pure. */
 import { HOUR_MS, later } from "../../../mixins/kit/clock.ts";
 import type { PayloadOf } from "../../../mixins/kit/contracts.ts";
 import type { StateOf } from "../../../mixins/kit/states.ts";
@@ -9,40 +9,40 @@ import { EarningSchema } from "./schemas.ts";
 import type { earningStates } from "./states.ts";
 
 export type EarningStatus = StateOf<typeof earningStates>;
-/** What `job.booked` and `job.status_changed` both tell. */
+/** The common payload of `job.booked` and `job.status_changed`. */
 export type JobStep = Omit<PayloadOf<"job.booked">, "from" | "to" | "paymentId"> &
   Pick<PayloadOf<"job.status_changed">, "from" | "to" | "refundAmount" | "paymentId">;
 
 export interface EarningDoc {
-  /** The job's. */
+  /** The job's id. */
   _id: string;
   quoteId: string;
   paymentId: string;
   providerId: string;
-  /** null: they have deleted their account. */
+  /** null: the provider has deleted their account. */
   providerUserId: string | null;
   buildingId: string;
   title: string;
   currency: string;
-  /** What the customer has paid, and not got back. */
+  /** The customer's payment, less refunds. */
   amount: number;
   commission: number;
   status: EarningStatus;
-  /** The customer's bank has taken the money back, or tried to. */
+  /** The status of a chargeback, if there is one. */
   dispute: DisputeStatus | null;
-  /** Nobody can dispute it from then on. */
+  /** When the dispute window closes and it can be paid out. */
   dueAt: Date | null;
   runId: string | null;
-  /** The job's version, so that late news change nothing. */
+  /** The job's version, used to ignore stale events. */
   version: number;
   createdAt: Date;
   updatedAt: Date;
 }
 
-/** A completed job can be disputed for two days; the hour is for news that is still on its way. */
+/** A completed job can be disputed for two days; the extra hour allows for events in flight. */
 const DUE_HOURS = 2 * 24 + 1;
 
-/** What is left of a job whose customer gets something back, and of the commission on it. */
+/** A job's amount and commission after a refund. */
 export function keptOf({
   amount,
   commission,
@@ -55,11 +55,11 @@ export function keptOf({
   };
 }
 
-/** What has gone to the provider's bank, or back to the customer's, stays so. */
+/** Job events no longer change an earning that was paid out or refunded. */
 const isOver = ({ status }: Pick<EarningDoc, "status">): boolean =>
   status === "paid_out" || status === "returned";
 
-/** @returns undefined where nothing changes: late news, or a job that was never paid */
+/** @returns undefined if nothing changes: the event is stale, or the job was never paid */
 export function earningAfter(
   before: EarningDoc | null,
   step: JobStep,
@@ -109,7 +109,7 @@ function statusAfter(step: JobStep): EarningStatus {
   return keptOf(step).amount > 0 ? "payable" : "returned";
 }
 
-/** What has gone back to the customer is no longer the provider's or the platform's. @returns the same where all is in it */
+/** Deducts refunds from the earning and its commission. @returns the same object if they are already deducted */
 export function afterRefunds(
   earning: EarningDoc,
   payment: Pick<PaymentDoc, "amount" | "refundedAmount">,

@@ -1,4 +1,4 @@
-/** What payouts keep of a person, and what of it goes with them. Jobs tell about money by events of their own. */
+/** Payouts' hooks for refunds and personal data. There is no `paid` hook, because job events create the earnings. */
 import type { MoneyHooks } from "../on-paid.ts";
 import { postReturned } from "./entries.ts";
 import { afterRefunds, type EarningDoc, viewEarning } from "./model.ts";
@@ -20,7 +20,7 @@ export const payoutHooks: MoneyHooks = {
     };
     await postReturned(tx, before, back, refund._id);
   },
-  /** The books keep whom a building has paid; nothing leads from there to the account any more. */
+  /** Payout records keep the payee for accounting; their link to the user account is removed. */
   async forgotten(tx, userId) {
     await tx.collection<AccountDoc>(ACCOUNTS).deleteOne({ _id: userId });
     await tx

@@ -1,4 +1,4 @@
-/** A payout run as a file that banks take: credit transfers of SEPA, pain.001.001.09 of ISO 20022. Pure. */
+/** Renders a payout run as a SEPA credit transfer file (ISO 20022 pain.001.001.09). Pure. */
 import { create } from "xmlbuilder2";
 import { excerpt } from "../../../mixins/kit/excerpt.ts";
 import { decimal } from "../../../mixins/kit/money.ts";
@@ -6,12 +6,12 @@ import { NotSepaError } from "./errors.ts";
 import type { Payout, RunDoc } from "./run.ts";
 
 const NAMESPACE = "urn:iso:std:iso:20022:tech:xsd:pain.001.001.09";
-/** References have at most 35 signs: a UUID without its hyphens fits. */
+/** References have at most 35 characters, so a UUID fits without its hyphens. */
 const reference = (id: string): string => id.replaceAll("-", "");
 /** Banks cut longer names, or refuse the file. */
 const nameOf = (text: string): string => excerpt(text, 70, "").trim();
 
-/** The order of the elements is the standard's. @throws NotSepaError */
+/** The standard prescribes the element order. @throws NotSepaError */
 export function painOf(run: RunDoc): string {
   const { _id, house, currency, amount, payouts, createdAt } = run;
   if (currency !== "EUR") throw new NotSepaError(currency);

@@ -1,9 +1,9 @@
-/** Payout runs: what a building's providers are paid at once. Pure. */
+/** A payout run pays a building's providers in one batch. Pure. */
 import { type ResourceDoc, viewResource } from "../../../mixins/kit/fields.ts";
 import { HouseAccountMissingError, NothingToPayOutError } from "./errors.ts";
 import { type EarningDoc, netOf } from "./model.ts";
 
-/** `_id`: the user's. */
+/** `_id` is the user's id. */
 export interface AccountDoc extends ResourceDoc {
   holder: string;
   iban: string;
@@ -20,7 +20,7 @@ export interface Payout {
 
 export interface RunDoc extends ResourceDoc {
   buildingId: string;
-  /** As it was then. */
+  /** A snapshot taken when the run was created. */
   house: { name: string; iban: string };
   currency: string;
   amount: number;
@@ -34,8 +34,9 @@ interface House {
 }
 
 /**
- * One transfer a provider. Who has not said where to is paid with a later run.
- * @param due all of one currency @throws NothingToPayOutError, HouseAccountMissingError
+ * Creates one transfer per provider. Providers without a payout account are left for a later run.
+ * @param due earnings in one currency
+ * @throws NothingToPayOutError, HouseAccountMissingError
  */
 export function newRun(
   id: string,

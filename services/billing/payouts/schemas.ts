@@ -1,4 +1,4 @@
-/** Shapes of what providers of services earn and are paid. */
+/** API schemas for service providers' earnings and payouts. */
 import Type from "typebox";
 import {
   described,

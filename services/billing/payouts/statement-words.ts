@@ -4,7 +4,7 @@ import type { EarningStatus } from "./model.ts";
 export type Language = "en" | "de" | "uk";
 
 export interface Words {
-  /** For numbers and days (BCP 47). */
+  /** The locale for numbers and dates (BCP 47). */
   locale: string;
   title: string;
   span: (from: string | null, to: string) => string;

@@ -1,4 +1,4 @@
-/** What a provider has earned in a time, on A4: each job, and what it comes to. */
+/** Renders a provider's earnings for a period as an A4 PDF: each job, and the totals. */
 import { DateTime } from "luxon";
 import { drawPdf, type Pdf } from "../../../mixins/documents/pdf.ts";
 import { sumText } from "../../../mixins/kit/money.ts";
@@ -19,7 +19,7 @@ export interface Total {
   net: number;
 }
 
-/** Pure: what went back to customers earns nothing; each currency by itself. */
+/** Totals per currency, excluding fully refunded jobs. Pure. */
 export function totalsOf(earnings: readonly EarningDoc[]): Total[] {
   const earned = earnings.filter(({ status }) => status !== "returned");
   return [...Map.groupBy(earned, ({ currency }) => currency)].map(([currency, some]) => {

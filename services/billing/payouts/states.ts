@@ -1,6 +1,6 @@
 import { stateMachine } from "../../../mixins/kit/states.ts";
 
-/** What a provider earns with a job. `stopped`: the job is disputed. `returned`: all of it has gone back to the customer. */
+/** A provider's earning from a job. `stopped`: the job is disputed. `returned`: it was fully refunded. */
 export const earningStates = stateMachine(["held"], {
   held: ["payable", "stopped", "returned"],
   payable: ["paid_out", "stopped", "returned"],

@@ -1,4 +1,4 @@
-/** Writes that a transfer has come, and for what. */
+/** Records incoming bank transfers and their allocation to invoices. */
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { bank, receivable, unallocated } from "../accounts.ts";
 import { type InvoiceDoc, receive } from "../invoicing/model.ts";
@@ -18,14 +18,14 @@ const entry = (
   return { cause: `transfer.${cause}/${_id}`, lines, subject, currency, buildingId };
 };
 
-/** It is on the account, and belongs to nobody yet. */
+/** Posts an incoming transfer as unallocated. */
 export const entryOfArrival = (transfer: TransferDoc): Entry =>
   entry(transfer, "arrived", [
     debit(bank(transfer.buildingId), transfer.amount),
     credit(unallocated(transfer.buildingId), transfer.amount),
   ]);
 
-/** It has paid an invoice; or has not after all. Its version tells several decisions apart. */
+/** Posts a match to an invoice, or its reversal. The transfer's version distinguishes repeated decisions. */
 export function entryOfDecision(transfer: TransferDoc, invoice: InvoiceDoc): Entry {
   const { status, version, buildingId, amount } = transfer;
   const [from, to] = status === "matched" ? [debit, credit] : [credit, debit];
@@ -61,7 +61,7 @@ export function settled(
   };
 }
 
-/** It waits for a decision again. Pure. @param invoice that it had paid */
+/** Reopens a transfer for matching. Pure. @param invoice the one it was matched to */
 export function released(
   transfer: TransferDoc,
   invoice: InvoiceDoc | null,
@@ -74,7 +74,7 @@ export function released(
   };
 }
 
-/** Those that were there, in one write. */
+/** Updates existing transfers in one bulk write. */
 export async function saveTransfers(
   tx: Tx<"billing">,
   ...transfers: readonly TransferDoc[]

@@ -1,7 +1,6 @@
 /**
- * Bank statements in CAMT.053 (ISO 20022), of any version. Read as a stream of tags: a file of 10,000 entries needs no
- * tree of its own, and what is wrong is told by its line. A document type is refused at once, so nothing can be declared
- * in the file that grows when it is read, or reads another file. Pure.
+ * Parses CAMT.053 (ISO 20022) bank statements of any version. SAX parsing avoids a tree for 10,000 entries, and gives
+ * errors a line number. A DOCTYPE is rejected, which prevents entity expansion and external entity (XXE) attacks. Pure.
  */
 import sax, { type QualifiedTag } from "sax";
 import { type Credit, minorOf, type Statement } from "./credit.ts";
@@ -10,7 +9,7 @@ import { StatementInvalidError } from "./errors.ts";
 const NAMESPACE = /^urn:iso:std:iso:20022:tech:xsd:camt\.053\.\d/;
 const MAX_DEPTH = 40;
 
-/** An entry, or one payment of several in it, as far as it was read. */
+/** A partly parsed entry, or one payment of a batch entry. */
 interface Part {
   amount?: { value: string; currency: string };
   direction?: string;
@@ -21,7 +20,7 @@ interface Part {
   text: string[];
 }
 
-/** Where in an entry (`Ntry`) or a payment of it (`TxDtls`) a value stands. */
+/** The paths of values within an entry (`Ntry`) or one of its payments (`TxDtls`). */
 const TEXTS: readonly [RegExp, (part: Part, value: string) => void][] = [
   [/^CdtDbtInd$/, (part, value) => set(part, "direction", value)],
   [/^BookgDt\/(Dt|DtTm)$/, (part, value) => set(part, "day", value.slice(0, 10))],
@@ -125,7 +124,7 @@ function keep(part: Part, place: string, value: string, currency: string): void 
   for (const [form, put] of TEXTS) if (form.test(place)) put(part, value);
 }
 
-/** Banks may book several payments as one entry: each of them counts, with what only the entry says. */
+/** Splits a batch entry into its payments, which inherit missing fields from the entry. */
 function wholeOf(entry: Part, payments: readonly Part[]): Part[] {
   if (payments.length === 0) return [entry];
   const [only] = payments;

@@ -1,4 +1,4 @@
-/** The part of billing's contract that is about bank statements and what has come by them. */
+/** The part of billing's contract for bank statements and their transfers. */
 
 import Type from "typebox";
 import { action } from "../../../mixins/kit/contracts.ts";

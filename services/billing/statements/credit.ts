@@ -1,30 +1,33 @@
-/** What every form of bank statement tells of an account. Pure. */
+/** The data common to all bank statement formats. Pure. */
 import { exponentOf } from "../../../mixins/kit/currency.ts";
 
-/** Money that has come to the account. */
+/** An incoming payment. */
 export interface Credit {
   /** Day on which the bank has booked it. */
   day: string;
   /** Minor units. */
   amount: number;
   currency: string;
-  /** The bank's own name of it; null: it gives none. */
+  /** The bank's reference for the entry, or null if it gives none. */
   bankReference: string | null;
   /** The payer's name. */
   name: string | null;
   iban: string | null;
-  /** What the payer has written, and the reference of a structured form. */
+  /** The remittance information: the payer's text and any structured reference. */
   text: string;
 }
 
 export interface Statement {
   iban: string;
   credits: Credit[];
-  /** Entries that took money from the account: they are not kept. */
+  /** The number of debit entries, which are not stored. */
   debits: number;
 }
 
-/** `12.5` of EUR is 1250: digits are moved, nothing is computed. undefined: no amount of that currency. */
+/**
+ * Parses a decimal into minor units without floating point: `12.5` EUR is 1250.
+ * @returns undefined if it is not a valid amount in that currency
+ */
 export function minorOf(value: string, currency: string): number | undefined {
   const [, whole = "", part = ""] = /^(\d{1,13})(?:\.(\d+))?$/.exec(value) ?? [];
   if (whole === "") return undefined;

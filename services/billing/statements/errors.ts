@@ -1,6 +1,6 @@
 import { at, conflict, invalid } from "../../../mixins/kit/errors.ts";
 
-/** `line` of the file, from 1. */
+/** `line` is the one-based line number in the file. */
 export const StatementInvalidError = invalid(
   "STATEMENT_INVALID",
   (line: number, fault: string) =>
@@ -12,7 +12,7 @@ export const OtherAccountError = invalid(
   (found: string, expected: string) =>
     `The statement is one of the account ${found}; the building's is ${expected}. Nothing was imported.`,
 );
-/** Forms tell the same payment in other words: nobody could say which are the same. */
+/** The formats describe a payment differently, so duplicates can't be detected across them. */
 export const OtherFormError = conflict(
   "STATEMENT_OTHER_FORM",
   (day: string) =>

@@ -1,4 +1,4 @@
-/** Finds the invoices that the transfers of a statement have paid, in batches, each a transaction of its own. */
+/** Matches a statement's transfers to invoices in batches, one transaction each. */
 import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { type InvoiceDoc, restOf } from "../invoicing/model.ts";
@@ -24,7 +24,7 @@ export const matchJob = (statementId: string, part = 0) => ({
   data: { statementId, part },
 });
 
-/** The invoices that a batch may be about, as they become while it is gone through. */
+/** Loads a batch's candidate invoices. The caller updates the map as it matches. */
 async function invoicesFor(
   tx: Tx<"billing">,
   batch: readonly TransferDoc[],
@@ -49,7 +49,7 @@ async function invoicesFor(
   return new Map(found.map((invoice) => [invoice._id, invoice]));
 }
 
-/** Who has paid from these bank accounts before: IBAN -> the payer's account in the ledger. */
+/** Maps each IBAN to the payer's ledger account, based on earlier matches. */
 async function accountsOf(
   tx: Tx<"billing">,
   batch: readonly TransferDoc[],

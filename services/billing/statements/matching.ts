@@ -1,8 +1,8 @@
-/** Which invoice has a transfer paid? Pure. */
+/** Matches a bank transfer to an invoice. Pure. */
 import { type InvoiceDoc, restOf } from "../invoicing/model.ts";
 
 export interface Candidates {
-  /** Invoices whose reference stands in the text. */
+  /** Invoices whose reference appears in the transfer's text. */
   referenced: readonly InvoiceDoc[];
   /** Open invoices of whoever has paid from this account before. */
   ofPayer: readonly InvoiceDoc[];
@@ -11,8 +11,8 @@ export interface Candidates {
 export type Match = { invoice: InvoiceDoc; by: "reference" | "amount" };
 
 /**
- * By the reference, whatever the amount is: a part, or too much, stays visible on the invoice. Else by an account that is
- * known and an amount that fits exactly one open invoice. Else a person decides.
+ * Matches by reference first, whatever the amount; an underpayment or overpayment shows on the invoice. Otherwise it
+ * matches by a known IBAN and an amount that fits exactly one open invoice. The rest is left to a manager.
  */
 export function matchOf(
   amount: number,

@@ -1,4 +1,4 @@
-/** Transfers: what has come to a building's bank account. Pure. */
+/** Incoming transfers to a building's bank account. Pure. */
 import { createHash } from "node:crypto";
 import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
@@ -16,7 +16,7 @@ export interface StatementDoc extends ResourceDoc {
   /** The file's checksum, hex. */
   sha256: string;
   name: string;
-  /** Transfers that were in the file, and those that no earlier file had. */
+  /** The number of transfers in the file, and how many of them were not imported before. */
   transfers: number;
   fresh: number;
   debits: number;
@@ -25,9 +25,9 @@ export interface StatementDoc extends ResourceDoc {
 export interface TransferDoc extends ResourceDoc {
   buildingId: string;
   statementId: string;
-  /** What the bank says of it, as a fingerprint: unique in the building, whatever file it comes with. */
+  /** A fingerprint of the bank's data, unique per building across all files. */
   key: string;
-  /** The file's form. Transfers of older versions have none: CAMT.053. */
+  /** The file's format. Absent in transfers from earlier releases, which were CAMT.053. */
   form?: Form;
   status: StateOf<typeof transferStates>;
   day: string;
@@ -46,8 +46,8 @@ const fingerprint = (parts: readonly unknown[]): string =>
   createHash("sha256").update(JSON.stringify(parts)).digest("base64url");
 
 /**
- * Statements overlap, and banks send them again. Where the bank names its entries, the name tells them apart; else all
- * that it says, with a count for those that say the same: two equal payments on one day are two.
+ * Gives each credit a deduplication key, because statements overlap and banks resend them. The key hashes all fields,
+ * including any bank reference, and adds a count so that identical payments on one day stay separate.
  */
 export function transfersOf(
   credits: readonly Credit[],

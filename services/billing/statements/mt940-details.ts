@@ -1,13 +1,13 @@
 /**
- * Who has paid, and what they have written (:86:). German banks number the parts, `?20` to `?29` and `?32`, and keep the
- * words of SEPA within them, `EREF+` and `SVWZ+`; others write a text. Pure.
+ * Parses the payer and remittance information (:86:). German banks use numbered subfields (`?20` to `?29`, `?32`)
+ * containing SEPA keywords (`EREF+`, `SVWZ+`); other banks write free text. Pure.
  */
 import { isIban, plainIban } from "../invoicing/iban.ts";
 import type { Credit } from "./credit.ts";
 
 const KEYWORD =
   /(?<!\S)(EREF|KREF|MREF|CRED|DEBT|COAM|OAMT|SVWZ|ABWA|ABWE|IBAN|BIC|PURP)\+/;
-/** Signs that fit into one part: a word at the end of a full one goes on in the next. */
+/** A subfield's capacity in characters. The last word of a full subfield continues in the next. */
 const FULL = 27;
 
 export function detailsOf(
@@ -30,7 +30,7 @@ export function detailsOf(
   };
 }
 
-/** The payer's words and their reference, without what else the banks tell each other. */
+/** Keeps the payer's text and reference, and drops the interbank fields. */
 function purposeOf(parts: readonly string[]): string {
   const written = parts.reduce((text, part, index) => {
     const goesOn = parts[index - 1]?.length === FULL && part.search(KEYWORD) !== 0;

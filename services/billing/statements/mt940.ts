@@ -1,4 +1,4 @@
-/** Bank statements in MT940 (SWIFT): the fields that say what has come to the account, and from whom. Pure. */
+/** Parses incoming payments and their payers from MT940 (SWIFT) bank statements. Pure. */
 import { germanIban, isIban, plainIban } from "../invoicing/iban.ts";
 import { type Credit, minorOf, type Statement } from "./credit.ts";
 import { StatementInvalidError } from "./errors.ts";
@@ -18,7 +18,7 @@ interface Field {
   line: number;
 }
 
-/** What stands between the fields, as the envelope of SWIFT does, is left out. */
+/** Splits the text into fields, skipping anything between them, such as the SWIFT envelope. */
 function fieldsOf(text: string): Field[] {
   const fields: Field[] = [];
   let open: Field | undefined;
@@ -37,9 +37,9 @@ function fieldsOf(text: string): Field[] {
 interface Page {
   statement: Statement;
   currency: string;
-  /** What the account has come to so far, minor units. */
+  /** The running balance, in minor units. */
   balance: number;
-  /** What the next details belong to; undefined: money that has gone. */
+  /** The credit that the next :86: field describes; undefined after a debit. */
   entry: Credit | undefined;
 }
 
@@ -87,7 +87,7 @@ export function parseMt940(text: string): Statement[] {
   return statements;
 }
 
-/** Some banks write the currency behind it. */
+/** Parses the account field, to which some banks append the currency. */
 function accountOf(text: string): string | undefined {
   const [plain = ""] = /^[A-Z]{2}\d{2}[A-Z\d]*\d/.exec(plainIban(text)) ?? [];
   if (isIban(plain)) return plain;
@@ -112,7 +112,7 @@ function balanceOf(text: string): Pick<Page, "currency" | "balance"> | undefined
 const ENTRY = /^(\d\d)(\d\d)(\d\d)(?:(\d\d)(\d\d))?(R?)([CD])[A-Z]?(\d[\d,]*)([A-Z].*)$/;
 
 interface Entry {
-  /** A reversal of a debit has come, too. */
+  /** True for a credit, and for a reversed debit. */
   hasCome: boolean;
   credit: Credit;
 }
@@ -123,7 +123,7 @@ function entryOf(text: string, currency: string): Entry | undefined {
   const [reversal, direction, sum = "", references = ""] = more;
   const amount = amountOf(sum, currency);
   if (amount === undefined) return undefined;
-  // Booked in December, and of value in January; or the other way round.
+  // The booking date and the value date may fall on different sides of New Year.
   const apart = Number(bookedMonth) - Number(month);
   const bookedYear = 2_000 + Number(year) + (apart > 6 ? -1 : apart < -6 ? 1 : 0);
   const [, bankReference = null] = /\/\/(\S+)/.exec(references) ?? [];

@@ -1,4 +1,4 @@
-/** A file of bank statements, in whichever of the two forms it is. Pure. */
+/** Detects a statement file's format (CAMT.053 or MT940) and parses it. Pure. */
 import { parseCamt } from "./camt.ts";
 import type { Statement } from "./credit.ts";
 import { StatementInvalidError } from "./errors.ts";
@@ -14,7 +14,7 @@ export function readStatements(bytes: Buffer): { form: Form; statements: Stateme
     : { form: "camt", statements: parseCamt(decodeXml(bytes)) };
 }
 
-/** Banks write UTF-8, or the signs of Western Europe, and do not say which. */
+/** Banks use UTF-8 or Windows-1252 without declaring which. */
 function decodeText(bytes: Buffer): string {
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
@@ -23,7 +23,7 @@ function decodeText(bytes: Buffer): string {
   }
 }
 
-/** By the encoding that it names; without one it is UTF-8. */
+/** Decodes with the declared encoding, or UTF-8 by default. */
 function decodeXml(bytes: Buffer): string {
   const [, encoding = "utf-8"] =
     /^\s*<\?xml[^>]*\sencoding=["']([\w.-]+)["']/.exec(

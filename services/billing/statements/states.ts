@@ -1,6 +1,6 @@
 import { stateMachine } from "../../../mixins/kit/states.ts";
 
-/** Open: a person decides, or has taken a decision back. Ignored: it has paid no invoice. */
+/** `open`: awaits a manager's decision, possibly after one was undone. `ignored`: it pays no invoice. */
 export const transferStates = stateMachine(["new"], {
   new: ["matched", "open"],
   open: ["matched", "ignored"],

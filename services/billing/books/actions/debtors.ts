@@ -17,9 +17,9 @@ interface Debt {
 
 const REST = { $subtract: ["$total", { $add: ["$paid", "$credited"] }] };
 
-/** One line a payer and currency. */
+/** One row per payer and currency. */
 const DEBTS = [
-  // The newest invoice tells the name.
+  // The name is taken from the newest invoice.
   { $sort: { _id: -1 } },
   {
     $group: {

@@ -20,7 +20,7 @@ import {
 } from "../receipt.ts";
 import { RECEIPTS, receipts } from "../repository.ts";
 
-/** The receipt, its invoice and the ledger: together or not at all. */
+/** Writes the receipt, its invoice and the ledger entry atomically. */
 async function book(
   tx: Tx<"billing">,
   { receipt, invoice }: { receipt: ReceiptDoc; invoice: InvoiceDoc },

@@ -16,7 +16,7 @@ interface Count {
   issued: number;
 }
 
-/** How far they are, in one query. */
+/** Adds each run's progress, counted in one query. */
 async function viewRuns(db: Db, found: readonly RunDoc[]) {
   const isDraft = { $cond: [{ $eq: ["$status", "draft"] }, 1, 0] };
   const isIssued = { $cond: [{ $ne: ["$number", null] }, 1, 0] };
@@ -86,7 +86,7 @@ export const getRun = implement(
     viewRun(db, await findRun(db, params.id, actor)),
 );
 
-/** Two managers who do it at once have done it once. */
+/** Idempotent: concurrent requests issue the run once. */
 export const issueRun = implement(
   "billing.issueRun",
   async ({ params, actor, store, ifMatch }) => {

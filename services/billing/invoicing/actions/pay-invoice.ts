@@ -6,7 +6,7 @@ import { startPayment } from "../../payments/start.ts";
 import { type InvoiceDoc, payableOf } from "../model.ts";
 import { INVOICES } from "../repository.ts";
 
-/** Managers see the invoice, and pay nobody's but their own. */
+/** Only the payer may pay an invoice, although managers can see it. */
 export const payInvoice = implement(
   "billing.payInvoice",
   async ({ params: { id }, actor, store, ifMatch }) => {

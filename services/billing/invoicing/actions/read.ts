@@ -69,7 +69,7 @@ export const invoiceLink = implement(
   }),
 );
 
-/** Whoever has the e-mail may. */
+/** The signed token from the e-mail is the only authorization. */
 export const getLinkedInvoice = implement(
   "billing.getLinkedInvoice",
   async ({ params, store: { db }, now, sendFile }) => {

@@ -51,7 +51,7 @@ async function buyerOf(
   return residentOf(settings, known.displayName);
 }
 
-/** One of it, taxed as bookings are, unless it says something else. */
+/** Applies the defaults: a quantity of one, and the tax settings for bookings. */
 const lineOf = (
   line: Static<typeof LineInputSchema>,
   { taxRate, taxCategory }: SettingsDoc,
@@ -112,7 +112,7 @@ export const issueInvoice = implement(
         });
         return viewInvoice(invoice as InvoiceDoc);
       },
-      // All invoices of a building write its counter.
+      // All invoices of a building contend for its counter.
       buildingId === undefined ? {} : issuingGroup(buildingId),
     );
   },

@@ -3,7 +3,7 @@ import { SETTINGS } from "../repository.ts";
 import { newSettings, type SettingsDoc } from "../settings.ts";
 
 export const onBuilding = {
-  /** A building can bill from its first day on, under its own name. */
+  /** Default settings let a new building bill immediately, under its own name. */
   "building.created": async ({ payload }, tx) => {
     const { buildingId, name, address, timeZone } = payload;
     const { _id, ...fields } = newSettings(

@@ -1,8 +1,8 @@
-/** Numbers as people of a language write them, from whole ones. Pure. */
+/** Formats fixed-point integers for a locale. Pure. */
 import { exact, numberFormat } from "../../../../mixins/kit/money.ts";
 import { pointed } from "../decimals.ts";
 
-/** @param digits of `value` that stand behind the point */
+/** @param digits the number of decimal places in `value` */
 export const numberText = (locale: string, value: number, digits: number): string =>
   numberFormat(locale, { maximumFractionDigits: digits }).format(
     exact(pointed(value, digits)),

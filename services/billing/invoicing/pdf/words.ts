@@ -3,7 +3,7 @@ import type { Language } from "../model.ts";
 import type { TaxCategory } from "../tax.ts";
 
 export interface Words {
-  /** For numbers and days (BCP 47). */
+  /** The locale for numbers and dates (BCP 47). */
   locale: string;
   invoice: string;
   creditNote: string;
@@ -26,17 +26,17 @@ export interface Words {
   iban: string;
   reference: string;
   page: (page: number, pages: number) => string;
-  /** The text of a credit note for money that has gone back. */
+  /** The line text of a credit note for a refund. */
   refund: string;
-  /** In the place of a name that is gone. */
+  /** The placeholder for a deleted user's name. */
   formerResident: string;
   formerProvider: string;
   reminderFee: (level: number, invoice: string) => string;
-  /** What is kept of the price of a cancelled job. */
+  /** The line text for the retained part of a cancelled job's price. */
   cancellationFee: (work: string) => string;
-  /** The seller is a provider of services, and the building has written the invoice. */
+  /** The note on an invoice that the building issues on behalf of a service provider. */
   onBehalf: (house: string, provider: string) => string;
-  /** Why a category has no tax; the law wants it to be said. */
+  /** The legally required reason why a category carries no tax. */
   untaxed: Readonly<Record<Exclude<TaxCategory, "S">, string>>;
 }
 

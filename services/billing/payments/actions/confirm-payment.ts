@@ -15,8 +15,8 @@ import { findPayment, PAYMENTS } from "../repository.ts";
 import { savePayment } from "../settle.ts";
 
 /**
- * Ten at once get one payment at the provider: each asks for it with the same key. Whoever dies between its answer and
- * our commit has charged nobody, for only who gets the answer can pay.
+ * Concurrent calls create one payment at the provider, because they share an idempotency key. A crash between the
+ * provider's response and our commit charges nobody, since the payer needs our response to pay.
  */
 export const confirmPayment = implement(
   "billing.confirmPayment",
@@ -29,7 +29,7 @@ export const confirmPayment = implement(
       ? deps.providerOf(payment.provider.name)
       : deps.provider();
     const seen = await begin(provider, payment);
-    // The provider knows more than we do; that news is on its way to us.
+    // The provider's status is ahead of ours; we have yet to process its webhook.
     if (seen.status === "succeeded") throw new AlreadyPaidError();
     if (seen.status === "processing") throw new PaymentUnderWayError();
     if (seen.status === "cancelled") throw new PaymentEndedError("cancelled");

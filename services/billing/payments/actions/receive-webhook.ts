@@ -1,4 +1,4 @@
-/** Answers at once: what a webhook means is found out by the consumer. */
+/** Stores a webhook and responds immediately. The consumer processes it later. */
 import { type ActionContext, implement } from "../../../../mixins/domain/implement.ts";
 import { PaymentsOffError, WebhookRefusedError } from "../errors.ts";
 import type { ProviderName } from "../model.ts";
@@ -23,7 +23,7 @@ async function receive(name: ProviderName, { params, now, store, deps }: Context
       count(why);
       await countRefusal(store.db, name, why, now);
     }
-    // No outage: nobody is to call here.
+    // This is not an outage: the provider isn't configured, so no webhook is expected.
     if (error instanceof PaymentsOffError) throw new WebhookRefusedError("unexpected");
     throw error;
   }

@@ -19,7 +19,8 @@ export const createRefund = implement(
     if (!isManagerOf(actor, buildingId))
       throw new ForbiddenError("Only the building's managers pay back.");
     const key = `manager/${newId()}`;
-    // Those of one payment at the same moment take turns: each is told what is left then. Other processes conflict.
+    // Refunds of one payment are serialized, so each sees the current remainder. Across processes, write conflicts
+    // ensure that.
     return turns.run(id, () =>
       store.inTransaction(async (tx) => {
         const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: id });

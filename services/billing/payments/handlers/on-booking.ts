@@ -1,4 +1,4 @@
-/** What becomes of a booking's money: booking decides it, by what it has copied into the booking. */
+/** Charges and refunds bookings. The booking service decides the amounts, from the terms copied into each booking. */
 import type { HandlersOf } from "../../../../mixins/consumer/handler.ts";
 import { whoHasLeft } from "../../../../mixins/privacy/erased-people.ts";
 import { holdOf, type PaymentDoc } from "../model.ts";
@@ -10,7 +10,7 @@ import { withdrawPayment } from "../withdraw.ts";
 const about = (id: string) => ({ type: "booking" as const, id });
 
 export const onBooking = {
-  /** One with a price is held until it is paid. */
+  /** A booking with a price is held until it is paid. */
   "booking.created": async ({ payload }, tx) => {
     const { bookingId, userId, buildingId, amount, currency, status, holdExpiresAt } =
       payload;
@@ -26,7 +26,7 @@ export const onBooking = {
       expiresAt,
     });
   },
-  /** By the policy that the booking was made under. Not paid yet: nobody pays for it any more. */
+  /** The refund follows the policy that the booking was made under. A pending payment is withdrawn. */
   "booking.cancelled": async ({ payload }, tx) => {
     const { bookingId, refundAmount } = payload;
     const subject = about(bookingId);

@@ -5,7 +5,7 @@ import { PAYMENTS } from "../repository.ts";
 import { WEBHOOKS, type WebhookDoc } from "../webhooks.ts";
 
 export const onWebhookReceived = {
-  /** It says that something has happened, not what: that is asked, so nothing depends on order, and a repeat does no harm. */
+  /** A webhook only triggers a poll of the provider, so reordering and duplicates are harmless. */
   "webhook.received": async ({ payload }, tx, { deps }) => {
     const { webhookId, provider, paymentId, ref, createdAt } = payload;
     const lag = Math.max(0, tx.now.getTime() - Date.parse(createdAt)) / 1000;

@@ -10,11 +10,11 @@ const TIMEOUT_MS = 8_000;
 export interface SandboxSettings {
   url: string;
   secret: string;
-  /** Where the page of a payment leads back to. */
+  /** The URL to which the checkout page returns the payer. */
   returnUrlOf: (paymentId: string) => string | null;
 }
 
-/** As the sandbox answers. */
+/** A payment in the sandbox's response format. */
 interface SandboxPayment
   extends Omit<Seen, "ref" | "refunds" | "refundedAmount" | "clientSecret"> {
   id: string;

@@ -1,4 +1,4 @@
-/** Stripe by its own SDK: PaymentIntents, which the payer confirms with Stripe's form in the client. */
+/** The Stripe adapter, using the official SDK. The payer confirms a PaymentIntent with Stripe's form in the client. */
 import Stripe from "stripe";
 import { exponentOf } from "../../../../mixins/kit/currency.ts";
 import { isId } from "../../../../mixins/kit/ids.ts";
@@ -23,7 +23,7 @@ export interface StripeSettings {
   url: string;
 }
 
-/** Digits that Stripe's amounts have, where they are not those of ISO 4217: https://docs.stripe.com/currencies#special-cases */
+/** Stripe's decimal places, where they differ from ISO 4217: https://docs.stripe.com/currencies#special-cases */
 const DIGITS: Readonly<Record<string, number>> = { ISK: 2, UGX: 2, MGA: 0 };
 
 /** Pure. @throws ProviderRefusedError for an amount that Stripe can't express */
@@ -52,7 +52,7 @@ const STATUS: Readonly<Partial<Record<Stripe.PaymentIntent.Status, Seen["status"
 const DISPUTES: Readonly<Partial<Record<Stripe.Dispute.Status, DisputeStatus>>> = {
   won: "won",
   lost: "lost",
-  // Stripe's warnings that come to nothing take no money.
+  // An inquiry that closes without a chargeback takes no money.
   warning_closed: "won",
 };
 
@@ -69,7 +69,7 @@ export function stripeProvider({
     protocol: protocol === "http:" ? "http" : "https",
     ...(port !== "" && { port }),
     timeout: TIMEOUT_MS,
-    // Jobs and payers try again, with the same key.
+    // Jobs and payers do the retrying, with the same idempotency key.
     maxNetworkRetries: 0,
     telemetry: false,
   });
@@ -106,7 +106,7 @@ export function stripeProvider({
       try {
         await asked(stripe.paymentIntents.cancel(ref));
       } catch (error) {
-        // It has been paid, or is being paid: what it is now decides.
+        // Stripe refuses if the payment has succeeded or is processing; return its current state.
         if (!(error instanceof ProviderRefusedError)) throw error;
       }
       return read(ref);
@@ -144,10 +144,10 @@ function seenOf(
     status,
     amount: money(intent.amount),
     currency,
-    // Stripe itself stops who tries card after card.
+    // Stripe limits card testing itself.
     declines: fault ? 1 : 0,
     declined: fault ? (fault.message ?? "The card was declined.") : null,
-    // In the currency of the account, which may be another one: then it is none of this payment's.
+    // The fee is in the Stripe account's currency, and is ignored if that differs from the payment's.
     fee: booked && booked.currency === intent.currency ? money(booked.fee) : null,
     refundedAmount: money(charge?.amount_refunded ?? 0),
     refunds: (charge?.refunds?.data ?? []).map(seenRefund),
@@ -172,7 +172,7 @@ function seenRefund({ id, status, failure_reason }: Stripe.Refund): SeenRefund {
 
 const { errors } = Stripe;
 
-/** Stripe's errors as ours. Wrong keys are ours to mend: what waits for that is not lost. */
+/** Maps Stripe's errors to ours. A wrong API key counts as an outage, so work is retried until the key is fixed. */
 async function asked<T>(answer: Promise<T>): Promise<T> {
   try {
     return await answer;
@@ -213,13 +213,13 @@ function verified(
   throw new WebhookRefusedError(why);
 }
 
-/** The SDK tells them apart by its message only; it says "old" of nothing but a signature that fits. */
+/** The SDK distinguishes these cases only by message. It reports an old timestamp only for a valid signature. */
 function reasonOf({ message }: Error, signature: string): Refusal {
   if (message.includes("tolerance")) return "old";
   return /\bv1=/.test(signature) ? "forged" : "unsigned";
 }
 
-/** Whatever it is about has, or is, a payment intent; else it is nothing of ours. */
+/** An event concerns us only if its object is, or refers to, a PaymentIntent. */
 function noticeOf({ id, type, created, data }: Stripe.Event): Notice {
   const {
     object,

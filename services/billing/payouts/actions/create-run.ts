@@ -14,14 +14,14 @@ import { type EarningDoc, netOf } from "../model.ts";
 import { ACCOUNTS, EARNINGS, RUNS } from "../repository.ts";
 import { type AccountDoc, newRun, type Payout, type RunDoc, viewRun } from "../run.ts";
 
-/** Most jobs in one run; what is left goes with the next one. */
+/** The maximum number of jobs per run. The rest go into the next run. */
 const MAX_JOBS = 300;
 
 const turns = new Serial();
 
 /**
- * Two managers at once pay everybody once: both write the same earnings, so one of them begins anew and finds none. Within
- * a process they take turns, which saves them the attempts.
+ * Concurrent runs pay everybody once: both write the same earnings, so one retries and finds none. Within a process,
+ * runs are serialized to avoid those retries.
  */
 export const createPayoutRun = implement(
   "billing.createPayoutRun",
@@ -52,7 +52,7 @@ async function payAll(tx: Tx<"billing">, buildingId: string) {
   return viewRun(run);
 }
 
-/** In one currency: a building changes it at most before anything is paid. @throws NothingToPayOutError */
+/** Due earnings in one currency; a building can only change it before anything is paid. @throws NothingToPayOutError */
 async function dueIn(tx: Tx<"billing">, buildingId: string): Promise<EarningDoc[]> {
   const payable = {
     buildingId,
@@ -71,7 +71,7 @@ async function dueIn(tx: Tx<"billing">, buildingId: string): Promise<EarningDoc[
   return due.filter(({ currency }) => currency === first.currency);
 }
 
-/** An entry a job: a year later each says what it was for. */
+/** Posts one entry per job, so that each stays traceable. */
 async function pay(
   tx: Tx<"billing">,
   run: RunDoc,

@@ -1,7 +1,7 @@
 import { implement } from "../../../../mixins/domain/implement.ts";
 import { settingsOf } from "../../invoicing/repository.ts";
 
-/** The currency of a building that has not said it. */
+/** The default for a building that has not set a currency. */
 const USUAL = "EUR";
 
 export const currenciesOf = implement(

@@ -18,7 +18,7 @@ export const listEarnings = implement(
 );
 
 const MAX_ROWS = 10_000;
-/** Paper is for reading. */
+/** The PDF is read by people, so its limit is lower. */
 const MAX_PRINTED = 1_000;
 const COLUMNS = [
   "updatedAt",
@@ -33,7 +33,7 @@ const COLUMNS = [
   "id",
 ];
 
-/** Own ones, newest first. */
+/** The caller's earnings, newest first. */
 function earnedIn(
   db: Db,
   { userId }: Actor,

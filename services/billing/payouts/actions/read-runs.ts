@@ -9,7 +9,7 @@ import { painOf } from "../pain.ts";
 import { runs } from "../repository.ts";
 import { type RunDoc, viewRun } from "../run.ts";
 
-/** @throws NotFoundError, also for who does not manage the building */
+/** @throws NotFoundError, also if the actor doesn't manage the building */
 async function findRun(db: Db, _id: string, actor: Actor): Promise<RunDoc> {
   const run = await runs(db).findOne({ _id });
   if (!run || !isManagerOf(actor, run.buildingId))

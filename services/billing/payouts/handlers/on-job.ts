@@ -1,4 +1,4 @@
-/** What a customer has paid becomes the provider's when the job is done, less the commission; or it goes back. */
+/** A customer's payment goes to the provider, less commission, when the job is done; otherwise it is refunded. */
 import type { HandlersOf } from "../../../../mixins/consumer/handler.ts";
 import type { Tx } from "../../../../mixins/outbox/transaction.ts";
 import { invoiceJob } from "../../invoicing/from-payment.ts";
@@ -35,14 +35,14 @@ export const onJob = {
     await follow(tx, payload);
     const { jobId, quoteId, from, to, paymentId, refundAmount } = payload;
     if (to !== "cancelled") return;
-    // Nobody pays for it any more; what is being paid at this moment comes back by `job.refused`.
+    // Withdraw the payment. If it succeeds anyway, `job.refused` refunds it.
     if (from === "payment_pending")
       return withdrawPayment(tx, holdOf({ type: "quote", id: quoteId }));
     const payment = paymentId === null ? null : await paymentOf(tx, paymentId);
     if (payment && refundAmount)
       await refundAsPromised(tx, payment, `job/${jobId}`, refundAmount);
   },
-  /** Money that has come for nothing. */
+  /** Refunds a payment for which no job could be booked. */
   "job.refused": async ({ payload }, tx) => {
     const { paymentId, amount } = payload;
     const payment = await paymentOf(tx, paymentId);

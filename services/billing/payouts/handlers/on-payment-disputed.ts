@@ -3,7 +3,7 @@ import type { EarningDoc } from "../model.ts";
 import { EARNINGS } from "../repository.ts";
 
 export const onPaymentDisputed = {
-  /** While a customer's bank disputes the payment nothing of it is paid out. What is lost is a refund, and takes its part. */
+  /** A disputed payment is not paid out. A lost dispute counts as a refund, which reduces the earning. */
   "payment.disputed": async ({ payload: { paymentId, status: dispute } }, tx) => {
     await tx
       .collection<EarningDoc>(EARNINGS)

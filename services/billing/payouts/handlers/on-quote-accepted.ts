@@ -3,7 +3,7 @@ import { whoHasLeft } from "../../../../mixins/privacy/erased-people.ts";
 import { ask, askLater } from "../ask.ts";
 
 export const onQuoteAccepted = {
-  /** The customer is asked to pay, for as long as the provider's hours are kept free. */
+  /** Requests a payment that expires with the hold on the provider's time slot. */
   "quote.accepted": async ({ payload }, tx) => {
     const { quoteId, customerId, buildingId, amount, currency, payBefore } = payload;
     if (customerId === null || (await whoHasLeft(tx, [customerId])).has(customerId))

@@ -19,7 +19,7 @@ import { STATEMENTS, statements, TRANSFERS } from "../repository.ts";
 
 const viewStatement = viewOf(StatementSchema);
 
-/** Those that no earlier file had. */
+/** The transfers that were not imported from an earlier file. */
 async function freshOf(
   tx: Tx<"billing">,
   buildingId: string,
@@ -87,7 +87,7 @@ export const importStatement = implement("billing.importStatement", async (conte
     return viewStatement(statement);
   };
   const once = () => store.inTransaction(write, { group: `statements of ${buildingId}` });
-  // Another process has imported the same at this moment: the second time it is known.
+  // Another process imported the same data concurrently; the retry will find it.
   return once().catch((error: unknown) => {
     if (isDuplicateKey(error)) return once();
     throw error;
