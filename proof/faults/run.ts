@@ -1,5 +1,5 @@
 /**
- * `npm run faults`: the faults of reliability.md, done to real processes on private servers.
+ * `npm run faults`: the faults of docs/faults.md, done to real processes on private servers.
  *
  *   npm run faults -- 7             one row, or several: 1 3 12, or names: broker-restart
  *   npm run faults -- --short       the short form, as `npm test` runs it
@@ -120,7 +120,7 @@ async function runAll(
   try {
     for (const scenario of wanted) {
       const result = await runScenario(scenario, servers, isAlone(scenario));
-      // Broken off, its failure says nothing; the process ends as soon as all is cleared away.
+      // Results after an interruption are meaningless. The interrupt handler exits after cleaning up.
       if (interrupted) await new Promise(() => {});
       results.push(result);
       console.log(resultText(result));

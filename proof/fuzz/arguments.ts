@@ -1,8 +1,8 @@
-/** What the command line asks for. */
+/** Parses the command line. */
 import { parseArgs } from "node:util";
 import { StartError } from "../../scripts/lib/say.ts";
 
-/** In the order in which they run, with their cases. */
+/** The fuzzers in running order, with their default number of cases. */
 export const PARTS = { decoder: 100_000, rest: 20_000, consumer: 100_000 } as const;
 export type Part = keyof typeof PARTS;
 
@@ -10,7 +10,7 @@ export interface Wanted {
   parts: readonly Part[];
   casesOf: (part: Part) => number;
   seed: number;
-  /** Part of an operation's id. */
+  /** A substring that selects operations by id. */
   only: string | undefined;
 }
 
@@ -21,7 +21,7 @@ const options = {
   only: { type: "string" },
 } as const;
 
-/** @throws StartError that lists the right ones */
+/** @throws StartError listing the valid arguments */
 export function readArguments(given = process.argv.slice(2)): Wanted {
   const { values, positionals } = parsed(given);
   const unknown = positionals.find((one) => !(one in PARTS));

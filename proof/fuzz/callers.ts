@@ -1,4 +1,4 @@
-/** The people who send the requests, with tokens that work: whoever has ended the session logs in anew. */
+/** The users who send the requests. Each logs in again if a request has ended their session. */
 import { ACTORS, type ActorName, furnish, type House } from "../world/matrix.ts";
 import type { Person, Rest } from "../world/product.ts";
 
@@ -7,7 +7,7 @@ const GARBAGE = "eyJhbGciOiJub25lIn0.e30.";
 const [, ...ROLES] = ACTORS;
 const MOST_TRIES = 3;
 
-/** The log-ins that the fuzz has failed count against its own people too: they come from one address. */
+/** Resets login throttling. Failed fuzz logins would lock out these users too, since all share one address. */
 export type ForgetTries = () => Promise<unknown>;
 
 export class Callers {
@@ -27,7 +27,7 @@ export class Callers {
   static async moveIn(rest: Rest, forgetTries: ForgetTries): Promise<Callers> {
     const house = await furnish(rest, await rest.admin());
     const callers = new Callers(rest, house, forgetTries);
-    // People of their own: what the house was furnished with stays as it is.
+    // Separate users keep the fixture's own users unchanged.
     await Promise.all(ROLES.map((role) => callers.#replace(role)));
     return callers;
   }
@@ -35,11 +35,11 @@ export class Callers {
   tokenOf = (caller: string): string | undefined =>
     caller === "garbage" ? GARBAGE : this.#people.get(caller)?.token;
 
-  /** Until nobody is logging this caller in: what is sent meanwhile would only be told that its session has ended. */
+  /** Waits for the caller's pending login, since requests sent meanwhile would only get 401. */
   ready = (caller: string): Promise<void> =>
     this.#renewing.get(caller) ?? Promise.resolve();
 
-  /** After a 401 with a token that once worked. */
+  /** Renews the session after a previously valid token got a 401. */
   renewed(caller: string, token: string | undefined): Promise<void> {
     if (caller === "garbage" || token === undefined || this.tokenOf(caller) !== token)
       return Promise.resolve();
@@ -50,7 +50,7 @@ export class Callers {
     return running;
   }
 
-  /** Logs in again; who has gone, or has another password now, is replaced. */
+  /** Logs in again, or replaces a user who was deleted or whose password has changed. */
   async #renew(caller: string): Promise<void> {
     const { email, password } = this.#people.get(caller) as Person;
     await this.#forgetTries();
@@ -65,7 +65,7 @@ export class Callers {
     for (let tries = 1; ; tries++)
       try {
         await this.#forgetTries();
-        // A request of somebody else may end the session by which people are made, also in the middle of it.
+        // Another fuzz request may end the admin session that creates users, even midway.
         Object.assign(this.house.admin, await this.#rest.admin());
         this.#people.set(role, await this.house.another(role));
         return;

@@ -1,4 +1,4 @@
-/** Random messages on the queues of the real consumers: each has to end as handled or as a dead letter, and nothing falls over. */
+/** Sends random messages to the real consumers. Each must be handled or dead-lettered, and nothing may crash. */
 import { setTimeout as delay } from "node:timers/promises";
 import amqp from "amqplib";
 import fc from "fast-check";
@@ -20,7 +20,7 @@ export interface ConsumerReport {
   cases: number;
   handled: number;
   deadLetters: number;
-  /** Neither handled nor a dead letter: service and id. */
+  /** The service and id of each message that was neither handled nor dead-lettered. */
   lost: string[];
 }
 
@@ -40,9 +40,9 @@ export interface ConsumerOptions {
 }
 
 const CHUNK = 500;
-/** All retries one after the other take 15 s. */
+/** The base timeout. A full sequence of retries takes 15 s. */
 const LEAST_MS = 120_000;
-/** A case on a machine that is busy with something else. */
+/** The time allowed per case on a busy machine. */
 const CASE_MS = 20;
 
 export async function fuzzConsumer({
@@ -58,7 +58,7 @@ export async function fuzzConsumer({
   const connection = await amqp.connect(world.env.AMQP_URL);
   try {
     const channel = await connection.createConfirmChannel();
-    // What is lost with them rejects by itself.
+    // Pending operations reject anyway, so these error events can be ignored.
     for (const one of [connection, channel]) one.on("error", () => {});
     const sent: Sent[] = [];
     for (let at = 0; at < cases; at += CHUNK) {
@@ -89,7 +89,7 @@ export async function fuzzConsumer({
   }
 }
 
-/** Names itself as the archive will name it. */
+/** Computes the ids that the dead-letter archive would give the message. */
 function sentAs(
   service: string,
   { content, headers, properties }: FuzzMessage,
@@ -104,7 +104,7 @@ function sentAs(
   return { service, deadLetterId: id, eventId };
 }
 
-/** Ready and unacknowledged: a look at the depth alone would miss what a consumer holds. */
+/** Checks the queue depths twice, because a single check would miss unacknowledged messages that return to a queue. */
 async function isQuiet(
   channel: amqp.Channel,
   services: readonly string[],
@@ -137,7 +137,7 @@ async function settle(world: World, sent: readonly Sent[]): Promise<ConsumerRepo
       await count(world, service, ours, report);
     return report.lost.length === 0;
   };
-  // What a consumer still holds is in no queue's depth: it gets some time.
+  // Unacknowledged messages don't count towards queue depth, so allow time for them.
   await waitFor(ended, { deadlineMs: 60_000, message: "an end for each message" }).catch(
     () => {},
   );

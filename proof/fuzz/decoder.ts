@@ -19,9 +19,9 @@ const REFUSALS = new Set([
 
 export interface DecoderReport {
   cases: number;
-  /** `event`, or the refusal's code -> how often. */
+  /** Counts by outcome: `event`, or a refusal code. */
   outcomes: Record<string, number>;
-  /** What failed, with the case to repeat. */
+  /** The failure and how to reproduce it. */
   finding: string | undefined;
 }
 
@@ -71,7 +71,7 @@ function read(
     message: "",
   });
   const incoming = incomingOf(message, "lab", registry, new Date(0));
-  // As it will be stored.
+  // It must be serializable for storage.
   JSON.stringify({ ...incoming, content: undefined });
   if (!incoming.id.startsWith("lab:"))
     throw new Error(`a dead letter without a name: ${incoming.id}`);

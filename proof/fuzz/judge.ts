@@ -1,4 +1,4 @@
-/** Does an answer match the document? Pure. */
+/** Checks a response against the OpenAPI document. Pure. */
 import { gunzipSync } from "node:zlib";
 import type { Content, Operation } from "./operations.ts";
 import type { WireRequest } from "./requests.ts";
@@ -60,7 +60,7 @@ function bodyFault(
   return undefined;
 }
 
-/** What the document forbids must not be accepted, and nobody comes in without a token. */
+/** Checks that neither an invalid body nor an unauthenticated request to a secured operation was accepted. */
 function acceptanceFault(
   operation: Operation,
   request: WireRequest,
@@ -79,7 +79,7 @@ function acceptanceFault(
   return undefined;
 }
 
-/** JSON changes some values (-0, lone surrogates): then what was sent is not what was drawn. */
+/** JSON alters some values (-0, lone surrogates), so the value sent may differ from the one generated. */
 const isSame = (value: unknown): boolean => {
   try {
     return JSON.stringify(JSON.parse(JSON.stringify(value))) === JSON.stringify(value);

@@ -10,7 +10,7 @@ export interface FuzzMessage {
   content: Buffer;
   headers: Record<string, unknown>;
   properties: Record<string, unknown>;
-  /** Nothing was damaged: it has to be read. */
+  /** The message is undamaged and must decode. */
   whole: boolean;
 }
 
@@ -102,7 +102,7 @@ function applied(target: Envelope, { do: what, which, name, value }: Change): En
   );
 }
 
-/** A damage of the bytes, as a bad cable or a bad program would do it. */
+/** Byte-level corruption, as from a faulty link or program. */
 const damage = fc.record({
   do: fc.constantFrom("flip", "cut", "insert", "repeat", "truncate"),
   at: fc.nat(1_000_000),
@@ -156,7 +156,7 @@ const headerValue = fc.oneof(
     queue: naughtyText.map((text) => text.slice(0, 50)),
   }),
 );
-/** Not the dead letter's name: with it a message is a failure of another one. */
+/** Omits the dead-letter id header, which would attribute the failure to another message. */
 const ourHeaders = Object.values(HEADER).filter(
   (name) => name !== HEADER.deadLetter && name !== HEADER.deliveryCount,
 );

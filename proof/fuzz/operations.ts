@@ -33,7 +33,7 @@ export interface Parameter {
   schema: Schema;
 }
 
-/** Content type -> schema of what comes under it. */
+/** Maps each content type to its schema. */
 export type Content = ReadonlyMap<string, { schema: Schema; check: Check }>;
 
 export interface Operation {
@@ -44,7 +44,7 @@ export interface Operation {
   secured: boolean;
   parameters: readonly Parameter[];
   body: { required: boolean; content: Content } | undefined;
-  /** Status -> what may come with it; an empty map: no body. */
+  /** Maps each status to its allowed content. An empty map means no body. */
   responses: ReadonlyMap<number, Content>;
 }
 
@@ -59,7 +59,7 @@ export interface OpenApiDocument {
   paths: Record<string, Record<string, unknown>>;
 }
 
-/** A stream has no end to judge by, and is left out. */
+/** Omits event streams, whose responses never end and so can't be checked. */
 export function operationsOf(document: OpenApiDocument): Operation[] {
   const all = Object.entries(document.paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, raw]) =>
@@ -90,7 +90,7 @@ function operationOf(path: string, method: string, raw: RawOperation): Operation
   };
 }
 
-/** As a door of the product checks: texts in another form than the canonical one are not forbidden. */
+/** Validates like the product's own input check, which accepts text in non-canonical form. */
 function checkOf(schema: TSchema): Check {
   const open = compileDoor(schema);
   return (value) => open(value).errors;

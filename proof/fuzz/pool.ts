@@ -1,10 +1,10 @@
 /**
- * Ids that the product has told us, by the thing that they name, so that a generated request reaches further than 404.
- * Requests hold places in this pool, not ids: the same seed draws the same requests from another run's ids.
+ * Collects ids from responses by resource type, so that generated requests get past 404. Requests hold indexes into
+ * this pool rather than ids, so a seed generates the same requests in a run with other ids.
  */
 import type { Operation } from "./operations.ts";
 
-/** Stands in a drawn request for the `n`th known id of a thing. */
+/** A placeholder in a generated request for the `n`th known id of a resource type. */
 export class Known {
   readonly thing: string;
   readonly n: number;
@@ -14,7 +14,7 @@ export class Known {
   }
 }
 
-/** Who is meant by these is a user. */
+/** Field names that refer to a user. */
 const PEOPLE = new Set([
   "manager",
   "assignee",
@@ -46,7 +46,7 @@ export function thingOfPathParameter(path: string, name: string): string {
   );
 }
 
-/** What the `id` of an answer names: a new or listed thing of the last word, else the thing of the path. */
+/** The resource type of a response's `id`: the last path segment for a creation or list, otherwise the type of `{id}`. */
 function thingOfAnswer({ method, path }: Operation, status: number): string {
   const words = path.split("/");
   const last = words.at(-1) ?? "";
@@ -73,7 +73,7 @@ export class Pool {
     const ids = this.#ids.get(thing) ?? [];
     if (ids.includes(id)) return;
     ids.push(id);
-    // The first ones stay: what the house was furnished with is connected best.
+    // Keep the oldest ids: the fixture's resources have the most relations.
     if (ids.length > KEPT) ids.splice(KEPT / 2, 1);
     this.#ids.set(thing, ids);
   }

@@ -1,17 +1,17 @@
-/** Requests for one operation: most of them as the document allows, the rest spoiled in one place or several. */
+/** Generates requests for one operation. Most are valid; the rest are corrupted in one or more places. */
 import fc, { type Arbitrary } from "fast-check";
 import { ACTORS } from "../world/matrix.ts";
 import type { Operation, Parameter } from "./operations.ts";
 import { Known, type Pool, thingOfPathParameter } from "./pool.ts";
 import { filled, fitting, naughty, naughtyText } from "./values.ts";
 
-/** As drawn: ids are still places of the pool. */
+/** A generated request whose ids are still pool placeholders. */
 export interface Draft {
   caller: string;
   path: Record<string, unknown>;
   query: Record<string, unknown>;
   body: unknown;
-  /** Which of the documented content types, by its place. */
+  /** An index into the documented content types. */
   contentType: number;
   headers: Record<string, string>;
   spoils: Spoil[];
@@ -28,12 +28,12 @@ type Spoil =
 
 export interface WireRequest {
   method: string;
-  /** With query, as sent. */
+  /** The path and query, as sent. */
   url: string;
   headers: Record<string, string>;
   body: Buffer | undefined;
   caller: string;
-  /** What the body was before it became bytes; undefined: none, or no JSON. */
+  /** The body before serialization; undefined if there is none or it isn't JSON. */
   json: { value: unknown } | undefined;
   spoiled: readonly Spoil["kind"][];
 }
@@ -83,7 +83,7 @@ function pathValue({ path }: Operation, { name, schema }: Parameter): Arbitrary<
   );
 }
 
-/** Few at a time: filters that exclude each other find nothing. */
+/** Uses few parameters at a time, since conflicting filters match nothing. */
 function queryFields(parameters: Parameter[]): Arbitrary<Record<string, unknown>> {
   const fields = parameters.map(({ name, schema, required }) => {
     const value =
@@ -104,7 +104,7 @@ function queryFields(parameters: Parameter[]): Arbitrary<Record<string, unknown>
 function headersOf(parameters: Parameter[]): Arbitrary<Record<string, string>> {
   const fields = parameters.map(({ name, schema }): [string, Arbitrary<unknown>] => [
     name,
-    // A version that may be the present one; the schema only says that it is a text.
+    // Use a plausible version; the schema only says that it is a string.
     /^If-/.test(name)
       ? fc.nat(3).map((version) => `"${version}"`)
       : fitting(schema, name),
@@ -232,7 +232,7 @@ const spoil: Arbitrary<Spoil> = fc.oneof(
   },
 );
 
-/** What goes over the wire. `tokenOf`: of a caller; undefined for nobody. */
+/** Builds the HTTP request. @param tokenOf returns a caller's token, or undefined if anonymous */
 export function wire(
   operation: Operation,
   draft: Draft,
@@ -267,7 +267,7 @@ export function wire(
   for (const { which: n, text } of has("path")) {
     const names = Object.keys(path);
     const name = names[n % names.length];
-    // Without it, the path is another operation's.
+    // An empty parameter would turn the path into another operation's.
     if (name && text !== "") path[name] = text;
   }
   const isJson = json !== undefined && !raw && json.type === "application/json";
@@ -309,7 +309,7 @@ function spoiledBody(value: unknown, one: Spoil): unknown {
   return one.kind === "extra" ? withKey(value, one.name, one.value) : value;
 }
 
-/** Also `__proto__`, as a key of its own. */
+/** Adds an own property, even if the key is `__proto__`. */
 const withKey = (value: object, key: string, one: unknown): object =>
   Object.fromEntries([...Object.entries(value), [key, one]]);
 
@@ -322,7 +322,7 @@ function encoded(value: unknown, type: string): Buffer {
   return Buffer.from(value, type === "application/octet-stream" ? "latin1" : "utf8");
 }
 
-/** What a client of HTTP can send at all. */
+/** Restricts a header value to what an HTTP client can send. */
 const headerSafe = (text: string): string =>
   text.replace(/[^\t\x20-\x7e\x80-\xff]/g, "?").slice(0, 3_000);
 

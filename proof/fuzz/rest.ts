@@ -1,4 +1,4 @@
-/** The campaign against the REST surface: every operation of the document, in rounds, so that the later ones find more. */
+/** Fuzzes every operation of the OpenAPI document, in rounds, so that later rounds can use the ids found earlier. */
 import fc from "fast-check";
 import { StartError } from "../../scripts/lib/say.ts";
 import { Rest } from "../world/product.ts";
@@ -15,12 +15,12 @@ export interface RestOptions {
   forgetTries: ForgetTries;
   cases: number;
   seed: number;
-  /** Operations at a time. */
+  /** The number of operations fuzzed concurrently. */
   lanes?: number;
-  /** Only operations whose id holds this. */
+  /** Selects the operations whose id contains this. */
   only?: string | undefined;
   onRound?: (done: number, total: number) => void;
-  /** At once, so that an interrupted run has told it. */
+  /** Called immediately, so that an interrupted run still reports its findings. */
   onFinding?: (finding: Finding) => void;
 }
 
@@ -37,9 +37,9 @@ export interface RestReport {
   findings: Finding[];
   /** Status -> number of answers. */
   statuses: Record<string, number>;
-  /** Operations that never answered 2xx: the fuzz has not seen what lies behind. */
+  /** Operations that never returned 2xx, so their success path is untested. */
   neverDone: string[];
-  /** Requests as the document allows that were refused as not valid. */
+  /** Requests that the document allows but that were rejected as invalid. */
   refusedThoughAllowed: Record<string, number>;
 }
 
@@ -89,7 +89,7 @@ class Campaign {
   readonly #pool = new Pool();
   readonly #findings = new Map<string, Finding>();
   readonly #statuses: Record<string, number> = {};
-  /** Operation -> status and code of its last answer -> how often. */
+  /** Response counts per operation, by error code or `done`. */
   readonly #answers = new Map<string, Record<string, number>>();
   readonly #refused: Record<string, number> = {};
   #cases = 0;
@@ -104,7 +104,7 @@ class Campaign {
     for (const id of [residentId, staffId, managerId]) this.#pool.add("user", id);
   }
 
-  /** One property: whatever is drawn, the answer matches. A counterexample is made smaller before it is kept. */
+  /** Checks the property that every response matches the document. Counterexamples are shrunk before they are recorded. */
   async run(operation: Operation, seed: number, numRuns: number): Promise<void> {
     let smallest: Finding | undefined;
     const property = fc.asyncProperty(drafts(operation), async (draft) => {
@@ -117,7 +117,7 @@ class Campaign {
       numRuns,
       interruptAfterTimeLimit: 120_000,
     });
-    // The property says no and tells why; what it throws is the fuzz's own failure.
+    // A violation always sets `smallest`. A failure without it is an error in the fuzzer itself.
     if (failed && !smallest) throw errorInstance;
     if (!smallest) return;
     const key = `${operation.id}: ${smallest.fault}`;
@@ -182,7 +182,7 @@ class Campaign {
         this.#refused[key] = (this.#refused[key] ?? 0) + 1;
       }
     } catch {
-      // The judge says so.
+      // `faultOf` reports invalid JSON.
     }
   }
 

@@ -40,7 +40,7 @@ run(async () => {
   process.exit(findings > 0 ? 1 : 0);
 });
 
-/** The decoder alone does without the product, which takes seconds to load. */
+/** Imports the product lazily: it takes seconds to load, and the decoder fuzzer doesn't need it. */
 async function open() {
   process.env.TEST_LOG_LEVEL ??= "fatal";
   const { openProduct } = await import("./product.ts");
@@ -53,7 +53,7 @@ async function fuzzProduct(
 ): Promise<number> {
   const starting = startOwnServers();
   const opening = starting.then(open);
-  /** Ends what was opened, also in the middle of it, and deletes its data. */
+  /** Stops the product and servers, even during startup, and deletes their data. */
   const clear = async (): Promise<void> => {
     await opening.then(({ world }) => world.dispose()).catch(() => {});
     await starting.then((stop) => stop()).catch(() => {});
@@ -90,7 +90,7 @@ async function fuzzProduct(
       );
     }
   } finally {
-    // Broken off, what comes now says nothing; the process ends as soon as all is cleared away.
+    // Results after an interruption are meaningless. The interrupt handler exits after cleaning up.
     if (interrupted) await new Promise(() => {});
     await clear();
   }

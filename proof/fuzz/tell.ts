@@ -1,4 +1,4 @@
-/** The reports in words. Each tells, and answers how many findings there are. */
+/** Prints the reports. Each report function returns its number of findings. */
 import { say } from "../../scripts/lib/say.ts";
 import type { ConsumerReport } from "./consumer.ts";
 import type { DecoderReport } from "./decoder.ts";

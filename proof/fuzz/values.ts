@@ -1,4 +1,4 @@
-/** JSON Schema -> values that fit it, and values that nobody should have to expect. */
+/** Generates values that satisfy a JSON Schema, and hostile values. */
 import fc, { type Arbitrary } from "fast-check";
 import { FORMATS as TEXTS } from "../../mixins/kit/formats.ts";
 import type { Schema } from "./operations.ts";
@@ -9,13 +9,13 @@ const strangeId = fc
   .tuple(hex(8), hex(4), hex(3), hex(3), hex(12))
   .map(([a, b, c, d, e]) => `${a}-${b}-7${c}-8${d}-${e}`);
 const HOUR_MS = 3600_000;
-/** Whole hours of the next and the last weeks: what a booking or a date of a ticket would be. */
+/** Times are whole hours within a few weeks of this date, plausible for bookings and tickets. */
 const START = Date.UTC(2030, 0, 7);
 const time = fc
   .integer({ min: -300, max: 900 })
   .map((hours) => new Date(START + hours * HOUR_MS).toISOString());
 
-/** Beginnings of files, one letter a byte. */
+/** File signatures, one character per byte. */
 const FILES = [
   "\x89PNG\r\n\x1a\n\0\0\0\rIHDR",
   "\xff\xd8\xff\xe0\0\x10JFIF\0",
@@ -61,7 +61,7 @@ const FORMATS: Record<string, Arbitrary<string>> = {
 
 const BASE64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-/** Values that fit. `name`: of the field, tells which ids to try. */
+/** Generates valid values. @param name the field's name, which determines the ids to try */
 export function fitting(schema: Schema, name = ""): Arbitrary<unknown> {
   const { type, enum: words, const: literal, anyOf, oneOf } = schema;
   if (literal !== undefined) return fc.constant(literal);
@@ -120,7 +120,7 @@ function text(
   );
 }
 
-/** A filter that fits nothing would be asked for ever. */
+/** Makes a filter throw after too many misses, because one that matches nothing would loop for ever. */
 function withEnd(what: string, fits: (value: string) => boolean) {
   let misses = 0;
   return (value: string): boolean => {
@@ -132,7 +132,7 @@ function withEnd(what: string, fits: (value: string) => boolean) {
 }
 const MOST_MISSES = 10_000;
 
-/** As people of many scripts write: joiners, marks, directions, look-alikes. */
+/** Realistic text in many scripts: joiners, combining marks, right-to-left text and homoglyphs. */
 const PIECES = [
   "Wohnung 3",
   "\u0645\u06cc\u200c\u062e\u0648\u0627\u0647\u0645",
@@ -151,7 +151,7 @@ const written = (maxLength: number): Arbitrary<string> =>
     .array(fc.constantFrom(...PIECES), { minLength: 1, maxLength: 4 })
     .map((pieces) => pieces.join("").slice(0, maxLength));
 
-/** fast-check draws no assertions that look ahead; plain words fit such patterns here. */
+/** fast-check doesn't support lookahead assertions; plain words satisfy our patterns that use them. */
 function drawnFrom(pattern: RegExp): Arbitrary<string>[] {
   try {
     return [fc.stringMatching(pattern, { size: "medium" })];
@@ -288,10 +288,10 @@ export const naughty: Arbitrary<unknown> = fc.oneof(
   fc.integer({ min: 101, max: 3_000 }).map((length) => Array(length).fill("x")),
 );
 
-/** Draws that hold places of the pool, with ids in them. */
+/** Replaces the pool placeholders in a generated value with ids. */
 export function filled(value: unknown, idOf: (known: Known) => string): unknown {
   if (value instanceof Known) return idOf(value);
-  // Two places of the pool may be the same id.
+  // Two placeholders may resolve to the same id.
   if (Array.isArray(value) && value.some((one) => one instanceof Known))
     return [...new Set(value.map((one) => filled(one, idOf)))];
   if (Array.isArray(value)) return value.map((one) => filled(one, idOf));

@@ -1,4 +1,4 @@
-/** Sends a request as it is: no client library mends its path or headers. */
+/** Sends a request verbatim, without a client library normalizing its path or headers. */
 import { Agent, type IncomingHttpHeaders, request } from "node:http";
 import type { WireRequest } from "./requests.ts";
 
@@ -18,7 +18,7 @@ export async function send(base: string, asked: WireRequest): Promise<WireAnswer
   try {
     return await sendOnce(base, asked);
   } catch (error) {
-    // The server may close an idle connection in the moment in which we use it: a fresh one tells the two apart.
+    // The server may close an idle connection just as we reuse it. A retry on a new one rules that out.
     if (!(error as { isReused?: boolean }).isReused) throw error;
     return sendOnce(base, asked, false);
   }
@@ -69,7 +69,7 @@ function sendOnce(
   });
 }
 
-/** For a terminal: the case, to be repeated by hand. */
+/** Formats a request as a curl command, to reproduce it by hand. */
 export function asCurl(
   base: string,
   { method, url, headers, body }: WireRequest,

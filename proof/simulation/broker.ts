@@ -1,4 +1,4 @@
-/** A RabbitMQ as far as the backbone sees it: queues that keep what they took, channels that die, confirms, returns. */
+/** A model of RabbitMQ as the backbone sees it: durable queues, failing channels, confirms and returns. */
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
 import {
   DELIVERY_LIMIT,
@@ -17,7 +17,7 @@ export interface Stored {
   heldBy: object | undefined;
 }
 
-/** What the broker tells the client of a publishing channel, in order. */
+/** A notification from the broker to a publisher. They arrive in order. */
 export type Told =
   | { kind: "return"; message: OutgoingMessage }
   | { kind: "ack" | "nack"; tag: object };
@@ -33,9 +33,9 @@ export class Broker {
   readonly queues = new Map<string, Stored[]>();
   /** Are the service queues bound to the exchange? */
   bound = true;
-  /** Told of every message that a queue takes. */
+  /** Called for every message that is enqueued. */
   readonly onArrival: (queue: string, message: OutgoingMessage) => void;
-  /** Told of every confirm that says "routed". */
+  /** Called for every message that is confirmed and routed. */
   readonly onConfirmed: (message: OutgoingMessage) => void;
   readonly #services: readonly string[];
 
@@ -60,7 +60,7 @@ export class Broker {
     return this.queues.get(name) as Stored[];
   }
 
-  /** Takes the next message of a channel. `fault`: a nack, after some or none of the queues took it. */
+  /** Processes a channel's next message. `fault` injects a nack, before or after routing. */
   take(channel: PublishChannel, fault: "none" | "nack" | "nack after routing"): void {
     const next = channel.toBroker.shift();
     if (!next) return;
@@ -84,7 +84,7 @@ export class Broker {
     this.onArrival(name, message);
   }
 
-  /** Whatever it sent may or may not have arrived before the end. */
+  /** Closes a channel. The first `arrived` messages in flight still reach the broker; the rest are lost. */
   close(channel: PublishChannel, arrived: number): void {
     for (let n = 0; n < arrived && channel.toBroker.length > 0; n++)
       this.take(channel, "none");
@@ -93,7 +93,7 @@ export class Broker {
     channel.toClient = [];
   }
 
-  /** Gives back all that a consumer's channel held. */
+  /** Requeues the unacknowledged messages of a consumer's channel. */
   requeue(channel: object): void {
     for (const [name, messages] of this.queues) {
       for (const stored of messages.filter(({ heldBy }) => heldBy === channel))
@@ -117,7 +117,7 @@ export class Broker {
     if (at !== -1) messages.splice(at, 1);
   }
 
-  /** A delay of a retry queue has passed. */
+  /** Expires the first message of a retry queue, which returns it to the service's queue. */
   expire(name: string): void {
     const stored = this.queue(name).shift();
     if (stored) this.#arrive(queueOf(name.split(".", 1)[0] as string), stored.message);

@@ -23,7 +23,7 @@ import type { World } from "./world.ts";
 const PREFETCH = 3;
 const LIMITS = { batch: 2, shared: 2, beside: 1, singles: 2 };
 
-/** A delivery at work. */
+/** A delivery being processed. */
 interface Item extends Candidate {
   stored: Stored;
   channel: object;
@@ -72,7 +72,7 @@ export class SimConsumer implements Caller {
   #publishing: Publishing;
   #pausing = new Pausing<Item>();
   #channel: object | undefined;
-  /** Consuming: 0 while paused. */
+  /** The current prefetch; 0 while paused. */
   #prefetch = PREFETCH;
   #held: Item[] = [];
   #buffer: Item[] = [];
@@ -90,7 +90,7 @@ export class SimConsumer implements Caller {
   get busy(): string | undefined {
     if (this.#held.length > 0) return `${this.#service} holds ${this.#held.length}`;
     if (this.#running.length > 0) return `${this.#service} is at work`;
-    // Paused without a probe it waits for the next message: nothing is left undone.
+    // A paused consumer without a probe message is idle: it only waits for the next delivery.
     return this.#pausing.probe ? `${this.#service} is paused` : undefined;
   }
 
@@ -151,7 +151,7 @@ export class SimConsumer implements Caller {
   #subscribe(): void {
     this.#channel = {};
   }
-  /** What is at work goes on, or has a write under way to the database, while somebody else gets the same delivery. */
+  /** Requeues all deliveries. Running handlers and writes in flight continue, and may overlap with the redelivery. */
   #requeue(): void {
     if (!this.#channel) return;
     const atWork = this.#held.filter((item) => !this.#buffer.includes(item));
@@ -338,7 +338,7 @@ export class SimConsumer implements Caller {
     this.#publishing.publish(copyOf(item, queue, failure), answer);
   }
 
-  /** One delivery stays, all others go back. */
+  /** Keeps one delivery as the probe and requeues the rest. */
   #pause([first, ...rest]: Item[]): void {
     for (const item of rest) this.#giveBack(item);
     if (!first) return;

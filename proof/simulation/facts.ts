@@ -1,4 +1,4 @@
-/** Events of the simulation: what they are, and what the handlers make of them. */
+/** The simulation's event kinds, and how handlers react to each. */
 import { ON_ARRIVAL, type OutboxRow } from "../../mixins/outbox/row.ts";
 
 /**

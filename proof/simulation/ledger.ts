@@ -1,4 +1,4 @@
-/** What really happened, written down beside the system, and the invariants that are checked against it. */
+/** An independent record of what happened, and the invariants checked against it. */
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
 import { HEADER, queueOf } from "../../mixins/amqp/names.ts";
 import { MAX_ATTEMPTS } from "../../mixins/consumer/policy.ts";
@@ -34,7 +34,7 @@ export class Ledger {
     count(this.#retries, `${service}/${eventId}/${episode}`);
   }
 
-  /** I4, at the moment of the receipt. */
+  /** Checks I4 when a receipt is written. */
   receipt(row: OutboxRow): void {
     const key = `${row.target?.queue ?? row.eventType}/${row.eventId}/${row.target?.headers[HEADER.episode] ?? 1}`;
     if (!this.#confirmed.has(key))
@@ -43,7 +43,7 @@ export class Ledger {
       );
   }
 
-  /** I5, at the moment of the save. */
+  /** Checks I5 when a resume token is saved. */
   checkpoint({ store }: World, token: number): void {
     for (const entry of store.oplog.slice(0, token + 1)) {
       const row = isRow(entry) ? store.outbox.get(entry._id) : undefined;
@@ -54,7 +54,7 @@ export class Ledger {
     }
   }
 
-  /** After the faults have stopped and the system is at rest. */
+  /** Checks the remaining invariants once faults have stopped and the system is idle. */
   atRest(world: World): void {
     const { store, services, serviceNames } = world;
     const facts = [...store.outbox.values()].filter(({ target }) => !target);
@@ -92,8 +92,8 @@ export class Ledger {
   }
 
   /**
-   * I7. Each further copy on the wire finds the attempts on record, and may add one; so may a delivery that the broker
-   * gives to somebody else while the first one is still at it: at least once is all that a queue can promise.
+   * Checks I7. Delivery is at-least-once, so each duplicate may add one attempt to those recorded, as may each
+   * redelivery that overlaps a running handler.
    */
   #attempts(key: string, made: number): void {
     const [service = "", eventId = "", episode = "1"] = key.split("/");

@@ -3,12 +3,12 @@
 export interface Action {
   name: string;
   weight: number;
-  /** Something that goes wrong; none of these happens while the system comes to rest. */
+  /** Marks a fault. Faults are disabled while the system settles at the end of a run. */
   fault?: boolean;
   run: () => void;
 }
 
-/** A process that sends requests. Asleep (SIGSTOP) it hears nothing; a new life does not hear the old one's answers. */
+/** A process that sends requests. It gets no responses while asleep (SIGSTOP), nor any from before a restart. */
 export interface Caller {
   life: number;
   up: boolean;
@@ -35,7 +35,7 @@ export class Network {
     return this.#pending.length;
   }
 
-  /** `fail`: nobody knows whether it was done. Without it a request is tried until it is answered. */
+  /** @param fail called when the outcome is unknown; without it, the request is retried until it is answered */
   request<R>(
     caller: Caller,
     execute: () => R,
@@ -68,12 +68,12 @@ export class Network {
     });
   }
 
-  /** Without faults: all that is on the way is done and answered, in the order of sending. */
+  /** Executes and answers all pending requests in order, without faults. */
   flow(): void {
     for (const one of this.#pending.splice(0)) {
       if (!one.isExecuted) this.#execute(one);
       if (isHeard(one)) one.answer(one.result);
-      // Nobody is left to hear it, or nobody yet.
+      // Keep the response for a suspended caller; drop it for a dead one.
       else if (one.caller.asleep && one.caller.life === one.life) this.#pending.push(one);
     }
   }

@@ -17,10 +17,10 @@ import { notPublished, nowPublished } from "../../mixins/relay/queries.ts";
 import { type Sweep, sweep } from "../../mixins/relay/sweep.ts";
 import { Horizon } from "../../mixins/relay/verified.ts";
 
-/** Position in the change stream: what a resume token is here. */
+/** A position in the change stream, which models a resume token. */
 export type Position = number;
 
-/** Transactions of the simulation end by then. Milliseconds. */
+/** The maximum lifetime of a simulated transaction. */
 export const LONGEST_TRANSACTION_MS = 60;
 
 export interface Parts {
@@ -34,7 +34,7 @@ export interface Parts {
   sweep: typeof sweep;
   deliverySteps: typeof deliverySteps;
   inboxKey: typeof inboxKey;
-  /** The claim of the inbox rolls back with the handler's effects. */
+  /** Whether the inbox entry rolls back with the handler's effects. */
   inboxInTransaction: boolean;
 }
 
@@ -110,7 +110,7 @@ function* ackBeforeCopy(...given: Parameters<typeof deliverySteps>): DeliverySte
   }
 }
 
-/** Never gives up. */
+/** Retries for ever instead of dead-lettering. */
 function* forEver(...given: Parameters<typeof deliverySteps>): DeliverySteps {
   const steps = deliverySteps(...given);
   for (let next = steps.next(); !next.done; ) {
@@ -132,7 +132,7 @@ const withoutMandatory: typeof messageOf = (row) => {
   return { ...message, options: { ...message.options, mandatory: false } };
 };
 
-/** Name -> what is different. The first six are those of the reliability page. */
+/** The parts that each mutant replaces. The first six are also in proof/faults/lib/mutants.ts. */
 export const mutants: Readonly<Record<string, Partial<Parts>>> = {
   "ack before commit": { deliverySteps: ackFirst },
   "receipt before confirm": { pipeline: () => new ReceiptBeforeConfirm() },

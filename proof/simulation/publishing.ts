@@ -1,4 +1,4 @@
-/** A confirming publisher on the simulated broker, deciding by the real `Unconfirmed`. */
+/** A publisher with confirms on the simulated broker, driven by the real `Unconfirmed`. */
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
 import type { InFlight, Outcome, Unconfirmed } from "../../mixins/amqp/unconfirmed.ts";
 import type { Broker, PublishChannel } from "./broker.ts";
@@ -25,7 +25,7 @@ export class Publishing {
     if (this.#channel) this.#send(this.#channel, entry);
   }
 
-  /** The process is gone, or gives up. */
+  /** Called when the process dies or stops publishing. */
   stop(arrived = 0): void {
     this.#drop(arrived);
     this.#unconfirmed.clear();

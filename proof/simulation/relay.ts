@@ -1,4 +1,4 @@
-/** A relay process on the simulated store and broker: it carries out what the real decisions say, and nothing of its own. */
+/** A relay process on the simulated store and broker. All its decisions come from the production code. */
 import { grantable, granted, Tenancy } from "../../mixins/relay/lease-rules.ts";
 import type { Action, Caller } from "./network.ts";
 import { LEASE_MS, Tenure } from "./tenure.ts";
@@ -21,7 +21,7 @@ export class SimRelay implements Caller {
     this.#name = name;
   }
 
-  /** Another life is another holder. */
+  /** A restarted process is a different lease holder. */
   get #holder(): string {
     return `${this.#name}/${this.life}`;
   }
@@ -40,7 +40,7 @@ export class SimRelay implements Caller {
   actions(): Action[] {
     if (!this.up)
       return [{ name: `start ${this.#name}`, weight: 3, run: () => this.#start() }];
-    // A stopped process is not gone: what it had on the wire is.
+    // A suspended process keeps its state, but its messages in flight make no progress.
     if (this.asleep)
       return [{ name: `wake ${this.#name}`, weight: 3, run: () => this.#wake() }];
     const faults: Action[] = [

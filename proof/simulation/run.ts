@@ -1,6 +1,6 @@
 /**
  * `npm run simulate`: the real decisions of relay and consumers in a simulated world, random interleavings, the
- * invariants of the backbone. A broken invariant is told with the shortest story that leads to it.
+ * invariants of the backbone. A broken invariant is reported with the shortest trace that leads to it.
  *
  *   npm run simulate -- --runs 5000 --seed 7
  *   npm run simulate -- --mutant "no mandatory"   a wrong decision, which has to be caught

@@ -1,4 +1,4 @@
-/** What the services' databases hold: inbox, effects, attempts, dead letters. One database, so that keys may clash. */
+/** The services' inboxes, effects, attempts and dead letters. They share one database, to expose key collisions. */
 import { HEADER, queueOf } from "../../mixins/amqp/names.ts";
 import {
   type ArchiveDecision,
@@ -39,7 +39,7 @@ export class Services {
     this.#store = store;
   }
 
-  /** One transaction for all of them: inbox claims, effects, own facts; or nothing. */
+  /** Commits the inbox entries, effects and published events of all deliveries atomically. */
   transaction(service: string, works: readonly Delivered[]): Committed {
     const keys = works.map(({ eventId }) => this.#parts.inboxKey(service, eventId));
     if (new Set(keys).size < keys.length || keys.some((key) => this.inbox.has(key)))
@@ -130,7 +130,7 @@ export class Services {
     this.#store.insert(row);
   }
 
-  /** What the archiver does from time to time: letters whose event is done are resolved. */
+  /** Resolves dead letters whose event was handled, as the archiver does periodically. */
   settle(): void {
     for (const letter of this.letters.values()) {
       if (

@@ -1,4 +1,4 @@
-/** Runs of the simulation under fast-check: a counterexample is made as short as it gets. */
+/** Runs the simulation under fast-check, which shrinks counterexamples. */
 import fc from "fast-check";
 import { type Parts, realParts } from "./parts.ts";
 import { World } from "./world.ts";
@@ -15,7 +15,7 @@ export interface SimulationOptions {
 export interface SimulationReport {
   runs: number;
   seed: number;
-  /** What happened, summed over all runs. */
+  /** Action counts, summed over all runs. */
   happened: Record<string, number>;
   /** Undefined: no run broke an invariant. */
   failure: { fault: string; story: string[]; tape: number[] } | undefined;
@@ -56,7 +56,7 @@ function storyOf(numbers: number[], parts: Partial<Parts>): string[] {
   try {
     world.run();
   } catch {
-    // It is the end of the story.
+    // The violation is expected, and ends the trace.
   }
   return world.log;
 }

@@ -15,7 +15,7 @@ import type { RowChange } from "../../mixins/relay/queries.ts";
 import type { Scan, Scanned } from "../../mixins/relay/sweep.ts";
 import { settledUpTo } from "../../mixins/relay/verified.ts";
 
-/** Only what is used: mingo copies its table of operators for every query. */
+/** Registers only the operators in use, because mingo copies its operator table for every query. */
 const options = {
   context: Context.init({
     query: { $eq, $exists, $expr, $gt, $in, $not, $or },
@@ -37,7 +37,7 @@ export interface Fence {
   fence: true;
 }
 
-/** A document of somebody else's whose change event is too large: whoever reads it gets an error, each time. */
+/** An unrelated document whose change event is too large, so that every read of it fails. */
 export interface Foreign {
   _id: string;
   foreign: true;
@@ -66,10 +66,10 @@ export class Store {
   lease: LeaseState = { _id: LEASE_ID, holder: "", epoch: 0, expiresAt: new Date(0) };
   /** Milliseconds of the server's clock. */
   now = 1_000_000;
-  /** Asked before any checkpoint is written. */
+  /** Called whenever a checkpoint is written. */
   readonly onCheckpoint: (token: number) => void;
   readonly onReceipt: (row: OutboxRow) => void;
-  /** By identity: the fixed filters are compiled once. */
+  /** Caches compiled filters by object identity. */
   readonly #queries = compiled;
 
   constructor(watch: {
@@ -85,13 +85,13 @@ export class Store {
     return this.#time;
   }
 
-  /** The first half of a transaction. */
+  /** Writes a row in a transaction that has not committed yet. */
   write(row: OutboxRow): void {
     this.#time = this.time + 1;
     this.arrivals.set(row._id, this.#time);
   }
 
-  /** A transaction, or the second half of one. */
+  /** Commits an entry, writing it first if necessary. */
   insert(row: OplogEntry): void {
     if (isRow(row)) {
       if (!this.arrivals.has(row._id)) this.write(row);
@@ -164,7 +164,7 @@ export class Store {
   }
 }
 
-/** mingo knows the machine's clock only. */
+/** Replaces `$$NOW` with the simulated time, since mingo would use the real clock. */
 function withNow(value: unknown, now: Date): unknown {
   if (value === "$$NOW") return now;
   if (Array.isArray(value)) return value.map((one) => withNow(one, now));

@@ -42,7 +42,7 @@ export class Tenure {
   readonly #pipeline: Pipeline<Position>;
   readonly #place: Place<Position>;
   readonly #progress: Progress;
-  /** The next position to read; undefined: to be asked of the server first. */
+  /** The next position to read; undefined until it is fetched from the server. */
   #next: Position | undefined;
   #isBegun = false;
   #marks: Mark[] = [];
@@ -155,13 +155,13 @@ export class Tenure {
     this.#carryOut(this.#pipeline.read(position, entry._id), entry);
   }
 
-  /** The stream has ended with an error, behind this position. */
+  /** Handles a change stream error that occurred after this position. */
   #stumble(position: Position): void {
     if (this.#place.failed(new Error("BSONObjectTooLarge"), position) === "lost")
       this.#beginAnew();
   }
 
-  /** The change stream has lost its history, or can't go on. */
+  /** Starts over after the change stream has lost its history or can't resume. */
   #beginAnew(): void {
     const { world, caller, holder, tenancy } = this.#options;
     this.#pipeline.beginAnew();
@@ -188,7 +188,7 @@ export class Tenure {
     }
   }
 
-  /** As the marker does it: the receipt first, then what has to be written in the rows. */
+  /** Writes the receipt first and then updates the rows, like the real marker. */
   #writeMarks(): void {
     const { world, caller } = this.#options;
     const batch = this.#marks.splice(0, MARK_BATCH);
@@ -411,7 +411,7 @@ export class Tenure {
     if (what === "publish") this.#answerSweep({ sent: true });
   }
 
-  /** As a cursor reads: one batch at its opening. */
+  /** Models a cursor that fetches one batch when it is opened. */
   #readNext(filter: object): void {
     const { store } = this.#options.world;
     const known = this.#iterators.get(filter);

@@ -21,11 +21,11 @@ const MAX_FACTS = 4;
 const MAX_REPLAYS = 2;
 const MAX_FOREIGN = 2;
 const JUMP_MS = 3600_000;
-/** Rounds in which each part does one thing. */
+/** The limit on settling rounds, in each of which every actor takes one action. */
 const MAX_ROUNDS = 3_000;
 const QUIET_ROUNDS = 30;
 
-/** Work gets done between the faults: one step in ten or so goes wrong. */
+/** Weights normal actions higher so that work progresses: about one step in ten is a fault. */
 const weightOf = ({ weight, fault }: Action): number => (fault ? weight : weight * 8);
 
 export class World {
@@ -49,7 +49,7 @@ export class World {
   readonly #consumers: SimConsumer[];
   readonly #archivers: SimArchiver[];
   readonly #actors: readonly { actions: () => Action[] }[];
-  /** What happened, by name: for the report of a failure. */
+  /** The names of the actions taken, for failure reports. */
   readonly log: string[] = [];
 
   constructor(parts: Parts, tape: readonly number[]) {
@@ -79,7 +79,7 @@ export class World {
     return (this.#tape[this.#at++] ?? 0) % sides;
   }
 
-  /** Does another transaction hold what this one writes? */
+  /** Decides at random whether a transaction hits a write conflict. */
   isContested(): boolean {
     const isContested = this.roll(16) === 15;
     if (isContested) this.log.push("contested");
@@ -116,7 +116,7 @@ export class World {
     ];
   }
 
-  /** Writers, operators, time, and what befalls the servers. */
+  /** External actions: writers, operators, time and server faults. */
   #outside(): Action[] {
     const found: Action[] = [
       {
@@ -152,7 +152,7 @@ export class World {
   #pass(ms: number): void {
     this.monotonic += ms;
     this.store.now += ms;
-    // MongoDB ends them.
+    // MongoDB aborts transactions that exceed their lifetime.
     this.#open = this.#open.filter(
       ({ since }) => this.monotonic - since < LONGEST_TRANSACTION_MS,
     );
@@ -200,7 +200,7 @@ export class World {
       }));
   }
 
-  /** No more faults: each part does one thing after the other, until nothing is left to do. */
+  /** Lets the system settle: actors take turns, without faults, until no work is left. */
   #rest(): void {
     this.log.push("-- rest --");
     for (let round = 0, still = 0; round < MAX_ROUNDS; round++) {
@@ -219,7 +219,7 @@ export class World {
     throw new Violation(`I10: still pending: ${this.#pending().join(", ")}`);
   }
 
-  /** One of the actions that are no fault, in turn. */
+  /** Runs one non-fault action, chosen round-robin. */
   #takeTurn(actions: Action[], round: number): void {
     const possible = actions.filter(({ fault }) => !fault);
     possible[round % Math.max(1, possible.length)]?.run();

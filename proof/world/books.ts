@@ -1,4 +1,4 @@
-/** Does every cent have its reason? Compares the ledger, the payments, the refunds and the bookings with each other. */
+/** Reconciles the ledger, payments, refunds and bookings with each other. */
 import type { Db } from "mongodb";
 import { receivable } from "../../services/billing/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../../services/billing/ledger.ts";
@@ -29,7 +29,7 @@ const sumBy = <T>(
   return sums;
 };
 
-/** Pure: what is wrong, in words; nothing: all is right. */
+/** Describes each inconsistency; empty if there are none. Pure. */
 export function bookFaults({ postings, payments, refunds, bookings }: Books): string[] {
   const faults: string[] = [];
   const sums = sumBy(
@@ -61,7 +61,7 @@ export function bookFaults({ postings, payments, refunds, bookings }: Books): st
   return faults;
 }
 
-/** Who has paid owes it no more: once. */
+/** A successful payment must credit the payer's receivable exactly once. */
 function creditFaults(
   { _id, status, amount, account }: PaymentDoc,
   postings: readonly PostingDoc[],
@@ -84,7 +84,7 @@ const refundFaults = (
         `Of the payment ${_id} over ${amount}, ${refundedAmount} are claimed and ${refunded} refunded.`,
       ];
 
-/** Nobody has it. */
+/** Statuses in which the payer doesn't have the booking. */
 const LOST = ["expired", "rejected", "pending_payment"];
 
 function bookingFaults(
@@ -102,7 +102,7 @@ function bookingFaults(
     : [];
 }
 
-/** To be called when the product rests. */
+/** Call this when the product is idle. */
 export async function readBooks(billing: Db, booking: Db): Promise<string[]> {
   const [entries, charged, back, bookings] = await Promise.all([
     billing.collection<PostingDoc>(POSTINGS).find().toArray(),

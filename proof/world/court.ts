@@ -1,4 +1,4 @@
-/** A house with a court that costs money, and people who book it. */
+/** A fixture building with a paid court, and helpers to book it. */
 import { readBooks } from "./books.ts";
 import type { World } from "./cluster.ts";
 import type { Till } from "./paying.ts";
@@ -13,11 +13,11 @@ export interface Court {
   manager: Person;
   buildingId: string;
   unitId: string;
-  /** Somebody who lives there. */
+  /** Creates a resident. */
   moveIn(name: string): Promise<Person>;
-  /** 12.00 an hour, unless the rules say otherwise. */
+  /** Creates a court that costs 12.00 an hour, unless `rules` override that. */
   newCourt(rules?: object): Promise<Body>;
-  /** An hour of it, so many hours from now. */
+  /** Books one hour, starting `inHours` from now. */
   book(person: Person, court: Body, inHours?: number): Promise<Body>;
   /** Booked and paid. */
   bookPaid(
@@ -25,7 +25,7 @@ export interface Court {
     court: Body,
     inHours?: number,
   ): Promise<{ booking: Body; paymentId: string }>;
-  /** As administrators see it, once `fits`. */
+  /** Polls a resource as the administrator until `fits` holds. */
   until(path: string, fits: (body: Body) => unknown, what: string): Promise<Body>;
   becomes(path: string, status: string): Promise<Body>;
 }
@@ -94,7 +94,7 @@ export async function openCourt(till: Till, clock = () => new Date()): Promise<C
   return court;
 }
 
-/** The books add up to 0, the kept balances are those of the postings, and the provider says the same. */
+/** Asserts that the ledger sums to 0, that stored balances match the postings, and that the provider agrees. */
 export async function expectBooksToBalance(
   { client, env }: World,
   rest: Rest,

@@ -1,4 +1,4 @@
-/** People and residents by their facts alone, for houses that are too large to register by hand. */
+/** Creates users and residents through events alone, for buildings too large to populate through the API. */
 import type { ServiceBroker } from "moleculer";
 import type { OwnEvent, PayloadOf } from "../../mixins/kit/contracts.ts";
 import { newId } from "../../mixins/kit/ids.ts";
@@ -21,7 +21,7 @@ export const facts = <O extends string, K extends OwnEvent<O>>(
       payloads.map((payload) => tx.publish(eventType, payload)),
     );
 
-/** Known to all who listen to iam's events, without an account. */
+/** Creates users who have no account but are known to all consumers of iam's events. */
 export async function neighbours(
   broker: ServiceBroker,
   count: number,
@@ -50,7 +50,7 @@ export async function neighbours(
   return people;
 }
 
-/** Everybody lives in one unit of the building. */
+/** Moves everybody into one unit of the building. */
 export const moveAllIn = (
   broker: ServiceBroker,
   people: readonly Neighbour[],

@@ -1,4 +1,4 @@
-/** What `docker-compose.yml` gives the nodes whose memory a backlog would fill. */
+/** The memory settings in `docker-compose.yml` for nodes whose memory could grow with a backlog. */
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
@@ -7,7 +7,7 @@ const compose = readFileSync(
   "utf8",
 );
 
-/** What bounds the memory of a node of the file: NODE_OPTIONS, MALLOC_*. @throws Error when nothing does */
+/** A node's NODE_OPTIONS and MALLOC_* settings. @throws Error if it has none */
 export function memoryOf(node: "relay" | "reactions"): Record<string, string> {
   const [, block = ""] =
     new RegExp(`^  ${node}:\\n((?:    .*\\n)*)`, "m").exec(compose) ?? [];

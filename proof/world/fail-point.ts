@@ -1,10 +1,10 @@
-/** MongoDB's `failCommand`: one for the whole server, so the test files, which run side by side, take turns. */
+/** MongoDB's `failCommand` fail point is server-wide, so parallel test files take a lock to use it. */
 import type { MongoClient } from "mongodb";
 import { waitFor } from "./waits.ts";
 
 export interface FailCommand {
   failCommands: readonly string[];
-  /** One of the two: the command fails, or it waits before it is done. */
+  /** Set either `errorCode` to fail the command, or `blockConnection` to delay it. */
   errorCode?: number;
   blockConnection?: true;
   /** Milliseconds. */
@@ -15,10 +15,10 @@ export interface FailCommand {
   appName: string;
 }
 
-/** A test that died holding the turn has lost it by then, milliseconds. */
+/** The lock expires after this time, in case a test died holding it. */
 const STALE_MS = 60_000;
 
-/** `mode` as in MongoDB: `alwaysOn`, or the next so many commands. Off again when `work` is done. */
+/** Enables the fail point while `work` runs. @param mode as in MongoDB: `alwaysOn`, or a number of commands */
 export async function withFailCommand<T>(
   client: MongoClient,
   mode: "alwaysOn" | { times: number },

@@ -1,4 +1,4 @@
-/** Figures that benchmarks and faults both take. */
+/** Measurements shared by benchmarks and fault runs. */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { cpus, totalmem } from "node:os";
@@ -22,14 +22,14 @@ export function rssOf(pid: number | undefined): number {
   }
 }
 
-/** Where it was measured. */
+/** Describes the machine that measures. */
 export const machine = () => ({
   cpu: `${cpus().length} x ${cpus()[0]?.model.trim()}`,
   memory: `${Math.round(totalmem() / 2 ** 30)} GB`,
   node: process.version,
 });
 
-/** What was measured. */
+/** The commit being measured. */
 export const commit = (): string =>
   execFileSync("git", ["rev-parse", "--short", "HEAD"], {
     cwd: ROOT,

@@ -1,4 +1,4 @@
-/** An invoice to begin with, for tests of what is decided about one. */
+/** Invoice fixtures for tests of invoicing rules. */
 import {
   type Content,
   type InvoiceDoc,

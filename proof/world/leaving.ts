@@ -1,9 +1,9 @@
-/** A resident who leaves: what they had, and how soon it is gone. */
+/** Measures how quickly a resident who moves out loses access. */
 import type { Neighbours } from "./neighbours.ts";
 import type { Body, Person } from "./product.ts";
 import { waitFor } from "./waits.ts";
 
-/** One of each kind. */
+/** A resident's content, one item of each kind. */
 export interface Life {
   ticket: Body;
   post: Body;
@@ -13,7 +13,7 @@ export interface Life {
 
 export interface Departure extends Life {
   person: Person;
-  /** Milliseconds from moving out until all that was open to them is 404 to the token given out before. */
+  /** The time from moving out until their existing token gets 404 for everything it could read. */
   tookMs: number;
 }
 
@@ -36,7 +36,7 @@ export async function live(
   return { ticket, post, comment, talk };
 }
 
-/** Moves in, lives, moves out. Rejects when something was closed to them before, or stays open. */
+/** Moves a resident in, creates content, and moves them out. Rejects if access is missing before or remains afterwards. */
 export async function comeAndGo(house: Neighbours, name: string): Promise<Departure> {
   const { rest, buildingId } = house;
   const person = await house.moveIn(name);

@@ -1,4 +1,4 @@
-/** A client of server-sent events: what it has heard, and how far it has come. */
+/** A server-sent events client that records the events received and the last event id. */
 import type { Rest } from "./product.ts";
 import { waitFor } from "./waits.ts";
 
@@ -18,7 +18,7 @@ export class Listener {
   lastId = "";
   isEnded = false;
 
-  /** @throws Error with the answer, when it is no stream */
+  /** @throws Error with the response if it is not a stream */
   static async open(
     rest: Rest,
     token: string,

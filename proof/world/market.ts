@@ -1,4 +1,4 @@
-/** A house with a marketplace: a verified provider with a listing, and residents who ask for it. */
+/** A marketplace fixture: a verified provider with a listing, and residents who request quotes. */
 import { newId } from "../../mixins/kit/ids.ts";
 import type { World } from "./cluster.ts";
 import type { Till } from "./paying.ts";
@@ -8,7 +8,7 @@ import { waitFor } from "./waits.ts";
 const QUARTER = 15 * 60_000;
 const HOUR = 4 * QUARTER;
 
-/** On a quarter of an hour, so many hours from now at least. */
+/** A time slot that starts on a quarter hour, at least `inHours` from now. */
 export const workTime = (now: Date, inHours = 48, hours = 2) => {
   const from = (Math.floor(now.getTime() / QUARTER) + 1) * QUARTER + inHours * HOUR;
   return {
@@ -36,7 +36,7 @@ export class Market {
   ok = async (status: number, answer: Promise<Answer>): Promise<Body> =>
     (await this.rest.ok(status, answer)).body;
 
-  /** Registered, submitted, verified by the manager, with one listing. */
+  /** Creates a provider, verified by the manager, with one listing. */
   async provider(
     person: Person,
     manager: Person,
@@ -85,7 +85,7 @@ export class Market {
     return ids;
   }
 
-  /** So many quotes as this one, each of a request of its own. */
+  /** Inserts `count` copies of a quote, each with its own request id. */
   async copies(
     { client, env }: World,
     quoteId: string,
@@ -126,7 +126,7 @@ export class Market {
   job = async (person: Person, id: string): Promise<Body> =>
     this.ok(200, this.rest.as(person).get(`/jobs/${id}`));
 
-  /** At the payment provider's page. @returns the payment's id */
+  /** Pays on the payment provider's checkout page. @returns the payment's id */
   paid = (customer: Person, { quoteId }: Body): Promise<string> =>
     this.till.payFor(customer, quoteId);
 
@@ -139,7 +139,7 @@ export class Market {
       { message: `the job to be ${status}` },
     );
 
-  /** Accepted, paid and booked. */
+  /** Creates a job that is accepted, paid and booked. */
   async booked(
     customer: Person,
     provider: Person,
@@ -153,7 +153,7 @@ export class Market {
     return this.becomes(customer, jobId, "booked");
   }
 
-  /** Billing has asked for the money. */
+  /** Waits until billing has created the job's payment. */
   payable = (person: Person, jobId: string): Promise<Body> =>
     waitFor(
       async () => {

@@ -1,4 +1,4 @@
-/** The people of the authorization matrix, in two buildings, and the things of building A that they reach for. */
+/** The authorization matrix's actors, in two buildings, and the resources of building A that they try to access. */
 import { newId } from "../../mixins/kit/ids.ts";
 import type { Person, Rest } from "./product.ts";
 
@@ -24,13 +24,13 @@ export interface House {
   staffId: string;
   residentId: string;
   residentA: Person;
-  /** As that actor; anonymous without a token. */
+  /** A client for that actor; `anonymous` has no token. */
   as: (actor: ActorName) => Rest;
-  /** Whoever watches over the platform. */
+  /** A client with the platform's observer role. */
   observer: Rest;
   /** Everybody signs in anew, before their tokens expire. */
   renew: () => Promise<void>;
-  /** Somebody new in the same role, for what would end the first one. */
+  /** Creates another user with the same role, for actions that would destroy the original. */
   another: (actor: Exclude<ActorName, "anonymous">) => Promise<Person>;
 }
 

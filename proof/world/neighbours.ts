@@ -1,4 +1,4 @@
-/** A building with a manager, staff and residents, all known to each other: where most tests of community begin. */
+/** The fixture for most community tests: a building whose manager, staff and residents are all in the directory. */
 import type { NodeOptions, World } from "./cluster.ts";
 import {
   type Answer,
@@ -18,15 +18,15 @@ export interface Neighbours {
   ann: Person;
   bob: Person;
   buildingId: string;
-  /** Ann's. */
+  /** Ann's unit. */
   unitId: string;
-  /** Bob's. */
+  /** Bob's unit. */
   nextUnitId: string;
-  /** Somebody new who lives in the unit. */
+  /** Creates a resident of the unit. */
   moveIn: (name: string, unitId?: string) => Promise<Person>;
-  /** Until the directory knows them. */
+  /** Waits until they appear in the member directory. */
   isKnown: (...people: Person[]) => Promise<unknown>;
-  /** Payloads of the events of one aggregate, as soon as there are so many. */
+  /** Waits for `count` events of an aggregate, and returns their payloads. */
   eventsOf: (aggregateId: string, eventType: string, count?: number) => Promise<Body[]>;
 }
 

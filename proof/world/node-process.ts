@@ -1,4 +1,4 @@
-/** A node of the cluster as a process of its own: what a container runs. */
+/** Runs a cluster node as a separate process, as a container would. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { compileCacheOf } from "../../scripts/lib/nodes.ts";
 import { freePort } from "../../scripts/lib/ports.ts";
@@ -16,15 +16,18 @@ export interface NodeProcess {
   rest: Rest;
   /** Everything printed so far. */
   logs: () => string;
-  /** Resolves when the gateway says that all is there; rejects with the logs, at once if the process has ended. */
+  /** Resolves when the gateway reports ready. Rejects with the logs on timeout, or at once if the process exits. */
   ready: () => Promise<void>;
   /** @returns the exit code, or null after a signal */
   exited: Promise<number | null>;
-  /** SIGTERM, and waits. */
+  /** Sends SIGTERM and waits for the exit. */
   stop: () => Promise<void>;
 }
 
-/** In the world's vhost and databases; `env` wins. `root`: another copy of this repository. `flags`: Node's own. */
+/**
+ * Starts a node on the world's vhost and databases. `env` overrides settings, `root` selects another copy of this
+ * repository, and `flags` are passed to Node.js.
+ */
 export async function startNode(
   world: World,
   env: Record<string, string> = {},
@@ -33,7 +36,7 @@ export async function startNode(
     flags = ["--disable-warning=ExperimentalWarning"],
   }: { root?: string; flags?: readonly string[] } = {},
 ): Promise<NodeProcess> {
-  // Anywhere: test files side by side would else find the same free one.
+  // Start at a random port, or parallel test files would pick the same one.
   const port = await freePort(20_000 + Math.floor(Math.random() * 10_000));
   const settings = {
     NODE_ENV: "production",

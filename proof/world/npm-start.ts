@@ -17,7 +17,7 @@ export interface Started {
   /** Resolves with the exit code. */
   exited: (deadlineMs?: number) => Promise<number | null>;
   run: () => ReturnType<typeof readRunFile>;
-  /** SIGTERM if it still runs, then the data directory goes. */
+  /** Sends SIGTERM if it still runs, then deletes the data directory. */
   dispose: () => Promise<void>;
 }
 

@@ -1,4 +1,4 @@
-/** Commands of whoever operates, as `npm run` starts them, on the servers and databases of a world. */
+/** Runs operator commands, as `npm run` would, against a world's servers and databases. */
 import { spawn } from "node:child_process";
 import { ROOT } from "./root.ts";
 
@@ -16,7 +16,7 @@ export interface Operation {
   done: Promise<Done>;
 }
 
-/** @param shell said before it, such as `ulimit -f 8` */
+/** @param shell a shell command to run first, such as `ulimit -f 8` */
 export function begin(
   settings: Settings,
   script: "backup" | "restore",
@@ -41,7 +41,7 @@ export function begin(
   return { pid: child.pid ?? 0, done };
 }
 
-/** @returns what it said @throws Error with it when the command fails */
+/** @returns the command's output @throws Error with that output if it fails */
 export async function operate(
   settings: Settings,
   script: "backup" | "restore",

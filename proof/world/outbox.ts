@@ -25,7 +25,7 @@ export async function unpublished(
   return rows.flatMap(({ _id, waits }) => (waits || !published.has(_id) ? _id : []));
 }
 
-/** How many there are. Exact only when few of them are left, which is what most callers wait for. */
+/** Counts unpublished rows. The count is exact only when few are left, which is what most callers wait for. */
 export async function countUnpublished(db: Db): Promise<number> {
   const waiting = await countWaiting(db);
   return waiting > 0 ? waiting : (await unpublished(db)).length;

@@ -1,4 +1,4 @@
-/** MongoDB and RabbitMQ of a run: those that TEST_MONGO_URL and its kind name, or private ones whose data goes with them. */
+/** A run's MongoDB and RabbitMQ: those in the TEST_*_URL variables, or private ones whose data is deleted on stop. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,7 +8,7 @@ import { useServers } from "./servers.ts";
 
 const PORTS = { mongo: 29_117, amqp: 7_672 };
 
-/** Worlds are made on them from now on. @returns how to end them */
+/** Makes the servers the default for new worlds. @returns a function that stops them */
 export async function startOwnServers(): Promise<() => Promise<void>> {
   const { TEST_MONGO_URL, TEST_AMQP_URL, TEST_MANAGEMENT_URL } = process.env;
   if (TEST_MONGO_URL && TEST_AMQP_URL && TEST_MANAGEMENT_URL) return async () => {};

@@ -24,9 +24,9 @@ export interface Till {
   paymentOf(person: Person, subjectId: string): Promise<Body>;
   /** Begins to pay. @returns the provider's page */
   confirm(person: Person, paymentId: string): Promise<string>;
-  /** What a person does at the provider's page. @returns the status of its answer */
+  /** Submits the provider's checkout form. @returns the response status */
   pay(payUrl: string, number?: string, button?: string): Promise<number>;
-  /** Everything from the booking to the money. @returns the payment's id */
+  /** Finds, confirms and pays the subject's payment. @returns the payment's id */
   payFor(person: Person, subjectId: string, number?: string): Promise<string>;
 }
 
@@ -62,7 +62,7 @@ export function tillOf(rest: Rest): Till {
   return till;
 }
 
-/** Settings of a node whose payments go there. */
+/** The settings that make a node use this sandbox. */
 export const paidAt = ({ url }: Sandbox) => ({
   SANDBOX_PAYMENTS_URL: url,
   SANDBOX_PAYMENTS_SECRET: SECRET,
@@ -84,7 +84,7 @@ export async function startTill(
 ): Promise<OpenTill> {
   const { clock = () => new Date() } = options;
   const sandbox = await startSandbox({ secret: SECRET, lateMs: 500, clock, ...provider });
-  // Much is done at once here, and none of it is about speed.
+  // A long timeout, since these tests run much concurrently and don't measure speed.
   const env = { REQUEST_TIMEOUT_MS: 60_000, ...options.env, ...paidAt(sandbox) };
   const { rest, broker } = await startProduct(world, { ...options, env });
   sandbox.webhooks.url = webhooksOf(rest);

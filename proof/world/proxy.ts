@@ -1,6 +1,6 @@
 /**
- * A TCP proxy in this process, between a real client and a real server: what a network does to a link. One a link
- * (events, transporter, MongoDB). With several targets it is a load balancer: they take turns, and whoever takes no connection is passed over.
+ * An in-process TCP proxy that injects network faults between a real client and server. Use one per link (events,
+ * transporter, MongoDB). With several targets it is a round-robin load balancer that skips unreachable ones.
  */
 import { connect, createServer, type Server, type Socket } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
@@ -18,16 +18,16 @@ interface Pair {
 }
 
 export interface Weather {
-  /** One way, milliseconds. */
+  /** The one-way latency. */
   latencyMs: number;
-  /** Each way and connection, bytes a second; 0: no limit. */
+  /** The limit per direction and connection; 0 means unlimited. */
   bytesPerSecond: number;
 }
 
 const FAIR: Weather = { latencyMs: 0, bytesPerSecond: 0 };
-/** A limited link passes pieces of at most a tenth of a second. */
+/** A throttled link sends at most this many seconds' worth of data at a time. */
 const SLICE_S = 0.1;
-/** Bytes under way in one direction above which the sender is not read any more. */
+/** Backpressure starts above this many queued bytes in one direction. */
 const MOST_QUEUED = 1024 * 1024;
 
 export class TcpProxy {
@@ -70,7 +70,7 @@ export class TcpProxy {
     return changed.href;
   }
 
-  /** For what passes from now on, both ways. */
+  /** Adds latency or a bandwidth limit to subsequent traffic in both directions. */
   slow(weather: Partial<Weather>): void {
     this.#weather = { ...FAIR, ...weather };
   }
@@ -83,13 +83,13 @@ export class TcpProxy {
     }
   }
 
-  /** Cuts what is open and takes nobody new until `restore`. */
+  /** Closes open connections and refuses new ones until `restore`. */
   cut(): void {
     this.#refusing = true;
     this.#destroyAll();
   }
 
-  /** Connections stay, nothing gets through, nobody is told. Ends with `restore`: what was held back arrives then. */
+  /** Silently stalls all traffic but keeps connections open. `restore` delivers the data held back. */
   swallow(): void {
     this.#silent = true;
     for (const { client, upstream } of this.#pairs) {
@@ -99,8 +99,8 @@ export class TcpProxy {
   }
 
   /**
-   * The servers lose every open connection and the clients are not told: what they send goes nowhere, for good. New
-   * connections pass. So it looks after a router or a peer has restarted.
+   * Closes the server side of every connection without notifying the client, whose data is discarded from then on. New
+   * connections work. This mimics the restart of a router or peer.
    */
   halfOpen(): void {
     for (const pair of this.#pairs) {
@@ -180,7 +180,7 @@ export class TcpProxy {
           if (queued <= MOST_QUEUED && !this.#silent) from.resume();
         });
     });
-    // An orderly end is passed on, behind what came before it.
+    // A graceful close is forwarded after the data that preceded it.
     from.on(
       "end",
       () => void last.then(() => (pair.halfOpen ? from.destroy() : to.end())),
@@ -195,7 +195,7 @@ export class TcpProxy {
       bytesPerSecond > 0 ? Math.max(1, bytesPerSecond * SLICE_S) : chunk.length;
     for (let at = 0; at < chunk.length; at += size) {
       const slice = chunk.subarray(at, at + size);
-      // Called when the system has taken it, and when the socket is gone.
+      // The callback fires when the data is flushed, and also if the socket is closed.
       await new Promise<void>((resolve) => to.write(slice, () => resolve()));
       if (bytesPerSecond > 0) await delay((slice.length / bytesPerSecond) * 1_000);
     }

@@ -1,4 +1,7 @@
-/** Servers of the tests: started by `npm test` (or `npm run test:servers`), told by environment or .data/test/run.json. */
+/**
+ * The test servers, started by `npm test` or `npm run test:servers` and found through the environment or
+ * .data/test/run.json.
+ */
 import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -65,7 +68,7 @@ export async function createVhost(
 export const deleteVhost = (name: string, servers: TestServers): Promise<void> =>
   management("DELETE", `/api/vhosts/${name}`, undefined, servers);
 
-/** RabbitMQ answers 500 to the creation when a busy machine takes more than 10 s for it, and goes on with it. */
+/** If creating a vhost takes over 10 s on a busy machine, RabbitMQ responds with 500 but still completes it. */
 const vhostRuns = (name: string, servers: TestServers): Promise<boolean> =>
   waitFor(
     async () => {
@@ -89,7 +92,7 @@ export async function management(
   const authorization = `Basic ${Buffer.from(`${username}:${password}`).toString("base64")}`;
   const response = await fetch(new URL(path, managementUrl), {
     method,
-    // Not kept open: RabbitMQ closes idle connections, unnoticed by a test that waits for a child process.
+    // No keep-alive: RabbitMQ closes idle connections, which a test blocked on a child process wouldn't notice.
     headers: { authorization, "content-type": "application/json", connection: "close" },
     ...(body && { body: JSON.stringify(body) }),
   });

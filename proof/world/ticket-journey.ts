@@ -1,20 +1,20 @@
-/** The guide's example, by REST only: one ticket on its way through the house, step by step. A step throws where it fails. */
+/** The guide's example through REST only: one ticket's life cycle, step by step. A step throws if it fails. */
 import assert from "node:assert/strict";
 import type { Person, Rest } from "./product.ts";
 import { waitFor } from "./waits.ts";
 
 export interface TicketJourney {
-  /** Once they have registered. */
+  /** Available after `register`. */
   readonly resident: Person;
   /** Registers, verifies the e-mail address with the mailed token, and logs in. */
   register(): Promise<void>;
   /** A manager gives out a code, and the resident claims the unit with it. */
   claim(): Promise<void>;
-  /** The ticket is there at once, and soon its notifications, search hit, AI triage and biography. */
+  /** Creates the ticket, then waits for its notifications, search hit, AI triage and event biography. */
   report(): Promise<void>;
-  /** Forgives beginnings of words and typing errors, escapes, and shows nobody what is not theirs. */
+  /** Checks that search matches prefixes and typos, escapes HTML, and hides other people's tickets. */
   search(): Promise<void>;
-  /** Assigned, worked on, resolved, closed; an illegal step names the legal ones. */
+  /** Assigns, starts, resolves and closes the ticket, and checks that an illegal transition lists the legal ones. */
   work(): Promise<void>;
 }
 

@@ -1,4 +1,4 @@
-/** Facts by the hundred thousand, for one consumer: gamma. */
+/** Creates backlogs of hundreds of thousands of events for the consumer gamma. */
 import { FILLED } from "../probe/contracts.ts";
 import type { Lab } from "./lab.ts";
 import { allPublished } from "./measure.ts";
@@ -9,7 +9,7 @@ export const BULK_DOMAIN = "relay,probe,alpha,beta,bulk,gamma";
 const IN_ONE = 1_000;
 const AT_ONCE = 4;
 
-/** Writes so many facts, and waits until they are in gamma's queue. */
+/** Writes `count` events and waits until they are in gamma's queue. */
 export async function fill(lab: Lab, count: number): Promise<void> {
   let left = count;
   const writer = async (): Promise<void> => {
@@ -23,6 +23,6 @@ export async function fill(lab: Lab, count: number): Promise<void> {
   await allPublished(lab, 600_000);
 }
 
-/** What gamma has dealt with. */
+/** The number of events that gamma has handled. */
 export const drained = (lab: Lab): Promise<number> =>
   lab.database("gamma").collection("inbox").estimatedDocumentCount();

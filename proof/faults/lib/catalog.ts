@@ -15,7 +15,7 @@ export async function loadScenarios(): Promise<Scenario[]> {
     .sort((a, b) => a.row - b.row || a.name.localeCompare(b.name));
 }
 
-/** `7`, `broker-restart`. @returns the wanted ones, or the words that name none */
+/** Selects by row (`7`) or name (`broker-restart`). @returns the scenarios, or the arguments that match none */
 export function selectScenarios(
   all: readonly Scenario[],
   words: readonly string[],

@@ -1,6 +1,6 @@
-/** Which fault when, and for whom: drawn from a seed, so that a run can be done again. Pure. */
+/** Plans each fault's kind, time and victim from a seed, so that a run is reproducible. Pure. */
 
-/** Share of each among the draws; the costly ones are rare. */
+/** Fault kinds with their weights; the expensive ones are rare. */
 const KINDS = [
   ["kill a node", 40],
   ["close connections", 24],
@@ -14,7 +14,7 @@ export interface ChaosStep {
   /** Milliseconds since the beginning. */
   at: number;
   kind: ChaosKind;
-  /** From 0 to 1: which of those that are there. */
+  /** A number from 0 to 1 that selects among the available nodes. */
   victim: number;
 }
 

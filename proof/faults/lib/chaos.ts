@@ -1,6 +1,6 @@
 /**
- * A run of random faults under load: REST writes, raw facts and residents' tickets; nodes of probes and of the whole
- * product that are killed and come back; then the checker.
+ * A chaos run: random faults under a load of REST writes, raw events and residents' tickets. Probe and product nodes
+ * are killed and restarted, and the checker runs at the end.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { percentile } from "../../world/figures.ts";
@@ -18,7 +18,7 @@ export interface ChaosOptions {
   minutes: number;
   /** Mean time between two faults, milliseconds. */
   everyMs: number;
-  /** Writes by REST, and raw facts, a second. */
+  /** The rate of REST writes, and also of raw events. */
   perSecond: number;
   onStep: (text: string) => void;
 }
@@ -28,7 +28,7 @@ const HOME = allServices.filter((name) => name !== "gateway" && name !== "relay"
 const RESIDENTS = 4;
 const HANG_MS = 4_000;
 const QUIET_MS = 300_000;
-/** So often it is said what still moves. */
+/** The interval between reports of pending work. */
 const TELL_MS = 20_000;
 
 export class Chaos {
@@ -45,7 +45,7 @@ export class Chaos {
     this.#options = options;
   }
 
-  /** How many of which so far, for an interrupted run too. */
+  /** Fault counts by kind so far, also available after an interruption. */
   get faults(): Readonly<Partial<Record<ChaosKind, number>>> {
     return this.#done;
   }
@@ -83,7 +83,7 @@ export class Chaos {
     await Promise.all(this.#background);
     const stopped = performance.now();
     const { onStep } = this.#options;
-    // A server that does not answer yet is told as well.
+    // The error from a server that is still down is reported too.
     const tell = (): Promise<void> =>
       this.#lab.moving().then(onStep, (error: unknown) => onStep(String(error)));
     const telling = setInterval(tell, TELL_MS);
@@ -111,7 +111,7 @@ export class Chaos {
     };
   }
 
-  /** @returns those with a gateway */
+  /** @returns the gateway nodes */
   async #startAll(): Promise<FaultNode[]> {
     const env = paidAt(await this.#lab.openSandbox());
     const start = (name: string, services: string[]) =>
@@ -131,7 +131,7 @@ export class Chaos {
 
   async #do({ kind, victim }: ChaosStep): Promise<void> {
     const isServers = kind === "kill mongod" || kind === "kill RabbitMQ";
-    // One server at a time: what comes back needs the other one.
+    // Only one server is down at a time, because recovery needs the other.
     if (isServers && this.#isServerDown) return;
     this.#done[kind] = (this.#done[kind] ?? 0) + 1;
     if (kind === "kill a node") return this.#killNode(victim);
@@ -149,7 +149,7 @@ export class Chaos {
   }
 
   async #killNode(victim: number): Promise<void> {
-    // Whoever is just starting is killed as well when nobody else is there.
+    // If no node is up, kill one that is still starting.
     const node =
       this.#pick(victim) ?? this.#nodes[Math.floor(victim * this.#nodes.length)];
     await node?.kill();
@@ -162,7 +162,7 @@ export class Chaos {
     this.#later(HANG_MS, async () => node?.wake());
   }
 
-  /** Every connection of one node, closed by the broker. */
+  /** Makes the broker close all connections of one node. */
   async #closeConnections(victim: number): Promise<void> {
     const node = this.#pick(victim);
     if (!node) return;
@@ -209,6 +209,6 @@ interface Connection {
 const delayUntil = (at: number): Promise<void> =>
   delay(Math.max(0, at - performance.now()));
 
-/** Each with the frames that follow it. */
+/** Extracts unexpected errors and their stack traces from a log. */
 const unexpectedIn = (log: string): string[] =>
   log.match(/Unexpected .* answering .*(?:\n\s+at .*)*/g) ?? [];

@@ -1,6 +1,6 @@
 /**
  * The checker: compares the ledger with outbox rows, inboxes, effects, dead letters, queues and jobs by the invariants
- * of reliability.md, one by one. Pure: it gets a snapshot that was taken after the faults had stopped.
+ * I1 to I10 and L1, one by one. Pure: it gets a snapshot that was taken after the faults had stopped.
  */
 import { matches } from "../../../mixins/consumer/handler.ts";
 import type { Write } from "./ledger.ts";
@@ -13,7 +13,7 @@ export interface RowFacts {
   published: boolean;
   unroutable: boolean;
   failed: boolean;
-  /** Queue of a replay; null: app.events. */
+  /** The target queue of a replay; null for app.events. */
   target: string | null;
   aggregateId: string | null;
   causationId: string | null;
@@ -59,15 +59,15 @@ export interface Snapshot {
   writes: readonly Write[];
   rows: RowFacts[];
   consumers: ConsumerFacts[];
-  /** Messages that lie in a queue. */
+  /** The depth of each queue. */
   queues: { name: string; messages: number }[];
   /** Jobs that are due and not done. */
   jobs: { service: string; id: string }[];
-  /** Copies of each event that an independent queue has seen; null: there was none. */
+  /** How many copies of each event the wire tap saw; null without a tap. */
   wire: ReadonlyMap<string, number> | null;
   /** Findings on saved resume tokens, gathered while faults were going on. */
   tokens: Finding[];
-  /** What is wrong with the money (`bookFaults`). */
+  /** Accounting inconsistencies (`bookFaults`). */
   books: readonly string[];
 }
 
@@ -88,7 +88,7 @@ export type Invariant =
 export interface Finding {
   kind: Kind;
   invariant: Invariant;
-  /** eventId, or what else names it. */
+  /** The eventId, or another identifier. */
   id: string;
   consumer: string | null;
   text: string;
@@ -102,9 +102,12 @@ export interface Verdict {
   /** Findings of the other invariants (I4 to I9, L1). */
   broken: number;
   findings: Finding[];
-  /** What moved beyond the deadline. It was read while it moved, so that an effect may be newer than the rows. */
+  /**
+   * Work still in progress at the deadline. If set, the snapshot may be inconsistent: an effect can be newer than the
+   * rows.
+   */
   moving?: string;
-  /** What it looked at. */
+  /** The numbers of writes, events and effects checked. */
   accepted: number;
   events: number;
   effects: number;
@@ -137,7 +140,7 @@ export function check(snapshot: Snapshot): Verdict {
 export const isClean = ({ lost, doubled, phantom, pending, broken }: Verdict): boolean =>
   lost + doubled + phantom + pending + broken === 0;
 
-/** `lost 0, doubled 0, phantom 0, pending 0`, or with the list of what was found. */
+/** Formats `lost 0, doubled 0, phantom 0, pending 0`, followed by any findings. */
 export function told(verdict: Verdict, most = 20): string {
   const { lost, doubled, phantom, pending, broken, findings, moving } = verdict;
   const sum = `lost ${lost}, doubled ${doubled}, phantom ${phantom}, pending ${pending}${broken > 0 ? `, otherwise broken ${broken}` : ""}`;
@@ -158,7 +161,7 @@ const finding = (
   consumer: string | null = null,
 ) => ({ kind, invariant, id, consumer, text }) satisfies Finding;
 
-/** Ledger against outbox: what was accepted is there once, what was refused is not there. */
+/** Checks that each accepted write is in the outbox once, and that no refused write is. */
 function checkWrites({ writes, rows }: Snapshot): Finding[] {
   const facts = rows.filter(({ target }) => target === null);
   const byEvent = Map.groupBy(facts, ({ eventId }) => eventId);
@@ -190,7 +193,7 @@ function checkWrites({ writes, rows }: Snapshot): Finding[] {
   return [...found, ...unasked(writes, facts)];
 }
 
-/** Numbered facts of an owner that the ledger writes for, which nobody has asked for. */
+/** Finds numbered events of a type that the ledger tracks, but for which it has no write. */
 function unasked(writes: readonly Write[], facts: readonly RowFacts[]): Finding[] {
   const asked = new Set(
     writes.flatMap(({ owner, eventType, n }) =>
@@ -214,7 +217,7 @@ function unasked(writes: readonly Write[], facts: readonly RowFacts[]): Finding[
     );
 }
 
-/** Rows: published ones were on the wire; those that are not published are pending. */
+/** Checks that published rows reached the broker, and reports unpublished ones as pending. */
 function checkRows({ rows, wire }: Snapshot): Finding[] {
   return rows.flatMap(({ eventId, eventType, published, unroutable, failed, target }) => {
     if (failed)
@@ -242,7 +245,7 @@ function checkRows({ rows, wire }: Snapshot): Finding[] {
   });
 }
 
-/** One consumer's side: every event ends once, with one effect, or as one dead letter. */
+/** Checks that a consumer has either one effect or one dead letter for every event. */
 function checkConsumer(consumer: ConsumerFacts, { rows, queues }: Snapshot): Finding[] {
   const { name, patterns, inbox, letters } = consumer;
   const owed = rows.filter(
@@ -264,7 +267,7 @@ function checkConsumer(consumer: ConsumerFacts, { rows, queues }: Snapshot): Fin
   const missing = [...new Map(owed.map((row) => [row.eventId, row])).values()].filter(
     ({ eventId }) => !done.has(eventId) && !letterOf(eventId),
   );
-  // As many as lie in its queues are on their way; which ones is not known.
+  // Missing events up to the queue depth count as pending; which ones are queued is unknown.
   const waiting = queues
     .filter((queue) => queue.name.startsWith(`${name}.`))
     .reduce((sum, { messages }) => sum + messages, 0);
@@ -292,7 +295,7 @@ function checkConsumer(consumer: ConsumerFacts, { rows, queues }: Snapshot): Fin
   return found;
 }
 
-/** Written out here: the checker must not trust the code that it checks. */
+/** Duplicated on purpose: the checker must not trust the code that it checks. */
 const inboxKeyOf = (consumer: string, eventId: string): string =>
   `${consumer}/${eventId}`;
 
@@ -334,7 +337,7 @@ const doubledParts = (effects: Effects): string[] =>
     copies.length > 1 ? [`${copies.length} effects${part ? ` for ${part}` : ""}`] : [],
   );
 
-/** In another building than their event. */
+/** Finds effects in a different building from their event. */
 const strayParts = (effects: Effects, row: RowFacts): string[] =>
   effects.flatMap(({ buildingId }) =>
     buildingId !== null && buildingId !== row.buildingId

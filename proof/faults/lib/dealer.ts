@@ -1,10 +1,10 @@
-/** Has work done, job after job: asked for, offered, accepted and paid; some are called off, the others done. */
+/** A simulated customer who repeatedly requests a quote, accepts the offer and pays, then cancels or completes the job. */
 import { CARD } from "../../world/paying.ts";
 import type { Settled } from "./house.ts";
 import { Inhabitant } from "./inhabitant.ts";
 
 const HOUR_MS = 3_600_000;
-/** Hours from now on, so that nothing that is booked begins. */
+/** The lead time in hours, so that nothing booked starts during the run. */
 const FIRST = 48;
 
 export class Dealer extends Inhabitant {

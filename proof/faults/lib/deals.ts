@@ -1,4 +1,4 @@
-/** Do jobs, hours and money of the marketplace agree? For tests, and for what is left after a fault run. */
+/** Checks that marketplace jobs, time slots and money are consistent, in tests and after fault runs. */
 import type { Db } from "mongodb";
 import { payable } from "../../../services/billing/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger.ts";
@@ -19,7 +19,7 @@ export interface Deals {
   postings: readonly PostingDoc[];
 }
 
-/** Pure: what is wrong, in words; nothing: all is right. */
+/** Describes each inconsistency; empty if there are none. Pure. */
 export function dealFaults(deals: Deals): string[] {
   return [...hourFaults(deals), ...paymentFaults(deals), ...jobFaults(deals)];
 }
@@ -42,7 +42,7 @@ function hourFaults({ jobs, claims }: Deals): string[] {
   ];
 }
 
-/** Each has its job, or its way back. Billing keeps an account of each job that was booked, and of no other. */
+/** Every successful payment must have a job or be refunded. Billing has an earning for exactly the jobs that were booked. */
 function paymentFaults({ jobs, payments, earnings }: Deals): string[] {
   const jobOf = new Map(jobs.map((job) => [job._id, job]));
   const booked = new Map(
@@ -84,7 +84,7 @@ function jobFaults({ jobs, payments, postings }: Deals): string[] {
   });
 }
 
-/** To be called when the product rests. */
+/** Call this when the product is idle. */
 export async function readDeals(billing: Db, marketplace: Db): Promise<string[]> {
   const [jobs, claims, charged, earned, postings] = await Promise.all([
     marketplace.collection<JobDoc>(JOBS).find().toArray(),

@@ -1,4 +1,4 @@
-/** What a handled event leaves behind, for each consumer: something that can be counted. */
+/** Reads each consumer's countable effects of handled events. */
 import type { Db } from "mongodb";
 import { ECHOED, HAPPENED } from "../probe/contracts.ts";
 import { EFFECTS, type EffectDoc } from "../probe/documents.ts";
@@ -6,7 +6,7 @@ import type { EffectFacts, RowFacts } from "./checker.ts";
 
 export interface Effects {
   effects: EffectFacts[];
-  /** Does a handled event of this type leave one for certain? */
+  /** Whether handling an event of this type always leaves an effect. */
   leaves: (eventType: string) => boolean;
 }
 
@@ -31,7 +31,7 @@ const probeEffects =
   };
 
 const readers: Readonly<Record<string, Reader>> = {
-  /** Its effects, and the fact that it publishes for each event: both once. */
+  /** Alpha's effect and its echo event must each occur once. */
   alpha: async (db, rows) => {
     const { effects, leaves } = await probeEffects("alpha")(db, rows);
     const echoes = rows.filter(({ eventType }) => eventType === ECHOED);
@@ -44,7 +44,7 @@ const readers: Readonly<Record<string, Reader>> = {
     };
   },
   beta: probeEffects("beta"),
-  /** One notification an event, user and channel. */
+  /** One notification per event, user and channel. */
   notifications: async (db) => {
     const found = await db.collection("notifications").find({}).toArray();
     return {
@@ -54,7 +54,7 @@ const readers: Readonly<Record<string, Reader>> = {
       leaves: isTicket,
     };
   },
-  /** One document a ticket. */
+  /** One document per ticket. */
   search: async (db, rows) => {
     const index = await db.collection("index").findOne({});
     const found = await db
@@ -69,7 +69,7 @@ const readers: Readonly<Record<string, Reader>> = {
       leaves: isTicket,
     };
   },
-  /** One result a task, for each text of a ticket. */
+  /** One result per task and revision of a ticket's text. */
   ai: async (db, rows) => {
     const found = await db
       .collection("results")
@@ -115,7 +115,7 @@ interface LoggedEvent {
   timestamp: Date;
 }
 
-/** One for each that was counted; what is counted too much is a second one of the last. */
+/** One effect per counted event. Any overcount appears as duplicates of the last event. */
 export const countedOf = (
   events: readonly Pick<LoggedEvent, "_id">[],
   count: number,
@@ -125,7 +125,7 @@ export const countedOf = (
     fact((events[at] ?? events.at(-1))?._id ?? counter),
   );
 
-/** The event by which a ticket was made; of one that nobody made its own id, which no event has. */
+/** Maps a ticket to its creation event. A ticket without one maps to its own id, which matches no event. */
 function creationsIn(rows: readonly RowFacts[]): (ticketId: string) => string {
   const created = rows.filter(({ eventType }) => isTicket(eventType));
   const made = new Map(created.map(({ aggregateId, eventId }) => [aggregateId, eventId]));

@@ -1,4 +1,4 @@
-/** Load: committed transactions of the runner itself, and REST writes, all of them in the ledger. */
+/** Generates load from the runner's own transactions and from REST writes, all recorded in the ledger. */
 import type { MongoClient } from "mongodb";
 import type { Registry } from "../../../mixins/kit/registry.ts";
 import { inTransaction } from "../../../mixins/outbox/transaction.ts";
@@ -27,7 +27,7 @@ export class Facts {
     return id;
   }
 
-  /** So many facts in one transaction. */
+  /** Writes `count` events in one transaction. */
   async writeMany(
     count: number,
     payload: Payload = {},
@@ -77,7 +77,7 @@ export class Facts {
   }
 }
 
-/** Runs `write` so many times a second until `stop`, however long each takes. */
+/** Open-loop load: calls `write` at a fixed rate until `stop`, however long each call takes. */
 export class Load {
   readonly #timer: NodeJS.Timeout;
   readonly #running = new Set<Promise<unknown>>();
@@ -94,7 +94,7 @@ export class Load {
     }, 10);
   }
 
-  /** No more of them; waits for those under way. */
+  /** Stops the load and waits for writes in flight. */
   async stop(): Promise<void> {
     clearInterval(this.#timer);
     await Promise.all(this.#running);

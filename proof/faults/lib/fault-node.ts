@@ -11,9 +11,12 @@ import { signal } from "./signals.ts";
 
 export interface NodeOptions {
   services: readonly string[];
-  /** Point of `mixins/kit/crash-point.ts`, with `:passage` if not the first; only for the first start. */
+  /**
+   * A crash point from `mixins/kit/crash-point.ts`; append `:n` to crash on the nth pass. Applies to the first start
+   * only.
+   */
   crashAt?: string;
-  /** Start it again, unarmed, whenever it dies (a supervisor's part). */
+  /** Restart it without the crash point whenever it dies, as a supervisor would. */
   restart?: boolean;
   env?: Readonly<Record<string, string>>;
 }
@@ -70,7 +73,7 @@ export class FaultNode {
   get ready(): Promise<void> {
     return this.#ready;
   }
-  /** End of the present process. */
+  /** Resolves when the current process exits. */
   get exited(): Promise<Exit> {
     return this.#exited;
   }
@@ -81,7 +84,7 @@ export class FaultNode {
 
   async start(crashAt = this.#options.crashAt): Promise<void> {
     this.#ended = false;
-    // The port stays: clients come back to it.
+    // The port is reused, so that clients can reconnect.
     this.#port ||= await freePort(30_000 + Math.floor(Math.random() * 20_000));
     this.#metricsPort = await freePort(this.#port + 1);
     const { services, env } = this.#options;
@@ -146,11 +149,11 @@ export class FaultNode {
 
   #again(): void {
     if (this.#ended) return;
-    // Dies again before it is ready: its exit starts the next one.
+    // If it dies before it is ready, its exit triggers another restart.
     this.start("").catch(() => {});
   }
 
-  /** SIGKILL. @returns when it was dead */
+  /** Sends SIGKILL and waits for the exit. */
   async kill(): Promise<Exit> {
     signal(this.pid, "SIGKILL");
     return this.#exited;
@@ -161,20 +164,20 @@ export class FaultNode {
   wake(): void {
     signal(this.pid, "SIGCONT");
   }
-  /** SIGTERM, orderly; for good. */
+  /** Stops it gracefully with SIGTERM, without a restart. */
   async stop(): Promise<Exit> {
     this.#ended = true;
     signal(this.pid, "SIGTERM");
     return this.#exited;
   }
-  /** SIGKILL, also when it hangs; for good. */
+  /** Kills it with SIGKILL, even if it hangs, without a restart. */
   async end(): Promise<void> {
     this.#ended = true;
     if (this.#child && this.#child.exitCode === null && this.#child.signalCode === null)
       await this.kill();
   }
 
-  /** What it holds when all garbage is collected, MB; its resident memory tells what V8 has not collected yet as well. */
+  /** Live memory in MB after a full garbage collection. RSS would include uncollected garbage. */
   async liveMemory(): Promise<number> {
     const child = this.#child;
     if (!this.#isUp || !child)
@@ -203,7 +206,7 @@ export class FaultNode {
   }
 }
 
-/** Pure. `name` with dots or underscores. */
+/** Sums a metric's matching series; `name` may use dots or underscores. Pure. */
 function sumOf(
   text: string,
   name: string,

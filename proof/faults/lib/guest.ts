@@ -1,13 +1,13 @@
-/** Books the court hour after hour, pays for it at the provider, and takes every third booking back. */
+/** A simulated user who books the court hour after hour, pays at the provider, and cancels every third booking. */
 import type { Sandbox } from "../../../sandbox/server.ts";
 import { CARD } from "../../world/paying.ts";
 import type { Settled } from "./house.ts";
 import { Inhabitant } from "./inhabitant.ts";
 
 const HOUR_MS = 3_600_000;
-/** Hours from now on, so that nothing that is booked begins. */
+/** The lead time in hours, so that nothing booked starts during the run. */
 const FIRST = 48;
-/** Those by which money comes in the end, each in its own way. */
+/** Test cards whose payments all succeed eventually, each by a different path. */
 const CARDS = [CARD.good, CARD.twice, CARD.breaks, CARD.late] as const;
 
 export class Guest extends Inhabitant {
@@ -29,7 +29,7 @@ export class Guest extends Inhabitant {
     return `${this.#paid} of ${this.#booked} bookings paid, ${this.#back} taken back`;
   }
 
-  /** Also while the provider has something to tell. */
+  /** Also true while the provider has webhooks to deliver. */
   override get isBusy(): boolean {
     return super.isBusy || this.#sandbox.webhooks.isTelling;
   }

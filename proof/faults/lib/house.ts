@@ -1,4 +1,4 @@
-/** A house in the product under fault: a resident, a court that costs money, and a provider who works there. */
+/** A fixture building for fault runs, with a resident, a paid court and a service provider. */
 import type { Sandbox } from "../../../sandbox/server.ts";
 import { type Court, openCourt } from "../../world/court.ts";
 import { Market } from "../../world/market.ts";
@@ -12,16 +12,16 @@ export interface Settled {
   till: Till;
   house: Court;
   market: Market;
-  /** Lives there. */
+  /** The resident. */
   olga: Person;
-  /** Works there. */
+  /** The service provider. */
   pat: Person;
   court: Body;
   provider: Body;
   listing: Body;
 }
 
-/** Through the API; needs a relay. */
+/** Creates the fixture through the API. A relay must be running. */
 export async function settle(rest: Rest): Promise<Settled> {
   await waitFor(() => rest.admin().catch(() => undefined), { message: "a log-in" });
   const till = tillOf(rest);
@@ -37,24 +37,24 @@ export async function settle(rest: Rest): Promise<Settled> {
 export interface House extends Settled {
   sandbox: Sandbox;
   first: FaultNode;
-  /** The processes beside the first one, in the order asked for. */
+  /** The additional processes, in the order requested. */
   others: FaultNode[];
-  /** Each request goes to another gateway than the one before. */
+  /** A client for the gateway that `index` selects, round-robin. */
   on(index: number, person: Person): Rest;
 }
 
 export interface Split {
-  /** Services of further processes. */
+  /** The services of each additional process. */
   others?: readonly (readonly string[])[];
-  /** The first process does without them. */
+  /** If true, the first process doesn't run those services. */
   isApart?: boolean;
-  /** Default: long, where it is about who wins and not about who is quick. */
+  /** The request timeout. The default is long, for scenarios that test races rather than speed. */
   answerMs?: number;
 }
 
 const QUIET_MS = 120_000;
 
-/** Afterwards the checker compares jobs, hours and money: once all is quiet, every cent has to have its reason. */
+/** Runs a scenario in the fixture, then waits until idle so that the checker can reconcile jobs, time slots and money. */
 export async function inHouse<T>(
   lab: Lab,
   split: Split,
@@ -89,7 +89,7 @@ async function openHouse(
   return { ...(await settle(new Rest(first.url))), sandbox, first, others, on };
 }
 
-/** Nobody pays any more: what waits for it is over now, and not in a quarter of an hour. */
+/** Expires all unpaid jobs and payments now, instead of in 15 minutes. */
 export async function endWaiting(lab: Lab): Promise<void> {
   const past = new Date(Date.now() - 60 * 60_000);
   const [billing, marketplace] = [lab.database("billing"), lab.database("marketplace")];

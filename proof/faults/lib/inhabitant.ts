@@ -1,13 +1,13 @@
-/** Somebody who lives in the product under fault: does one thing after the other, and asks until each is answered. */
+/** A simulated user who performs one action at a time, and retries each request until it is answered. */
 import { setTimeout as delay } from "node:timers/promises";
 import { type Answer, type Person, Rest } from "../../world/product.ts";
 import { within } from "../../world/waits.ts";
 import type { Settled } from "./house.ts";
 
-/** Between two things: what comes of one has ended by then. */
+/** The pause between actions, which lets the effects of each finish. */
 const PAUSE_MS = 1_000;
 const AGAIN_MS = 400;
-/** The last question may find the servers just coming back. */
+/** How long the last request is retried, since the servers may still be restarting. */
 const PATIENCE_MS = 30_000;
 const ANSWER_MS = 15_000;
 
@@ -26,20 +26,20 @@ export class Inhabitant {
     this.#urlOf = urlOf;
   }
 
-  /** Begins nothing more; asks on about what is under way for so long. */
+  /** Starts no more actions, and retries the current one for at most `patienceMs`. */
   async stop(patienceMs = PATIENCE_MS): Promise<void> {
     this.#leavesAt = Math.min(this.#leavesAt, performance.now() + patienceMs);
     await this.#living;
   }
 
-  /** Begins nothing until `goOn`. */
+  /** Starts no new action until `goOn`. */
   hold(): void {
     this.#isHeld = true;
   }
   goOn(): void {
     this.#isHeld = false;
   }
-  /** Something is under way. */
+  /** Whether an action is in progress. */
   get isBusy(): boolean {
     return this.#isAsking;
   }
@@ -59,7 +59,11 @@ export class Inhabitant {
     this.#living = living();
   }
 
-  /** @param person default: who lives here @returns the first answer that settles it; undefined: none came in time */
+  /**
+   * Retries a request.
+   * @param person defaults to the resident
+   * @returns the first definitive response; undefined on timeout
+   */
   protected async insist(
     ask: (rest: Rest) => Promise<Answer>,
     person = this.#settled.olga,
@@ -78,7 +82,10 @@ export class Inhabitant {
     }
   }
 
-  /** The payment follows the event of what it is for. @returns undefined: it can't be paid any more, or nobody has answered */
+  /**
+   * Waits for the subject's payment, which is created asynchronously.
+   * @returns its checkout URL; undefined if it can no longer be paid, or on timeout
+   */
   protected async payPageOf(subjectId: string): Promise<string | undefined> {
     const found = await this.insist(async (rest) => {
       const answer = await rest.get(`/payments?subjectId=${subjectId}`);
@@ -102,6 +109,6 @@ export class Inhabitant {
   }
 }
 
-/** Done, or a definite no. 401: the token is too old; 429: later; a key in use: the same is still at work. */
+/** Whether a response is definitive. 5xx, 401 (expired token), 429 and an idempotency key still in use are retried. */
 export const isSettled = ({ status, body }: Answer): boolean =>
   status < 500 && ![401, 429].includes(status) && body?.code !== "IDEMPOTENCY_KEY_IN_USE";

@@ -1,4 +1,4 @@
-/** What a scenario works with: a world of its own on the run's servers, real processes in it, ledger and checker. */
+/** A scenario's environment: an isolated world on the run's servers, with real processes, the ledger and the checker. */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import amqp from "amqplib";
@@ -45,7 +45,7 @@ import { Wire } from "./wire.ts";
 
 export const ADMIN_PASSWORD = "correct horse battery";
 
-/** Short lease and sweep: what has to hold does not depend on them, the run's length does. */
+/** A short lease and sweep interval speed up the run; the invariants don't depend on them. */
 const SETTINGS = {
   NODE_ENV: "test",
   ADMIN_PASSWORD,
@@ -56,21 +56,21 @@ const SETTINGS = {
   SEED_DEMO: "false",
 };
 
-/** What a process runs that is alone in the probes' world. */
+/** The services of a single process that runs the whole probe world. */
 export const ALL = ["gateway", "probe", "relay", "alpha", "beta"];
 
 export interface LabOptions {
   domain: Domain;
-  /** Consumers with one database. */
+  /** Consumers that share a database. */
   sharedDatabase: readonly string[];
-  /** Servers that take the place of the run's; they end with the lab. */
+  /** Servers to use instead of the run's. They stop when the lab closes. */
   own: OwnServers | undefined;
 }
 
-/** One after the other, without anything that moves. */
+/** The number of consecutive idle polls after which the system counts as quiet. */
 const STILL_LOOKS = 4;
 const LOOK_MS = 300;
-/** RabbitMQ samples a queue's messages every 5 s, whatever its settings: a figure tells of up to 6 s ago (measured). */
+/** RabbitMQ samples queue depths every 5 s regardless of its settings, so a value can be 6 s old (measured). */
 const FIGURES_AGE_MS = 6_000;
 
 const areEmpty = (queues: readonly { messages: number }[]): boolean =>
@@ -91,10 +91,10 @@ export class Lab {
   readonly #tokens: Finding[] = [];
   readonly #loads: Load[] = [];
   readonly #inhabitants: Inhabitant[] = [];
-  /** Where guests pay. */
+  /** The sandbox payment provider. */
   #sandbox: Sandbox | undefined;
   #wire: Wire | undefined;
-  /** Was published before there was one. */
+  /** Events published before the wire tap was opened. */
   #beforeWire: [eventId: string, copies: number][] = [];
 
   private constructor(
@@ -129,7 +129,7 @@ export class Lab {
   get prefix(): string {
     return this.world.env.DB_PREFIX;
   }
-  /** In the paths of the management API. */
+  /** The vhost's name, as used in management API paths. */
   get vhost(): string {
     return new URL(this.world.env.AMQP_URL).pathname.slice(1);
   }
@@ -141,7 +141,7 @@ export class Lab {
       `${this.prefix}_${this.#options.sharedDatabase.includes(service) ? SHARED : service}`,
     );
 
-  /** A process; resolves when its broker has started. Its log: `{dataDir}/{prefix}-{name}.log`. */
+  /** Starts a process and waits for its broker. It logs to `{dataDir}/{prefix}-{name}.log`. */
   async start(name: string, options: NodeOptions): Promise<FaultNode> {
     const { MONGO_URL } = this.world.env;
     const AMQP_URL = this.#nodesAmqpUrl();
@@ -171,7 +171,7 @@ export class Lab {
     return amqpHosts ? AMQP_URL.replace(new URL(AMQP_URL).host, amqpHosts) : AMQP_URL;
   }
 
-  /** The runner as a node without services in the cluster, as the operators' shell is. Ends with the lab. */
+  /** Joins the cluster as a node without services, like the operators' shell, until the lab closes. */
   operator(): Promise<ServiceBroker> {
     const { transporter } = brokerOptions(this.world.env, this.contracts);
     return this.world.startBroker({
@@ -185,14 +185,14 @@ export class Lab {
     return this.#nodes;
   }
 
-  /** Runs `write` so many times a second, until it is stopped or the lab closes. */
+  /** Calls `write` at a fixed rate, until it is stopped or the lab closes. */
   load(perSecond: number, write: () => Promise<unknown>): Load {
     const load = new Load(perSecond, write);
     this.#loads.push(load);
     return load;
   }
 
-  /** A limit that the design promises; kept or not, it is told. The scenario fails when it is not. */
+  /** Reports a measurement against a limit that the design guarantees. The scenario fails if the limit is violated. */
   promise(
     what: string,
     value: number,
@@ -220,8 +220,8 @@ export class Lab {
   }
 
   /**
-   * The whole product joins: a process with all of its services, started again when it dies; until the lab closes, a
-   * resident of it writes tickets, a guest pays for the court, and a provider works for them.
+   * Starts all of the product's services in one process, which restarts if it dies. Until the lab closes, simulated
+   * users file tickets, pay for court bookings and hire a provider.
    */
   async addProduct(): Promise<{ readonly told: string }> {
     const services = allServices.filter((name) => name !== "relay");
@@ -254,15 +254,15 @@ export class Lab {
     return resident;
   }
 
-  /** A payment provider that ends with the lab; `paidAt` tells a node of it. */
+  /** Starts a sandbox payment provider until the lab closes. `paidAt` configures a node to use it. */
   async openSandbox(): Promise<Sandbox> {
     this.#sandbox = await startSandbox({ secret: SECRET, lateMs: 500 });
-    // After an outage nobody waits a minute for the next try.
+    // Caps the webhook backoff, which would otherwise reach a minute after an outage.
     this.#sandbox.webhooks.longestPauseMs = 2_000;
     return this.#sandbox;
   }
 
-  /** Needs the sandbox. */
+  /** Requires `openSandbox` first. */
   addGuest(settled: Settled, urlOf: () => string): Guest {
     if (!this.#sandbox) throw new Error("Nobody can pay: open the sandbox first.");
     this.#sandbox.webhooks.url = webhooksOf({ url: urlOf() });
@@ -271,14 +271,14 @@ export class Lab {
     return guest;
   }
 
-  /** Needs a guest: whoever takes the money tells it there. */
+  /** Requires `addGuest` first, which sets the sandbox's webhook URL. */
   addDealer(settled: Settled, urlOf: () => string): Dealer {
     const dealer = new Dealer(settled, urlOf);
     this.#inhabitants.push(dealer);
     return dealer;
   }
 
-  /** I5, at this moment: everything that is not published lies behind the saved resume token. */
+  /** Checks I5 now: every unpublished row must come after the saved resume token. */
   async checkToken(): Promise<void> {
     this.#tokens.push(
       ...(await tokenFindings(this.client, this.database, this.contracts)),
@@ -287,7 +287,7 @@ export class Lab {
 
   async rows(): Promise<RowFacts[]> {
     const rows = await readRows(this.database, this.contracts);
-    // Two owners with one database have one outbox.
+    // Deduplicates, because services that share a database also share an outbox.
     return [...new Map(rows.map((row) => [row.id, row])).values()];
   }
   async consumers(rows: readonly RowFacts[]): Promise<ConsumerFacts[]> {
@@ -328,8 +328,9 @@ export class Lab {
   }
 
   /**
-   * Waits until nothing moves any more: no row unpublished, every event at its end for every consumer, queues empty,
-   * no job due. Inhabitants rest meanwhile. @returns false when the deadline came first; the checker then names what is pending
+   * Pauses the simulated users and waits for quiescence: all rows published, every event handled or dead-lettered by
+   * every consumer, queues empty, and no job due.
+   * @returns false on timeout; the checker then reports what is pending
    */
   async quiet(deadlineMs: number): Promise<boolean> {
     const deadline = performance.now() + deadlineMs;
@@ -379,7 +380,7 @@ export class Lab {
     return jobs.length === 0 && areEmpty(queues) && (await this.#isEnded());
   }
 
-  /** What still moves, in a line: whoever waits for quiet can see what it waits for. */
+  /** Describes the work that `quiet` is still waiting for, in one line. */
   async moving(): Promise<string> {
     const [queues, jobs, rows] = await Promise.all([
       this.queues(),
@@ -448,7 +449,7 @@ export class Lab {
     ];
   }
 
-  /** What is in them after the quiet, and to the end: no figure from before it counts, neither an empty nor a full one. */
+  /** Reads the final queue depths. It first waits out stale samples, then polls until the queues are empty or time is up. */
   async #queuesAtLast(deadline: number): Promise<{ name: string; messages: number }[]> {
     await delay(FIGURES_AGE_MS);
     for (;;) {

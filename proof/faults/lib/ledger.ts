@@ -1,10 +1,7 @@
-/** Every write that a scenario asked for, recorded outside of the system: in a file of the runner. */
+/** Records every write that a scenario requested, in a file of the runner outside the system under test. */
 import { appendFileSync } from "node:fs";
 
-/**
- * `accepted`: HTTP 2xx, or a committed transaction. `uncertain`: no answer, or one that leaves it open (5xx).
- * `refused`: a definite no (4xx).
- */
+/** `accepted`: HTTP 2xx, or a committed transaction. `uncertain`: no response, or 5xx. `refused`: 4xx. */
 export type WriteState = "accepted" | "uncertain" | "refused";
 
 export interface Write {
@@ -12,11 +9,11 @@ export interface Write {
   owner: string;
   eventType: string;
   state: WriteState;
-  /** Known of an accepted write. */
+  /** Set for an accepted write. */
   eventId?: string;
-  /** Where the answer does not tell the eventId: the aggregate that the answer names. */
+  /** The aggregate's id, for responses that don't include the eventId. */
   aggregateId?: string;
-  /** The `n` of a probe's payload: finds the row of an uncertain write. */
+  /** The `n` of a probe's payload, used to find the row of an uncertain write. */
   n?: number;
 }
 
@@ -40,8 +37,8 @@ export class Ledger {
   }
 
   /**
-   * A backup was restored that was begun when there were `begun` writes, and ended when there were `ended`: those
-   * between may be in it or not, later ones must not be there any more.
+   * Records a restore. `begun` and `ended` are the write counts at the start and end of the backup: writes between them
+   * become uncertain, and later ones must be gone.
    */
   restored({ begun, ended }: { begun: number; ended: number }): void {
     const taken = (place: number): WriteState =>

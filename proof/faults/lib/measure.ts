@@ -1,4 +1,4 @@
-/** Figures of a scenario: gaps, percentiles, memory, statuses. */
+/** Measurements for scenarios: gaps, percentiles, memory, statuses. */
 import { setTimeout as delay } from "node:timers/promises";
 import { rssOf } from "../../world/figures.ts";
 import { countUnpublished } from "../../world/outbox.ts";
@@ -8,7 +8,7 @@ import type { FaultNode } from "./fault-node.ts";
 import type { Lab } from "./lab.ts";
 import type { RestAnswer } from "./rest-writes.ts";
 
-/** The least of three looks, a second apart: what is held for a moment is no growth. MB */
+/** Live memory in MB: the minimum of three samples a second apart, which ignores short-lived allocations. */
 export async function heldMemory(node: FaultNode): Promise<number> {
   const looks = [await node.liveMemory()];
   while (looks.length < 3) {
@@ -18,10 +18,10 @@ export async function heldMemory(node: FaultNode): Promise<number> {
   return Math.min(...looks);
 }
 
-/** A new process under load grows for a while, whatever happens, and on a slow machine for longer. */
+/** A new process's memory always grows while it warms up under load, and for longer on a slow machine. */
 const GROWING_UP = { windowMs: 15_000, windows: 4, settledMb: 2 };
 
-/** Waits until the process, under load, has grown up: a growth is measured from then on. @returns what it holds, MB */
+/** Waits until memory stabilizes under load. @returns the baseline for measuring growth, in MB */
 export async function settledMemory(node: FaultNode): Promise<number> {
   let held = Number.NEGATIVE_INFINITY;
   for (let window = 0; window < GROWING_UP.windows; window++) {
@@ -33,7 +33,7 @@ export async function settledMemory(node: FaultNode): Promise<number> {
   return held;
 }
 
-/** Longest time between two moments that follow each other, from `from` to `to`; milliseconds. Pure. */
+/** The longest gap in milliseconds between consecutive timestamps from `from` to `to`. Pure. */
 export function longestGap(moments: readonly number[], from: number, to: number): number {
   const inside = moments.filter((at) => at >= from && at <= to).sort((a, b) => a - b);
   return [...inside, to].reduce(
@@ -62,7 +62,7 @@ export function watchMemory(pid: () => number): { end: () => number } {
   };
 }
 
-/** When a consumer had its effects, by the clock of its process; of one process where `pid` is given. */
+/** The timestamps of a consumer's effects, by its process's clock. `pid` limits them to one process. */
 export async function effectTimes(
   lab: Lab,
   consumer: string,
@@ -106,7 +106,7 @@ export const statusText = (answers: readonly Pick<RestAnswer, "status">[]): stri
     .map(([status, all]) => `${all.length} x ${status === 0 ? "no answer" : status}`)
     .join(", ");
 
-/** Rows that nobody has published yet. */
+/** Counts the unpublished outbox rows. */
 export async function unpublished(lab: Lab): Promise<number> {
   const counts = await Promise.all(
     lab.contracts.map(({ service }) => countUnpublished(lab.database(service))),
@@ -120,12 +120,12 @@ export const allPublished = (lab: Lab, deadlineMs: number): Promise<boolean> =>
     message: "everything published",
   });
 
-/** Under load: how long after `endedAt` a write is taken, and little is left in the outbox. Milliseconds. */
+/** Milliseconds from `endedAt` until a write is accepted and the outbox is nearly drained. Requires load. */
 export async function healedAfter(lab: Lab, endedAt: number): Promise<number> {
   const isTaken = (): boolean =>
     lab.rest.answers.some(({ at, status }) => at > endedAt && status === 201);
   await waitFor(isTaken, { deadlineMs: 60_000, message: "a write" });
-  // There is always something on its way: only what is left of the fault counts.
+  // Under load some rows are always in flight; only the fault's backlog matters.
   await waitFor(async () => (await unpublished(lab)) < 25, {
     deadlineMs: 60_000,
     message: "a small outbox",
@@ -134,7 +134,7 @@ export async function healedAfter(lab: Lab, endedAt: number): Promise<number> {
   return performance.now() - endedAt;
 }
 
-/** Dead letters of every consumer, by code. */
+/** The error codes of all consumers' dead letters. */
 export async function deadLetterCodes(lab: Lab): Promise<string[]> {
   const found = await Promise.all(
     lab.contracts.map(({ service }) =>
@@ -144,7 +144,7 @@ export async function deadLetterCodes(lab: Lab): Promise<string[]> {
   return found.flat().map(({ code }) => String(code));
 }
 
-/** "No dead letter because of it." */
+/** Throws if there are any dead letters. */
 export async function noDeadLetters(lab: Lab): Promise<void> {
   const codes = await deadLetterCodes(lab);
   if (codes.length > 0)

@@ -53,7 +53,7 @@ export class MongoMember {
   async kill(): Promise<void> {
     if (this.#pid !== 0) await stopProcess(this.#pid, 5_000, "SIGKILL");
   }
-  /** SIGSTOP: it lives, keeps its connections, and says nothing. */
+  /** Sends SIGSTOP: the process keeps its connections but stops responding. */
   hang(): void {
     signal(this.#pid, "SIGSTOP");
   }
@@ -61,7 +61,7 @@ export class MongoMember {
     signal(this.#pid, "SIGCONT");
   }
 
-  /** Asks this very member. */
+  /** Runs `work` on a direct connection to this member. */
   async ask<T>(work: (client: MongoClient) => Promise<T>): Promise<T> {
     const client = new MongoClient(`mongodb://${this.host}/?directConnection=true`, {
       serverSelectionTimeoutMS: 1_000,
@@ -139,7 +139,7 @@ export class MongoSet {
     return waitFor(find, { deadlineMs, message, everyMs: 50 });
   }
 
-  /** The primary gives its office up, and does not stand for it again for a minute. */
+  /** Makes the primary step down; it can't be re-elected for a minute. */
   async stepDown(): Promise<void> {
     const primary = await this.primary();
     await primary.ask((client) =>
@@ -164,7 +164,7 @@ export class MongoSet {
     await waitFor(isComplete, { deadlineMs: READY_MS, message, everyMs: 100 });
   }
 
-  /** An orderly stop would wait for its clients, and nobody needs the data any more. */
+  /** Kills the members: a graceful stop would wait for clients, and the data is no longer needed. */
   async stop(): Promise<void> {
     await Promise.all(this.members.map((member) => member.kill()));
   }

@@ -1,4 +1,4 @@
-/** Mistakes that the suite has to notice: each is made in a scratch copy of the code, never in the code itself. */
+/** Mutants: deliberate bugs that the suite must detect. Each is applied to a scratch copy of the code. */
 export interface Mutant {
   name: string;
   /** The mistake, in a sentence. */
@@ -29,7 +29,7 @@ export const mutants: readonly Mutant[] = [
         find: `      for (const work of works) if (!left.includes(work)) this.#ack(work, "duplicate");`,
         replace: "",
       },
-      // Also a message that is alone goes this way.
+      // Routes single messages through the batch path too.
       {
         file: "mixins/consumer/consumer.ts",
         find: "while (left.length > 1)",
@@ -180,7 +180,7 @@ export const mutants: readonly Mutant[] = [
   },
 ];
 
-/** The files with the mistake in them. Pure. @throws Error unless each text to be changed is there exactly once */
+/** Returns the mutated sources. Pure. @throws Error unless each `find` text occurs exactly once */
 export function mutatedFiles(
   { edits }: Pick<Mutant, "edits">,
   read: (file: string) => string,

@@ -1,4 +1,4 @@
-/** A minute without a server, under load: what the API says, what the memory does, how it heals. */
+/** A one-minute server outage under load. Checks API responses, memory growth and recovery. */
 import { setTimeout as delay } from "node:timers/promises";
 import { waitFor } from "../../world/waits.ts";
 import { ALL, type Lab } from "./lab.ts";
@@ -56,7 +56,7 @@ export async function outage(
   lab.promise("growth of what the process holds in its 60 s", late - before, "MB", {
     atMost: 15,
   });
-  // A look right after a collection still differs by some MB from the next one.
+  // Samples vary by a few MB, even right after garbage collection.
   lab.promise("growth in the second half of it", late - half, "MB", { atMost: 10 });
   lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
   return { happened: `during it ${statusText(during)}`, healedMs };

@@ -17,7 +17,7 @@ export const deadLetterOf = (
     { deadlineMs: deadlineMs, message: `the dead letter of ${eventId}` },
   );
 
-/** From its commit to its effect, the longest of alpha's events that were handled, seconds. */
+/** The longest latency from commit to effect among alpha's handled events, in seconds. */
 export async function slowestNeighbour(lab: Lab): Promise<number> {
   const effects = await lab
     .database("alpha")

@@ -35,7 +35,7 @@ export class RabbitNode {
     this.spec = spec;
   }
 
-  /** Resolves when it has booted: a vhost that is made earlier never runs on it. */
+  /** Waits until the node has fully booted, because a vhost created earlier would never start on it. */
   async start(): Promise<void> {
     this.#pid = pidOf(spawnRabbit(this.spec));
     await rabbitReady(this.spec, this.#pid);
@@ -47,7 +47,7 @@ export class RabbitNode {
     signal(-this.#pid, "SIGKILL");
     await waitFor(() => !isAlive(this.#pid), { message: "the end of RabbitMQ" });
   }
-  /** SIGSTOP: it lives, keeps its connections, and says nothing. */
+  /** Sends SIGSTOP: the process keeps its connections but stops responding. */
   hang(): void {
     signal(-this.#pid, "SIGSTOP");
   }
@@ -86,7 +86,7 @@ export class RabbitCluster {
     const cluster = new RabbitCluster(await specs(dataDir, binDir, count));
     const [first, ...others] = cluster.nodes;
     try {
-      // The others find the cluster that the first one is.
+      // The first node forms the cluster, which the others then join.
       await first?.start();
       await Promise.all(others.map((node) => node.start()));
       await cluster.healthy();
@@ -102,7 +102,7 @@ export class RabbitCluster {
     const { password, ports } = (this.nodes[0] as RabbitNode).spec;
     return `amqp://${RABBIT_USER}:${password}@127.0.0.1:${ports.amqp}`;
   }
-  /** Processes get the hosts of all nodes; whoever watches them asks the first one, so ask before it is killed, or once it is back. */
+  /** Processes get all hosts. The runner uses only the first node, so it must not query while that node is down. */
   get addresses(): Required<Pick<OwnServers, "amqpUrl" | "amqpHosts" | "managementUrl">> {
     const ports = this.nodes.map(({ spec }) => spec.ports);
     return {
@@ -112,7 +112,7 @@ export class RabbitCluster {
     };
   }
 
-  /** The node that leads a quorum queue, as a node that lives tells it. */
+  /** The leader of a quorum queue, as reported by any live node. */
   async leaderOf(vhost: string, queue: string): Promise<RabbitNode> {
     const path = `/queues/${encodeURIComponent(vhost)}/${encodeURIComponent(queue)}`;
     const { leader } = await (await this.#living()).api<{ leader: string }>(path);
@@ -135,7 +135,7 @@ export class RabbitCluster {
 
   async stop(): Promise<void> {
     await Promise.all(this.nodes.map((node) => node.kill()));
-    // The epmd of all bears the folder of whichever node has started it.
+    // The shared epmd is identified by the folder of whichever node started it.
     await Promise.all(this.nodes.map(({ spec }) => stopLeftOver(spec.dir, EPMD_STOP_MS)));
   }
 

@@ -1,4 +1,4 @@
-/** docs/faults.json and the page that is made of it: the last result of every scenario, chaos runs and mutants. */
+/** Writes docs/faults.json and the page generated from it: the latest result of each scenario, chaos run and mutant. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { commit, machine } from "../../world/figures.ts";
@@ -8,16 +8,16 @@ import type { Result } from "./scenario.ts";
 export interface ChaosResult {
   seed: number;
   minutes: number;
-  /** How many of which fault. */
+  /** Fault counts by kind. */
   faults: Record<string, number>;
   kills: number;
-  /** What each resident of the product has written. */
+  /** A summary of each simulated user's activity. */
   tickets: string;
   accepted: number;
   events: number;
   restP99Ms: number;
   byStatus: Record<string, number>;
-  /** From the logs: what was answered with 500, and where it was thrown. */
+  /** The logged errors behind 500 responses, with stack traces. */
   unexpected?: string[];
   healedMs: number;
   /** `lost 0, ...` with what was found. */
@@ -32,7 +32,7 @@ export interface MutantResult {
   how: string;
 }
 
-/** With the commit that it is of; without one where it is older than this field. */
+/** A result with the commit it was measured at. Results older than this field have none. */
 type Dated<T> = T & { commit?: string };
 
 export interface FaultReport {
@@ -53,7 +53,7 @@ export function readReport(): FaultReport {
   }
 }
 
-/** What is new replaces the last of the same name; the rest stays. */
+/** Merges results into the report, replacing earlier ones of the same name or seed. */
 export function keepReport(
   added: Partial<Pick<FaultReport, "results" | "chaos" | "mutants">>,
 ): void {

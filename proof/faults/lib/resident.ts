@@ -1,4 +1,4 @@
-/** A resident of the whole product: writes one ticket after the other, each until it is answered, by one key. */
+/** A simulated resident who files one ticket after another, retrying each with the same idempotency key. */
 import type { Settled } from "./house.ts";
 import { Inhabitant } from "./inhabitant.ts";
 import type { Ledger, WriteState } from "./ledger.ts";

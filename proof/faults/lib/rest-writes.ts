@@ -1,4 +1,4 @@
-/** REST writes to the probe, each in the ledger; a client that takes what the network gives. */
+/** Sends REST writes to the probe, without retries, and records each in the ledger. */
 import { HAPPENED } from "../probe/contracts.ts";
 import type { Ledger, WriteState } from "./ledger.ts";
 
@@ -19,7 +19,7 @@ export class RestWrites {
     this.#ledger = ledger;
   }
 
-  /** `url`: of a gateway; `more`: JSON members as text. @returns status, body and time */
+  /** @param url a gateway's @param more extra JSON members, as text @returns the status, body and timing */
   async write(
     url: string,
     payload: object = {},

@@ -1,4 +1,4 @@
-/** Makes each mistake in a scratch copy of the repository and lets the scenario or the tests that have to notice it run there. */
+/** Applies each mutant to a scratch copy of the repository, and runs the scenario or tests that must catch it. */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -43,7 +43,7 @@ export async function runMutants(
     ({ name }) => names.length === 0 || names.includes(name),
   )) {
     const result = await runMutant(mutant);
-    // Nothing more begins; the process ends once the folder is gone.
+    // Start nothing more; the interrupt handler exits after deleting the folder.
     if (interrupted) return new Promise(() => {});
     results.push(result);
     onResult(result);
@@ -79,7 +79,7 @@ async function runMutant(mutant: Mutant): Promise<MutantResult> {
   }
 }
 
-/** What git knows or would take; packages and programs are linked. */
+/** Copies the files that git tracks or doesn't ignore, and symlinks packages and binaries. */
 function copyRepository(folder: string): void {
   const list = execFileSync(
     "git",
@@ -107,7 +107,7 @@ async function runThere(folder: string, scenario: string): Promise<Result> {
   return result;
 }
 
-/** Jest's own JSON. */
+/** Jest's JSON output. */
 interface Tested {
   testResults: {
     message: string;
@@ -115,7 +115,7 @@ interface Tested {
   }[];
 }
 
-/** On servers that are the mutant's alone. A file that does not even load has noticed nothing. */
+/** Runs a test file on dedicated servers. A file that fails to load doesn't count as catching the mutant. */
 async function testThere(
   folder: string,
   test: string,
@@ -139,7 +139,7 @@ async function testThere(
   }
 }
 
-/** The first lines, without colours. */
+/** A failure message without its stack trace and colours. */
 const plain = (message = ""): string =>
   stripVTControlCharacters(message)
     .split(/\n\s+at /, 1)[0]
@@ -168,7 +168,7 @@ function runIn<T>(folder: string, command: readonly string[], out: string): Prom
   });
 }
 
-/** What gave it away: the checker's first finding, else what the scenario said. */
+/** How the mutant was caught: the checker's first finding, or else the scenario's error. */
 function howOf({ verdict, error }: Result): string {
   const [first] = verdict?.findings ?? [];
   if (verdict && first) {

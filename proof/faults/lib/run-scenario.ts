@@ -1,4 +1,4 @@
-/** Runs one scenario on the run's servers, lets the checker compare, and says what came of it. */
+/** Runs one scenario on the run's servers, then the checker, and returns the result. */
 import { availableParallelism, loadavg } from "node:os";
 import { messageOfError } from "../../../mixins/kit/failure.ts";
 import { within } from "../../world/waits.ts";
@@ -14,7 +14,7 @@ const DEADLINE_MS = 120_000;
 /** Labs that are open or about to be: closed when the run is interrupted. */
 export const openLabs = new Set<Promise<Lab>>();
 
-/** `alone`: without the product beside it, although it could be there. Never rejects. */
+/** Never rejects. @param alone don't run the product alongside, even if the scenario allows it */
 export async function runScenario(
   scenario: Scenario,
   servers: FaultServers,
@@ -50,7 +50,7 @@ export async function runScenario(
     result.verdict = await lab.check();
   } catch (error) {
     result.error = messageOfError(error);
-    // What the checker has to say tells most about a failure.
+    // Run the checker anyway: its findings are the best diagnosis of a failure.
     result.verdict ??= (await lab?.check(5_000).catch(() => null)) ?? null;
   }
   if (lab) {
@@ -85,7 +85,7 @@ function complaint({ verdict, promises }: Result): string | null {
   return all.length === 0 ? null : all.join("; ");
 }
 
-/** For the console. */
+/** Formats a result for the console. */
 export function resultText({
   row,
   name,

@@ -1,4 +1,4 @@
-/** What a scenario is: one fault of reliability.md, done to real processes, with what has to hold. */
+/** A scenario injects one fault from docs/faults.md into real processes, and states what must hold. */
 import type { Env } from "../../../mixins/kit/env.ts";
 import type { TestServers } from "../../world/servers.ts";
 import type { Domain } from "../probe/domains.ts";
@@ -12,38 +12,38 @@ export interface Outcome {
   healedMs: number | null;
 }
 
-/** What is not named is the run's. */
+/** Omitted servers default to the run's. */
 export interface OwnServers extends Partial<TestServers> {
   /** Hosts of a cluster, separated by commas: the processes get all of them, the runner that of `amqpUrl`. */
   amqpHosts?: string;
-  /** Settings of a product that runs on them already: its databases and its vhost are the world's. */
+  /** The settings of a product already running on these servers. The world then uses its databases and vhost. */
   env?: Partial<Env>;
   stop(): Promise<void>;
 }
 
 export interface Scenario {
-  /** Row of the table in reliability.md. */
+  /** The scenario's row in the table of docs/faults.md. */
   readonly row: number;
   /** kebab-case, unique. */
   readonly name: string;
   readonly fault: string;
-  /** Part of the short form in `npm test`, alone or with the product beside it. */
+  /** Includes it in the short run of `npm test`, either alone or with the product alongside. */
   readonly short?: "alone" | "beside";
-  /** Contracts of its world without the product beside it; default `probe`. */
+  /** The contracts to load when the product doesn't run alongside; defaults to `probe`. */
   readonly domain?: Domain;
-  /** Why the product does not run beside it in the long form; default: it does. */
+  /** If set, the reason why the product doesn't run alongside in the full run. */
   readonly alone?: string;
-  /** Servers of its own in place of the run's: only what it starts itself; ended with the scenario. */
+  /** Starts dedicated servers that replace the corresponding ones of the run. They stop with the scenario. */
   own?(dataDir: string): Promise<OwnServers>;
   /** Consumers that share one database: an inbox key has to tell them apart. */
   readonly sharedDatabase?: readonly string[];
-  /** Longest time, milliseconds; default 120,000. */
+  /** The timeout; defaults to 120,000. */
   readonly deadlineMs?: number;
-  /** Why this is only the nearest thing to the row, where it can't be done on one small machine. */
+  /** How the scenario approximates a fault that can't be reproduced on one small machine. */
   readonly nearest?: string;
   /**
-   * Does the fault and says what happened; throws when something went otherwise. Promises are measured through
-   * `lab.promise`. Afterwards the runner waits until all is quiet and lets the checker compare (`lab.check`).
+   * Injects the fault and describes the outcome; throws on unexpected behaviour. Limits are recorded with
+   * `lab.promise`. Afterwards the runner waits for quiescence and runs the checker (`lab.check`).
    */
   run(lab: Lab): Promise<Outcome>;
 }
@@ -51,12 +51,12 @@ export interface Scenario {
 /** Scenario files: `export default scenario({ ... })`. */
 export const scenario = (definition: Scenario): Scenario => definition;
 
-/** A figure that the design promises a limit for. */
+/** A measurement for which the design guarantees a limit. */
 export interface KeptPromise {
   what: string;
   value: number;
   unit: string;
-  /** At most, or at least. */
+  /** The upper and lower limits. */
   atMost?: number;
   atLeast?: number;
   kept: boolean;
@@ -67,17 +67,17 @@ export interface Result {
   name: string;
   fault: string;
   passed: boolean;
-  /** Why not. */
+  /** Why the scenario failed; null if it passed. */
   error: string | null;
   happened: string;
   healedMs: number | null;
   promises: KeptPromise[];
-  /** null: it did not come so far. */
+  /** null if the checker was not reached. */
   verdict: Verdict | null;
   nearest: string | null;
-  /** What the product did beside it, or why it was not there. */
+  /** What the product running alongside did, or why it didn't run. */
   beside: string;
-  /** Seconds, all in all. */
+  /** The total duration. */
   seconds: number;
   /** One-minute load average at its end, over the number of CPUs: above 1 the machine was busy with other things. */
   load: number;

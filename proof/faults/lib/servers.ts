@@ -1,4 +1,4 @@
-/** MongoDB and RabbitMQ of a run: own ports, own data below the system's temporary directory; made to be broken. */
+/** A run's MongoDB and RabbitMQ for fault injection, with their own ports and a temporary data directory. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -36,16 +36,16 @@ export interface FaultServers {
     readonly managementUrl: string;
     control(...args: string[]): Promise<string>;
   };
-  /** Ends both and deletes their data, unless it shall be kept. */
+  /** Stops both servers and deletes their data, unless `keep` is set. */
   stop(keep?: boolean): Promise<void>;
 }
 
 export const BIN_DIR = join(ROOT, ".data", "bin");
 const PORTS = { mongo: 28_117, amqp: 6_672 };
-/** How old a figure may be when it is sampled; the default is 5 s. The samples themselves are 5 s apart all the same. */
+/** Refreshes statistics more often than the default of 5 s. The samples themselves remain 5 s apart. */
 const RABBIT_SETTINGS = ["collect_statistics_interval = 500"];
 
-/** Worlds are made on them from now on. */
+/** Starts the servers and makes them the default for new worlds. */
 export async function startFaultServers(): Promise<FaultServers> {
   const dataDir = mkdtempSync(join(tmpdir(), "residents-faults-"));
   const started = await Promise.allSettled([
@@ -80,7 +80,7 @@ async function breakableMongo(
     forTests: true,
   });
   const { url } = server;
-  // Stays that of the dead one until the next start.
+  // After a kill, this keeps the dead process's id until the next start.
   let pid = server.pid as number;
   const port = Number(new URL(url).port);
   return {
@@ -122,7 +122,7 @@ async function breakableRabbit(dataDir: string): Promise<RabbitOf> {
       return pid;
     },
     kill: async () => {
-      // The Erlang VM leads the group of its helpers; epmd is not in it, and stays.
+      // Kills the Erlang VM's process group, including its helpers. epmd is not in it and survives.
       signal(-pid, "SIGKILL");
       await waitFor(() => !isAlive(pid), {
         deadlineMs: 10_000,

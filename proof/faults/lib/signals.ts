@@ -1,8 +1,8 @@
-/** Sends a signal to a process (negative: to its group); says nothing when it is gone. */
+/** Signals a process, or its group if `pid` is negative. A missing process is ignored. */
 export function signal(pid: number, name: NodeJS.Signals): void {
   try {
     process.kill(pid, name);
   } catch {
-    // Gone already.
+    // The process has already exited.
   }
 }

@@ -8,7 +8,7 @@ import { effectsOf } from "./effects.ts";
 
 export type DatabaseOf = (service: string) => Db;
 
-/** Replays' rows among them. Fence rows of the relay's own database are no facts. */
+/** Reads all outbox rows, including replays. The relay's fence rows are not events and are skipped. */
 export async function readRows(
   database: DatabaseOf,
   contracts: readonly Contract[],
@@ -107,7 +107,7 @@ const episodesOf = ({ eventId, failures }: Document) =>
     }),
   );
 
-/** Rows that a consumer is owed and that neither its inbox nor its dead letters have, so far. */
+/** Counts the rows destined for a consumer that are in neither its inbox nor its dead letters yet. */
 export const openFor = (
   { name, patterns, inbox, letters }: ConsumerFacts,
   rows: readonly RowFacts[],

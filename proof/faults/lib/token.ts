@@ -1,4 +1,4 @@
-/** I5 from outside: a change stream that resumes after the saved token has to show every row that is unpublished. */
+/** Checks I5 externally: a change stream resumed from the saved token must show every unpublished row. */
 import type {
   ChangeStreamInsertDocument,
   MongoClient,
@@ -19,9 +19,9 @@ export async function tokenFindings(
   const lease = await database("relay")
     .collection<{ _id: string; token?: ResumeToken }>("leases")
     .findOne({});
-  // Nothing saved: the next holder sweeps everything.
+  // Without a saved token, the next lease holder sweeps everything.
   if (!lease?.token) return [];
-  // Read after the token: what is unpublished now was so when the token was saved.
+  // Rows are read after the token, so any that is unpublished now was not published when the token was saved.
   const ids = await unpublishedOf(database, contracts);
   const seen = await insertedAfter(
     client,
@@ -46,7 +46,7 @@ async function unpublishedOf(
 ): Promise<string[]> {
   const found = await Promise.all(
     contracts.map(({ service }) =>
-      // The others are left to the sweep, whatever the token says.
+      // Rows with `waits` are left to the sweep, regardless of the token.
       unpublished(database(service), { waits: { $exists: false } }),
     ),
   );
@@ -76,7 +76,7 @@ async function insertedAfter(
     while (wanted.some((id) => !seen.has(id))) {
       const change = await stream.tryNext();
       if (change && isRowOf(databases, change)) seen.add(change.documentKey._id);
-      // An empty answer says little: on a busy server the oplog is not read to its end yet. Under load none is empty.
+      // Stop by cluster time, not on an empty batch: a busy server may return one early, and under load none is empty.
       if (
         change
           ? isPast(change, operationTime)
@@ -94,7 +94,7 @@ async function insertedAfter(
 
 const READ_MS = 30_000;
 
-/** Those of one transaction share their time: only a later one says that all of them were seen. */
+/** A transaction's changes share a cluster time, so only a later time proves that all were seen. */
 function isPast({ clusterTime }: ChangeStreamInsertDocument, time: Timestamp): boolean {
   return clusterTime?.greaterThan(time) ?? false;
 }

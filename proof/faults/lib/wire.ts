@@ -1,4 +1,4 @@
-/** A queue beside the consumers' own, bound to everything: what has really been on the wire, and how often. */
+/** A wire tap: an extra queue bound to all events, which counts how often each was really published. */
 import amqp from "amqplib";
 import { EVENTS_EXCHANGE } from "../../../mixins/amqp/names.ts";
 

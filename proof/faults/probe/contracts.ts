@@ -18,7 +18,7 @@ import { relay } from "../../../services/relay/contract.ts";
 import { consumerContract, probeFields } from "../../world/probe-domain.ts";
 
 const fields = {
-  /** Its `n` is unique in a run: it finds the row of a write whose answer was lost. */
+  /** `n` is unique within a run, and identifies the row of a write whose response was lost. */
   ...probeFields,
   mode: Type.Optional(oneOf("ok", "throw", "exit", "loop", "memory", "wait")),
   /** The consumer that the mode is for; default: both. */

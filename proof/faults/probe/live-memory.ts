@@ -1,4 +1,4 @@
-/** Answers the runner's question for what this process holds, once all garbage is collected. */
+/** Reports this process's live memory to the runner, after a full garbage collection. */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 

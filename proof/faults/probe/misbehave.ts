@@ -1,4 +1,4 @@
-/** Does to this process what a poisonous event asks for. */
+/** Makes this process fail in the way that a poison message specifies. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { FaultPayload } from "./contracts.ts";
 
@@ -11,7 +11,7 @@ export async function misbehave(
   consumer: string,
 ): Promise<void> {
   if (only !== undefined && only !== consumer) return;
-  // The mistake has been mended: what is sent again gets through.
+  // Simulates a fixed bug, so that replays succeed.
   if (process.env.PROBE_MENDED) return;
   if (mode === "throw") throw new PoisonError("told to throw");
   if (mode === "exit") process.exit(13);

@@ -1,6 +1,6 @@
 /**
- * A process of the fault suite: the services that SERVICES names, product's or probes', with the very broker options
- * of the product. FAULT_DOMAIN: whose contracts there are (domains.ts).
+ * A fault suite process. It runs the product or probe services in SERVICES with the product's broker options.
+ * FAULT_DOMAIN selects the contracts (domains.ts).
  */
 import { flushCompileCache } from "node:module";
 import { ServiceBroker, type ServiceSchema } from "moleculer";
@@ -14,7 +14,7 @@ import { contractsOf, type Domain } from "./domains.ts";
 import { answerForMemory } from "./live-memory.ts";
 import { probeServices } from "./services.ts";
 
-// The runner is gone: nobody would stop us any more.
+// Exit with the runner, so that no orphan process remains.
 process.on("disconnect", () => process.exit(1));
 
 answerForMemory();
@@ -32,10 +32,10 @@ for (const name of env.SERVICES) {
 }
 await broker.start();
 process.send?.("ready");
-// At once: most of these processes do not live to write it at their end.
+// Flush now, since most of these processes are killed before they could do so on exit.
 flushCompileCache();
 
-/** Two consumers in one database: what an inbox key has to tell apart. */
+/** Puts consumers in one database, to test that inbox keys distinguish them. */
 function shareDatabase(services: readonly string[]): void {
   const { backbone } = broker;
   const { database: own, transactionOptions } = backbone;

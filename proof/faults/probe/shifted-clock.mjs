@@ -1,4 +1,4 @@
-/** `--import` of a process whose clock is wrong: CLOCK_SHIFT_MS from the start, an hour back at each SIGUSR2. */
+/** Preload with `--import` to skew a process's clock by CLOCK_SHIFT_MS. Each SIGUSR2 sets it back an hour. */
 const RealDate = Date;
 let shift = Number(process.env.CLOCK_SHIFT_MS ?? 0);
 

@@ -1,11 +1,11 @@
-/** The relay dies between any two of its steps; the next one goes on where the checkpoint and the marks say. */
+/** The relay is killed between each pair of steps; its successor resumes from the checkpoint and the marks. */
 import type { CrashPoint } from "../../../mixins/kit/crash-point.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const WINDOW = 50;
-/** Passages before the death: in the middle of a window; marks come in batches. */
+/** Each crash point with the pass on which to crash: mid-window, or the first pass for marks, which are batched. */
 const DEATHS: readonly [CrashPoint, number][] = [
   ["relay.before-publish", 20],
   ["relay.after-confirm", 30],
@@ -30,7 +30,7 @@ export default scenario({
     });
     const healedMs = performance.now() - since;
     const duplicates = await wire.duplicates();
-    // Unconfirmed ones, and confirmed ones without a mark.
+    // Each crash may duplicate a window of unconfirmed rows and a window of confirmed but unmarked ones.
     lab.promise("wire duplicates of four deaths", duplicates, "messages", {
       atMost: DEATHS.length * 2 * WINDOW,
     });

@@ -1,4 +1,4 @@
-/** A service dies inside its transaction, and after the commit before anyone has the answer: the key tells. */
+/** A service is killed inside its transaction, and between commit and response. The idempotency key makes retries safe. */
 import { type Answer, allServices, Rest } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
@@ -54,7 +54,7 @@ async function killAt(
 ) {
   await node.stop();
   await node.start(point);
-  // A node hears of another one's services up to a second after they have started: until then it answers 503.
+  // Service discovery takes up to a second; until then the gateway responds with 503.
   const cut = await waitFor(
     async () => {
       const answer = await post(point);

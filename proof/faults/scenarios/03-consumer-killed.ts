@@ -1,4 +1,4 @@
-/** A consumer dies in the middle of its work, and between commit and ack: another one has it a second later. */
+/** A consumer is killed mid-handler, and between commit and ack. Another one takes over within a second. */
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
@@ -23,7 +23,7 @@ export default scenario({
   },
 });
 
-/** @returns milliseconds from the death to the end of everything that was written before it */
+/** @returns milliseconds from the crash until all earlier events were handled */
 async function killAt(lab: Lab, point: string): Promise<number> {
   const victim = await lab.start(point, { services: ["alpha", "beta"], crashAt: point });
   for (let transactions = 0; transactions < 10; transactions++)

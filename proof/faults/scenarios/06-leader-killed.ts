@@ -31,7 +31,7 @@ export default scenario({
     const leader = await cluster.leaderOf(lab.vhost, "alpha.q");
     const killedAt = Date.now();
     await leader.kill();
-    // As long as a transporter that does not come back would need to end its process.
+    // Wait long enough for a transporter that fails to reconnect to exit its process.
     await delay(WATCH_MS);
     await load.stop();
     onlyStatuses(lab.rest.answers, [201]);

@@ -9,7 +9,7 @@ import {
 } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
-/** Longer than a heartbeat needs to find it out. */
+/** Long enough for heartbeats to detect the hang. */
 const HANG_MS = 14_000;
 
 export default scenario({

@@ -15,7 +15,10 @@ import { scenario } from "../lib/scenario.ts";
 import { BIN_DIR } from "../lib/servers.ts";
 
 const WATCH_MS = 25_000;
-/** The default, not the lab's: while a member hangs, a majority answers no faster than heartbeats come, every 2 s. */
+/**
+ * The default lease instead of the lab's short one: while a member hangs, majority acknowledgements follow the 2 s
+ * heartbeat.
+ */
 const LEASE_MS = 5_000;
 let set: MongoSet;
 

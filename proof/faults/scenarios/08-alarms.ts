@@ -1,4 +1,4 @@
-/** Memory alarm, then disk alarm: the broker takes nothing from publishers for a minute. */
+/** A memory alarm, then a disk alarm: the broker blocks publishers for a minute. */
 import { setTimeout as delay } from "node:timers/promises";
 import { unpublished as unpublishedIn } from "../../world/outbox.ts";
 import { waitFor } from "../../world/waits.ts";
@@ -16,7 +16,7 @@ import { EFFECTS, type EffectDoc } from "../probe/documents.ts";
 
 const ALARM_MS = 30_000;
 const BACKLOG = 600;
-/** What the relay holds at most: published and not confirmed, read ahead, and a batch of the change stream. */
+/** The most rows that the relay buffers: unconfirmed ones, its read-ahead, and one change stream batch. */
 const FULL = 3_000;
 /** More than the free space of any disk: the alarm comes at once. */
 const ALL_SPACE = "100000GB";
@@ -40,7 +40,7 @@ export default scenario({
       await rabbit.control("set_vm_memory_high_watermark", "0");
       const memoryAlarm = delay(ALARM_MS);
       await lab.facts.writeMany(FULL);
-      // Consumers in a process that publishes as well have to go on: they are what ends a real alarm.
+      // Consumers must keep running in a process that also publishes, because consuming is what clears a real alarm.
       await waitFor(() => areConsumed(lab, older), {
         deadlineMs: ALARM_MS,
         message: "the backlog to be consumed during the alarm",
@@ -77,7 +77,7 @@ export default scenario({
   },
 });
 
-/** Published, and slow to consume: most of it is still in the queue when the alarm comes. @returns their ids */
+/** Publishes slow events, most of which are still queued when the alarm starts. @returns their ids */
 async function backlog(lab: Lab): Promise<string[]> {
   const ids: string[] = [];
   while (ids.length < BACKLOG)
@@ -90,7 +90,7 @@ async function backlog(lab: Lab): Promise<string[]> {
   return ids;
 }
 
-/** By both. */
+/** Whether both alpha and beta have handled these events. */
 async function areConsumed(lab: Lab, ids: readonly string[]): Promise<boolean> {
   const counts = await Promise.all(
     ["alpha", "beta"].map((name) =>

@@ -1,4 +1,4 @@
-/** What a network does to a link: to the events', the transporter's and MongoDB's, each of another process. */
+/** Network faults on the event, transporter and MongoDB connections, each in a different process. */
 import { setTimeout as delay } from "node:timers/promises";
 import { TcpProxy } from "../../world/proxy.ts";
 import { waitFor } from "../../world/waits.ts";
@@ -14,14 +14,14 @@ interface Link {
   name: string;
   proxy: TcpProxy;
   node: FaultNode;
-  /** Works again, by something that has happened since then (performance.now(), Date.now()). */
+  /** Whether the link has worked since the given time, passed as performance.now() and Date.now(). */
   isWell: (since: number, date: number) => Promise<boolean>;
 }
 
 interface Fault {
   name: string;
   begin: (proxy: TcpProxy) => void;
-  /** How long it lasts; healing is measured from its end. 0: over at once. */
+  /** The fault's duration, or 0 if instantaneous. Recovery is measured from its end. */
   lastsMs: number;
 }
 
@@ -47,7 +47,7 @@ export default scenario({
   fault:
     "200 ms latency, 64 kB/s, reset, black hole, half-open on each link (events, transporter, MongoDB)",
   deadlineMs: 240_000,
-  // The proxies stay until the lab closes: its processes are checked at work.
+  // The proxies stay open until the lab closes, because the processes keep running during the check.
   own: async () => ({
     stop: async () => void (await Promise.all(proxies.map((proxy) => proxy.close()))),
   }),
@@ -100,7 +100,7 @@ async function openLinks(lab: Lab): Promise<Link[]> {
     TcpProxy.to(MONGO_URL, 27017),
   ]);
   proxies.push(events, transporter, mongo);
-  // The set would tell the driver its own address, past the proxy.
+  // Replica set discovery would give the driver the real address and bypass the proxy.
   const direct = new URL(mongo.through(MONGO_URL));
   direct.search = "?directConnection=true";
   const [onEvents, onTransporter, onMongo] = await Promise.all([

@@ -1,11 +1,11 @@
-/** The saved resume token is of no use, and the live stream ends with errors that no token survives. */
+/** The saved resume token is corrupt, and the live change stream fails with non-resumable errors. */
 import { withFailCommand } from "../../world/fail-point.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
 import type { Lab } from "../lib/lab.ts";
 import { allPublished } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
-/** ChangeStreamHistoryLost: fell out of the oplog. ChangeStreamFatalError: what the server says after an invalidate. */
+/** ChangeStreamHistoryLost (the token has left the oplog) and ChangeStreamFatalError (sent after an invalidate). */
 const ERRORS = [286, 280] as const;
 
 export default scenario({
@@ -16,7 +16,7 @@ export default scenario({
   nearest:
     "an invalidate event can't be made: a stream over the whole deployment gets none. Error 280, that a stream ends with after one, is made by failCommand, as 286 is",
   async run(lab) {
-    // Each end of a stream is counted by its line: at this level no line is held back.
+    // Stream failures are counted from log lines, none of which is suppressed at debug level.
     const relay = await lab.start("relay", {
       services: ["relay"],
       env: { LOG_LEVEL: "debug" },

@@ -1,4 +1,7 @@
-/** One event a hundred times, at once, to three processes: one effect for each consumer, also in one database. */
+/**
+ * Each event is delivered 100 times concurrently to three processes. Each consumer has one effect, even in a shared
+ * database.
+ */
 import { messageOf } from "../../../mixins/amqp/message.ts";
 import { OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
 import { waitFor } from "../../world/waits.ts";

@@ -1,9 +1,9 @@
-/** Poisonous events that no catch can stop: one loops for ever, one takes all memory. */
+/** Poison messages that no `catch` can handle: an infinite loop and memory exhaustion. */
 import type { Lab } from "../lib/lab.ts";
 import { deadLetterOf, slowestNeighbour } from "../lib/poison.ts";
 import { scenario } from "../lib/scenario.ts";
 
-/** The product's limit is 20 (and was seen by `poison`): each death takes seconds here. */
+/** Lower than the product's limit of 20 (covered by `poison`), because each crash takes seconds here. */
 const DELIVERY_LIMIT = 7;
 const LOOP_MS = 2_000;
 

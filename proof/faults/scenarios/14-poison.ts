@@ -1,4 +1,4 @@
-/** Poisonous events: one throws each time, one ends the process each time. Their neighbours flow all the while. */
+/** Poison messages: one always throws, and one always exits the process. Other events keep flowing. */
 import { MAX_ATTEMPTS } from "../../../mixins/consumer/policy.ts";
 import {
   ATTEMPTS,
@@ -8,7 +8,7 @@ import type { Lab } from "../lib/lab.ts";
 import { deadLetterOf, slowestNeighbour } from "../lib/poison.ts";
 import { scenario } from "../lib/scenario.ts";
 
-/** Seconds between the attempts: at once, then by the retry queues. */
+/** Seconds between attempts: one immediate retry, then the delays of the retry queues. */
 const PAUSES = [0, 1, 2, 4, 8];
 
 export default scenario({
@@ -24,7 +24,7 @@ export default scenario({
       names.map((name) => lab.start(name, { services: ["alpha"], restart: true })),
     );
     const load = lab.load(10, () => lab.facts.write());
-    // One after the other: the pauses are those of a service that has a process to make the next attempt.
+    // Sent one at a time, because retry delays can only be measured while a process is alive to retry.
     const throwing = (await lab.facts.write({ mode: "throw", only: "alpha" })) ?? "";
     const thrown = await deadLetterOf(lab, throwing, 90_000);
     const leaving = (await lab.facts.write({ mode: "exit", only: "alpha" })) ?? "";

@@ -1,4 +1,4 @@
-/** Bodies that no handler may ever see go to the dead letters at once; the process stays, and so do its neighbours. */
+/** Malformed messages are dead-lettered at once, without reaching a handler or affecting the process or other messages. */
 import { MAX_BODY_BYTES } from "../../../mixins/amqp/envelope.ts";
 import {
   DEAD_LETTERS,

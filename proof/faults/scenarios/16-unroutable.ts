@@ -1,4 +1,4 @@
-/** No queue wants an event; then the exchange is gone. Nothing counts as published that reached nobody. */
+/** An event has no binding; then the exchange is deleted. An event that reached no queue must not count as published. */
 import { setTimeout as delay } from "node:timers/promises";
 import { EVENTS_EXCHANGE } from "../../../mixins/amqp/names.ts";
 import { waitFor } from "../../world/waits.ts";
@@ -66,7 +66,7 @@ async function unbind(lab: Lab): Promise<void> {
   }
 }
 
-/** By hand, as an operator would. */
+/** Restores the bindings manually, as an operator would. */
 async function bind(lab: Lab): Promise<void> {
   await Promise.all(
     Object.entries(QUEUES).map(([queue, routing_key]) =>

@@ -1,4 +1,4 @@
-/** Too large or too deep is refused where it is written: nothing of it reaches an outbox or the broker. */
+/** Oversized or too deeply nested input is rejected on write, and never reaches an outbox or the broker. */
 import { scenario } from "../lib/scenario.ts";
 
 export default scenario({
@@ -30,5 +30,5 @@ export default scenario({
   },
 });
 
-/** As text: JSON.stringify gives up earlier. */
+/** Built as text, because JSON.stringify fails at this depth. */
 const nested = (depth: number): string => `${'{"a":'.repeat(depth)}1${"}".repeat(depth)}`;

@@ -58,7 +58,7 @@ export default scenario({
   },
 });
 
-/** One after the other, each through another process. @returns eventIds in the order of their commits */
+/** Writes sequentially, alternating between processes. @returns eventIds in commit order */
 async function alternate(lab: Lab, nodes: readonly FaultNode[]): Promise<string[]> {
   const ids: string[] = [];
   for (let n = 0; n < 40; n++) {
@@ -82,7 +82,7 @@ async function holder(lab: Lab): Promise<{ name: string; epoch: number }> {
   return { name, epoch: lease?.epoch ?? 0 };
 }
 
-/** Pure. How many of these came before their predecessor, by the first copy of each. */
+/** Counts the events whose first copy arrived before their predecessor's. Pure. */
 function disorder(written: readonly string[], arrived: readonly string[]): number {
   const place = new Map(arrived.map((id, index) => [id, index]));
   return written.filter(

@@ -45,7 +45,7 @@ export default scenario({
     const ask: Ask = (action, params, by = "ann") =>
       broker.call(`ops.${action}`, params, { meta: { actor: operator(by) } });
 
-    // The node of ops hears of the mended one up to a second later.
+    // The ops node takes up to a second to discover the fixed consumer.
     await waitFor(
       () =>
         ask("showDeadLetter", { id: both }).then(
@@ -62,7 +62,7 @@ export default scenario({
     await ask("restoreDeadLetter", { id: restored });
     await ask("replayDeadLetter", { id: restored }, "bob");
     if (!(await lab.quiet(20_000))) throw new Error("The replays had no end after 20 s.");
-    // Every look settles what has been handled.
+    // Reading a dead letter resolves it if its event has been handled.
     const shown = await Promise.all(
       letters.map(({ _id: id }) => ask("showDeadLetter", { id })),
     );
@@ -76,7 +76,7 @@ export default scenario({
   },
 });
 
-/** As the operators' shell does: a node without services. */
+/** Joins the cluster as a node without services, like the operators' shell. */
 async function join(lab: Lab): Promise<ServiceBroker> {
   const broker = await lab.operator();
   await broker.waitForServices(["ops", "alpha"], 20_000);

@@ -1,4 +1,7 @@
-/** Three relays; the holder is stopped for a while and woken: another one has taken over, the old one may write nothing. */
+/**
+ * Of three relays, the lease holder is suspended and later resumed. Another takes over, and the old one must write
+ * nothing.
+ */
 import { RECEIPTS } from "../../../mixins/outbox/receipts.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";

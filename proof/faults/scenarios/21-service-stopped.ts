@@ -1,4 +1,4 @@
-/** One service is away and its queue grows; nobody else notices, and it drains the queue alone when it is back. */
+/** One service is down and its queue grows. The others are unaffected, and it drains the backlog when it returns. */
 import { waitFor } from "../../world/waits.ts";
 import { BULK_DOMAIN, drained, fill } from "../lib/bulk.ts";
 import type { Lab } from "../lib/lab.ts";
@@ -6,7 +6,7 @@ import { effectTimes } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const BACKLOG = 200_000;
-/** Facts of the others by which their rate is measured. */
+/** The number of events used to measure the other services' throughput. */
 const SAMPLE = 3_000;
 
 export default scenario({
@@ -18,7 +18,7 @@ export default scenario({
   deadlineMs: 600_000,
   async run(lab) {
     await lab.start("others", { services: ["relay", "probe", "alpha", "beta"] });
-    // The first one warms up.
+    // The first measurement is a warm-up.
     await rateOfOthers(lab);
     const before = await rateOfOthers(lab);
     await fill(lab, BACKLOG);
@@ -43,7 +43,7 @@ export default scenario({
   },
 });
 
-/** Facts a second, from the first write to the last effect. */
+/** Events per second, from the first write to the last effect. */
 async function rateOfOthers(lab: Lab): Promise<number> {
   const had = (await effectTimes(lab, "beta")).length;
   const since = performance.now();

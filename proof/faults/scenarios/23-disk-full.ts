@@ -1,4 +1,4 @@
-/** No room any more: first at the broker, which then takes nothing, afterwards at MongoDB, which refuses every write. */
+/** A full disk: first at the broker, which blocks publishers, then at MongoDB, which rejects all writes. */
 import { setTimeout as delay } from "node:timers/promises";
 import { withFailCommand } from "../../world/fail-point.ts";
 import { waitFor } from "../../world/waits.ts";
@@ -42,7 +42,7 @@ export default scenario({
     const mongo = await answersWhile(lab, () => mongoFull(lab));
     await load.stop();
     onlyStatuses(broker.answers, [201]);
-    // What had begun before it was full has still been taken.
+    // Writes that began before the disk was full may still succeed.
     onlyStatuses(mongo.answers, [201, 503]);
     const refused = mongo.answers.filter(({ status }) => status === 503).length;
     lab.promise("refused by MongoDB", refused / mongo.answers.length, "of the writes", {
@@ -64,7 +64,10 @@ export default scenario({
   },
 });
 
-/** @returns answers to what was asked during the fault, and the time from its end until writes are taken and published */
+/**
+ * @returns the responses to requests sent during the fault, and the time from its end until writes are accepted and
+ * published
+ */
 async function answersWhile(
   lab: Lab,
   fault: () => Promise<void>,
@@ -89,7 +92,7 @@ async function brokerFull(lab: Lab): Promise<void> {
   }
 }
 
-/** For every command of the process: appName is its nodeID. */
+/** Fails all write commands of the process, whose appName is its nodeID. */
 const mongoFull = (lab: Lab): Promise<void> =>
   withFailCommand(
     lab.client,

@@ -1,4 +1,4 @@
-/** A new release, node by node, under load: its event has a version that the nodes of the old release do not know. */
+/** A rolling upgrade under load. The new release publishes an event version that old nodes don't know. */
 import { request } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
@@ -11,10 +11,10 @@ import { HAPPENED } from "../probe/contracts.ts";
 
 const NAMES = ["a", "b", "c"];
 const PER_SECOND = 50;
-/** The balancer looks four times a second, and waits so long for an answer, milliseconds. */
+/** The interval and timeout of the load balancer's health checks. */
 const LOOK_MS = 250;
 const ANSWER_MS = 2_000;
-/** Longer than the balancer may need to notice. */
+/** The drain notice outlasts the time that the load balancer needs to detect it. */
 const NOTICE = { DRAIN_NOTICE_MS: String(ANSWER_MS + 4 * LOOK_MS) };
 const OPERATOR = {
   userId: "ann",
@@ -70,8 +70,8 @@ export default scenario({
 });
 
 /**
- * Asks who is ready and takes turns among them; whoever refuses a connection is passed over. Whose answer is late stays
- * what it was: on a machine that is busy with the start of another one, that may be all of them.
+ * A round-robin load balancer with readiness checks; a node that refuses a connection is skipped. A timed-out check
+ * leaves the node's state unchanged, since all may time out while the machine is busy starting another node.
  */
 class Balancer {
   #nodes: FaultNode[];
@@ -92,7 +92,7 @@ class Balancer {
     clearInterval(this.#timer);
   }
 
-  /** In the order in which they are tried. */
+  /** The ready nodes, in the order to try them. */
   next(): FaultNode[] {
     const ready = this.#nodes.filter((node) => this.#ready.has(node));
     const start = this.#turn++ % Math.max(1, ready.length);
@@ -108,7 +108,7 @@ class Balancer {
   }
 }
 
-/** Status 0: an answer that did not come or did not end; `body` says why. */
+/** Status 0 means a missing or incomplete response; `body` then has the reason. */
 interface Answer {
   status: number;
   body: string;
@@ -138,7 +138,7 @@ async function write(lab: Lab, balancer: Balancer): Promise<Answer> {
   return { status: 0, body: "nobody was ready" };
 }
 
-/** A connection of its own. `refused`: nobody listens, so nothing has been sent. */
+/** Posts on a new connection. `refused`: the connection was refused, so nothing was sent. */
 function post(
   url: string,
   body: string,
@@ -163,7 +163,7 @@ function post(
   });
 }
 
-/** What old consumers could not read: an operator sends it again after the upgrade. @returns how many */
+/** Replays the events that old consumers couldn't read, as an operator would after the upgrade. @returns how many */
 async function replayKept(lab: Lab): Promise<number> {
   await lab.quiet(30_000);
   const others = (await deadLetterCodes(lab)).filter(
@@ -205,7 +205,7 @@ async function replayAll(
   return replayed;
 }
 
-/** Another copy on the wire has reached a new consumer: nothing is left to be replayed. */
+/** A duplicate may have reached an upgraded consumer, which leaves nothing to replay. */
 function unlessResolved(error: { data?: { status?: string } }): 0 {
   if (error.data?.status === "resolved") return 0;
   throw error;

@@ -1,4 +1,4 @@
-/** Moleculer's transporter: a channel closed while its connection stands, a node killed, the broker restarted. */
+/** Faults of Moleculer's transporter: a channel closes on an open connection, a node is killed, the broker restarts. */
 import { setTimeout as delay } from "node:timers/promises";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
@@ -50,7 +50,7 @@ export default scenario({
   },
 });
 
-/** Its heartbeat has no exchange any more: 404, which closes the channel and not the connection. */
+/** Deletes the heartbeat exchange. The resulting 404 closes the channel but not the connection. */
 async function channelClosed(lab: Lab, front: FaultNode): Promise<number> {
   await lab.management(
     "DELETE",
@@ -103,7 +103,7 @@ async function brokerRestarted(lab: Lab, front: FaultNode): Promise<number> {
   return performance.now() - since;
 }
 
-/** Ten in a row, so that every node has had its turn. */
+/** Requires ten successful writes in a row, so that every node is covered. */
 async function works(lab: Lab, front: FaultNode): Promise<boolean> {
   for (let n = 0; n < 10; n++) {
     const { status } = await lab.rest.write(front.url);

@@ -1,4 +1,4 @@
-/** A minute without both. */
+/** A minute without MongoDB and RabbitMQ. */
 import { outage } from "../lib/outage.ts";
 import { scenario } from "../lib/scenario.ts";
 

@@ -1,4 +1,4 @@
-/** A minute without MongoDB: writes are refused for now, and say so. */
+/** A minute without MongoDB: writes get 503 with Retry-After. */
 import { outage } from "../lib/outage.ts";
 import { scenario } from "../lib/scenario.ts";
 

@@ -1,4 +1,4 @@
-/** A start while both servers are down waits for them, and is there when they are. */
+/** A node started while both servers are down waits for them, then becomes ready. */
 import { setTimeout as delay } from "node:timers/promises";
 import { ALL } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";

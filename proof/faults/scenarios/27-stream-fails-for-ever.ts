@@ -1,4 +1,4 @@
-/** The change stream ends wherever it is opened; and a document ends it each time it is read. The sweep goes on alone. */
+/** The change stream fails at every position; then one document breaks it on every read. The sweep keeps publishing. */
 import { randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { withFailCommand } from "../../world/fail-point.ts";
@@ -8,7 +8,7 @@ import { effectTimes, longestGap, noDeadLetters } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const FAILS_MS = 20_000;
-/** UnknownError: on no list of codes. */
+/** UnknownError, a code that gets no special handling. */
 const UNKNOWN = 8;
 
 export default scenario({
@@ -46,7 +46,7 @@ export default scenario({
   },
 });
 
-/** Looks like a row, and its change event is larger than MongoDB's 16 MiB + 16 KiB. */
+/** Inserts a document that resembles an outbox row, and whose change event exceeds MongoDB's 16 MiB + 16 KiB. */
 async function insertOversized(lab: Lab): Promise<void> {
   const looks = { meta: {}, eventId: "", body: "" };
   await lab.client

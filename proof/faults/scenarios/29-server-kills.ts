@@ -84,7 +84,7 @@ function run(): NonNullable<ReturnType<Started["run"]>> {
   return now;
 }
 
-/** By turns; whoever is dead at its turn leaves it to the next one. */
+/** Kills the victims in rotation, skipping any that is already dead. */
 async function kill(turn: number): Promise<void> {
   const living = (): [keyof typeof victims, number][] => {
     const { mongod, rabbitmq, nodes } = run().pids;
@@ -108,7 +108,7 @@ async function kill(turn: number): Promise<void> {
   });
 }
 
-/** The same addresses, with living servers behind them. */
+/** Checks that run.json has the same addresses as before, and lists every process. */
 function promiseTruth(lab: Lab, before: ReturnType<typeof run>): void {
   const after = run();
   const moved = (["url", "mongoUrl", "amqpUrl", "managementUrl"] as const).filter(

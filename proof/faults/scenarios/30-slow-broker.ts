@@ -1,4 +1,4 @@
-/** The broker is reached over a link of 64 kB/s, with a full window on it: slow is not away, nothing is sent again. */
+/** A full publish window crosses a 64 kB/s link. A slow broker must not be mistaken for a dead one and cause resends. */
 import { TcpProxy } from "../../world/proxy.ts";
 import { waitFor } from "../../world/waits.ts";
 import { scenario } from "../lib/scenario.ts";

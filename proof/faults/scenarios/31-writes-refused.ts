@@ -1,4 +1,7 @@
-/** MongoDB answers pings and reads, and refuses every write: an upgrade, a migration, a quota does so for hours. */
+/**
+ * MongoDB answers pings and reads but rejects all writes, as it may for hours during an upgrade or migration, or over
+ * quota.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import { waitFor } from "../../world/waits.ts";
 import { ALL, type Lab } from "../lib/lab.ts";
@@ -13,9 +16,9 @@ import { scenario } from "../lib/scenario.ts";
 
 const REFUSED_MS = 20_000;
 const LIMIT_S = 15;
-/** Bodies that no handler sees: dead letters that come while nothing can be archived. */
+/** The number of malformed messages, which are dead-lettered while archiving is impossible. */
 const BROKEN = 5;
-/** As RabbitMQ 4 has it, and lower: it drops what it has delivered oftener. */
+/** Mimics RabbitMQ 4's default limit with a lower value: a message delivered more often is dropped. */
 const DELIVERY_LIMIT = 3;
 
 export default scenario({
@@ -63,7 +66,7 @@ export default scenario({
   },
 });
 
-/** What MongoDB's own tools use; all databases but its own are meant. */
+/** Blocks writes to all non-system databases, with the command that MongoDB's own tools use. */
 const refuseWrites = (lab: Lab, global: boolean): Promise<unknown> =>
   lab.client.db("admin").command({ setUserWriteBlockMode: 1, global });
 

@@ -1,4 +1,4 @@
-/** The payment provider is down, slow, and answers 500 to what it has done; the product is killed meanwhile. */
+/** The payment provider is down, is slow, and returns 500 for requests it has executed. The product is killed meanwhile. */
 import { setTimeout as delay } from "node:timers/promises";
 import { CARD } from "../../world/paying.ts";
 import { waitFor } from "../../world/waits.ts";
@@ -55,7 +55,7 @@ export default scenario({
           await rest.ok(200, rest.as(olga).post(`/bookings/${id}/cancel`));
         await delay(1_000);
         sandbox.trouble = {};
-        /** The card is charged, its webhook taken in; the provider's answer finds nobody. */
+        /** The card is charged and its webhook stored; the product is then killed while it polls the provider. */
         const killedWhileAsking = async (): Promise<void> => {
           const last = await house.book(olga, court, 48 + BOOKINGS);
           const url = await till.confirm(olga, (await till.paymentOf(olga, last.id)).id);

@@ -1,4 +1,4 @@
-/** Webhooks come late, twice, in reverse, and forged ones among them. */
+/** Webhooks arrive late, twice and in reverse order, and some are forged. */
 import { Webhooks } from "../../../sandbox/webhooks.ts";
 import type { Body } from "../../world/product.ts";
 import { type House, inHouse } from "../lib/house.ts";
@@ -7,7 +7,7 @@ import { scenario } from "../lib/scenario.ts";
 const PAID = 8;
 const UNPAID = 4;
 
-/** Tells of payments that were never made, signed with another secret. @returns the statuses of the answers */
+/** Sends success webhooks for unpaid payments, signed with the wrong secret. @returns the response statuses */
 async function forge(
   { sandbox, till, olga }: House,
   unpaid: readonly Body[],

@@ -1,4 +1,4 @@
-/** Two hundred customers accept offers over the same hours of one provider, by three processes at once. */
+/** Two hundred offers for the same time slot of one provider are accepted concurrently, across three processes. */
 import { workTime } from "../../world/market.ts";
 import { inHouse } from "../lib/house.ts";
 import { scenario } from "../lib/scenario.ts";

@@ -1,4 +1,4 @@
-/** Both sides do at random what they may, thousands of times, by three processes at once. */
+/** Customer and provider perform thousands of random actions concurrently, across three processes. */
 import { line, workTime } from "../../world/market.ts";
 import type { Answer, Person, Rest } from "../../world/product.ts";
 import { randomOf } from "../lib/chaos-plan.ts";
@@ -8,9 +8,9 @@ import { scenario } from "../lib/scenario.ts";
 const STEPS = 2_000;
 const AT_ONCE = 24;
 const QUOTES = 40;
-/** Offers are for one of so many times, so that they get into each other's way. */
+/** Offers share this many time slots, so that they conflict. */
 const TIMES = 6;
-/** Some offers end while they are bargained over. */
+/** A short lifetime makes some offers expire during negotiation. */
 const SHORT_MS = 2_000;
 const MORE = ["gateway", "marketplace"];
 
@@ -74,7 +74,7 @@ export default scenario({
             step,
           );
         };
-        /** Another one takes its place. */
+        /** Withdraws a quote and replaces it with a new one. */
         const withdraw = async (rest: (person: Person) => Rest): Promise<Answer> => {
           const place = random(QUOTES);
           const answer = await rest(random(2) === 0 ? olga : pat).post(

@@ -29,7 +29,7 @@ export default scenario({
     }),
 });
 
-/** Each quote has offers for hours of its own: nothing but the time decides. */
+/** Races accepts and withdrawals against expiry. Each quote has its own time slot, so only timing decides. */
 async function atTheEnd(
   { market, olga, pat, on }: House,
   ids: readonly string[],
@@ -44,7 +44,7 @@ async function atTheEnd(
     return market.ok(200, on(index, pat).post(`/quotes/${id}/offers`, offer));
   });
   await Promise.all(offers);
-  // Within half a second before and after it.
+  // The requests are spread from half a second before expiry to half a second after.
   const answers = ids.flatMap((id, index) => {
     const at = expiresAt.getTime() - 500 + (1_000 * index) / ids.length;
     const act = async (
@@ -57,7 +57,7 @@ async function atTheEnd(
       const { status } = await on(index, person).post(`/quotes/${id}/${verb}`, body);
       return `${verb} ${status}`;
     };
-    // Accepts of one provider's hours take turns: they get a start, so that either side comes first now and then.
+    // Accepts for one provider are serialized, so they get a head start to let either side win sometimes.
     return [
       act(olga, "accept", { offerVersion: 2 }),
       act(pat, "withdraw", {}, 150 * (index % 4)),
@@ -82,7 +82,7 @@ async function atTheEnd(
   return `${ids.length} offers at their end: ${all.join(", ")}`;
 }
 
-/** Whoever was booked before keeps the job; of the others all money goes back. */
+/** Jobs booked before the suspension remain; the others are fully refunded. */
 async function suspendedMeanwhile(house: House): Promise<string> {
   const {
     till,

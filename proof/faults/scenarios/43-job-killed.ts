@@ -1,4 +1,4 @@
-/** The marketplace and billing die at every step of a job: the repeat, or the next process, ends it. */
+/** The marketplace and billing are killed at every step of a job. A retry or the restarted process completes the step. */
 import { line, workTime } from "../../world/market.ts";
 import type { Answer } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
@@ -6,14 +6,14 @@ import type { FaultNode } from "../lib/fault-node.ts";
 import { endWaiting, type House, inHouse } from "../lib/house.ts";
 import { scenario } from "../lib/scenario.ts";
 
-/** Where a process dies that was asked, and where one that consumes. */
+/** Crash points for handling a request (`asked`) and for consuming an event (`told`). */
 const PLACES = [
   { asked: "service.in-transaction", told: "consumer.mid-handler" },
   { asked: "service.after-commit", told: "consumer.before-ack" },
 ] as const;
 type Places = (typeof PLACES)[number];
 const PATIENCE_MS = 60_000;
-/** A service that has died never answers; whoever has asked it asks again. */
+/** A short timeout: a killed service never responds, so the caller has to retry. */
 const ANSWER_MS = 4_000;
 
 export default scenario({
@@ -49,7 +49,10 @@ export default scenario({
     ),
 });
 
-/** Armed, it dies at the first passage; whoever starts it again is its supervisor. @returns once it has died and works again */
+/**
+ * Restarts a node with a crash point that fires on the first pass.
+ * @returns a function that waits until it has crashed and its supervisor has restarted it
+ */
 async function dying(node: FaultNode, point: string): Promise<() => Promise<void>> {
   await node.stop();
   const before = node.exits.length;
@@ -68,7 +71,7 @@ async function dying(node: FaultNode, point: string): Promise<() => Promise<void
   };
 }
 
-/** Asked by the same key until there is an answer. */
+/** Retries a request, with the same idempotency key, until it succeeds. */
 async function insist(what: string, ask: () => Promise<Answer>): Promise<Answer["body"]> {
   let last: Answer | undefined;
   const told = () => `${what}: ${last?.status} ${JSON.stringify(last?.body)}`;
@@ -80,7 +83,7 @@ async function insist(what: string, ask: () => Promise<Answer>): Promise<Answer[
     .body;
 }
 
-/** A whole job, and a death at each step of it. @returns how many */
+/** Runs a whole job with a crash at each step. @returns the number of crashes */
 async function workThrough(house: House, { asked, told }: Places): Promise<number> {
   const { till, olga, pat, listing, others, on } = house;
   const [marketplace, billing] = others as [FaultNode, FaultNode];
@@ -136,7 +139,7 @@ async function workThrough(house: House, { asked, told }: Places): Promise<numbe
   return kills + 3;
 }
 
-/** Accepted, and then nobody comes back to it: the timer ends it. */
+/** Accepts a quote and abandons it, so that the timer has to cancel the job. */
 async function forgotten({
   market,
   olga,

@@ -1,4 +1,7 @@
-/** The drill of docs/backup.md: a backup under writes, all databases lost, restored, sent again; then one service alone. */
+/**
+ * The drill from docs/backup.md: back up under load, lose all databases, restore and republish; then restore single
+ * services.
+ */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { dropDatabases } from "../../world/databases.ts";
@@ -12,7 +15,7 @@ import { scenario } from "../lib/scenario.ts";
 const PER_SECOND = 20;
 const WRITING_MS = 3_000;
 const QUIET_MS = 90_000;
-/** They tell the others nothing: all that they know can be had again. */
+/** These services publish nothing, so all their state can be rebuilt from events. */
 const LISTENERS = ["search", "beta"];
 const HOUR_MS = 3_600_000;
 

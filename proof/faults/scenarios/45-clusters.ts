@@ -1,6 +1,6 @@
 /**
- * The whole product as it is deployed: two gateways behind a balancer, its services on four nodes, three brokers, three
- * mongods. One of each is killed while a ticket of the end-to-end tests goes its way, and others live there.
+ * The product as deployed: two gateways behind a load balancer, four service nodes, three brokers and three mongods.
+ * One of each is killed during the end-to-end ticket journey, while simulated users add load.
  */
 import { join } from "node:path";
 import { inspect } from "node:util";
@@ -90,7 +90,7 @@ async function startNodes(lab: Lab): Promise<{ gateway: FaultNode; domains: Faul
   const env = paidAt(await lab.openSandbox());
   const start = (name: string, services: readonly string[]): Promise<FaultNode> =>
     lab.start(name, { services, restart: true, env });
-  // One after the other: together they would take two processors for longer than each may need.
+  // Started sequentially: in parallel on two cores, they would exceed the startup timeout.
   await start("relay", ["relay"]);
   const domains = await start("domains-1", DOMAINS);
   await start("domains-2", DOMAINS);
@@ -105,7 +105,7 @@ async function startNodes(lab: Lab): Promise<{ gateway: FaultNode; domains: Faul
   return { gateway, domains };
 }
 
-/** Asks until it is answered, as a client should: what changes something by one key, so that it is done once. */
+/** Retries until it gets a definitive response, as a client should. Writes reuse one idempotency key. */
 class PatientRest extends Rest {
   override as({ token }: { token: string }): Rest {
     return new PatientRest(this.url, token);
