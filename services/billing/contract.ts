@@ -33,8 +33,7 @@ import {
 
 export const billing = defineContract({
   service: "billing",
-  summary:
-    "Money: what people pay for bookings, jobs and house fees, what goes back to them, and the ledger of it all.",
+  summary: "Payments for bookings, jobs and house fees, their refunds, and the ledger.",
   processing: {
     purpose:
       "What costs money is paid, invoiced and kept in the books, as the law wants it.",

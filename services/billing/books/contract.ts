@@ -20,7 +20,7 @@ export const bookSchemas = { Receipt: ReceiptSchema, Debtor: DebtorSchema };
 export const bookActions = {
   createReceipt: action({
     summary:
-      "Write down that an invoice was paid by hand: in cash, by cheque, by a transfer that no statement tells of",
+      "Record a payment manually: cash, a cheque, or a transfer that is in no imported statement",
     access: "manager",
     params: {
       id: Id,
@@ -30,7 +30,7 @@ export const bookActions = {
         Type.Integer({
           minimum: 1,
           maximum: MAX_AMOUNT,
-          description: "Minor units. Left out: all that is left to pay.",
+          description: "The amount in minor units. Defaults to the outstanding amount.",
         }),
       ),
       note: Type.Optional(Reason),
@@ -39,28 +39,28 @@ export const bookActions = {
     rest: { method: "POST", path: "/invoices/{id}/receipts", status: 201 },
   }),
   listReceipts: action({
-    summary: "What was paid by hand for an invoice",
+    summary: "The manually recorded payments of an invoice",
     access: "user",
     params: { id: Id, ...pagingParams },
     result: pageOf(ReceiptSchema),
     rest: { method: "GET", path: "/invoices/{id}/receipts" },
   }),
   reverseReceipt: action({
-    summary: "Take back what was written down by mistake, or did not stay",
+    summary: "Reverse a payment that was recorded by mistake or has bounced",
     access: "manager",
     params: { id: Id, reason: Reason },
     result: ReceiptSchema,
     rest: command("/receipts/{id}/reverse"),
   }),
   listDebtors: action({
-    summary: "Who owes a building how much, those who are late first",
+    summary: "A building's debtors and what they owe, overdue ones first",
     access: "manager",
     params: byId,
     result: Type.Object({ items: Type.Array(DebtorSchema) }),
     rest: { method: "GET", path: "/buildings/{id}/debtors" },
   }),
   buildingBalances: action({
-    summary: "What the accounts of a building come to, up to a day",
+    summary: "A building's account balances, up to a date",
     access: "manager",
     params: {
       id: Id,
@@ -71,7 +71,7 @@ export const bookActions = {
   }),
   exportJournal: action({
     summary:
-      "Every entry of a building's books between two days, for the accountant: at most 50,000 lines",
+      "Export a building's journal between two dates for the accountant: at most 50,000 lines",
     access: "manager",
     params: { id: Id, from: Day, to: Day, ...sheetParams },
     result: Type.Object({ csv: Type.String() }),

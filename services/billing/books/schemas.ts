@@ -24,23 +24,31 @@ export const ReceiptSchema = Type.Object({
   way: WaySchema,
   day: Day,
   note: nullable(Type.String()),
-  recordedBy: nullable(described(Id, "null: has deleted the account.")),
+  recordedBy: nullable(
+    described(Id, "The user who recorded it; null if they have deleted their account."),
+  ),
 });
 
 export const DebtorSchema = Type.Object({
   payerId: PayerId,
-  name: Type.String({ description: "As it stands on the newest of the invoices." }),
+  name: Type.String({ description: "The name on the newest of the invoices." }),
   address: Type.String(),
   currency: Currency,
   open: Type.Integer({ description: "Minor units that are still to be paid." }),
-  overdue: Type.Integer({ description: "Those of them that are late." }),
-  invoices: Type.Integer({ description: "So many invoices are open." }),
+  overdue: Type.Integer({
+    description: "The overdue part of the open amount, in minor units.",
+  }),
+  invoices: Type.Integer({ description: "The number of open invoices." }),
   oldestDueAt: nullable(Time),
-  reminders: Type.Integer({ description: "Most reminders that one of them has had." }),
+  reminders: Type.Integer({
+    description: "The highest number of reminders sent for one of the invoices.",
+  }),
 });
 
 export const AccountBalanceSchema = Type.Object({
-  account: Type.String({ description: "Those of persons are one: receivable, payable." }),
+  account: Type.String({
+    description: "Per-person accounts are grouped as receivable and payable.",
+  }),
   currency: Currency,
   balance: Type.Integer({ description: "Minor units; debits are positive." }),
 });

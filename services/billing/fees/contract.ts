@@ -38,12 +38,18 @@ export const feeEvents = {
     invoices: Type.Integer(),
     total: Amount,
     currency: Currency,
-    isIssued: Type.Boolean({ description: "Else they are drafts." }),
-    open: Type.Integer({ description: "Units with days that nobody is known for." }),
+    isIssued: Type.Boolean({
+      description: "Whether the invoices were issued; otherwise they are drafts.",
+    }),
+    open: Type.Integer({
+      description: "The number of units with days for which no payer is known.",
+    }),
   }),
   "charge_plan.blocked": event({
     ...ofPlan,
-    code: Type.String({ description: "As a client is told who asks for a preview." }),
+    code: Type.String({
+      description: "The error code that a preview of the plan would return.",
+    }),
   }),
 };
 
@@ -73,8 +79,7 @@ export const feeActions = {
     rest: { method: "GET", path: "/charge-plans/{id}" },
   }),
   updatePlan: action({
-    summary:
-      "Change a charge plan for the periods to come: its name, its amount, its last day",
+    summary: "Change a charge plan's name, amount or last day for future periods",
     access: "manager",
     params: { id: Id, ...PlanChangeSchema.properties },
     result: PlanSchema,
@@ -88,8 +93,7 @@ export const feeActions = {
     rest: { method: "GET", path: "/charge-plans/{id}/preview" },
   }),
   createRun: action({
-    summary:
-      "Draft the invoices of a period. A second run of it adds what is missing, and no invoice twice",
+    summary: "Draft the invoices of a period. Repeating it only adds missing invoices",
     access: "manager",
     params: forPeriod,
     result: RunSchema,
@@ -103,7 +107,7 @@ export const feeActions = {
     rest: { method: "GET", path: "/buildings/{id}/charge-runs" },
   }),
   getRun: action({
-    summary: "One run, and how far it is",
+    summary: "One run and its progress",
     access: "manager",
     params: byId,
     result: RunSchema,
@@ -111,7 +115,7 @@ export const feeActions = {
   }),
   issueRun: action({
     summary:
-      "Issue all drafts of a run. It goes on by itself, also after a crash; the run tells how far it is",
+      "Issue all drafts of a run in the background, resuming after a crash; the run shows the progress",
     access: "manager",
     params: byId,
     result: RunSchema,

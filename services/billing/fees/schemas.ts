@@ -22,12 +22,12 @@ const planFields = {
   name: line(120),
   basis: described(
     Basis,
-    "What the amount is about: each unit; all together, by their shares; one square metre.",
+    "What the amount applies to: each unit, the whole building (split by shares), or one square metre.",
   ),
   amount: Type.Integer({
     minimum: 1,
     maximum: MAX_AMOUNT,
-    description: "Minor units a period, tax included.",
+    description: "The amount per period in minor units, tax included.",
   }),
   taxRate: Type.Optional(TaxRate),
   taxCategory: Type.Optional(taxCategory),
@@ -45,7 +45,7 @@ const planFields = {
   automatic: Type.Optional(
     Type.Union([Automatic, Type.Null()], {
       description:
-        "What is done by itself on the first day of each period to come: drafts for the manager to look at, or invoices that are issued at once. null: nothing.",
+        "What happens automatically on the first day of each future period: invoices are drafted for review, or issued immediately. null: nothing.",
     }),
   ),
 };
@@ -83,11 +83,14 @@ const holderFields = {
   from: nullable(
     Type.String({
       format: "date",
-      description: "The first day to be paid. null: has always been there.",
+      description: "The first day charged; null if there is no start date.",
     }),
   ),
   to: nullable(
-    Type.String({ format: "date", description: "The last day to be paid. null: stays." }),
+    Type.String({
+      format: "date",
+      description: "The last day charged; null if there is no end date.",
+    }),
   ),
 };
 const Share = Type.Integer({
@@ -148,7 +151,7 @@ export const Period = Type.String({
 
 const OpenUnitSchema = Type.Object(
   { unitId: Id, unitName: Type.String(), days: Type.Integer() },
-  { description: "Days of a unit for which nobody is known who could be asked." },
+  { description: "A unit with days for which no payer is known." },
 );
 
 export const PreviewSchema = Type.Object({
@@ -176,7 +179,7 @@ export const RunSchema = Type.Object({
   buildingId: Id,
   period: Type.String(),
   status: RunStatusSchema,
-  drafts: Type.Integer({ description: "Invoices that are not issued yet." }),
-  issued: Type.Integer({ description: "Invoices that are." }),
+  drafts: Type.Integer({ description: "The number of invoices not yet issued." }),
+  issued: Type.Integer({ description: "The number of issued invoices." }),
   open: Type.Array(OpenUnitSchema),
 });

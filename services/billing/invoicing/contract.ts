@@ -93,7 +93,7 @@ export const invoicingActions = {
   ...statementActions,
   listInvoices: action({
     summary:
-      "Own invoices and credit notes, also those in one's name as a provider; managers also those of their buildings, with the drafts",
+      "The caller's invoices and credit notes, as payer or provider; managers also see those of their buildings, including drafts",
     access: "user",
     params: {
       buildingId,
@@ -113,14 +113,14 @@ export const invoicingActions = {
     rest: { method: "GET", path: "/invoices/{id}" },
   }),
   getInvoicePdf: action({
-    summary: "An issued invoice as PDF: the same bytes for ever",
+    summary: "An issued invoice as a PDF, which never changes",
     access: "user",
     params: byId,
     result: Type.Unknown(),
     rest: { method: "GET", path: "/invoices/{id}.pdf", download: true },
   }),
   getInvoiceXml: action({
-    summary: "An issued invoice for machines: EN 16931 in UBL 2.1",
+    summary: "An issued invoice as an electronic invoice: EN 16931 in UBL 2.1",
     access: "user",
     params: byId,
     result: Type.Unknown(),
@@ -128,7 +128,7 @@ export const invoicingActions = {
   }),
   getLinkedInvoice: action({
     summary:
-      "The PDF behind the link of an e-mail, without a log-in. The link ends after 90 days",
+      "The PDF linked from an e-mail, without a login. The link expires after 90 days",
     access: "public",
     params: { token: Type.String({ minLength: 1, maxLength: 200 }) },
     result: Type.Unknown(),
@@ -136,15 +136,14 @@ export const invoicingActions = {
   }),
   payInvoice: action({
     summary:
-      "Pay what is left of an own invoice by card: gives the payment, which is confirmed like any other",
+      "Pay the outstanding amount of one's own invoice by card; returns a payment to confirm",
     access: "user",
     params: byId,
     result: PaymentSchema,
     rest: command("/invoices/{id}/pay"),
   }),
   createInvoice: action({
-    summary:
-      "Write an invoice by hand: a draft, to somebody with an account or by name and address",
+    summary: "Draft an invoice manually, for a user or for a name and address",
     access: "manager",
     params: {
       buildingId: Id,
@@ -158,15 +157,14 @@ export const invoicingActions = {
     rest: creation("/invoices", "/invoices/{id}"),
   }),
   issueInvoice: action({
-    summary:
-      "Issue a draft: it gets its number and its PDF, and nothing changes it any more",
+    summary: "Issue a draft: it gets its number and PDF, and becomes immutable",
     access: "manager",
     params: byId,
     result: InvoiceSchema,
     rest: command("/invoices/{id}/issue"),
   }),
   discardInvoice: action({
-    summary: "Throw a draft away",
+    summary: "Discard a draft",
     access: "manager",
     params: byId,
     result: InvoiceSchema,
@@ -174,7 +172,7 @@ export const invoicingActions = {
   }),
   creditInvoice: action({
     summary:
-      "Take an issued invoice back, or a part of it, by a credit note. Money goes back by a refund, not by this",
+      "Issue a credit note for all or part of an invoice. This does not refund any money",
     access: "manager",
     params: {
       id: Id,
@@ -182,7 +180,8 @@ export const invoicingActions = {
         Type.Integer({
           minimum: 1,
           maximum: MAX_AMOUNT,
-          description: "Minor units. Left out: all that is left.",
+          description:
+            "The amount in minor units. Defaults to all that is not yet credited.",
         }),
       ),
       reason: Reason,
@@ -191,7 +190,7 @@ export const invoicingActions = {
     rest: creation("/invoices/{id}/credit-notes", "/invoices/{id}"),
   }),
   getBillingSettings: action({
-    summary: "How a building bills",
+    summary: "A building's billing settings",
     access: "manager",
     params: byId,
     result: SettingsSchema,
@@ -199,7 +198,7 @@ export const invoicingActions = {
   }),
   updateBillingSettings: action({
     summary:
-      "Change how a building bills: owner, tax id, IBAN, numbers, currency. Issued invoices stay as they are",
+      "Change a building's billing settings: owner, tax id, IBAN, numbering, currency. Issued invoices are not affected",
     access: "manager",
     params: { id: Id, ...SettingsChangeSchema.properties },
     result: SettingsSchema,
@@ -207,7 +206,7 @@ export const invoicingActions = {
   }),
   invoiceLink: action({
     summary:
-      "The token that opens the PDF of an invoice; asked by notifications, so that no event carries it",
+      "The token for an invoice's PDF link; notifications fetches it, so that no event carries it",
     access: "internal",
     params: byId,
     result: Type.Object({ token: Type.String() }),

@@ -89,7 +89,7 @@ const LineSchema = Type.Object({
   taxRate: Type.Integer({ description: "Basis points." }),
   taxCategory: TaxCategorySchema,
   gross: Type.Integer({
-    description: "What the line comes to, in minor units, tax included.",
+    description: "The line total in minor units, tax included.",
   }),
   net: Amount,
 });
@@ -104,7 +104,7 @@ const PdfSchema = Type.Object(
   {
     bytes: Type.Integer(),
     sha256: Type.String({
-      description: "Hexadecimal. The same bytes come back for ever.",
+      description: "The hexadecimal hash of the file, which never changes.",
     }),
   },
   { description: "The PDF, at `/invoices/{id}.pdf`." },
@@ -115,7 +115,9 @@ export const InvoiceSchema = Type.Object({
   kind: KindSchema,
   status: InvoiceStatusSchema,
   number: nullable(
-    Type.String({ description: "Without gaps per building and year; a draft has none." }),
+    Type.String({
+      description: "Numbers are gapless per building and year; a draft has none.",
+    }),
   ),
   buildingId: Id,
   payerId: PayerId,
@@ -137,24 +139,25 @@ export const InvoiceSchema = Type.Object({
   net: Amount,
   tax: Amount,
   total: Amount,
-  paid: Type.Integer({ description: "Minor units that have come for it." }),
+  paid: Type.Integer({ description: "The amount paid, in minor units." }),
   credited: Type.Integer({
-    description: "Minor units that credit notes have taken off.",
+    description: "The total of its credit notes, in minor units.",
   }),
   rest: Type.Integer({
-    description:
-      "Minor units that are still to be paid; below 0, so much too much has come.",
+    description: "The outstanding amount in minor units; negative if overpaid.",
   }),
   period: nullable(Type.Object({ from: Day, to: Day })),
   reference: nullable(
-    Type.String({ description: "To be named by a bank transfer (ISO 11649)." }),
+    Type.String({
+      description: "The creditor reference to quote in a bank transfer (ISO 11649).",
+    }),
   ),
   issuedAt: nullable(Time),
   dueAt: nullable(Time),
   corrects: nullable(
     Type.Object(
       { id: Id, number: Type.String() },
-      { description: "The invoice of a credit note." },
+      { description: "The invoice that this credit note corrects." },
     ),
   ),
   note: nullable(Type.String()),
@@ -171,7 +174,7 @@ const fields = {
   taxId: nullable(TaxId),
   iban: nullable(line(42)),
   prefix: patterned("^[A-Z]{1,8}$", "must be 1 to 8 capital letters, as LIME", {
-    description: "Begins the numbers of the building's invoices: LIME-2026-17.",
+    description: "The prefix of the building's invoice numbers: LIME-2026-17.",
     examples: ["LIME"],
   }),
   currency: Type.String({
@@ -191,7 +194,7 @@ const fields = {
     minimum: 1,
     maximum: 30,
     description:
-      "Invoices are kept so long, also those of people who have deleted their account.",
+      "How many years invoices are retained, including those of deleted users.",
   }),
   reminderDays: Type.Array(Type.Integer({ minimum: 1, maximum: 365 }), {
     maxItems: 5,

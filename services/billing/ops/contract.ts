@@ -49,7 +49,7 @@ export const opsEvents = {
     refundId: nullable(Id),
     reason: nullable(Type.String()),
     actorId: Type.String({
-      description: "A user, or `operator:` and an account of the machine.",
+      description: "A user id, or `operator:` followed by an operating system account.",
     }),
   }),
 };
@@ -58,7 +58,7 @@ export const opsActions = {
   billingState: action({
     ...observer,
     summary:
-      "The money at a glance: payments by state, what is stuck or has failed, webhooks, and whether the books balance",
+      "Billing overview: payments by status, stuck payments, failed refunds, webhooks, and whether the ledger balances",
     params: {},
     result: Type.Object({
       payments: Type.Array(
@@ -81,7 +81,7 @@ export const opsActions = {
   }),
   trialBalance: action({
     ...observer,
-    summary: "What every account comes to, of all buildings or of one, up to a day",
+    summary: "The trial balance of one building or all, up to a date",
     params: {
       buildingId: Type.Optional(Id),
       date: Type.Optional(Type.String({ format: "date", description: "UTC." })),
@@ -95,7 +95,7 @@ export const opsActions = {
   rebuildBalances: action({
     ...admin,
     summary:
-      "Add up all postings anew, tell where the kept balances differ, and correct them",
+      "Recompute balances from all postings, and report and correct any differences",
     params: {},
     result: Type.Object({
       postings: Type.Integer(),
@@ -112,7 +112,7 @@ export const opsActions = {
   reconcile: action({
     ...observer,
     summary:
-      "Compare payments, newest first, with what their provider has; only those that differ are told",
+      "Reconcile payments with their provider, newest first; returns only those that differ",
     params: pagingParams,
     result: Type.Object({
       checked: Type.Integer(),
@@ -142,22 +142,21 @@ export const opsActions = {
       Type.Object({
         payment: PaymentSchema,
         reason: Type.String(),
-        nextLookAt: nullable(described(Time, "Then the provider is asked again.")),
+        nextLookAt: nullable(described(Time, "When the provider is polled next.")),
       }),
     ),
     rest: { method: "GET", path: `${OPS}/stuck-payments` },
   }),
   lookAtPayment: action({
     ...admin,
-    summary: "Ask the provider now what has become of a payment",
+    summary: "Refresh a payment's status from its provider",
     params: mayHaveReason,
     result: PaymentSchema,
     rest: command(`${OPS}/payments/{id}/look`),
   }),
   cancelPayment: action({
     ...admin,
-    summary:
-      "Give up a payment that does not come: it is cancelled at its provider, unless it is paid by then",
+    summary: "Cancel a pending payment at its provider, unless it has been paid by then",
     params: withReason,
     result: PaymentSchema,
     rest: command(`${OPS}/payments/{id}/cancel`),
@@ -171,15 +170,14 @@ export const opsActions = {
   }),
   retryRefund: action({
     ...admin,
-    summary: "Send a refund again that has failed",
+    summary: "Retry a failed refund",
     params: mayHaveReason,
     result: RefundSchema,
     rest: command(`${OPS}/refunds/{id}/retry`),
   }),
   settleRefund: action({
     ...admin,
-    summary:
-      "Say that a refund which has failed was paid in another way, by the building's bank account",
+    summary: "Record that a failed refund was paid from the building's bank account",
     params: withReason,
     result: RefundSchema,
     rest: command(`${OPS}/refunds/{id}/settle`),

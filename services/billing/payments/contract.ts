@@ -49,17 +49,17 @@ export const paymentEvents = {
   "payment.failed": event({
     ...head,
     code: FailureCodeSchema,
-    reason: Type.String({ description: "A sentence for people." }),
+    reason: Type.String({ description: "A human-readable explanation." }),
   }),
   "payment.disputed": event({ ...head, status: DisputeStatusSchema }, {}),
   /** Internal to billing: a payment provider has reported a change, so the payment is polled. */
   "webhook.received": event({
     webhookId: Type.String(),
     provider: ProviderNameSchema,
-    type: Type.String({ description: "The provider's word." }),
+    type: Type.String({ description: "The provider's event type." }),
     paymentId: nullable(Id),
-    ref: nullable(Type.String({ description: "The provider's name for the payment." })),
-    createdAt: described(Time, "By the provider's clock."),
+    ref: nullable(Type.String({ description: "The provider's id for the payment." })),
+    createdAt: described(Time, "When the event was created, by the provider's clock."),
   }),
   "refund.issued": event({ ...head, refundId: Id, reason: RefundReasonSchema }),
 };
@@ -85,10 +85,10 @@ export const paymentConsumes = [
 
 const webhook = (provider: string, header: string) =>
   action({
-    summary: `What the payment provider (${provider}) tells`,
+    summary: `Receive a webhook from the payment provider (${provider})`,
     access: "public",
     params: {
-      body: Type.String({ description: "As it was signed." }),
+      body: Type.String({ description: "The raw body, exactly as it was signed." }),
       signature: Type.Optional(Type.String({ maxLength: 2_000 })),
     },
     result: Type.Object({ received: Type.Boolean() }),
@@ -102,7 +102,7 @@ const webhook = (provider: string, header: string) =>
 
 export const paymentActions = {
   listPayments: action({
-    summary: "Own payments; managers also those of their buildings",
+    summary: "The caller's payments; managers also see those of their buildings",
     access: "user",
     params: {
       buildingId: Type.Optional(Id),
@@ -122,14 +122,14 @@ export const paymentActions = {
   }),
   confirmPayment: action({
     summary:
-      "Begin to pay: the answer says where. The card is told to the payment provider, and to nobody else",
+      "Start paying: the response says where to pay. Card details go only to the payment provider",
     access: "user",
     params: byId,
     result: BegunPaymentSchema,
     rest: command("/payments/{id}/confirm"),
   }),
   createRefund: action({
-    summary: "Pay back all of a payment that is left, or a part of it",
+    summary: "Refund all or part of a payment's remaining amount",
     access: "manager",
     params: {
       id: Id,
@@ -147,7 +147,7 @@ export const paymentActions = {
     rest: creation("/payments/{id}/refunds", "/payments/{paymentId}/refunds"),
   }),
   listRefunds: action({
-    summary: "What has gone back of a payment, or is about to",
+    summary: "The refunds of a payment, including pending ones",
     access: "user",
     params: { id: Id, ...pagingParams },
     result: pageOf(RefundSchema),

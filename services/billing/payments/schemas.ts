@@ -48,19 +48,19 @@ export const PaymentSchema = Type.Object({
   currency: Currency,
   status: PaymentStatusSchema,
   refundedAmount: Type.Integer({
-    description: "Minor units that have gone back, or are about to.",
+    description: "The refunded amount in minor units, including pending refunds.",
   }),
   dispute: nullable(DisputeStatusSchema),
   failure: nullable(
     Type.Object(
       {
         code: FailureCodeSchema,
-        reason: Type.String({ description: "A sentence for people." }),
+        reason: Type.String({ description: "A human-readable explanation." }),
       },
       { description: "Why the last attempt, or the payment, has failed." },
     ),
   ),
-  expiresAt: nullable(described(Time, "It has to be paid before.")),
+  expiresAt: nullable(described(Time, "The payment deadline.")),
   paidAt: nullable(Time),
 });
 
@@ -68,10 +68,12 @@ export const PaymentSchema = Type.Object({
 export const BegunPaymentSchema = Type.Object({
   ...PaymentSchema.properties,
   payUrl: nullable(
-    Type.String({ description: "The provider's page for it; it ends with the payment." }),
+    Type.String({
+      description: "The provider's checkout page, valid until the payment ends.",
+    }),
   ),
   clientSecret: nullable(
-    Type.String({ description: "For Stripe's own form in the client." }),
+    Type.String({ description: "The client secret for Stripe's payment form." }),
   ),
 });
 

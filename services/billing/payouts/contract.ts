@@ -40,14 +40,14 @@ export const payoutSchemas = { PayoutAccount: AccountSchema, PayoutRun: RunSchem
 
 export const payoutActions = {
   getPayoutAccount: action({
-    summary: "The bank account that the caller is paid to for jobs",
+    summary: "The caller's bank account for payouts",
     access: "user",
     params: {},
     result: AccountSchema,
     rest: { method: "GET", path: "/payout-account" },
   }),
   putPayoutAccount: action({
-    summary: "Say to which bank account one is paid for jobs",
+    summary: "Set the caller's bank account for payouts",
     access: "user",
     params: askedAccount,
     result: AccountSchema,
@@ -75,7 +75,7 @@ export const payoutActions = {
   }),
   printEarnings: action({
     summary:
-      "The same statement as PDF: at most 1,000 jobs, the newest, with their total",
+      "The caller's earnings as a PDF: the newest 1,000 jobs at most, with their total",
     access: "user",
     params: {
       from: Type.Optional(Time),
@@ -86,8 +86,7 @@ export const payoutActions = {
     rest: { method: "GET", path: "/earnings.pdf", download: true },
   }),
   createPayoutRun: action({
-    summary:
-      "Pay out what providers of a building have earned and nobody can dispute any more",
+    summary: "Pay a building's providers the earnings that can no longer be disputed",
     access: "manager",
     params: byId,
     result: RunSchema,
@@ -108,7 +107,8 @@ export const payoutActions = {
     rest: { method: "GET", path: "/payout-runs/{id}" },
   }),
   getPayoutRunXml: action({
-    summary: "A payout run for the building's bank: credit transfers of SEPA (pain.001)",
+    summary:
+      "A payout run as a SEPA credit transfer file (pain.001) for the building's bank",
     access: "manager",
     params: byId,
     result: Type.Unknown(),
@@ -132,7 +132,7 @@ export const payoutActions = {
     },
   }),
   currenciesOf: action({
-    summary: "What is paid in, in these buildings",
+    summary: "The currencies of the given buildings",
     access: "internal",
     params: { buildingIds: Type.Array(Id, { maxItems: 50 }) },
     result: Type.Object({

@@ -25,14 +25,14 @@ export const EarningSchema = Type.Object({
   buildingId: Id,
   status: EarningStatusSchema,
   amount: Type.Integer({
-    description: "What the customer has paid and not got back, minor units.",
+    description: "The customer's payment less refunds, in minor units.",
   }),
   commission: Type.Integer({
     description: "The part of the amount that stays with the platform.",
   }),
   net: Type.Integer({ description: "What the provider gets." }),
   currency: Currency,
-  dueAt: nullable(described(Time, "It can be paid out from then on.")),
+  dueAt: nullable(described(Time, "The earliest time at which it can be paid out.")),
   runId: nullable(described(Id, "The payout run that it was paid with.")),
   createdAt: Time,
   updatedAt: Time,
@@ -59,7 +59,7 @@ export const RunSchema = Type.Object({
       holder: Type.String(),
       iban: Type.String(),
       amount: Amount,
-      jobs: Type.Integer({ description: "So many jobs are paid with it." }),
+      jobs: Type.Integer({ description: "The number of jobs that this payout covers." }),
     }),
   ),
 });

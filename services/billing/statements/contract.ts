@@ -27,12 +27,14 @@ export const StatementSchema = Type.Object({
   name: Type.String(),
   sha256: Type.String(),
   transfers: Type.Integer({
-    description: "Payments to the account that the file tells of.",
+    description: "The number of incoming payments in the file.",
   }),
   fresh: Type.Integer({
-    description: "Those that no earlier file had: only they are booked.",
+    description: "The number of payments not imported before. Only these are booked.",
   }),
-  debits: Type.Integer({ description: "Payments from the account: they are not kept." }),
+  debits: Type.Integer({
+    description: "The number of outgoing payments, which are not stored.",
+  }),
 });
 export const TransferSchema = Type.Object({
   ...resource,
@@ -44,7 +46,7 @@ export const TransferSchema = Type.Object({
   currency: Currency,
   name: nullable(Type.String()),
   iban: nullable(Type.String()),
-  text: Type.String({ description: "What the payer has written." }),
+  text: Type.String({ description: "The payer's remittance information." }),
   invoiceId: nullable(Id),
 });
 
@@ -82,28 +84,28 @@ export const statementActions = {
   }),
   listTransfers: action({
     summary:
-      "What has come to a building's bank account; `open` ones wait for a decision",
+      "Incoming transfers to a building's bank account; `open` ones await a decision",
     access: "manager",
     params: { id: Id, status: Type.Optional(StatusSchema), ...pagingParams },
     result: pageOf(TransferSchema),
     rest: { method: "GET", path: "/buildings/{id}/transfers" },
   }),
   matchTransfer: action({
-    summary: "Say which invoice a transfer has paid",
+    summary: "Match a transfer to an invoice",
     access: "manager",
     params: { id: Id, invoiceId: Id },
     result: TransferSchema,
     rest: command("/transfers/{id}/match"),
   }),
   ignoreTransfer: action({
-    summary: "Say that a transfer has paid no invoice",
+    summary: "Mark a transfer as unrelated to any invoice",
     access: "manager",
     params: byId,
     result: TransferSchema,
     rest: command("/transfers/{id}/ignore"),
   }),
   releaseTransfer: action({
-    summary: "Take back what was decided about a transfer, by a person or by itself",
+    summary: "Reopen a transfer that was ignored or matched, manually or automatically",
     access: "manager",
     params: byId,
     result: TransferSchema,
