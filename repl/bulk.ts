@@ -79,17 +79,17 @@ function lineOf(
   until: string,
 ): string {
   const kept = [
-    ...[
-      "consumer",
-      "eventType",
-      "fingerprint",
-      "status",
-      "limit",
-      "reason",
-      "newEventId",
-      "force",
-    ],
-    ...["rate", "canary", "stopAfterFailures"],
+    "consumer",
+    "eventType",
+    "fingerprint",
+    "status",
+    "limit",
+    "reason",
+    "newEventId",
+    "force",
+    "rate",
+    "canary",
+    "stopAfterFailures",
   ];
   const shown = kept.flatMap((name) => {
     const value = options[name];

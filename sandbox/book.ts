@@ -90,14 +90,12 @@ export class Book {
     const known = this.#payments.get(this.#keys.get(key) ?? "");
     if (known) return known;
     const payment: Payment = {
-      ...{
-        id: `pay_${randomUUID()}`,
-        amount,
-        currency,
-        reference,
-        returnUrl,
-        status: "requires_action",
-      },
+      id: `pay_${randomUUID()}`,
+      amount,
+      currency,
+      reference,
+      returnUrl,
+      status: "requires_action",
       token: randomBytes(24).toString("base64url"),
       declines: 0,
       declined: null,

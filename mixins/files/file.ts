@@ -14,9 +14,16 @@ import { smallPicture, withoutTraces } from "./pictures.ts";
 export const MAX_BYTES = 10 * 1024 * 1024;
 /** Only pictures, videos and PDF: nothing executable, no archives. */
 export const TYPES: readonly string[] = [
-  ...["image/jpeg", "image/png", "image/webp", "image/gif"],
-  ...["image/heic", "image/heif", "image/avif"],
-  ...["application/pdf", "video/mp4", "video/quicktime"],
+  "image/jpeg",
+  "image/png",
+  "image/webp",
+  "image/gif",
+  "image/heic",
+  "image/heif",
+  "image/avif",
+  "application/pdf",
+  "video/mp4",
+  "video/quicktime",
 ];
 
 /** Metadata of a stored file. */

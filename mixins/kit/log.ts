@@ -29,25 +29,21 @@ const isCarried = (
 
 /** Names (in lower case, without - and _) whose values are never logged, at any depth of an object. */
 const REDACTED: ReadonlySet<string> = new Set([
-  ...[
-    "password",
-    "currentpassword",
-    "newpassword",
-    "passwordhash",
-    "secret",
-    "apikey",
-    "privatekey",
-  ],
-  ...[
-    "token",
-    "accesstoken",
-    "refreshtoken",
-    "authorization",
-    "cookie",
-    "setcookie",
-    "code",
-    "codehash",
-  ],
+  "password",
+  "currentpassword",
+  "newpassword",
+  "passwordhash",
+  "secret",
+  "apikey",
+  "privatekey",
+  "token",
+  "accesstoken",
+  "refreshtoken",
+  "authorization",
+  "cookie",
+  "setcookie",
+  "code",
+  "codehash",
 ]);
 
 const PLACEHOLDER = "[redacted]";

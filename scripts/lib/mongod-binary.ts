@@ -52,8 +52,15 @@ async function fromCondaForge(bin: string, link: string): Promise<string> {
   const prefix = join(bin, "conda");
   rmSync(prefix, { recursive: true, force: true });
   const made = await runToEnd(micromamba, [
-    ...["create", "--yes", "--quiet", "--prefix", prefix],
-    ...["--override-channels", "--channel", "conda-forge", CONDA_PACKAGE],
+    "create",
+    "--yes",
+    "--quiet",
+    "--prefix",
+    prefix,
+    "--override-channels",
+    "--channel",
+    "conda-forge",
+    CONDA_PACKAGE,
   ]);
   const mongod = join(prefix, "bin", "mongod");
   const works = made.code === 0 ? await runToEnd(mongod, ["--version"]) : made;

@@ -255,7 +255,11 @@ function problemsOf({ def, method, inPath, inQuery, upload }: Route): number[] {
   return [
     ...new Set([
       ...(def.rest?.problems ?? []),
-      ...[400, 422, 429, 500, 503],
+      400,
+      422,
+      429,
+      500,
+      503,
       ...(def.access === "public" ? [] : [401, 403]),
       // 404 if the object in the request does not exist, or the caller: tokens briefly outlive a deleted account.
       ...(named > 0 || def.access !== "public" ? [404] : []),

@@ -16,8 +16,17 @@ export const ORDERS = {
 export type Order = keyof typeof ORDERS;
 
 const FILTERED = [
-  ...["status", "desk.rank", "category", "unitId", "desk.assignee", "desk.team"],
-  ...["desk.dueAt", "desk.runs", "desk.breached", "desk.merged", "createdAt"],
+  "status",
+  "desk.rank",
+  "category",
+  "unitId",
+  "desk.assignee",
+  "desk.team",
+  "desk.dueAt",
+  "desk.runs",
+  "desk.breached",
+  "desk.merged",
+  "createdAt",
 ];
 
 /** The id makes the order unambiguous. */

@@ -9,28 +9,24 @@ import { pageOfTickets } from "../page.ts";
 
 const MAX_ROWS = 10_000;
 const COLUMNS = [
-  ...[
-    "number",
-    "status",
-    "priority",
-    "category",
-    "title",
-    "description",
-    "unitName",
-    "reporterName",
-    "assigneeName",
-  ],
-  ...[
-    "createdAt",
-    "updatedAt",
-    "dueAt",
-    "resolution",
-    "rating",
-    "id",
-    "unitId",
-    "reporterId",
-    "assigneeId",
-  ],
+  "number",
+  "status",
+  "priority",
+  "category",
+  "title",
+  "description",
+  "unitName",
+  "reporterName",
+  "assigneeName",
+  "createdAt",
+  "updatedAt",
+  "dueAt",
+  "resolution",
+  "rating",
+  "id",
+  "unitId",
+  "reporterId",
+  "assigneeId",
 ];
 
 export const exportCsv = implement("tickets.exportCsv", async (context) => {
