@@ -26,7 +26,7 @@ const DEADLINE_MS = 9_000;
 /** @returns the results of the first tasks, at least one; the others must wait for the next transaction */
 type RunAll = (members: readonly Member<never, unknown>[]) => Promise<readonly unknown[]>;
 
-interface Waiting {
+interface QueuedWork {
   options: TransactionOptions;
   item: unknown;
   /** Must be the same function for all tasks with the same key. */
@@ -37,7 +37,7 @@ interface Waiting {
 
 export class GroupCommit {
   readonly #slots: BackgroundSlots;
-  readonly #waiting = new Map<string, Waiting[]>();
+  readonly #waiting = new Map<string, QueuedWork[]>();
 
   constructor(slots: BackgroundSlots) {
     this.#slots = slots;
@@ -79,11 +79,11 @@ export class GroupCommit {
 
   #join<R>(
     key: string,
-    work: Pick<Waiting, "options" | "item" | "runAll">,
+    work: Pick<QueuedWork, "options" | "item" | "runAll">,
     lingerMs: number,
   ): Promise<R> {
     return new Promise<R>((resolve, reject) => {
-      const member = { ...work, resolve, reject } as Waiting;
+      const member = { ...work, resolve, reject } as QueuedWork;
       const waiting = this.#waiting.get(key);
       if (waiting) return void waiting.push(member);
       const queue = [member];
@@ -93,7 +93,7 @@ export class GroupCommit {
     });
   }
 
-  async #drain(key: string, queue: Waiting[], inTurn: boolean): Promise<void> {
+  async #drain(key: string, queue: QueuedWork[], inTurn: boolean): Promise<void> {
     while (queue.length > 0) {
       const free = inTurn ? await this.#slots.take() : undefined;
       queue.unshift(...(await commitGroup(queue.splice(0, GROUP))));
@@ -104,7 +104,7 @@ export class GroupCommit {
 }
 
 /** Never rejects. @returns the tasks for which there was no time */
-async function commitGroup(members: readonly Waiting[]): Promise<Waiting[]> {
+async function commitGroup(members: readonly QueuedWork[]): Promise<QueuedWork[]> {
   try {
     return await together(members);
   } catch (error) {
@@ -129,8 +129,8 @@ const oneByOne: RunAll = async (members) => {
 };
 
 /** @returns the tasks for which there was no time */
-async function together(members: readonly Waiting[]): Promise<Waiting[]> {
-  const [first] = members as [Waiting];
+async function together(members: readonly QueuedWork[]): Promise<QueuedWork[]> {
+  const [first] = members as [QueuedWork];
   const done = await withTransaction(
     first.options.client,
     async (session) => {

@@ -76,7 +76,7 @@ const isOutrun = (error: unknown): boolean =>
     (field) => field in ((error.keyPattern as Document | undefined) ?? {}),
   );
 
-const turns = new Serial();
+const serial = new Serial();
 
 /**
  * Runs a transaction that claims time. Within a process, bookings that start at the same time run one after the other.
@@ -89,7 +89,7 @@ export const inTurn = <R>(
   { from }: Span,
   work: (tx: Tx<"booking">) => Promise<R>,
 ): Promise<R> =>
-  turns.run(`${_id}/${from.getTime()}`, async () => {
+  serial.run(`${_id}/${from.getTime()}`, async () => {
     for (let attempt = 1; attempt <= TRIES; attempt++) {
       try {
         return await inContest(store, work);

@@ -38,23 +38,24 @@ export const newPerson = (userId: string): PersonDoc => ({
 });
 
 /** Events may arrive out of order, so the version decides. */
-export function withResidency(person: PersonDoc, news: KnownResidency): PersonDoc {
+export function withResidency(person: PersonDoc, incoming: KnownResidency): PersonDoc {
   const old = person.residencies.find(
-    ({ residencyId }) => residencyId === news.residencyId,
+    ({ residencyId }) => residencyId === incoming.residencyId,
   );
-  if (person.deleted || (old && old.version >= news.version)) return person;
+  if (person.deleted || (old && old.version >= incoming.version)) return person;
   return {
     ...person,
-    residencies: [...person.residencies.filter((one) => one !== old), news],
+    residencies: [...person.residencies.filter((one) => one !== old), incoming],
   };
 }
 
-export function withRole(person: PersonDoc, news: KnownRole): PersonDoc {
+export function withRole(person: PersonDoc, incoming: KnownRole): PersonDoc {
   const old = person.roles.find(
-    ({ role, buildingId }) => role === news.role && buildingId === news.buildingId,
+    ({ role, buildingId }) =>
+      role === incoming.role && buildingId === incoming.buildingId,
   );
-  if (person.deleted || (old && old.version >= news.version)) return person;
-  return { ...person, roles: [...person.roles.filter((one) => one !== old), news] };
+  if (person.deleted || (old && old.version >= incoming.version)) return person;
+  return { ...person, roles: [...person.roles.filter((one) => one !== old), incoming] };
 }
 
 export function withName(

@@ -18,11 +18,11 @@ export interface Speaker {
   isLimited: boolean;
 }
 
-const turns = new Serial();
+const serial = new Serial();
 
 /** Simultaneous texts of a person run one after the other within a process, because they change the same document. */
 export const inVoice = <R>({ userId }: Actor, work: () => Promise<R>): Promise<R> =>
-  turns.run(userId, work);
+  serial.run(userId, work);
 
 /** @throws SilencedError */
 export async function checkVoice(

@@ -148,11 +148,11 @@ export const sameGrant = (a: RoleGrant, b: RoleGrant): boolean =>
 /** Ignores events that are not newer than the known state. @returns undefined if nothing changes */
 export function withResidency(
   known: readonly KnownResidency[],
-  news: KnownResidency,
+  incoming: KnownResidency,
 ): KnownResidency[] | undefined {
-  const old = known.find((residency) => residency.residencyId === news.residencyId);
-  if (old && old.version >= news.version) return undefined;
-  return [...known.filter((residency) => residency !== old), news];
+  const old = known.find((residency) => residency.residencyId === incoming.residencyId);
+  if (old && old.version >= incoming.version) return undefined;
+  return [...known.filter((residency) => residency !== old), incoming];
 }
 
 export const membershipsOf = (user: Pick<UserDoc, "residencies">): Membership[] =>

@@ -7,7 +7,7 @@ import type { MarketTx } from "./repository.ts";
 
 /** After every failed attempt, another transaction has succeeded. */
 const TRIES = 20;
-const turns = new Serial();
+const serial = new Serial();
 
 /**
  * Tasks with the same key run one after the other within this process. Against other processes, unique indexes decide:
@@ -18,7 +18,7 @@ export const inTurn = <R>(
   key: string,
   work: (tx: MarketTx) => Promise<R>,
 ): Promise<R> =>
-  turns.run(key, async () => {
+  serial.run(key, async () => {
     for (let attempt = 1; attempt <= TRIES; attempt++) {
       try {
         return await store.inTransaction(work);

@@ -14,7 +14,7 @@ interface GoneDoc {
 export type Languages = readonly string[];
 
 /** Applies changes, with the same number of operations for many as for one. Repeated or late changes have no effect. */
-export async function saveNews(
+export async function saveChanges(
   tx: Tx<"search">,
   changes: readonly Change[],
   languages: Languages,

@@ -62,19 +62,19 @@ export async function settleRefund(
     (await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: before.paymentId }));
   if (!payment?.provider || !before) return;
   const { _id, amount, attempt, version, status } = before;
-  const isNews = sent.status !== status && status !== "failed";
+  const hasChanged = sent.status !== status && status !== "failed";
   const changes = {
     ref: sent.ref || before.ref,
     status: sent.status,
     failure: sent.failure,
     updatedAt: tx.now,
   };
-  if (isNews || before.ref === null)
+  if (hasChanged || before.ref === null)
     await refunds.updateOne({ _id }, { $set: { ...changes, version: version + 1 } });
   // Poll later, since no webhook may announce its completion.
   if (sent.status === "pending")
     return tx.schedule(lookAt(payment, later(tx.now, 3_600_000)));
-  if (!isNews) return;
+  if (!hasChanged) return;
   const clearing = providerClearing(payment.provider.name);
   if (sent.status === "succeeded") {
     const lines = [debit(refundsPending, amount), credit(clearing, amount)];

@@ -28,9 +28,9 @@ async function change(
 async function show(
   tx: Tx<"booking">,
   { _id, version }: BookingDoc,
-  news: Pick<BookingDoc, "refundedAmount" | "dispute">,
+  incoming: Pick<BookingDoc, "refundedAmount" | "dispute">,
 ): Promise<void> {
-  const changes = { ...news, version: version + 1, updatedAt: tx.now };
+  const changes = { ...incoming, version: version + 1, updatedAt: tx.now };
   await tx.collection<BookingDoc>(BOOKINGS).updateOne({ _id }, { $set: changes });
 }
 

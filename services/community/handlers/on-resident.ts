@@ -8,18 +8,30 @@ export const onResident = {
   "residency.created": async ({ payload }, tx) => {
     const { residencyId, userId, buildingId, unitId, status, version } = payload;
     const state = status === "verified" ? ("verified" as const) : ("waiting" as const);
-    const news = { residencyId, buildingId, unitId, state, version };
-    await changePerson(tx, userId, (person) => withResidency(person, news));
+    const incoming = { residencyId, buildingId, unitId, state, version };
+    await changePerson(tx, userId, (person) => withResidency(person, incoming));
   },
   "resident.verified": async ({ payload }, tx) => {
     const { residencyId, userId, buildingId, unitId, version } = payload;
-    const news = { residencyId, buildingId, unitId, state: "verified" as const, version };
-    await changePerson(tx, userId, (person) => withResidency(person, news));
+    const incoming = {
+      residencyId,
+      buildingId,
+      unitId,
+      state: "verified" as const,
+      version,
+    };
+    await changePerson(tx, userId, (person) => withResidency(person, incoming));
   },
   "resident.unverified": async ({ payload }, tx) => {
     const { residencyId, userId, buildingId, unitId, version } = payload;
-    const news = { residencyId, buildingId, unitId, state: "ended" as const, version };
-    const person = await changePerson(tx, userId, (old) => withResidency(old, news));
+    const incoming = {
+      residencyId,
+      buildingId,
+      unitId,
+      state: "ended" as const,
+      version,
+    };
+    const person = await changePerson(tx, userId, (old) => withResidency(old, incoming));
     if (!isMember(person, buildingId)) await leaveBuilding(tx, userId, buildingId);
   },
 } satisfies HandlersOf<"community">;

@@ -17,8 +17,8 @@ export const onUser = {
   },
   "user.role_changed": async ({ payload }, tx) => {
     const { userId, role, buildingId, change, version } = payload;
-    const news = { role, buildingId, granted: change === "granted", version };
-    const person = await changePerson(tx, userId, (old) => withRole(old, news));
+    const incoming = { role, buildingId, granted: change === "granted", version };
+    const person = await changePerson(tx, userId, (old) => withRole(old, incoming));
     if (buildingId !== null && !isMember(person, buildingId))
       await leaveBuilding(tx, userId, buildingId);
   },

@@ -17,9 +17,9 @@ export class ConnectionError extends Error {
 
 /** @param {number | undefined} at */
 function become(at) {
-  const isNews = (at === undefined) !== (lostAt === undefined);
+  const hasChanged = (at === undefined) !== (lostAt === undefined);
   lostAt = at;
-  if (isNews) for (const hear of hearers) hear();
+  if (hasChanged) for (const hear of hearers) hear();
 }
 
 export const connection = {

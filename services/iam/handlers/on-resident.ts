@@ -9,12 +9,12 @@ import { changeUser } from "../repository.ts";
 async function remember(
   tx: Tx<"iam">,
   userId: string,
-  news: KnownResidency,
+  incoming: KnownResidency,
   { sessionChanged }: IamDeps,
 ): Promise<void> {
   const users = tx.collection<UserDoc>("users");
   const user = await users.findOne({ _id: userId });
-  const residencies = user && withResidency(user.residencies, news);
+  const residencies = user && withResidency(user.residencies, incoming);
   if (!residencies) return;
   await users.updateOne({ _id: userId }, { $set: { residencies }, $inc: { version: 1 } });
   tx.afterCommit(() => sessionChanged(userId));

@@ -1,11 +1,11 @@
 import { BRIEF, onTogether } from "../../../mixins/consumer/handler.ts";
 import { tableOf } from "../../../mixins/kit/tables.ts";
 import { changesOf, READABLE, type Readable } from "../event-changes.ts";
-import { saveNews } from "../repository.ts";
+import { saveChanges } from "../repository.ts";
 
 const change = onTogether<Readable, "search">(
   (arrivals, { deps }) =>
-    saveNews(
+    saveChanges(
       arrivals[0].tx,
       arrivals.flatMap(({ event }) => changesOf(event.eventType, event)),
       deps.languages,

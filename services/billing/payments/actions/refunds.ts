@@ -9,7 +9,7 @@ import { type PaymentDoc, viewRefund } from "../model.ts";
 import { claimRefund } from "../refund.ts";
 import { findPayment, PAYMENTS, refunds } from "../repository.ts";
 
-const turns = new Serial();
+const serial = new Serial();
 
 export const createRefund = implement(
   "billing.createRefund",
@@ -21,7 +21,7 @@ export const createRefund = implement(
     const key = `manager/${newId()}`;
     // Refunds of one payment are serialized, so each sees the current remainder. Across processes, write conflicts
     // ensure that.
-    return turns.run(id, () =>
+    return serial.run(id, () =>
       store.inTransaction(async (tx) => {
         const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: id });
         if (!payment) throw new NotFoundError("The payment");

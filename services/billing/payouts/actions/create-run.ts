@@ -17,7 +17,7 @@ import { type AccountDoc, newRun, type Payout, type RunDoc, viewRun } from "../r
 /** The maximum number of jobs per run. The rest go into the next run. */
 const MAX_JOBS = 300;
 
-const turns = new Serial();
+const serial = new Serial();
 
 /**
  * Concurrent runs pay everybody once: both write the same earnings, so one retries and finds none. Within a process,
@@ -29,7 +29,7 @@ export const createPayoutRun = implement(
     const { id: buildingId } = params;
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
     try {
-      return await turns.run(buildingId, () =>
+      return await serial.run(buildingId, () =>
         store.inTransaction((tx) => payAll(tx, buildingId)),
       );
     } catch (error) {
