@@ -1,4 +1,4 @@
-/** Shapes of payments and refunds, as clients and other services see them. */
+/** Schemas of payments and refunds, for clients and other services. */
 import Type from "typebox";
 import {
   described,
@@ -48,30 +48,32 @@ export const PaymentSchema = Type.Object({
   currency: Currency,
   status: PaymentStatusSchema,
   refundedAmount: Type.Integer({
-    description: "Minor units that have gone back, or are about to.",
+    description: "The refunded amount in minor units, including pending refunds.",
   }),
   dispute: nullable(DisputeStatusSchema),
   failure: nullable(
     Type.Object(
       {
         code: FailureCodeSchema,
-        reason: Type.String({ description: "A sentence for people." }),
+        reason: Type.String({ description: "A human-readable explanation." }),
       },
       { description: "Why the last attempt, or the payment, has failed." },
     ),
   ),
-  expiresAt: nullable(described(Time, "It has to be paid before.")),
+  expiresAt: nullable(described(Time, "The payment deadline.")),
   paidAt: nullable(Time),
 });
 
-/** With where, or with what, it is paid. */
+/** A payment with the checkout URL or client secret needed to pay it. */
 export const BegunPaymentSchema = Type.Object({
   ...PaymentSchema.properties,
   payUrl: nullable(
-    Type.String({ description: "The provider's page for it; it ends with the payment." }),
+    Type.String({
+      description: "The provider's checkout page, valid until the payment ends.",
+    }),
   ),
   clientSecret: nullable(
-    Type.String({ description: "For Stripe's own form in the client." }),
+    Type.String({ description: "The client secret for Stripe's payment form." }),
   ),
 });
 
