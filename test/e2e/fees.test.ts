@@ -113,16 +113,12 @@ describe("house fees", () => {
     expect(await issued(drafted.id)).toMatchObject({ drafts: 0, issued: 1 });
     const [invoice] = (await as(ann).get("/invoices")).body.items;
     expect(invoice).toMatchObject({
-      ...{
-        status: "issued",
-        total: 25_000,
-        rest: 25_000,
-        period: { from: "2026-12-01", to: "2026-12-31" },
-      },
-      ...{
-        reference: expect.stringMatching(/^RF/),
-        buyer: { name: "Ann", address: "1 Lime Street, A1" },
-      },
+      status: "issued",
+      total: 25_000,
+      rest: 25_000,
+      period: { from: "2026-12-01", to: "2026-12-31" },
+      reference: expect.stringMatching(/^RF/),
+      buyer: { name: "Ann", address: "1 Lime Street, A1" },
     });
   });
 
@@ -293,7 +289,11 @@ describe("house fees", () => {
   it(`of ${UNITS} units are issued by two managers at once, through a crash, without a gap and none twice`, async () => {
     const now = new Date();
     const units = Array.from({ length: UNITS - 1 }, (_, index) => ({
-      ...{ _id: newId(), buildingId, name: `B${index}`, nameKey: `b${index}`, floor: 1 },
+      _id: newId(),
+      buildingId,
+      name: `B${index}`,
+      nameKey: `b${index}`,
+      floor: 1,
       version: 1,
       createdAt: now,
       updatedAt: now,

@@ -110,14 +110,16 @@ describe("invoices", () => {
     const booking = await paidBooking(ann);
     const invoice = await invoiceOf(ann, booking.id);
     expect(invoice).toMatchObject({
-      ...{
-        status: "paid",
-        number: expect.stringMatching(/^LIME-\d{4}-1$/),
-        payerId: ann.id,
-        rest: 0,
-        paid: 1_200,
-      },
-      ...{ total: 1_200, net: 1_008, tax: 192, currency: "EUR", buyer: { name: "Ann" } },
+      status: "paid",
+      number: expect.stringMatching(/^LIME-\d{4}-1$/),
+      payerId: ann.id,
+      rest: 0,
+      paid: 1_200,
+      total: 1_200,
+      net: 1_008,
+      tax: 192,
+      currency: "EUR",
+      buyer: { name: "Ann" },
     });
     const pdf = await download(`${api()}/invoices/${invoice.id}.pdf`, ann.token);
     expect(pdf).toMatchObject({

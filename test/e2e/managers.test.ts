@@ -327,8 +327,10 @@ describe("a deputy", () => {
     const between = inDays(1);
     const name = (from: string, to: string) =>
       rest.as(admin).post("/deputies", {
-        ...{ userId: gil.id, buildingIds: [home.buildingId] },
-        ...{ from, to },
+        userId: gil.id,
+        buildingIds: [home.buildingId],
+        from,
+        to,
       });
     // The timers of that moment run in any order.
     await rest.ok(201, name(between, inDays(2)));

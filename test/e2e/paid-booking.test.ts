@@ -66,11 +66,9 @@ describe("a paid booking", () => {
     });
     const payment = await till.paymentOf(ann, booking.id);
     expect(payment).toMatchObject({
-      ...{
-        subject: { type: "booking", id: booking.id },
-        payerId: ann.id,
-        buildingId: house.buildingId,
-      },
+      subject: { type: "booking", id: booking.id },
+      payerId: ann.id,
+      buildingId: house.buildingId,
       amount: 1_200,
       currency: "EUR",
       status: "initiated",

@@ -40,11 +40,9 @@ describe("payments", () => {
     );
   const eventOf = (payment: string, reference = randomUUID()) =>
     JSON.stringify({
-      ...{
-        id: `evt_${randomUUID()}`,
-        type: "payment.succeeded",
-        createdAt: new Date().toISOString(),
-      },
+      id: `evt_${randomUUID()}`,
+      type: "payment.succeeded",
+      createdAt: new Date().toISOString(),
       data: { payment, reference },
     });
 

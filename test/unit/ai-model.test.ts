@@ -156,7 +156,7 @@ describe("triage", () => {
       view("Cold floor"),
       view("Loud music"),
       view("Gas smell"),
-    ]).toEqual([...[false, false, true, true]]);
+    ]).toEqual([false, false, true, true]);
   });
 });
 

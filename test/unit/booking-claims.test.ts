@@ -183,14 +183,16 @@ describe("availability", () => {
       Array(5).fill("too_far_ahead"),
     ]);
     expect(days.map(({ closed }) => closed)).toEqual([
-      ...[null, null, { reason: "exception", note: "Cleaning" }, null, null],
-      ...[
-        { reason: "weekly", note: null },
-        { reason: "weekly", note: null },
-        null,
-        null,
-        null,
-      ],
+      null,
+      null,
+      { reason: "exception", note: "Cleaning" },
+      null,
+      null,
+      { reason: "weekly", note: null },
+      { reason: "weekly", note: null },
+      null,
+      null,
+      null,
     ]);
     const soon = told(
       { ...short, noticeMinutes: 121 },

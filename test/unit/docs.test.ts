@@ -87,20 +87,16 @@ describe("docs/errors.md", () => {
     expect(
       errorsPage(page, [{ code: "FLAT", status: 409, owner }, rusty, lost]).split("\n"),
     ).toEqual([
-      ...[
-        "## Bikes",
-        "",
-        "| FLAT | 409 | no air | pump |",
-        "| RUSTY | 409 | The … is rusty. | |",
-      ],
-      ...[
-        "",
-        "## Locks",
-        "",
-        "| Code | Status | When | What to do |",
-        "|---|---|---|---|",
-        "| KEY_LOST | | key lost | |",
-      ],
+      "## Bikes",
+      "",
+      "| FLAT | 409 | no air | pump |",
+      "| RUSTY | 409 | The … is rusty. | |",
+      "",
+      "## Locks",
+      "",
+      "| Code | Status | When | What to do |",
+      "|---|---|---|---|",
+      "| KEY_LOST | | key lost | |",
       "",
     ]);
   });

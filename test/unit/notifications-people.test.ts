@@ -29,7 +29,9 @@ const person: PersonDoc = {
 describe("who manages a building", () => {
   const building = { _id: newId(), managerId: "named" };
   const role = (of: string, held: boolean, name = "manager"): RoleDoc => ({
-    ...{ _id: `${of}/${building._id}/${name}`, userId: of, buildingId: building._id },
+    _id: `${of}/${building._id}/${name}`,
+    userId: of,
+    buildingId: building._id,
     role: name,
     held,
     version: 1,

@@ -71,11 +71,9 @@ describe("metrics", () => {
     );
     expect(missing).toEqual([
       "residents.consumer.attempts.failed.total",
-      ...[
-        "residents.payments.total",
-        "residents.webhooks.lag.seconds",
-        "residents.webhooks.total",
-      ],
+      "residents.payments.total",
+      "residents.webhooks.lag.seconds",
+      "residents.webhooks.total",
     ]);
   });
 

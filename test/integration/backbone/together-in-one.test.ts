@@ -42,19 +42,15 @@ describe("in one command", () => {
   });
 
   const job = (n: number): JobDoc => ({
-    ...{
-      _id: `probe/${n}`,
-      kind: "probe",
-      data: { n, since: new Date(n) },
-      dueAt: new Date(n),
-      attempts: 0,
-    },
-    ...{
-      leasedUntil: new Date(0),
-      token: null,
-      cause: { correlationId: "request-1" },
-      lastError: null,
-    },
+    _id: `probe/${n}`,
+    kind: "probe",
+    data: { n, since: new Date(n) },
+    dueAt: new Date(n),
+    attempts: 0,
+    leasedUntil: new Date(0),
+    token: null,
+    cause: { correlationId: "request-1" },
+    lastError: null,
   });
   const claim = { lane: DEFAULT_LANE, kinds: ["probe"], now: new Date() };
   const ids = (of: readonly JobDoc[]) => of.map(({ _id }) => _id);

@@ -377,17 +377,17 @@ describe("a canary person", () => {
     ).toEqual([]);
     const { services } = JSON.parse(exported);
     expect(Object.keys(services).sort()).toEqual([
-      ...[
-        "ai",
-        "analytics",
-        "billing",
-        "booking",
-        "community",
-        "integrations",
-        "marketplace",
-        "notifications",
-      ],
-      ...["residency", "stream", "tickets"],
+      "ai",
+      "analytics",
+      "billing",
+      "booking",
+      "community",
+      "integrations",
+      "marketplace",
+      "notifications",
+      "residency",
+      "stream",
+      "tickets",
     ]);
     expect(services.residency.contacts).toMatchObject([
       { claimed: true },
