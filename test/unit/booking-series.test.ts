@@ -15,18 +15,11 @@ import {
   offer,
 } from "../../services/booking/waiting.ts";
 import { ALWAYS_OPEN, bookable } from "../support/bookable.ts";
+import { codeOf } from "../support/code-of.ts";
 
 const HOUR = 3_600_000;
 const now = new Date("2027-03-01T09:00:00Z");
 const ann: Booker = { userId: "ann", unitId: "A1", staff: false, approved: false };
-const codeOf = (make: () => unknown): string => {
-  try {
-    make();
-    return "";
-  } catch (error) {
-    return (error as { code: string }).code;
-  }
-};
 const span = (from: string, to: string) => ({ from: new Date(from), to: new Date(to) });
 
 describe("a series", () => {

@@ -15,6 +15,7 @@ import {
   undoUntil,
   unpin,
 } from "../../services/community/notices.ts";
+import { codeOf } from "../support/code-of.ts";
 
 const now = new Date("2027-03-28T00:59:50Z");
 const at = (seconds: number) => new Date(now.getTime() + seconds * 1_000);
@@ -32,14 +33,6 @@ const asked: AskedPost = {
 };
 const post = (more: Partial<AskedPost> = {}, by = manager): PostDoc =>
   newPost(newId(), { ...asked, ...more }, "lime", by, now);
-const codeOf = (make: () => unknown): string => {
-  try {
-    make();
-    return "";
-  } catch (error) {
-    return (error as { code: string }).code;
-  }
-};
 
 describe("a post", () => {
   it("that is scheduled is hidden until then, and new in the feed when it comes", () => {

@@ -6,15 +6,7 @@ import { fileToken, readFileToken } from "../../mixins/files/links.ts";
 import { smallPicture, withoutTraces } from "../../mixins/files/pictures.ts";
 import { partOf } from "../../mixins/files/serve.ts";
 import { newId } from "../../mixins/kit/ids.ts";
-
-const codeOf = (make: () => unknown): string => {
-  try {
-    make();
-    return "";
-  } catch (error) {
-    return (error as { code: string }).code;
-  }
-};
+import { codeOf } from "../support/code-of.ts";
 
 /** 48 x 64 pixels by a phone in Berlin. */
 const HEIC = Buffer.from(

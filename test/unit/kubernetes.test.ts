@@ -1,4 +1,5 @@
 /** deploy/kubernetes: do the manifests fit each other, docker-compose.yml, the settings, and what the docs promise? */
+
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,12 +10,11 @@ import { queueOf } from "../../mixins/amqp/names.ts";
 import { topologyOf } from "../../mixins/amqp/topology.ts";
 import { type Env, readEnv } from "../../mixins/kit/env.ts";
 import { createRegistry } from "../../mixins/kit/registry.ts";
-import { amqpUrls } from "../../mixins/kit/server-urls.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { which } from "../../scripts/lib/processes.ts";
 import { contracts } from "../../services/contracts.ts";
+import { all, only, PRODUCTION, secretOf } from "../support/fixtures/kubernetes.ts";
 import {
-  build,
   containersOf,
   type Manifest,
   templateOf,
@@ -23,24 +23,14 @@ import {
 import {
   environmentOf,
   referenceFaults,
-  secretsUsed,
   selectorFaults,
 } from "../support/manifest-faults.ts";
 
-const PRODUCTION = join(ROOT, "deploy/kubernetes/production");
 const read = (path: string): string => readFileSync(join(ROOT, path), "utf8");
-const all = build(PRODUCTION);
 const folder = mkdtempSync(join(tmpdir(), "residents-kubernetes-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const deployments = all.filter(({ kind }) => kind === "Deployment");
-const only = (kind: string, name?: string): Manifest => {
-  const found = all.find(
-    (one) => one.kind === kind && (name ?? one.metadata.name) === one.metadata.name,
-  );
-  if (!found) throw new Error(`There is no ${kind} ${name}.`);
-  return found;
-};
 const environment = (one: Manifest): Record<string, string> =>
   Object.assign(
     {},
@@ -51,23 +41,6 @@ const changed = (one: Manifest, change: (copy: Manifest) => void): Manifest[] =>
   change(copy);
   return all.map((other) => (other === one ? copy : other));
 };
-
-/** As `secrets.mjs` makes them, with files in place of what Kubernetes would mount. */
-interface Secret {
-  metadata: { name: string; namespace: string };
-  stringData: Record<string, string>;
-}
-const makeSecrets = (args: string[] = [], input = ""): Secret[] =>
-  JSON.parse(
-    execFileSync(
-      process.execPath,
-      [join(ROOT, "deploy/kubernetes/secrets.mjs"), ...args],
-      { encoding: "utf8", env: { PATH: process.env.PATH }, input },
-    ),
-  ).items;
-const secrets = makeSecrets();
-const secretOf = (name: string, from = secrets): Record<string, string> =>
-  from.find(({ metadata }) => metadata.name === name)?.stringData ?? {};
 
 describe("the nodes", () => {
   const compose = parse(read("docker-compose.yml"), { merge: true }).services;
@@ -224,99 +197,6 @@ describe("consumers", () => {
       .split(",")
       .map(queueOf);
     expect(own.filter((queue) => queues.includes(queue)).sort()).toEqual(watched.sort());
-  });
-});
-
-describe("the secrets of secrets.mjs", () => {
-  it("are used, each key of them, and none is missing", () => {
-    // cert-manager makes these.
-    const made = all.flatMap(({ kind, spec }) =>
-      kind === "Certificate" ? [spec.secretName] : [],
-    );
-    const used = secretsUsed(all).filter((path) => !made.includes(path.split("/")[0]));
-    const given = secrets.flatMap(({ metadata: { name }, stringData }) =>
-      used.includes(`${name}/*`)
-        ? `${name}/*`
-        : Object.keys(stringData).map((key) => `${name}/${key}`),
-    );
-    expect(given.sort()).toEqual(used);
-  });
-
-  it("name servers by names that their certificates have", () => {
-    const patterns = all.flatMap(({ kind, spec }) =>
-      kind === "Certificate" ? (spec.dnsNames ?? []) : [],
-    );
-    const covered = (host: string): boolean =>
-      patterns.some(
-        (pattern) => pattern === host || pattern === host.replace(/^[^.]+/, "*"),
-      );
-    const { MONGO_URL = "", AMQP_URL = "", TRANSPORTER_URL = "" } = secretOf("residents");
-    const { RABBITMQ_ROOT_URL = "" } = secretOf("residents-setup");
-    const hosts = [
-      ...(/@([^/]+)/.exec(MONGO_URL)?.[1] ?? "")
-        .split(",")
-        .map((host) => host.replace(/:\d+$/, "")),
-      ...[
-        ...amqpUrls(AMQP_URL),
-        ...amqpUrls(TRANSPORTER_URL),
-        RABBITMQ_ROOT_URL,
-        secretOf("residents-keda").host ?? "",
-      ].map((url) => new URL(url).hostname),
-    ];
-    expect(hosts).toHaveLength(11);
-    expect(hosts.filter((host) => !covered(host))).toEqual([]);
-  });
-
-  it("give the nodes other accounts when they are renewed, and change nothing else", () => {
-    const renew = (before: Secret[]): Secret[] => {
-      const items = before.map(({ metadata, stringData }) => ({
-        metadata,
-        data: Object.fromEntries(
-          Object.entries(stringData).map(([key, value]) => [key, btoa(value)]),
-        ),
-      }));
-      return makeSecrets(["--renew"], JSON.stringify({ items }));
-    };
-    /** What may log in, as setup makes it, and as the nodes and KEDA use it. */
-    const loginsOf = (from: Secret[]): { made: string[]; used: string[] } => {
-      const setup = secretOf("residents-setup", from);
-      const { ACCOUNT_SUFFIX: suffix, MONGO_NODE_PASSWORD: mongo } = setup;
-      const events = `residents-events${suffix}:${setup.EVENTS_PASSWORD}`;
-      const urls = secretOf("residents", from);
-      return {
-        made: [
-          `app-node${suffix}:${mongo}`,
-          `app-relay${suffix}:${mongo}`,
-          events,
-          `residents-transporter${suffix}:${setup.TRANSPORTER_PASSWORD}`,
-          events,
-        ],
-        used: [
-          urls.MONGO_URL,
-          urls.MONGO_RELAY_URL,
-          urls.AMQP_URL,
-          urls.TRANSPORTER_URL,
-          secretOf("residents-keda", from).host,
-        ].map((url) => /\/\/(.+)@/.exec(url ?? "")?.[1] ?? ""),
-      };
-    };
-    const once = renew(secrets);
-    const generations = [secrets, once, renew(once)].map(loginsOf);
-    for (const { made, used } of generations) expect(used).toEqual(made);
-    expect(new Set(generations.flatMap(({ used }) => used)).size).toBe(3 * 4);
-    expect(secretOf("residents", once).SECRETS_KEY).toBe(
-      secretOf("residents").SECRETS_KEY,
-    );
-    expect(secretOf("residents-setup", once).MONGO_ROOT_URL).toBe(
-      secretOf("residents-setup").MONGO_ROOT_URL,
-    );
-  });
-
-  it("are in the namespace of the rest", () => {
-    const { namespace } = only("Service").metadata;
-    expect(new Set(secrets.map(({ metadata }) => metadata.namespace))).toEqual(
-      new Set([namespace]),
-    );
   });
 });
 

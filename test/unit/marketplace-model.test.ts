@@ -1,125 +1,45 @@
-/** Quotes and jobs as pure decisions: each rule, and what stays true whatever the two sides, billing and time do. */
+/** Providers, quotes and jobs as pure decisions, rule by rule. */
+
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import type { Actor } from "../../mixins/kit/actor.ts";
-import { slotsOf } from "../../services/marketplace/jobs/claims.ts";
 import {
   book,
-  cancel,
   cancellationOf,
   move,
   transition,
 } from "../../services/marketplace/jobs/decisions.ts";
 import {
-  dueOf,
   type JobDoc,
   type JobStatus,
   newJob,
-  step,
 } from "../../services/marketplace/jobs/model.ts";
 import { partOf } from "../../services/marketplace/jobs/policy.ts";
-import { newListing } from "../../services/marketplace/listings/model.ts";
 import { HIDDEN, maskContacts } from "../../services/marketplace/mask.ts";
 import {
   admit,
   changeProfile,
   dismiss,
-  newProvider,
   suspend,
   verify,
   worksIn,
 } from "../../services/marketplace/providers/model.ts";
-import {
-  accept,
-  closeRival,
-  decline,
-  expire,
-  makeCounter,
-  makeOffer,
-  dueOf as quoteDueOf,
-  release,
-  reopenRival,
-  withdraw,
-} from "../../services/marketplace/quotes/decisions.ts";
-import {
-  newQuote,
-  OPEN,
-  offerOf,
-  type QuoteDoc,
-  type Side,
-} from "../../services/marketplace/quotes/model.ts";
+import { accept, makeOffer } from "../../services/marketplace/quotes/decisions.ts";
 import { seatAmong } from "../../services/marketplace/quotes/seats.ts";
 import { jobStates } from "../../services/marketplace/states.ts";
-
-const MINUTE = 60_000;
-const HOUR = 60 * MINUTE;
-const DAY = 24 * HOUR;
-const start = new Date("2027-03-01T09:00:00Z");
-const codeOf = (make: () => unknown): string => {
-  try {
-    make();
-    return "";
-  } catch (error) {
-    return (error as { code: string }).code;
-  }
-};
-
-const someone = (userId: string, manages: readonly string[] = []): Actor => ({
-  userId,
-  sessionId: "s",
-  roles: manages.map((buildingId) => ({ role: "manager", buildingId })),
-  memberships: [],
-});
-const mara = someone("mara", ["lime"]);
-const nick = someone("nick", ["oak"]);
-
-const draft = newProvider(
-  "bright",
-  "pat",
-  { name: "Bright", categories: ["cleaning"], buildingIds: ["lime", "oak"] },
+import { codeOf } from "../support/code-of.ts";
+import {
+  DAY,
+  draft,
+  HOUR,
+  mara,
+  offerAt,
+  quoteOf,
+  someone,
   start,
-);
-const verified = verify({ ...draft, status: "pending_review" }, mara, start);
-const listing = newListing(
-  "windows",
   verified,
-  {
-    title: "Windows",
-    description: "Clean.",
-    category: "cleaning",
-    priceFrom: 100,
-    currency: "EUR",
-    buildingIds: ["lime"],
-  },
-  "published",
-  start,
-);
-const place = {
-  buildingId: "lime",
-  unitId: "unit",
-  ticketId: null,
-  currency: "EUR",
-  commissionRate: 1_000,
-};
-const quoteOf = (
-  id: string,
-  seat = 0,
-  providerId = "bright",
-  requestId = "request",
-): QuoteDoc => ({
-  ...newQuote(
-    id,
-    listing,
-    { ...place, requestId, seat, customerId: "olga", description: "Six." },
-    start,
-  ),
-  providerId,
-});
-const offerAt = (from: number, hours = 2, amount = 1_000) => ({
-  lines: [{ text: "Work", amount }],
-  from: new Date(from).toISOString(),
-  to: new Date(from + hours * HOUR).toISOString(),
-});
+} from "../support/fixtures/marketplace-model.ts";
+
+const nick = someone("nick", ["oak"]);
 
 describe("a provider", () => {
   it("works where managers have admitted them, while verified", () => {
@@ -262,207 +182,5 @@ describe("a job", () => {
         new Date(start.getTime() + days * DAY),
       );
     expect([codeOf(dispute(1)), codeOf(dispute(2))]).toEqual(["", "DISPUTE_TOO_LATE"]);
-  });
-});
-
-/** What the service does around the decisions, without a database: three providers, one of them in two requests. */
-class Market {
-  now = start;
-  quotes = new Map(
-    [
-      quoteOf("a"),
-      quoteOf("b", 1, "other"),
-      quoteOf("c", 2, "third"),
-      quoteOf("d", 0, "bright", "another"),
-    ].map((quote) => [quote._id, quote]),
-  );
-  jobs = new Map<string, JobDoc>();
-  /** paymentId -> what it came to. */
-  payments = new Map<string, "booked" | "refused">();
-  released = 0;
-
-  put = (quote: QuoteDoc): void => void this.quotes.set(quote._id, quote);
-  rivals = ({ _id, requestId }: QuoteDoc): QuoteDoc[] =>
-    [...this.quotes.values()].filter(
-      (one) => one.requestId === requestId && one._id !== _id,
-    );
-  claimed = (providerId: string): number[] =>
-    [...this.jobs.values()]
-      .filter((job) => job.providerId === providerId && job.status !== "cancelled")
-      .flatMap((job) => slotsOf(job));
-
-  accept(quote: QuoteDoc, offerVersion: number): void {
-    const id = `job-${this.jobs.size}`;
-    const accepted = accept(quote, { offerVersion }, id, this.now);
-    const job = newJob(id, accepted.quote, accepted.offer, accepted.span, this.now);
-    const taken = new Set(this.claimed(job.providerId));
-    if (slotsOf(job).some((slot) => taken.has(slot))) throw new Error("HOURS_TAKEN");
-    this.jobs.set(id, job);
-    this.put(accepted.quote);
-    for (const rival of this.rivals(quote))
-      if (OPEN.includes(rival.status)) this.put(closeRival(rival, this.now));
-  }
-
-  end(job: JobDoc): void {
-    this.jobs.set(job._id, job);
-    const quote = this.quotes.get(job.quoteId);
-    if (job.status !== "cancelled" || job.paymentId !== null || quote?.jobId !== job._id)
-      return;
-    this.put(release(quote, "Not paid.", this.now));
-    this.released++;
-    for (const rival of this.rivals(quote))
-      if (rival.status === "closed") this.put(reopenRival(rival, this.now));
-  }
-
-  pay(quoteId: string): void {
-    const paymentId = `payment-${this.payments.size}`;
-    const job = [...this.jobs.values()].find(
-      (one) => one.quoteId === quoteId && one.status === "payment_pending",
-    );
-    this.payments.set(paymentId, job ? "booked" : "refused");
-    if (job) this.jobs.set(job._id, book(job, paymentId, this.now));
-  }
-
-  pass(ms: number): void {
-    this.now = new Date(this.now.getTime() + ms);
-    for (const job of [...this.jobs.values()]) {
-      const due = dueOf(job);
-      if (!due || due.at > this.now) continue;
-      this.end(
-        due.to === "cancelled"
-          ? cancel(job, "customer", due.reason, this.now)
-          : step(job, due.to, {}, this.now),
-      );
-    }
-    for (const quote of [...this.quotes.values()]) {
-      const due = quoteDueOf(quote);
-      if (due && due <= this.now) this.put(expire(quote, this.now));
-    }
-  }
-}
-
-type Move = (market: Market) => void;
-const ids = fc.constantFrom("a", "b", "c", "d");
-const sides = fc.constantFrom<Side>("customer", "provider");
-const steps = fc.constantFrom<JobStatus>(
-  "in_progress",
-  "delivered",
-  "completed",
-  "cancelled",
-  "disputed",
-);
-const quoteIn = (market: Market, id: string): QuoteDoc =>
-  market.quotes.get(id) as QuoteDoc;
-/** What leads to a job comes more often than what ends the deal: else few runs would ever see one. */
-const often = (arbitrary: fc.Arbitrary<Move>) => ({ arbitrary, weight: 5 });
-const seldom = (arbitrary: fc.Arbitrary<Move>) => ({ arbitrary, weight: 1 });
-const moves: fc.Arbitrary<Move> = fc.oneof(
-  often(
-    fc.tuple(ids, fc.integer({ min: 1, max: 12 })).map(([id, inHours]) => (market) => {
-      const from = (Math.floor(market.now.getTime() / HOUR) + inHours) * HOUR;
-      market.put(makeOffer(quoteIn(market, id), offerAt(from), market.now));
-    }),
-  ),
-  often(
-    fc.tuple(ids, fc.integer({ min: 0, max: 1 })).map(([id, behind]) => (market) => {
-      const quote = quoteIn(market, id);
-      market.accept(quote, (offerOf(quote)?.version ?? 1) - behind);
-    }),
-  ),
-  often(ids.map((id) => (market) => market.pay(id))),
-  seldom(
-    ids.map(
-      (id) => (market) =>
-        market.put(makeCounter(quoteIn(market, id), { amount: 1 }, market.now)),
-    ),
-  ),
-  seldom(
-    fc.tuple(ids, sides).map(
-      ([id, side]) =>
-        (market) =>
-          market.put(withdraw(quoteIn(market, id), side, null, market.now)),
-    ),
-  ),
-  seldom(
-    fc.tuple(ids, sides).map(
-      ([id, side]) =>
-        (market) =>
-          market.put(decline(quoteIn(market, id), side, null, market.now)),
-    ),
-  ),
-  seldom(
-    fc
-      .tuple(ids, steps, fc.constantFrom("olga", "pat"))
-      .map(([id, to, who]) => (market) => {
-        const job = [...market.jobs.values()].findLast(({ quoteId }) => quoteId === id);
-        if (job)
-          market.end(transition(job, { to, reason: "So." }, someone(who), market.now));
-      }),
-  ),
-  seldom(
-    fc
-      .constantFrom(10 * MINUTE, 20 * MINUTE, 5 * HOUR, 3 * DAY)
-      .map((ms) => (market) => market.pass(ms)),
-  ),
-);
-
-/** The first thing that must never be; undefined: all is well. */
-function faultIn({ quotes, jobs, payments, claimed }: Market): string | undefined {
-  const all = [...quotes.values()];
-  const accepted = all
-    .filter(({ status }) => status === "accepted")
-    .map(({ requestId }) => requestId);
-  if (new Set(accepted).size < accepted.length)
-    return "a request has two accepted quotes";
-  const odd = all.find(
-    ({ jobId, status }) => (jobId !== null) !== (status === "accepted"),
-  );
-  if (odd) return `a quote that is ${odd.status} has the job ${odd.jobId}`;
-  for (const providerId of ["bright", "other", "third"]) {
-    const hours = claimed(providerId);
-    if (new Set(hours).size < hours.length)
-      return `${providerId} works twice in one hour`;
-  }
-  const used = [...jobs.values()].flatMap(({ paymentId }) => paymentId ?? []);
-  for (const { status, paymentId } of jobs.values())
-    if (
-      !["payment_pending", "cancelled"].includes(status) &&
-      payments.get(paymentId ?? "") !== "booked"
-    )
-      return `a job that is ${status} was never paid`;
-  for (const [paymentId, outcome] of payments)
-    if (used.filter((one) => one === paymentId).length !== (outcome === "booked" ? 1 : 0))
-      return `${paymentId} was ${outcome}, and has another number of jobs`;
-  return undefined;
-}
-
-/** A refusal changes nothing; anything else is a mistake of ours. */
-const isRefusal = (error: unknown): boolean =>
-  (error as Error).message === "HOURS_TAKEN" ||
-  (error as { status?: number }).status !== undefined;
-
-describe("whatever the two sides, billing and time do", () => {
-  it("no job is without a payment, no payment without a job or its way back, and no hour is given twice", () => {
-    // What the runs have met: a test that meets none of it proves nothing.
-    const met = { booked: 0, refused: 0, released: 0 };
-    fc.assert(
-      fc.property(fc.array(moves, { minLength: 30, maxLength: 80 }), (steps) => {
-        const market = new Market();
-        for (const move of steps) {
-          try {
-            move(market);
-          } catch (error) {
-            if (!isRefusal(error)) throw error;
-          }
-          const fault = faultIn(market);
-          if (fault) throw new Error(fault);
-        }
-        for (const outcome of market.payments.values()) met[outcome]++;
-        met.released += market.released;
-      }),
-      { numRuns: 500 },
-    );
-
-    expect(Object.values(met).filter((count) => count < 20)).toEqual([]);
   });
 });

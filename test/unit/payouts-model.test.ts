@@ -9,6 +9,7 @@ import {
 } from "../../services/billing/payouts/model.ts";
 import { painOf } from "../../services/billing/payouts/pain.ts";
 import { type AccountDoc, newRun } from "../../services/billing/payouts/run.ts";
+import { codeOf } from "../support/code-of.ts";
 
 const now = new Date("2027-03-01T09:00:00Z");
 const step = (changes: Partial<JobStep> = {}): JobStep => ({
@@ -35,14 +36,6 @@ const earned = (...steps: Partial<JobStep>[]): EarningDoc | null =>
     (before, changes) => earningAfter(before, step(changes), now) ?? before,
     null,
   );
-const codeOf = (make: () => unknown): string => {
-  try {
-    make();
-    return "";
-  } catch (error) {
-    return (error as { code: string }).code;
-  }
-};
 
 describe("what a provider earns", () => {
   it("is held until the job is completed, then payable after the time for disputes", () => {

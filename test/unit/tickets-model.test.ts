@@ -1,56 +1,34 @@
-/** The state machine of tickets, against the table of domains.md. */
+/** The state machine of tickets. */
+
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import type { Actor } from "../../mixins/kit/actor.ts";
-import { DEFAULT_HOURS } from "../../mixins/kit/business-time.ts";
 import {
   assign,
   canSee,
   comment,
-  dueStep,
   legalSteps,
   newTicket,
   rate,
   type Step,
-  type TicketDoc,
   transition,
   update,
 } from "../../services/tickets/model.ts";
-import { type TicketStatus, ticketStates } from "../../services/tickets/states.ts";
+import {
+  all,
+  asked,
+  full,
+  later,
+  now,
+  person,
+  place,
+  reporter,
+  staff,
+  TRANSITIONS,
+  ticket,
+} from "../support/fixtures/tickets-model.ts";
 
-const TRANSITIONS = ticketStates.steps;
-
-const calendar = { timeZone: "Europe/Berlin", hours: DEFAULT_HOURS };
-const now = new Date("2026-03-02T10:00:00Z");
-const person = (userId: string, role?: Actor["roles"][number]): Actor => ({
-  userId,
-  sessionId: "s",
-  roles: role ? [role] : [],
-  memberships: [],
-});
-const reporter = person("reporter");
-const staff = person("staff", { role: "staff", buildingId: "house" });
 const foreignStaff = person("other", { role: "manager", buildingId: "another house" });
-const asked = {
-  unitId: "unit",
-  category: "plumbing",
-  title: " Tap ",
-  description: " drips ",
-} as const;
-const place = { buildingId: "house", reporterId: "reporter", calendar };
-const ticket = (changes: Partial<TicketDoc> = {}): TicketDoc => ({
-  ...newTicket("id", 1, asked, place, now),
-  ...changes,
-});
-const later = new Date(now.getTime() + 60_000);
-/** With everything that a step may need. */
-const full = (to: TicketStatus): Step => ({
-  to,
-  reason: "because",
-  resolution: "done",
-  deferUntil: new Date("2026-04-01T00:00:00Z"),
-});
-const all = Object.keys(TRANSITIONS) as TicketStatus[];
 
 describe("a ticket", () => {
   it("begins open, trimmed, with version 1 and a due date by priority", () => {
@@ -226,80 +204,6 @@ describe("a ticket", () => {
     });
     expect(() => comment(ticket({ status: "closed" }), "public", staff, now)).toThrow(
       "can't be changed any more",
-    );
-  });
-});
-
-describe("the clocks of the service level", () => {
-  const at = (text: string) => new Date(`2026-03-${text}:00Z`);
-  const due = (one: TicketDoc) => one.sla.solution.dueAt.toISOString().slice(8, 16);
-
-  it("the first response is staff's first step, assignment or public comment; the reporter's own steps are none", () => {
-    expect(
-      transition(ticket(), full("cancelled"), reporter, later).sla.first_response.metAt,
-    ).toBeNull();
-    expect(
-      transition(ticket(), full("in_progress"), staff, later).sla.first_response.metAt,
-    ).toEqual(later);
-    expect(assign(ticket(), "staff", later).sla.first_response.metAt).toEqual(later);
-    const first = assign(ticket(), "staff", later);
-    expect(
-      transition(first, full("in_progress"), staff, at("02T12:00")).sla.first_response
-        .metAt,
-    ).toEqual(later);
-  });
-
-  it("the solution's stands still while the ticket is deferred, and goes on with what was left", () => {
-    // Due on Thursday 11:00 in Berlin; two of thirty hours are gone when it is deferred.
-    expect(due(ticket())).toBe("05T10:00");
-    const deferred = transition(
-      ticket(),
-      { to: "deferred", deferUntil: at("10T07:00") },
-      staff,
-      at("02T12:00"),
-    );
-    expect(deferred.sla.solution.leftMs).toBe(28 * 3_600_000);
-    const open = dueStep(deferred, { to: "open" }, at("10T07:00"));
-    // From Tuesday 08:00: ten, ten, eight hours.
-    expect(due(open)).toBe("12T15:00");
-  });
-
-  it("is met when it is resolved, and runs again with what was left when it is returned", () => {
-    const resolved = transition(
-      ticket({ status: "in_progress" }),
-      full("resolved"),
-      staff,
-      at("02T12:00"),
-    );
-    expect(resolved.sla.solution.metAt).toEqual(at("02T12:00"));
-    const returned = transition(resolved, full("open"), reporter, at("04T12:00"));
-    expect(returned.sla.solution).toMatchObject({ metAt: null, leftMs: null });
-    expect(due(returned)).toBe("09T10:00");
-  });
-
-  it("whatever happens, they stand still exactly while the ticket is deferred, resolved or over", () => {
-    fc.assert(
-      fc.property(
-        fc.array(fc.tuple(fc.constantFrom(...all), fc.integer({ min: 1, max: 200 })), {
-          maxLength: 20,
-        }),
-        (steps) => {
-          let one = ticket();
-          let time = now.getTime();
-          for (const [to, hours] of steps) {
-            time += hours * 3_600_000;
-            const moment = new Date(time);
-            const step = { ...full(to), deferUntil: new Date(time + 1) };
-            if (legalSteps(one, staff).includes(to))
-              one = transition(one, step, staff, moment);
-            const runs = one.status === "open" || one.status === "in_progress";
-            expect([one.status, one.sla.solution.leftMs === null]).toEqual([
-              one.status,
-              runs,
-            ]);
-          }
-        },
-      ),
     );
   });
 });

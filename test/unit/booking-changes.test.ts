@@ -1,0 +1,146 @@
+/** Cancelling and moving a booking: what is decided, and what is paid back. */
+
+import { describe, expect, it } from "@jest/globals";
+import fc from "fast-check";
+import {
+  cancel,
+  checkMovable,
+  move,
+  previewCancel,
+} from "../../services/booking/decisions.ts";
+import { nextDrop, refundOf, refundPercent } from "../../services/booking/policy.ts";
+import { bookable } from "../support/bookable.ts";
+import { codeOf } from "../support/code-of.ts";
+import {
+  ann,
+  booking,
+  HOUR,
+  inMs,
+  MINUTE,
+  manager,
+  now,
+  span,
+} from "../support/fixtures/booking-model.ts";
+
+describe("cancellation", () => {
+  const cancellation = [
+    { hoursBefore: 24, refundPercent: 50 },
+    { hoursBefore: 48, refundPercent: 100 },
+  ];
+  const paid = booking({ amount: 1_001, cancellation });
+  it("pays back by the booking's own policy, to the minute", () => {
+    const preview = (ms: number) =>
+      previewCancel(paid, ann, new Date(span.from.getTime() - ms));
+    expect(preview(48 * HOUR)).toEqual({
+      refundPercent: 100,
+      refundAmount: 1_001,
+      until: inMs(0),
+    });
+    expect(preview(48 * HOUR - 1)).toMatchObject({
+      refundPercent: 50,
+      refundAmount: 501,
+    });
+    expect(preview(24 * HOUR - 1)).toEqual({
+      refundPercent: 0,
+      refundAmount: 0,
+      until: null,
+    });
+    expect(
+      previewCancel({ ...paid, status: "pending_payment" }, ann, now).refundAmount,
+    ).toBe(0);
+  });
+  it("is what the preview said", () => {
+    fc.assert(
+      fc.property(
+        fc.integer({ min: 1, max: 72 * 60 }),
+        fc.integer({ min: 0, max: 10_000 }),
+        (minutes, amount) => {
+          const one = { ...paid, amount };
+          const moment = new Date(span.from.getTime() - minutes * MINUTE);
+          expect(cancel(one, ann, undefined, moment).refundAmount).toBe(
+            previewCancel(one, ann, moment).refundAmount,
+          );
+        },
+      ),
+    );
+  });
+  it("by the house pays back all, and says why", () => {
+    const late = new Date(span.from.getTime() + MINUTE);
+    expect(previewCancel(paid, manager, late)).toMatchObject({
+      refundPercent: 100,
+      refundAmount: 1_001,
+      until: null,
+    });
+    expect(codeOf(() => cancel(paid, manager, undefined, late))).toBe(
+      "CANCEL_REASON_MISSING",
+    );
+    expect(cancel(paid, manager, "A leak.", late)).toMatchObject({
+      status: "cancelled",
+      refundAmount: 1_001,
+      reason: "A leak.",
+    });
+  });
+  it("is too late for a resident once it has begun, and impossible at its end", () => {
+    expect(codeOf(() => cancel(paid, ann, undefined, span.from))).toBe("BOOKING_STARTED");
+    expect(
+      codeOf(() => cancel({ ...paid, status: "completed" }, ann, undefined, now)),
+    ).toBe("ILLEGAL_BOOKING_STEP");
+  });
+  it("a refund never grows with time under a policy that falls, and lies between nothing and all", () => {
+    const tiers = fc.array(
+      fc.record({ hoursBefore: fc.nat(100), refundPercent: fc.nat(100) }),
+      { maxLength: 5 },
+    );
+    fc.assert(
+      fc.property(tiers, fc.nat(6_000), fc.nat(100_000), (policy, minutes, amount) => {
+        const falling = policy.map((tier) => ({
+          ...tier,
+          refundPercent: Math.min(100, tier.hoursBefore),
+        }));
+        const moment = new Date(span.from.getTime() - minutes * MINUTE);
+        const refund = refundOf(amount, refundPercent(falling, span.from, moment));
+        expect(refund).toBeGreaterThanOrEqual(0);
+        expect(refund).toBeLessThanOrEqual(amount);
+        const drop = nextDrop(falling, span.from, moment);
+        if (drop)
+          expect(
+            refundPercent(falling, span.from, new Date(drop.getTime() + 1)),
+          ).toBeLessThanOrEqual(refundPercent(falling, span.from, moment));
+      }),
+    );
+  });
+});
+
+describe("a move", () => {
+  const other = { from: inMs(72 * HOUR), to: inMs(74 * HOUR), slots: 2 };
+  it("keeps the booking, at another time of the same price", () => {
+    const moved = move(booking(), bookable(), other, ann, now);
+    expect(moved).toMatchObject({
+      from: other.from,
+      to: other.to,
+      status: "confirmed",
+      version: 2,
+    });
+    const longer = { ...other, slots: 3 };
+    expect(
+      codeOf(() =>
+        move(booking({ amount: 20 }), bookable({ price: 10 }), longer, ann, now),
+      ),
+    ).toBe("MOVE_CHANGES_PRICE");
+  });
+  it("of a resident is approved anew, where that is needed", () => {
+    const asks = bookable({ needsApproval: true });
+    expect(move(booking(), asks, other, ann, now).status).toBe("pending_approval");
+    expect(move(booking(), asks, other, manager, now).status).toBe("confirmed");
+  });
+  it("is for what has not begun and not ended", () => {
+    expect(codeOf(() => checkMovable(booking(), now))).toBe("");
+    expect(codeOf(() => checkMovable(booking(), span.from))).toBe("BOOKING_STARTED");
+    expect(codeOf(() => checkMovable(booking({ status: "checked_in" }), now))).toBe(
+      "BOOKING_STARTED",
+    );
+    expect(codeOf(() => checkMovable(booking({ status: "expired" }), now))).toBe(
+      "BOOKING_FINAL",
+    );
+  });
+});

@@ -1,0 +1,104 @@
+/** The parts of the fault suite other than its checker. */
+
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "@jest/globals";
+import { selectScenarios } from "../../proof/faults/lib/catalog.ts";
+import { mutants, mutatedFiles } from "../../proof/faults/lib/mutants.ts";
+import { asPage, type FaultReport } from "../../proof/faults/lib/report.ts";
+import type { Scenario } from "../../proof/faults/lib/scenario.ts";
+import { hasReached } from "../../proof/faults/lib/token.ts";
+import { ROOT } from "../../proof/world/root.ts";
+
+describe("the suite's own pieces", () => {
+  const some = [
+    { row: 1, name: "a" },
+    { row: 12, name: "b" },
+    { row: 12, name: "c" },
+  ] as unknown as Scenario[];
+
+  it("picks scenarios by row and by name, and tells wrong words", () => {
+    const names = (words: string[]) => {
+      const selected = selectScenarios(some, words);
+      return "wrong" in selected ? selected : selected.map(({ name }) => name);
+    };
+    expect(names([])).toEqual(["a", "b", "c"]);
+    expect(names(["12"])).toEqual(["b", "c"]);
+    expect(names(["c", "1"])).toEqual(["a", "c"]);
+    expect(names(["2", "a", "x"])).toEqual({ wrong: ["2", "x"] });
+  });
+
+  it("compares a resume token with a cluster time", () => {
+    const token = { _data: "826B0743B000000004" };
+    const time = (high: number, low: number) => ({ high, low });
+    expect([
+      hasReached(token, time(0x6b0743b0, 4)),
+      hasReached(token, time(0x6b0743b0, 5)),
+    ]).toEqual([true, false]);
+    expect([
+      hasReached(token, time(0x6b0743b1, 0)),
+      hasReached(undefined, time(0, 0)),
+    ]).toEqual([false, false]);
+  });
+
+  it("refuses a mutant whose text is no longer there, or there twice", () => {
+    const made = (source: string, ...edits: [find: string, replace: string][]) =>
+      mutatedFiles(
+        { edits: edits.map(([find, replace]) => ({ file: "f", find, replace })) },
+        () => source,
+      ).get("f");
+    expect(made("abc", ["b", "$&x"], ["a", ""])).toBe("$&xc");
+    expect(() => made("abc", ["z", ""])).toThrow("f has the text to be changed 0 times");
+    expect(() => made("bb", ["b", ""])).toThrow("2 times");
+  });
+
+  it.each(mutants)("the mutant $name still fits the code", (mutant) => {
+    const files = mutatedFiles(mutant, (file) => readFileSync(join(ROOT, file), "utf8"));
+    expect(files.size).toBeGreaterThan(0);
+  });
+
+  it("has its mutants, each naming the scenario or the tests that notice it", () => {
+    expect(mutants.map(({ name }) => name)).toHaveLength(11);
+    const scenarios = readdirSync(join(ROOT, "proof/faults/scenarios"));
+    for (const { noticedBy, edits } of mutants) {
+      expect(edits.length).toBeGreaterThan(0);
+      if ("test" in noticedBy) expect(existsSync(join(ROOT, noticedBy.test))).toBe(true);
+      else
+        expect(
+          scenarios.filter((file) => file.endsWith(`-${noticedBy.scenario}.ts`)),
+        ).toHaveLength(1);
+    }
+  });
+
+  it("shows a failed scenario as failed on the page", () => {
+    const result = {
+      row: 5,
+      name: "x",
+      fault: "f|g",
+      passed: false,
+      error: "gone",
+      happened: "",
+      healedMs: 1_500,
+    };
+    const rest = {
+      promises: [],
+      verdict: null,
+      nearest: "one machine",
+      beside: "7 tickets",
+      seconds: 1,
+      load: 2,
+    };
+    const report: FaultReport = {
+      machine: { cpu: "2 x cpu", memory: "4 GB", node: "v24" },
+      results: [{ ...result, ...rest }],
+      chaos: [],
+      mutants: [{ name: "m", what: "w", caughtBy: null, how: "h" }],
+    };
+    const page = asPage(report);
+    expect(page).toContain(
+      "| 5 | x | f\\|g | **FAILED**: gone  | 7 tickets | 1.50 s | not reached | 2.0 | earlier |",
+    );
+    expect(page).toContain("- 5 x: one machine");
+    expect(page).toContain("0 of 1 were caught");
+  });
+});

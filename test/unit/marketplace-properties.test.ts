@@ -1,0 +1,242 @@
+/** What stays true of quotes and jobs, whatever the two sides, billing and time do. */
+
+import { describe, expect, it } from "@jest/globals";
+import fc from "fast-check";
+import { slotsOf } from "../../services/marketplace/jobs/claims.ts";
+import { book, cancel, transition } from "../../services/marketplace/jobs/decisions.ts";
+import {
+  dueOf,
+  type JobDoc,
+  type JobStatus,
+  newJob,
+  step,
+} from "../../services/marketplace/jobs/model.ts";
+import {
+  accept,
+  closeRival,
+  decline,
+  expire,
+  makeCounter,
+  makeOffer,
+  dueOf as quoteDueOf,
+  release,
+  reopenRival,
+  withdraw,
+} from "../../services/marketplace/quotes/decisions.ts";
+import {
+  OPEN,
+  offerOf,
+  type QuoteDoc,
+  type Side,
+} from "../../services/marketplace/quotes/model.ts";
+import {
+  DAY,
+  HOUR,
+  MINUTE,
+  offerAt,
+  quoteOf,
+  someone,
+  start,
+} from "../support/fixtures/marketplace-model.ts";
+
+/** What the service does around the decisions, without a database: three providers, one of them in two requests. */
+class Market {
+  now = start;
+  quotes = new Map(
+    [
+      quoteOf("a"),
+      quoteOf("b", 1, "other"),
+      quoteOf("c", 2, "third"),
+      quoteOf("d", 0, "bright", "another"),
+    ].map((quote) => [quote._id, quote]),
+  );
+  jobs = new Map<string, JobDoc>();
+  /** paymentId -> what it came to. */
+  payments = new Map<string, "booked" | "refused">();
+  released = 0;
+
+  put = (quote: QuoteDoc): void => void this.quotes.set(quote._id, quote);
+  rivals = ({ _id, requestId }: QuoteDoc): QuoteDoc[] =>
+    [...this.quotes.values()].filter(
+      (one) => one.requestId === requestId && one._id !== _id,
+    );
+  claimed = (providerId: string): number[] =>
+    [...this.jobs.values()]
+      .filter((job) => job.providerId === providerId && job.status !== "cancelled")
+      .flatMap((job) => slotsOf(job));
+
+  accept(quote: QuoteDoc, offerVersion: number): void {
+    const id = `job-${this.jobs.size}`;
+    const accepted = accept(quote, { offerVersion }, id, this.now);
+    const job = newJob(id, accepted.quote, accepted.offer, accepted.span, this.now);
+    const taken = new Set(this.claimed(job.providerId));
+    if (slotsOf(job).some((slot) => taken.has(slot))) throw new Error("HOURS_TAKEN");
+    this.jobs.set(id, job);
+    this.put(accepted.quote);
+    for (const rival of this.rivals(quote))
+      if (OPEN.includes(rival.status)) this.put(closeRival(rival, this.now));
+  }
+
+  end(job: JobDoc): void {
+    this.jobs.set(job._id, job);
+    const quote = this.quotes.get(job.quoteId);
+    if (job.status !== "cancelled" || job.paymentId !== null || quote?.jobId !== job._id)
+      return;
+    this.put(release(quote, "Not paid.", this.now));
+    this.released++;
+    for (const rival of this.rivals(quote))
+      if (rival.status === "closed") this.put(reopenRival(rival, this.now));
+  }
+
+  pay(quoteId: string): void {
+    const paymentId = `payment-${this.payments.size}`;
+    const job = [...this.jobs.values()].find(
+      (one) => one.quoteId === quoteId && one.status === "payment_pending",
+    );
+    this.payments.set(paymentId, job ? "booked" : "refused");
+    if (job) this.jobs.set(job._id, book(job, paymentId, this.now));
+  }
+
+  pass(ms: number): void {
+    this.now = new Date(this.now.getTime() + ms);
+    for (const job of [...this.jobs.values()]) {
+      const due = dueOf(job);
+      if (!due || due.at > this.now) continue;
+      this.end(
+        due.to === "cancelled"
+          ? cancel(job, "customer", due.reason, this.now)
+          : step(job, due.to, {}, this.now),
+      );
+    }
+    for (const quote of [...this.quotes.values()]) {
+      const due = quoteDueOf(quote);
+      if (due && due <= this.now) this.put(expire(quote, this.now));
+    }
+  }
+}
+
+type Move = (market: Market) => void;
+const ids = fc.constantFrom("a", "b", "c", "d");
+const sides = fc.constantFrom<Side>("customer", "provider");
+const steps = fc.constantFrom<JobStatus>(
+  "in_progress",
+  "delivered",
+  "completed",
+  "cancelled",
+  "disputed",
+);
+const quoteIn = (market: Market, id: string): QuoteDoc =>
+  market.quotes.get(id) as QuoteDoc;
+/** What leads to a job comes more often than what ends the deal: else few runs would ever see one. */
+const often = (arbitrary: fc.Arbitrary<Move>) => ({ arbitrary, weight: 5 });
+const seldom = (arbitrary: fc.Arbitrary<Move>) => ({ arbitrary, weight: 1 });
+const moves: fc.Arbitrary<Move> = fc.oneof(
+  often(
+    fc.tuple(ids, fc.integer({ min: 1, max: 12 })).map(([id, inHours]) => (market) => {
+      const from = (Math.floor(market.now.getTime() / HOUR) + inHours) * HOUR;
+      market.put(makeOffer(quoteIn(market, id), offerAt(from), market.now));
+    }),
+  ),
+  often(
+    fc.tuple(ids, fc.integer({ min: 0, max: 1 })).map(([id, behind]) => (market) => {
+      const quote = quoteIn(market, id);
+      market.accept(quote, (offerOf(quote)?.version ?? 1) - behind);
+    }),
+  ),
+  often(ids.map((id) => (market) => market.pay(id))),
+  seldom(
+    ids.map(
+      (id) => (market) =>
+        market.put(makeCounter(quoteIn(market, id), { amount: 1 }, market.now)),
+    ),
+  ),
+  seldom(
+    fc.tuple(ids, sides).map(
+      ([id, side]) =>
+        (market) =>
+          market.put(withdraw(quoteIn(market, id), side, null, market.now)),
+    ),
+  ),
+  seldom(
+    fc.tuple(ids, sides).map(
+      ([id, side]) =>
+        (market) =>
+          market.put(decline(quoteIn(market, id), side, null, market.now)),
+    ),
+  ),
+  seldom(
+    fc
+      .tuple(ids, steps, fc.constantFrom("olga", "pat"))
+      .map(([id, to, who]) => (market) => {
+        const job = [...market.jobs.values()].findLast(({ quoteId }) => quoteId === id);
+        if (job)
+          market.end(transition(job, { to, reason: "So." }, someone(who), market.now));
+      }),
+  ),
+  seldom(
+    fc
+      .constantFrom(10 * MINUTE, 20 * MINUTE, 5 * HOUR, 3 * DAY)
+      .map((ms) => (market) => market.pass(ms)),
+  ),
+);
+
+/** The first thing that must never be; undefined: all is well. */
+function faultIn({ quotes, jobs, payments, claimed }: Market): string | undefined {
+  const all = [...quotes.values()];
+  const accepted = all
+    .filter(({ status }) => status === "accepted")
+    .map(({ requestId }) => requestId);
+  if (new Set(accepted).size < accepted.length)
+    return "a request has two accepted quotes";
+  const odd = all.find(
+    ({ jobId, status }) => (jobId !== null) !== (status === "accepted"),
+  );
+  if (odd) return `a quote that is ${odd.status} has the job ${odd.jobId}`;
+  for (const providerId of ["bright", "other", "third"]) {
+    const hours = claimed(providerId);
+    if (new Set(hours).size < hours.length)
+      return `${providerId} works twice in one hour`;
+  }
+  const used = [...jobs.values()].flatMap(({ paymentId }) => paymentId ?? []);
+  for (const { status, paymentId } of jobs.values())
+    if (
+      !["payment_pending", "cancelled"].includes(status) &&
+      payments.get(paymentId ?? "") !== "booked"
+    )
+      return `a job that is ${status} was never paid`;
+  for (const [paymentId, outcome] of payments)
+    if (used.filter((one) => one === paymentId).length !== (outcome === "booked" ? 1 : 0))
+      return `${paymentId} was ${outcome}, and has another number of jobs`;
+  return undefined;
+}
+
+/** A refusal changes nothing; anything else is a mistake of ours. */
+const isRefusal = (error: unknown): boolean =>
+  (error as Error).message === "HOURS_TAKEN" ||
+  (error as { status?: number }).status !== undefined;
+
+describe("whatever the two sides, billing and time do", () => {
+  it("no job is without a payment, no payment without a job or its way back, and no hour is given twice", () => {
+    // What the runs have met: a test that meets none of it proves nothing.
+    const met = { booked: 0, refused: 0, released: 0 };
+    fc.assert(
+      fc.property(fc.array(moves, { minLength: 30, maxLength: 80 }), (steps) => {
+        const market = new Market();
+        for (const move of steps) {
+          try {
+            move(market);
+          } catch (error) {
+            if (!isRefusal(error)) throw error;
+          }
+          const fault = faultIn(market);
+          if (fault) throw new Error(fault);
+        }
+        for (const outcome of market.payments.values()) met[outcome]++;
+        met.released += market.released;
+      }),
+      { numRuns: 500 },
+    );
+
+    expect(Object.values(met).filter((count) => count < 20)).toEqual([]);
+  });
+});
