@@ -79,7 +79,7 @@ export const nextSteps = ({
 }: DomainNames): string => `services/${plural} works. Now:
   1. Change contract.ts, states.ts and model.ts into what ${plural} shall be; the rest follows the types.
   2. npm run docs && npm run contracts:release   references, docs/domains/${plural}.md, frozen schemas of its events
-  3. A row per route in test/e2e/authorization.test.ts, to begin with:
+  3. A row per route in test/support/rows/${plural}.ts (add it to all.ts there), to begin with:
        "${plural}.create": { gets: "401 ok 404 ok ok 404 ok ok", asks: ({ buildingId }) => ({ buildingId, title: "One" }) },
        "${plural}.list": { gets: SELF },
        "${plural}.get": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(${singular}) },

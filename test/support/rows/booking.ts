@@ -1,33 +1,38 @@
-/** Rows of the authorization matrix: series, waiting lists and calendar feeds of bookings. */
-import type { House } from "../../../proof/world/matrix.ts";
-import type { Row } from "./row.ts";
+/** Rows of the authorization matrix: resources, bookings, series, waiting lists and calendar feeds. */
 
-const HOUR = 3_600_000;
-const SELF = "401 ok ok ok ok ok ok ok";
+import type { House } from "../../../proof/world/matrix.ts";
+import { building, idOf, MANAGER, type Row, SELF } from "./row.ts";
+
+const SAUNA = {
+  name: "Sauna",
+  kind: "room",
+  unit: "hour",
+  openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }],
+};
+const sauna = async ({ as, buildingId }: House, rules: object = {}) =>
+  (
+    await as("managerA").post(`/buildings/${buildingId}/resources`, {
+      ...SAUNA,
+      ...rules,
+    })
+  ).body;
+/** The full hour after the next. */
+const inTwoHours = (Math.floor(Date.now() / 3_600_000) + 2) * 3_600_000;
+const SOON = {
+  from: new Date(inTwoHours).toISOString(),
+  to: new Date(inTwoHours + 3_600_000).toISOString(),
+};
+/** By a resident, in a sauna of its own. */
+export const booked =
+  (rules: object = {}) =>
+  async (house: House) => {
+    const { id: resourceId } = await sauna(house, rules);
+    return (await house.as("residentA").post("/bookings", { resourceId, ...SOON })).body;
+  };
+
 /** Who lives or works in building A; providers book nothing. */
 const HOUSE = "401 ok 404 ok ok 404 404 ok";
 const OWN = "401 ok 404 404 404 404 404 404";
-
-const inTwoHours = (Math.floor(Date.now() / HOUR) + 2) * HOUR;
-const SOON = {
-  from: new Date(inTwoHours).toISOString(),
-  to: new Date(inTwoHours + HOUR).toISOString(),
-};
-const ALWAYS = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }];
-
-const sauna = async (
-  { as, buildingId }: House,
-  rules: object = {},
-): Promise<{ id: string }> => {
-  const asked = {
-    name: "Sauna",
-    kind: "room",
-    unit: "hour",
-    openingHours: ALWAYS,
-    ...rules,
-  };
-  return (await as("managerA").post(`/buildings/${buildingId}/resources`, asked)).body;
-};
 /** By a resident. */
 const series =
   (rules: object = {}) =>
@@ -51,6 +56,47 @@ const feed = async ({ as }: House): Promise<{ id: string; url: string }> =>
   (await as("residentA").post("/calendar-feeds", {})).body;
 
 export const bookingRows: Record<string, Row> = {
+  "booking.createResource": {
+    gets: MANAGER,
+    asks: (house) => ({ ...building(house), ...SAUNA }),
+  },
+  "booking.listResources": { gets: "401 ok 404 ok ok 404 404 ok", asks: building },
+  "booking.getResource": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(sauna) },
+  "booking.updateResource": { gets: MANAGER, asks: idOf(sauna, () => ({ capacity: 2 })) },
+  "booking.availability": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(sauna) },
+  "booking.create": {
+    gets: "401 ok 404 ok ok 404 404 ok",
+    asks: async (house) => ({ resourceId: (await sauna(house)).id, ...SOON }),
+  },
+  "booking.list": {
+    gets: "401 ok 404 ok ok 404 404 ok",
+    asks: ({ buildingId }) => ({ buildingId }),
+  },
+  "booking.get": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(booked()) },
+  "booking.getIcs": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(booked()) },
+  "booking.move": {
+    gets: "401 ok 404 ok ok 404 404 ok",
+    asks: idOf(booked(), () => SOON),
+  },
+  "booking.cancel": {
+    gets: "401 ok 404 ok ok 404 404 ok",
+    asks: idOf(booked(), () => ({ reason: "A leak." })),
+  },
+  "booking.cancellationPreview": {
+    gets: "401 ok 404 ok ok 404 404 ok",
+    asks: idOf(booked()),
+  },
+  "booking.checkIn": {
+    gets: "401 ok 404 ok ok 404 404 ok",
+    asks: idOf(
+      booked({ checkIn: { opensMinutesBefore: 1_440, closesMinutesAfter: 15 } }),
+    ),
+  },
+  "booking.approve": { gets: MANAGER, asks: idOf(booked({ needsApproval: true })) },
+  "booking.reject": {
+    gets: MANAGER,
+    asks: idOf(booked({ needsApproval: true }), () => ({ reason: "Closed." })),
+  },
   "booking.createSeries": {
     gets: HOUSE,
     asks: async (house) => ({

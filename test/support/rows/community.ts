@@ -1,10 +1,15 @@
-/** Rows of the authorization matrix: notices of community. */
+/** Rows of the authorization matrix: posts, notices, moderation and conversations. */
+
+import { newId } from "../../../mixins/kit/ids.ts";
 import type { House } from "../../../proof/world/matrix.ts";
-import { MANAGER, type Row } from "./row.ts";
+import { idOf, MANAGER, MEMBER, type Row, SELF } from "./row.ts";
 
-const MEMBER = "401 ok 404 ok ok 404 ok ok";
-
-const post = async ({ as, buildingId }: House): Promise<{ id: string }> =>
+/** residentA is the author. */
+const AUTHOR = "401 ok 404 403 403 404 403 403";
+const AUTHOR_OR_MANAGER = "401 ok 404 403 ok 404 403 ok";
+const NOT_AUTHOR = "401 409 404 ok ok 404 ok ok";
+const IN_CONVERSATION = "401 ok 404 ok 404 404 404 404";
+const post = async ({ as, buildingId }: House) =>
   (
     await as("residentA").post("/posts", {
       buildingId,
@@ -12,6 +17,32 @@ const post = async ({ as, buildingId }: House): Promise<{ id: string }> =>
       body: "The cellar is full.",
     })
   ).body;
+const comment = async (house: House) =>
+  (
+    await house
+      .as("residentA")
+      .post(`/posts/${(await post(house)).id}/comments`, { body: "Mine too." })
+  ).body;
+const flag = async (house: House) =>
+  (
+    await house
+      .as("staffA")
+      .post(`/posts/${(await post(house)).id}/flags`, { reason: "spam" })
+  ).body;
+const conversation = async ({ as, buildingId, staffId }: House) =>
+  (
+    await as("residentA").post("/conversations", {
+      buildingId,
+      participantIds: [staffId],
+    })
+  ).body;
+const message = async (house: House) => {
+  const { id } = await conversation(house);
+  return (
+    await house.as("residentA").post(`/conversations/${id}/messages`, { body: "Hello." })
+  ).body;
+};
+
 const announcement = async ({ as, buildingId }: House): Promise<{ id: string }> => {
   const sent = {
     buildingId,
@@ -31,6 +62,89 @@ const neighbour = (house: House): Promise<string> => {
 };
 
 export const communityRows: Record<string, Row> = {
+  "community.createPost": {
+    gets: MEMBER,
+    asks: ({ buildingId }) => ({
+      buildingId,
+      title: "Bikes",
+      body: "The cellar is full.",
+    }),
+  },
+  "community.listPosts": { gets: MEMBER, asks: ({ buildingId }) => ({ buildingId }) },
+  "community.getPost": { gets: MEMBER, asks: idOf(post) },
+  "community.updatePost": {
+    gets: AUTHOR,
+    asks: idOf(post, () => ({ body: "It is empty again." })),
+  },
+  "community.deletePost": { gets: AUTHOR_OR_MANAGER, asks: idOf(post) },
+  "community.listPostRevisions": { gets: AUTHOR_OR_MANAGER, asks: idOf(post) },
+  "community.createComment": {
+    gets: MEMBER,
+    asks: idOf(post, () => ({ body: "Mine too." })),
+  },
+  "community.listComments": { gets: MEMBER, asks: idOf(post) },
+  "community.updateComment": {
+    gets: AUTHOR,
+    asks: idOf(comment, () => ({ body: "No more." })),
+  },
+  "community.deleteComment": { gets: AUTHOR_OR_MANAGER, asks: idOf(comment) },
+  "community.listCommentRevisions": { gets: AUTHOR_OR_MANAGER, asks: idOf(comment) },
+  "community.flagPost": {
+    gets: NOT_AUTHOR,
+    asks: idOf(post, () => ({ reason: "spam" })),
+  },
+  "community.flagComment": {
+    gets: NOT_AUTHOR,
+    asks: idOf(comment, () => ({ reason: "spam" })),
+  },
+  "community.flagMessage": {
+    gets: "401 409 404 ok 404 404 404 404",
+    asks: idOf(message, () => ({ reason: "spam" })),
+  },
+  "community.listFlags": { gets: SELF },
+  "community.getFlag": { gets: "401 404 404 ok 404 404 404 404", asks: idOf(flag) },
+  "community.listCases": { gets: MANAGER, asks: ({ buildingId }) => ({ buildingId }) },
+  "community.decideCase": {
+    gets: MANAGER,
+    asks: async (house) => {
+      const { contentId } = await flag(house);
+      const { items } = (
+        await house.as("managerA").get("/moderation/cases?status=pending")
+      ).body;
+      return {
+        id: items.find((one: { contentId: string }) => one.contentId === contentId).id,
+        decision: "approved",
+      };
+    },
+  },
+  "community.createConversation": {
+    gets: "401 ok 404 422 ok 404 ok ok",
+    asks: ({ buildingId, staffId }) => ({ buildingId, participantIds: [staffId] }),
+  },
+  "community.listConversations": { gets: SELF },
+  "community.getConversation": { gets: IN_CONVERSATION, asks: idOf(conversation) },
+  "community.sendMessage": {
+    gets: IN_CONVERSATION,
+    asks: idOf(conversation, () => ({ body: "Hello." })),
+  },
+  "community.listMessages": { gets: IN_CONVERSATION, asks: idOf(conversation) },
+  "community.readConversation": { gets: IN_CONVERSATION, asks: idOf(conversation) },
+  "community.deleteMessage": {
+    gets: "401 ok 404 403 404 404 404 404",
+    asks: idOf(message),
+  },
+  "community.block": { gets: SELF, asks: () => ({ userId: newId() }) },
+  "community.unblock": { gets: SELF, asks: () => ({ userId: newId() }) },
+  "community.getBlock": {
+    gets: "401 ok 404 404 404 404 404 404",
+    asks: async ({ as }) => {
+      const userId = newId();
+      await as("residentA").call("PUT", `/blocks/${userId}`);
+      return { userId };
+    },
+  },
+  "community.listBlocks": { gets: SELF },
+  "community.listMembers": { gets: MEMBER, asks: ({ buildingId }) => ({ buildingId }) },
   "community.undoPost": {
     gets: "401 403 404 403 ok 404 403 403",
     asks: async (house) => ({ id: (await announcement(house)).id }),

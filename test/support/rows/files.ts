@@ -1,11 +1,9 @@
 /** Rows of the authorization matrix: files of content and of tickets. */
 import type { House } from "../../../proof/world/matrix.ts";
 import { PNG } from "../../../proof/world/product.ts";
-import { type Asked, MANAGER, type Row } from "./row.ts";
+import { type Asked, MANAGER, MEMBER, type Row, SELF } from "./row.ts";
 
-const SELF = "401 ok ok ok ok ok ok ok";
 const OWN = "401 ok 404 404 404 404 404 404";
-const MEMBER = "401 ok 404 ok ok 404 ok ok";
 
 const file = async ({ as }: House): Promise<{ id: string; url: string }> =>
   (await as("residentA").call("POST", "/files?name=a.png", PNG)).body;

@@ -1,9 +1,10 @@
 /** The marketplace's rows of the authorization matrix. */
+
 import { newId } from "../../../mixins/kit/ids.ts";
 import { WINDOWS, workTime } from "../../../proof/world/market.ts";
 import type { House } from "../../../proof/world/matrix.ts";
 import { type Body, type Person, PNG } from "../../../proof/world/product.ts";
-import { building, MANAGER } from "./row.ts";
+import { ADMIN, building, MANAGER, SELF } from "./row.ts";
 
 interface Firm {
   person: Person;
@@ -97,7 +98,6 @@ const photo = async (house: House) => {
 };
 const inBuilding = ({ buildingId }: House) => ({ buildingId });
 
-const SELF = "401 ok ok ok ok ok ok ok";
 /** Residents and staff of the building. */
 const NEIGHBOUR = "401 ok 404 ok ok 404 404 ok";
 /** They see it, and it is somebody else's. */
@@ -108,6 +108,7 @@ const PARTY = "401 ok 404 404 ok 404 404 ok";
 const NO_RUN = { gets: "401 403 403 403 404 404 403 404", asks: () => ({ id: newId() }) };
 
 export const marketRows = {
+  "marketplace.marketplaceState": { gets: ADMIN },
   "marketplace.createProvider": {
     gets: SELF,
     ends: true as const,

@@ -1,8 +1,51 @@
-/** Rows of the authorization matrix: how a building's e-mails look. */
+/** Rows of the authorization matrix: inboxes, preferences, and how a building's e-mails look. */
+
+import { newId } from "../../../mixins/kit/ids.ts";
 import { PNG } from "../../../proof/world/product.ts";
-import { building, MANAGER, type Row } from "./row.ts";
+import { ADMIN, building, MANAGER, PUBLIC, type Row, SELF } from "./row.ts";
+
+/** As a browser's Push API gives it; the keys are the example of RFC 8291. */
+const subscription = () => ({
+  endpoint: `https://fcm.googleapis.com/fcm/send/${newId()}`,
+  keys: {
+    p256dh:
+      "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4",
+    auth: "BTBZMqHH6r4Tts7J_aSIgg",
+  },
+});
 
 export const notificationRows: Record<string, Row> = {
+  "notifications.list": { gets: SELF },
+  "notifications.read": {
+    gets: "401 ok 404 404 404 404 404 404",
+    asks: async ({ as }) => ({
+      id: (await as("residentA").get("/notifications")).body.items[0].id,
+    }),
+  },
+  "notifications.readAll": { gets: SELF },
+  "notifications.listDeliveries": { gets: ADMIN },
+  "notifications.listBuildingDeliveries": { gets: MANAGER, asks: building },
+  "notifications.getPreferences": { gets: SELF },
+  "notifications.putPreferences": { gets: SELF },
+  // Nobody's address is dead here.
+  "notifications.restoreAddress": {
+    gets: SELF.replaceAll("ok", "409"),
+    asks: () => ({ channel: "email" }),
+  },
+  "notifications.pushKey": { gets: SELF },
+  "notifications.createPushSubscription": { gets: SELF, asks: () => subscription() },
+  "notifications.listPushSubscriptions": { gets: SELF },
+  "notifications.deletePushSubscription": {
+    gets: "401 ok 404 404 404 404 404 404",
+    asks: async ({ as }) => ({
+      id: (await as("residentA").post("/push-subscriptions", subscription())).body.id,
+    }),
+  },
+  "notifications.showUnsubscribe": {
+    gets: PUBLIC,
+    asks: () => ({ token: "x".repeat(30) }),
+  },
+  "notifications.unsubscribe": { gets: PUBLIC, asks: () => ({ token: "x".repeat(30) }) },
   "notifications.getAppearance": { gets: MANAGER, asks: building },
   "notifications.putAppearance": {
     gets: MANAGER,

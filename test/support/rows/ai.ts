@@ -1,0 +1,32 @@
+/** Rows of the authorization matrix: AI. */
+
+import { newId } from "../../../mixins/kit/ids.ts";
+import { type Row, SELF } from "./row.ts";
+
+export const aiRows: Record<string, Row> = {
+  "ai.listResults": {
+    gets: SELF,
+    asks: () => ({ subjectType: "ticket", subjectId: newId() }),
+  },
+  "ai.createSummary": {
+    gets: "401 ok 404 ok ok 404 404 ok",
+    asks: async ({ as, unitId }) => {
+      const description = "The stairs are dirty, and nobody has cleaned them for weeks. "
+        .repeat(10)
+        .trim();
+      const sent = { unitId, category: "cleaning", title: "Stairs", description };
+      return {
+        type: "ticket",
+        id: (await as("residentA").post("/tickets", sent)).body.id,
+      };
+    },
+  },
+  "ai.ask": {
+    gets: "401 ok 404 ok ok 404 ok ok",
+    asks: ({ buildingId }) => ({ buildingId, question: "Where is it?" }),
+  },
+  "ai.proposeRequest": {
+    gets: SELF,
+    asks: () => ({ text: "Six windows are to be cleaned." }),
+  },
+};

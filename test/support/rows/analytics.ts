@@ -1,0 +1,25 @@
+/** Rows of the authorization matrix: the event log, sagas and counts. */
+
+import { newId } from "../../../mixins/kit/ids.ts";
+import { ADMIN, building, MANAGER, type Row } from "./row.ts";
+
+export const analyticsRows: Record<string, Row> = {
+  "analytics.listEvents": { gets: ADMIN },
+  "analytics.showEvent": {
+    gets: ADMIN.replace("ok", "404"),
+    asks: () => ({ eventId: newId() }),
+  },
+  "analytics.showSaga": { gets: ADMIN, asks: () => ({ correlationId: newId() }) },
+  "analytics.listStuckSagas": { gets: ADMIN },
+  "analytics.resumeSaga": {
+    gets: ADMIN.replace("ok", "404"),
+    asks: () => ({ correlationId: newId(), reason: "So." }),
+  },
+  "analytics.compensateSaga": {
+    gets: ADMIN.replace("ok", "404"),
+    asks: () => ({ correlationId: newId(), reason: "So." }),
+  },
+  "analytics.dailyCounts": { gets: ADMIN },
+  "analytics.buildingCounts": { gets: MANAGER, asks: building },
+  "analytics.listBuildingAudit": { gets: MANAGER, asks: building },
+};

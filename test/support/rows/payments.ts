@@ -1,0 +1,71 @@
+/** Rows of the authorization matrix: payments and refunds. */
+
+import { newId } from "../../../mixins/kit/ids.ts";
+import type { House } from "../../../proof/world/matrix.ts";
+import type { startTill } from "../../../proof/world/paying.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { booked } from "./booking.ts";
+import { ADMIN, idOf, MANAGER, PAYER_OR_MANAGER, PUBLIC, type Row } from "./row.ts";
+
+export type Till = Awaited<ReturnType<typeof startTill>>;
+
+export function paymentRows(till: Till): Record<string, Row> {
+  /** residentA's, for a booking with a price; made once, for nobody takes it from the next. */
+  const payments = new Map<boolean, Promise<{ id: string }>>();
+  const payment =
+    (isPaid = false) =>
+    (house: House): Promise<{ id: string }> => {
+      const made = payments.get(isPaid) ?? asksToPay(house, isPaid);
+      payments.set(isPaid, made);
+      return made;
+    };
+  async function asksToPay(house: House, isPaid: boolean): Promise<{ id: string }> {
+    const booking = await booked({ price: 500 })(house);
+    const { id } = await till.paymentOf(house.residentA, booking.id);
+    if (!isPaid) return { id };
+    await till.pay(await till.confirm(house.residentA, id));
+    const isKnown = async () =>
+      (await house.as("residentA").get(`/payments/${id}`)).body.status === "succeeded";
+    await waitFor(isKnown, { message: "the payment to be known" });
+    return { id };
+  }
+
+  return {
+    "billing.listPayments": {
+      gets: "401 404 404 404 ok 404 404 ok",
+      asks: ({ buildingId }) => ({ buildingId }),
+    },
+    "billing.getPayment": { gets: PAYER_OR_MANAGER, asks: idOf(payment()) },
+    "billing.confirmPayment": {
+      gets: "401 ok 404 404 403 404 404 403",
+      asks: idOf(payment()),
+    },
+    "billing.createRefund": {
+      gets: MANAGER,
+      asks: idOf(payment(true), () => ({ amount: 1, reason: "goodwill" })),
+    },
+    "billing.listRefunds": { gets: PAYER_OR_MANAGER, asks: idOf(payment(true)) },
+    "billing.receiveStripeWebhook": { gets: PUBLIC },
+    "billing.receiveSandboxWebhook": { gets: PUBLIC },
+    "billing.billingState": { gets: ADMIN },
+    "billing.trialBalance": { gets: ADMIN },
+    "billing.rebuildBalances": { gets: ADMIN },
+    "billing.reconcile": { gets: ADMIN },
+    "billing.listStuckPayments": { gets: ADMIN },
+    "billing.lookAtPayment": { gets: ADMIN, asks: idOf(payment()) },
+    "billing.cancelPayment": {
+      gets: ADMIN,
+      asks: idOf(payment(), () => ({ reason: "A test." })),
+    },
+    "billing.listAllRefunds": { gets: ADMIN },
+    "billing.retryRefund": {
+      gets: ADMIN.replace("ok", "404"),
+      asks: () => ({ id: newId() }),
+    },
+    "billing.settleRefund": {
+      gets: ADMIN.replace("ok", "404"),
+      asks: () => ({ id: newId(), reason: "A test." }),
+    },
+    "billing.listWebhooks": { gets: ADMIN },
+  };
+}

@@ -1,0 +1,155 @@
+/** Rows of the authorization matrix: buildings, units, contacts and residencies. */
+
+import { newId } from "../../../mixins/kit/ids.ts";
+import type { House } from "../../../proof/world/matrix.ts";
+import { ADMIN, building, idOf, MANAGER, type Row, SELF } from "./row.ts";
+
+const code = async ({ as, unitId }: House) =>
+  (await as("managerA").post(`/units/${unitId}/codes`, {})).body;
+/** A claim of somebody who waits for the manager. */
+const claim = async ({ rest, another, unitId }: House) => {
+  const person = await another("provider");
+  return (await rest.as(person).post("/residencies", { unitId, relation: "tenant" }))
+    .body;
+};
+const verified = async ({ rest, as, admin, unitId }: House) => {
+  const person = await rest.newPerson(admin, `tenant-${newId().slice(-12)}`);
+  const { code: secret } = (await as("managerA").post(`/units/${unitId}/codes`, {})).body;
+  return (
+    await rest
+      .as(person)
+      .post("/residencies", { unitId, relation: "family", code: secret })
+  ).body;
+};
+const unit = async ({ as, buildingId }: House) =>
+  (await as("managerA").post(`/buildings/${buildingId}/units`, { name: newId() })).body;
+const contact = async ({ as, unitId }: House) =>
+  (
+    await as("managerA").post(`/units/${unitId}/contacts`, {
+      email: `${newId()}@example.com`,
+    })
+  ).body;
+
+export const residencyRows: Record<string, Row> = {
+  "residency.createBuilding": {
+    gets: ADMIN,
+    asks: ({ managerId }) => ({
+      name: "Elm",
+      address: "1 Elm Street",
+      timeZone: "Europe/Kyiv",
+      managerId,
+    }),
+  },
+  "residency.listBuildings": { gets: SELF },
+  "residency.findBuildings": { gets: SELF, asks: () => ({ q: "Lime" }) },
+  "residency.getBuilding": { gets: "401 ok 404 ok ok 404 ok ok", asks: building },
+  "residency.updateBuilding": {
+    gets: MANAGER,
+    asks: (house) => ({ ...building(house), address: "2 Lime Street" }),
+  },
+  "residency.createUnit": {
+    gets: MANAGER,
+    asks: (house) => ({ ...building(house), name: newId() }),
+  },
+  "residency.updateUnit": {
+    gets: MANAGER,
+    asks: ({ unitId }) => ({ id: unitId, floor: 2 }),
+  },
+  "residency.listUnits": { gets: "401 403 403 ok ok 404 403 ok", asks: building },
+  "residency.createCode": { gets: MANAGER, asks: ({ unitId }) => ({ id: unitId }) },
+  "residency.listCodes": { gets: MANAGER, asks: ({ unitId }) => ({ id: unitId }) },
+  "residency.revokeCode": {
+    gets: MANAGER,
+    asks: async (house) => ({ id: house.unitId, codeId: (await code(house)).id }),
+  },
+  "residency.importContacts": {
+    gets: MANAGER,
+    asks: (house) => ({
+      ...building(house),
+      contacts: [{ email: "new@example.com", unit: "A1" }],
+    }),
+  },
+  "residency.listContacts": { gets: MANAGER, asks: building },
+  "residency.importHouse": {
+    gets: MANAGER,
+    asks: (house) => ({ ...building(house), rows: [{ unit: "A1" }] }),
+  },
+  "residency.exportHouse": { gets: MANAGER, asks: building },
+  "residency.createContact": {
+    gets: MANAGER,
+    asks: ({ unitId }) => ({ id: unitId, name: newId() }),
+  },
+  "residency.getContact": { gets: MANAGER, asks: idOf(contact) },
+  "residency.updateContact": {
+    gets: MANAGER,
+    asks: idOf(contact, () => ({ name: "Ann" })),
+  },
+  "residency.deleteContact": { gets: MANAGER, asks: idOf(contact) },
+  "residency.inviteContact": { gets: MANAGER, asks: idOf(contact) },
+  "residency.inviteAll": { gets: MANAGER, asks: building },
+  "residency.createCodeSheet": {
+    gets: MANAGER,
+    asks: (house) => ({ ...building(house), unitIds: [house.unitId] }),
+  },
+  "residency.previewUnitRetirement": { gets: MANAGER, asks: idOf(unit) },
+  "residency.retireUnit": { gets: MANAGER, asks: idOf(unit) },
+  "residency.restoreUnit": {
+    gets: MANAGER,
+    asks: async (house) => {
+      const { id } = await unit(house);
+      await house.as("managerA").post(`/units/${id}/retire`);
+      return { id };
+    },
+  },
+  "residency.previewBuildingRetirement": { gets: MANAGER, asks: building },
+  // People live there, and nobody has confirmed that they shall leave.
+  "residency.retireBuilding": { gets: MANAGER.replaceAll("ok", "409"), asks: building },
+  "residency.restoreBuilding": { gets: ADMIN.replace("ok", "409"), asks: building },
+  "residency.listOffers": { gets: SELF },
+  "residency.addResident": {
+    gets: MANAGER,
+    asks: async (house) => ({
+      id: house.unitId,
+      userId: (await claim(house)).userId,
+      relation: "tenant",
+    }),
+  },
+  "residency.updateResidency": {
+    gets: MANAGER,
+    asks: idOf(verified, () => ({ relation: "owner" })),
+  },
+  "residency.moveResident": {
+    gets: MANAGER,
+    asks: async (house) => ({
+      id: (await verified(house)).id,
+      unitId: (await unit(house)).id,
+    }),
+  },
+  "residency.claim": {
+    gets: "401 409 ok ok ok ok ok ok",
+    ends: true,
+    asks: async (house) => ({
+      unitId: house.unitId,
+      relation: "tenant",
+      code: (await code(house)).code,
+    }),
+  },
+  "residency.listResidencies": {
+    gets: "401 404 404 404 ok 404 404 ok",
+    asks: ({ buildingId }) => ({ buildingId }),
+  },
+  "residency.getResidency": { gets: "401 404 404 404 ok 404 404 ok", asks: idOf(claim) },
+  "residency.verifyResidency": { gets: MANAGER, asks: idOf(claim) },
+  "residency.rejectResidency": {
+    gets: MANAGER,
+    asks: idOf(claim, () => ({ reason: "Unknown." })),
+  },
+  "residency.revokeResidency": {
+    gets: MANAGER,
+    asks: idOf(verified, () => ({ reason: "Moved." })),
+  },
+  "residency.endResidency": {
+    gets: "401 404 404 404 ok 404 404 ok",
+    asks: idOf(verified),
+  },
+};
