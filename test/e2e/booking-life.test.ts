@@ -1,65 +1,41 @@
 /** Bookings as a house lives with them: nights, series, households, waiting lists, calendars, changed hours. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { testClock } from "../../proof/world/clock.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Answer,
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 
-const HOUR = 3_600_000;
-const DAY = 24 * HOUR;
-const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
-const ALWAYS = [{ days: EVERY_DAY, from: "00:00", to: "24:00" }];
+import { describe, expect, it } from "@jest/globals";
+import type { Answer, Body, Person } from "../../proof/world/product.ts";
+import { waitFor } from "../../proof/world/waits.ts";
+import { EVERY_DAY } from "../support/bookable.ts";
+import { DAY, HOUR, setUpBookings, span } from "../support/fixtures/bookings.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const {
+  clock,
+  rest,
+  admin,
+  manager,
+  ann,
+  bob,
+  buildingId,
+  inHours,
+  newResource,
+  book,
+  booked,
+} = await setUpBookings();
+/** Cat lives next door to Ann and Bob. */
+const cat = await setUp(async () => {
+  const next = await rest.ok(
+    201,
+    rest.as(manager).post(`/buildings/${buildingId}/units`, { name: "A2" }),
+  );
+  const person = await rest.newPerson(admin, "Cat");
+  await rest.moveIn(person, manager, next.body.id);
+  return person;
+});
 
 describe("bookings of a house", () => {
-  let world: World;
-  let rest: Rest;
-  let admin: Person;
-  let manager: Person;
-  /** Ann and Bob share a flat; Cat lives next door. */
-  let ann: Person;
-  let bob: Person;
-  let cat: Person;
-  let buildingId = "";
-  const clock = testClock();
   const wait = async (ms: number): Promise<void> => {
     clock.ahead += ms;
     await rest.renew(admin, manager, ann, bob, cat);
   };
-  const inHours = (hours: number): number =>
-    (Math.floor(clock().getTime() / HOUR) + 1 + hours) * HOUR;
-  const span = (from: number, hours = 1) => ({
-    from: new Date(from).toISOString(),
-    to: new Date(from + hours * HOUR).toISOString(),
-  });
-  const newResource = async (rules: object = {}): Promise<Body> => {
-    const sauna = {
-      name: "Sauna",
-      kind: "room",
-      unit: "hour",
-      openingHours: ALWAYS,
-      ...rules,
-    };
-    return (
-      await rest.ok(
-        201,
-        rest.as(manager).post(`/buildings/${buildingId}/resources`, sauna),
-      )
-    ).body;
-  };
-  const book = (person: Person, { id }: { id: string }, at: object): Promise<Answer> =>
-    rest.as(person).post("/bookings", { resourceId: id, ...at });
-  const booked = async (
-    person: Person,
-    resource: { id: string },
-    at: object,
-  ): Promise<Body> => (await rest.ok(201, book(person, resource, at))).body;
   const told = (person: Person, template: string, id: string): Promise<Body> =>
     waitFor(
       async () => {
@@ -70,29 +46,6 @@ describe("bookings of a house", () => {
       },
       { message: `${template} for ${person.email}` },
     );
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ rest } = await startProduct(world, { clock }));
-    admin = await rest.admin();
-    let unitId = "";
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime"));
-    const next = await rest.ok(
-      201,
-      rest.as(manager).post(`/buildings/${buildingId}/units`, { name: "A2" }),
-    );
-    [ann, bob, cat] = await Promise.all([
-      rest.newPerson(admin, "Ann"),
-      rest.newPerson(admin, "Bob"),
-      rest.newPerson(admin, "Cat"),
-    ]);
-    await Promise.all([
-      rest.moveIn(ann, manager, unitId),
-      rest.moveIn(bob, manager, unitId),
-      rest.moveIn(cat, manager, next.body.id),
-    ]);
-  });
-  afterAll(() => world.dispose());
 
   it("go on over midnight where the hours do", async () => {
     const sauna = await newResource({

@@ -1,56 +1,28 @@
-/** Posts and comments to their full depth, by REST: audiences, the feed, edits, mentions, what is written as data. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+/** Who reads which posts, by REST: audiences, the feed, the members of a building. */
+
+import { describe, expect, it } from "@jest/globals";
 import { newId } from "../../mixins/kit/ids.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import { type Neighbours, neighbours } from "../../proof/world/neighbours.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-} from "../../proof/world/product.ts";
+import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { setUpCommunity } from "../support/fixtures/community.ts";
+
+const {
+  rest,
+  admin,
+  manager,
+  staff,
+  ann,
+  bob,
+  buildingId,
+  unitId,
+  oak,
+  stranger,
+  post,
+  comment,
+  ids,
+} = await setUpCommunity();
 
 describe("community", () => {
-  let world: World;
-  let rest: Rest;
-  let admin: Person;
-  let manager: Person;
-  let ann: Person;
-  let bob: Person;
-  let staff: Person;
-  let buildingId = "";
-  let unitId = "";
-  let oak: { buildingId: string; unitId: string; manager: Person };
-  let stranger: Person;
-  let eventsOf: Neighbours["eventsOf"];
-
-  const post = async (person: Person, more: object = {}): Promise<Body> => {
-    const sent = { title: "Bikes", body: "The cellar is full.", ...more };
-    return (await rest.ok(201, rest.as(person).post("/posts", sent))).body;
-  };
-  const comment = async (
-    person: Person,
-    id: string,
-    body: string,
-    more: object = {},
-  ): Promise<Body> =>
-    (await rest.ok(201, rest.as(person).post(`/posts/${id}/comments`, { body, ...more })))
-      .body;
-  const ids = async (person: Person, query = ""): Promise<string[]> =>
-    (await rest.ok(200, rest.as(person).get(`/posts?limit=100${query}`))).body.items.map(
-      ({ id }: Body) => id,
-    );
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ rest, admin, manager, staff, ann, bob, buildingId, unitId, eventsOf } =
-      await neighbours(world));
-    oak = await rest.newBuilding(admin, "Oak");
-    stranger = await rest.newPerson(admin, "Olga");
-    await rest.moveIn(stranger, oak.manager, oak.unitId);
-  });
-  afterAll(() => world.dispose());
-
   describe("audiences", () => {
     it("a post is seen by those it is meant for: the building, a unit, a role; by its author; by managers", async () => {
       const toAll = await post(ann);
@@ -231,206 +203,6 @@ describe("community", () => {
           ["I come.", "Bob"],
         ],
       );
-    });
-  });
-
-  describe("edits and removal", () => {
-    it("an edit makes a new revision, keeps the old one, and tells it; only the author edits", async () => {
-      const { id } = await post(ann);
-      const changed = await rest
-        .as(ann)
-        .patch(`/posts/${id}`, { body: "There is room again." }, { "if-match": '"1"' });
-      expect(changed).toMatchObject({
-        status: 200,
-        body: { revision: 2, version: 2, body: "There is room again." },
-      });
-      expect(changed.body.editedAt).not.toBeNull();
-      expect(
-        (await rest.as(ann).patch(`/posts/${id}`, { title: "?" }, { "if-match": '"1"' }))
-          .status,
-      ).toBe(412);
-      for (const person of [bob, manager])
-        expect(
-          await rest.as(person).patch(`/posts/${id}`, { title: "Mine" }),
-        ).toMatchObject({
-          status: 403,
-          body: { code: "AUTHOR_ONLY" },
-        });
-      const old = await rest.ok(200, rest.as(manager).get(`/posts/${id}/revisions`));
-      expect(old.body.items).toMatchObject([
-        { revision: 1, title: "Bikes", body: "The cellar is full." },
-      ]);
-      expect((await rest.as(bob).get(`/posts/${id}/revisions`)).status).toBe(403);
-      const [told] = await eventsOf(id, "post.updated");
-      expect(told).toMatchObject({
-        postId: id,
-        revision: 2,
-        version: 2,
-        body: "There is room again.",
-        authorId: ann.id,
-      });
-      const { id: commentId } = await comment(bob, id, "Good.");
-      await rest.ok(
-        200,
-        rest.as(bob).patch(`/comments/${commentId}`, { body: "Very good." }),
-      );
-      const earlier = await rest.ok(
-        200,
-        rest.as(bob).get(`/comments/${commentId}/revisions`),
-      );
-      expect(earlier.body.items).toMatchObject([
-        { revision: 1, title: null, body: "Good." },
-      ]);
-      expect(
-        (await rest.as(ann).patch(`/comments/${commentId}`, { body: "Bad." })).status,
-      ).toBe(403);
-    });
-
-    it("what was removed leaves a placeholder: in the thread, under its address, not in the feed", async () => {
-      const { id } = await post(ann, {
-        title: "A canary of a title",
-        body: "A canary of a text",
-      });
-      const { id: commentId } = await comment(bob, id, "A canary of a comment");
-      expect((await rest.as(ann).delete(`/comments/${commentId}`)).status).toBe(403);
-      expect((await rest.as(bob).delete(`/comments/${commentId}`)).status).toBe(204);
-      const thread = await rest.ok(200, rest.as(ann).get(`/posts/${id}/comments`));
-      expect(thread.body.items).toMatchObject([
-        { id: commentId, status: "removed", body: null, authorId: null },
-      ]);
-      expect((await rest.as(bob).delete(`/posts/${id}`)).status).toBe(403);
-      expect((await rest.as(ann).delete(`/posts/${id}`)).status).toBe(204);
-      const gone = await rest.ok(200, rest.as(bob).get(`/posts/${id}`));
-      expect(gone.body).toMatchObject({
-        status: "removed",
-        title: null,
-        body: null,
-        authorId: null,
-      });
-      expect(JSON.stringify([gone.body, thread.body])).not.toContain("canary");
-      expect(await ids(bob)).not.toContain(id);
-      const again = [
-        rest.as(ann).delete(`/posts/${id}`),
-        rest.as(ann).patch(`/posts/${id}`, { body: "Back." }),
-        rest.as(bob).post(`/posts/${id}/comments`, { body: "Where?" }),
-        rest.as(bob).post(`/posts/${id}/flags`, { reason: "spam" }),
-      ];
-      for (const { status, body } of await Promise.all(again))
-        expect([status, body.code]).toEqual([409, "CONTENT_REMOVED"]);
-      const [step] = await eventsOf(id, "post.status_changed");
-      expect(step).toMatchObject({ from: "visible", to: "removed", actorId: ann.id });
-    });
-
-    it("a command with a key is done once", async () => {
-      const headers = { "idempotency-key": newId() };
-      const send = () =>
-        rest.as(ann).post("/posts", { title: "Once", body: "Only." }, headers);
-      const [first, second] = [await send(), await send()];
-      expect([first.status, second.status, second.body.id]).toEqual([
-        201,
-        201,
-        first.body.id,
-      ]);
-      expect(second.headers.get("idempotency-replayed")).toBe("true");
-      expect(first.headers.get("location")).toBe(`/api/v1/posts/${first.body.id}`);
-    });
-  });
-
-  describe("mentions", () => {
-    it("tell those who are addressed, once, and only who may see it; an edit tells the new ones", async () => {
-      const { id } = await post(ann, { mentions: [bob.id, ann.id] });
-      const [told] = await eventsOf(id, "mention.created");
-      expect(told).toMatchObject({
-        contentType: "post",
-        contentId: id,
-        postId: id,
-        authorId: ann.id,
-        userIds: [bob.id],
-      });
-      await rest.ok(
-        200,
-        rest.as(ann).patch(`/posts/${id}`, { mentions: [bob.id, staff.id] }),
-      );
-      const all = await eventsOf(id, "mention.created", 2);
-      expect(all.map(({ userIds }) => userIds)).toEqual(
-        expect.arrayContaining([[bob.id], [staff.id]]),
-      );
-      const { id: commentId } = await comment(bob, id, "@Ann look", {
-        mentions: [ann.id],
-      });
-      const [answer] = await eventsOf(commentId, "mention.created");
-      expect(answer).toMatchObject({
-        contentType: "comment",
-        contentId: commentId,
-        postId: id,
-        userIds: [ann.id],
-      });
-    });
-
-    it("of somebody from elsewhere, of nobody, or of who may not see the post, are refused", async () => {
-      const send = (mentions: string[], more: object = {}) =>
-        rest.as(ann).post("/posts", { title: "T", body: "B", mentions, ...more });
-      for (const wrong of [stranger.id, newId()])
-        expect(await send([bob.id, wrong])).toMatchObject({
-          status: 422,
-          body: { code: "MENTION_UNKNOWN", errors: [{ path: "/mentions/1" }] },
-        });
-      const forStaff = { audience: { type: "role", roles: ["staff"] } };
-      expect((await send([bob.id], forStaff)).status).toBe(422);
-      expect((await send([staff.id], forStaff)).status).toBe(201);
-    });
-
-    it("over a block are written, and tell nobody", async () => {
-      await rest.ok(200, rest.as(bob).call("PUT", `/blocks/${ann.id}`));
-      const { id } = await post(ann, { mentions: [bob.id, staff.id] });
-      const [told] = await eventsOf(id, "mention.created");
-      expect(told.userIds).toEqual([staff.id]);
-      expect((await rest.as(bob).delete(`/blocks/${ann.id}`)).status).toBe(204);
-    });
-  });
-
-  describe("what is written", () => {
-    const nasty = [
-      "<script>alert(1)</script>",
-      '"><img src=x onerror=alert(1)>',
-      "<svg/onload=alert(1)>",
-      "javascript:alert(1)",
-      "{{constructor.constructor('alert(1)')()}}",
-      "</title><script>alert(1)</script>",
-      "%3Cscript%3E",
-    ];
-
-    it.each(nasty)("is stored as it is, and served as data: %s", async (text) => {
-      const made = await rest.ok(
-        201,
-        rest.as(ann).post("/posts", { title: text, body: text }),
-      );
-      const { id } = made.body;
-      await comment(ann, id, text);
-      const answers = [
-        made,
-        await rest.as(bob).get(`/posts/${id}`),
-        await rest.as(bob).get("/posts?limit=1"),
-        await rest.as(bob).get(`/posts/${id}/comments`),
-      ];
-      for (const { headers, body } of answers) {
-        expect(headers.get("content-type")).toBe("application/json; charset=utf-8");
-        expect(headers.get("x-content-type-options")).toBe("nosniff");
-        expect(headers.get("content-security-policy")).toContain("default-src 'none'");
-        expect((body.items?.[0] ?? body).body).toBe(text);
-      }
-      // Asked for as a page, it is none.
-      const page = await rest.as(bob).get(`/posts/${id}`, { accept: "text/html" });
-      expect(page.headers.get("content-type")).toBe("application/json; charset=utf-8");
-    });
-
-    it("in an error is not repeated as a page either", async () => {
-      const { status, headers } = await rest
-        .as(bob)
-        .get(`/posts/${encodeURIComponent("<script>alert(1)</script>")}`);
-      expect(status).toBe(422);
-      expect(headers.get("content-type")).toBe("application/problem+json; charset=utf-8");
-      expect(headers.get("x-content-type-options")).toBe("nosniff");
     });
   });
 

@@ -5,7 +5,7 @@ import {
   newBookable,
 } from "../../services/booking/resource.ts";
 
-const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
+export const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
 export const ALWAYS_OPEN = [{ days: EVERY_DAY, from: "00:00", to: "24:00" }];
 
 /** Open from 8 to 20, by the hour, in Berlin. */

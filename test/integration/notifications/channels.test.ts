@@ -1,8 +1,7 @@
-/** The adapters against peers that speak the providers' protocols on loopback: what they send, and what each answer means. */
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
+/** The adapters that keep messages or send them by SMTP: what they send, and what each answer means. */
+
+import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
-import webPush from "web-push";
-import { newId } from "../../../mixins/kit/ids.ts";
 import { createWorld, type World } from "../../../proof/world/cluster.ts";
 import type {
   Message,
@@ -11,11 +10,6 @@ import type {
 import { embeddedSender } from "../../../services/notifications/channels/embedded.ts";
 import { smtpSender } from "../../../services/notifications/channels/smtp.ts";
 import {
-  type TwilioSettings,
-  twilioSender,
-} from "../../../services/notifications/channels/twilio.ts";
-import { webPushSender } from "../../../services/notifications/channels/web-push.ts";
-import {
   AddressDeadError,
   ChannelAwayError,
   RefusedError,
@@ -23,26 +17,8 @@ import {
 } from "../../../services/notifications/errors.ts";
 import { htmlOf } from "../../../services/notifications/html.ts";
 import { deliveries, ensureIndexes } from "../../../services/notifications/repository.ts";
-import { type Browser, PushPeer } from "../../support/peers/push.ts";
+import { message } from "../../support/fixtures/channels.ts";
 import { headerOf, type Mail, SmtpPeer, textOf } from "../../support/peers/smtp.ts";
-import { ACCOUNT, TwilioPeer } from "../../support/peers/twilio.ts";
-
-const clock = () => new Date();
-const message = (to: string, more: Partial<Message> = {}): Message => ({
-  notificationId: newId(),
-  userId: newId(),
-  address: { to },
-  subject: "Meldung 7: Wasser läuft",
-  text: "Im Keller steht Wasser. Вода.",
-  urgency: "normal",
-  unsubscribeUrl: null,
-  house: null,
-  data: { template: "ticket_created", subject: null },
-  namedId: null,
-  repeated: false,
-  since: new Date(),
-  ...more,
-});
 
 describe("what is only kept", () => {
   let world: World;
@@ -196,179 +172,5 @@ describe("e-mail by SMTP", () => {
       ChannelAwayError,
     );
     gone.close?.();
-  });
-});
-
-describe("text messages by Twilio", () => {
-  let peer: TwilioPeer;
-  const settings = (more: Partial<TwilioSettings> = {}): TwilioSettings => ({
-    url: peer.url,
-    accountSid: ACCOUNT.sid,
-    authToken: ACCOUNT.token,
-    from: ACCOUNT.from,
-    perSecond: 1,
-    clock,
-    ...more,
-  });
-  beforeAll(async () => {
-    peer = await TwilioPeer.start();
-  });
-  beforeEach(() => {
-    peer.taken.length = 0;
-  });
-  afterAll(() => peer.close());
-
-  it("go out from the number, or by the messaging service", async () => {
-    const sent = message("+4930100001");
-    await twilioSender(settings()).send(sent);
-    await twilioSender(settings({ from: `MG${"a".repeat(32)}` })).send(
-      message("+4930100002"),
-    );
-    expect(peer.taken).toMatchObject([
-      {
-        to: "+4930100001",
-        from: ACCOUNT.from,
-        body: sent.text,
-        messaging_service_sid: null,
-      },
-      { to: "+4930100002", from: null, messaging_service_sid: `MG${"a".repeat(32)}` },
-    ]);
-  });
-
-  it.each([
-    ["invalid", "21211, no number", AddressDeadError],
-    ["stopped", "21610, its owner wants nothing from us", AddressDeadError],
-    ["landline", "21614, no mobile", AddressDeadError],
-    ["region", "21408, not allowed there", RefusedError],
-    ["busy", "429", ThrottledError],
-    ["down", "503", ChannelAwayError],
-    ["cut", "no answer", ChannelAwayError],
-  ] as const)("%s (%s)", async (fate, _, verdict) => {
-    peer.plan("+4930100003", fate);
-    await expect(
-      twilioSender(settings()).send(message("+4930100003")),
-    ).rejects.toBeInstanceOf(verdict);
-  });
-
-  it("429 names the wait", async () => {
-    peer.plan("+4930100004", "busy");
-    await expect(
-      twilioSender(settings()).send(message("+4930100004")),
-    ).rejects.toMatchObject({ retryAfterMs: 1_000 });
-  });
-
-  it("a wrong token of ours is not the number's fault", async () => {
-    const wrong = twilioSender(settings({ authToken: "wrong" }));
-    await expect(wrong.send(message("+4930100005"))).rejects.toBeInstanceOf(
-      ChannelAwayError,
-    );
-  });
-
-  it("a repeat asks first: what was taken before the answer was lost is not sent again", async () => {
-    const sender = twilioSender(settings());
-    const sent = message("+4930100006");
-    peer.plan("+4930100006", "cut");
-    await expect(sender.send(sent)).rejects.toBeInstanceOf(ChannelAwayError);
-    await sender.send({ ...sent, repeated: true });
-    expect(peer.taken.filter(({ to }) => to === "+4930100006")).toHaveLength(1);
-    await sender.send({ ...sent, text: "Another one.", repeated: true });
-    expect(peer.taken.filter(({ to }) => to === "+4930100006")).toHaveLength(2);
-  });
-
-  it("what was taken before this one was due is another one", async () => {
-    const sender = twilioSender(settings());
-    const sent = message("+4930100007");
-    await sender.send(sent);
-    await sender.send({ ...sent, repeated: true, since: new Date(Date.now() + 3_000) });
-    expect(peer.taken.filter(({ to }) => to === "+4930100007")).toHaveLength(2);
-  });
-});
-
-describe("push to browsers", () => {
-  const vapid = webPush.generateVAPIDKeys();
-  let peer: PushPeer;
-  const sender = (more: object = {}) =>
-    webPushSender({
-      ...vapid,
-      subject: "mailto:admin@example.com",
-      hosts: ["127.0.0.1"],
-      perSecond: 50,
-      clock,
-      ...more,
-    });
-  const to = ({ endpoint, keys }: Browser, more: Partial<Message> = {}) =>
-    message(endpoint, { address: { to: endpoint, keys }, ...more });
-  beforeAll(async () => {
-    peer = await PushPeer.start(vapid.publicKey);
-  });
-  afterAll(() => peer.close());
-
-  it("only the browser can read it; who sends, and how urgent it is, the service sees", async () => {
-    const browser = peer.subscribe();
-    const subject = { type: "ticket", id: newId() };
-    const sent = to(browser, {
-      urgency: "critical",
-      data: { template: "emergency", subject },
-    });
-    await sender().send(sent);
-    expect(browser.received).toEqual([
-      {
-        data: {
-          id: sent.notificationId,
-          title: sent.subject,
-          body: sent.text,
-          template: "emergency",
-          subject,
-        },
-        urgency: "high",
-        ttl: "86400",
-        topic: expect.stringMatching(/^[\w-]{32}$/),
-        subject: "mailto:admin@example.com",
-      },
-    ]);
-  });
-
-  it("a repeat has the topic of the first, so that it takes its place; another message has another", async () => {
-    const browser = peer.subscribe();
-    const sent = to(browser);
-    for (const one of [sent, { ...sent, repeated: true }, to(browser)])
-      await sender().send(one);
-    const [first, again, other] = browser.received.map(({ topic }) => topic);
-    expect([first === again, first === other]).toEqual([true, false]);
-  });
-
-  it.each([
-    [404, AddressDeadError],
-    [410, AddressDeadError],
-    [429, ThrottledError],
-    [413, RefusedError],
-    [500, ChannelAwayError],
-  ])("%s", async (status, verdict) => {
-    const browser = peer.subscribe();
-    browser.statuses.push(status);
-    await expect(sender().send(to(browser))).rejects.toBeInstanceOf(verdict);
-    expect(browser.received).toEqual([]);
-  });
-
-  it("the keys of another server are refused by the service", async () => {
-    const browser = peer.subscribe();
-    await expect(
-      sender(webPush.generateVAPIDKeys()).send(to(browser)),
-    ).rejects.toBeInstanceOf(ChannelAwayError);
-    expect(browser.received).toEqual([]);
-  });
-
-  it("a host that is no longer trusted is not called", async () => {
-    const browser = peer.subscribe();
-    await expect(
-      sender({ hosts: ["fcm.googleapis.com"] }).send(to(browser)),
-    ).rejects.toBeInstanceOf(RefusedError);
-    expect(browser.received).toEqual([]);
-  });
-
-  it("the longest text fits", async () => {
-    const browser = peer.subscribe();
-    await sender().send(to(browser, { subject: "Щ".repeat(500), text: "Щ".repeat(500) }));
-    expect(browser.received[0]?.data.body).toBe("Щ".repeat(500));
   });
 });

@@ -1,0 +1,50 @@
+/** The relay while RabbitMQ is unreachable. */
+
+import { setTimeout as delay } from "node:timers/promises";
+import { afterAll, beforeAll, describe, it } from "@jest/globals";
+import { unpublished } from "../../../proof/world/outbox.ts";
+import { TcpProxy } from "../../../proof/world/proxy.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { databaseOf, type Lab, many, openLab } from "../../support/fixtures/relay.ts";
+
+describe("the relay and an outage of the broker", () => {
+  let lab: Lab;
+  let proxy: TcpProxy;
+  beforeAll(async () => {
+    const { testServers } = await import("../../../proof/world/servers.ts");
+    proxy = await TcpProxy.to(testServers().amqpUrl, 5672);
+    lab = await openLab((world) => proxy.through(world.env.AMQP_URL));
+  });
+  afterAll(async () => {
+    proxy.restore();
+    await lab.dispose();
+    await proxy.close();
+  });
+
+  const noneLeft = async (): Promise<boolean> =>
+    (await unpublished(databaseOf(lab.world))).length === 0;
+
+  it("writes go on while the broker is gone, and travel once it is back, each effect once", async () => {
+    const before = await many(20, lab.create);
+    proxy.cut();
+    const during = await many(100, lab.create);
+    await delay(1_500);
+    proxy.restore();
+    const ids = [...before, ...during];
+    await waitFor(async () => (await lab.effects(ids)) === 120, {
+      message: "120 effects",
+    });
+    await waitFor(noneLeft, { message: "120 marks" });
+  });
+
+  it("a connection that swallows everything is given up after the confirm's own deadline", async () => {
+    proxy.swallow();
+    const ids = await many(10, lab.create);
+    await delay(6_000);
+    proxy.restore();
+    await waitFor(async () => (await lab.effects(ids)) === 10, {
+      message: "ten effects",
+    });
+    await waitFor(noneLeft, { message: "ten marks" });
+  });
+});

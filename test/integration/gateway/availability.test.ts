@@ -1,0 +1,317 @@
+/** How the gateway stays available: limits, health checks and orderly stops. */
+
+import { request } from "node:http";
+import { mock } from "node:test";
+import { describe, expect, it } from "@jest/globals";
+import type { ServiceBroker } from "moleculer";
+import { later } from "../../../mixins/kit/clock.ts";
+import { RateLimitedError } from "../../../mixins/kit/errors.ts";
+import { ON_ARRIVAL, OUTBOX } from "../../../mixins/outbox/row.ts";
+import { Lease } from "../../../mixins/relay/lease.ts";
+import { STANDSTILL_MS, Waiting } from "../../../mixins/relay/waiting.ts";
+import { createWorld, urlOf } from "../../../proof/world/cluster.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import type { Readiness } from "../../../services/gateway/health.ts";
+import { type CounterDoc, RateLimiter } from "../../../services/gateway/rate-limit.ts";
+import relay from "../../../services/relay/relay.service.ts";
+import {
+  bodyOf,
+  contracts,
+  json,
+  setUpGateways,
+} from "../../support/fixtures/gateways.ts";
+import { gatewayServices } from "../../support/gateway-domain.ts";
+
+const { world, near, local, api } = await setUpGateways();
+
+describe("limits", () => {
+  const limited = async (
+    env: object,
+    test: (base: string, broker: ServiceBroker) => Promise<void>,
+  ): Promise<void> => {
+    const broker = await world.startBroker({
+      contracts,
+      services: gatewayServices(),
+      env,
+    });
+    await test(urlOf(broker), broker).finally(() => broker.stop());
+  };
+  const statuses = async (
+    count: number,
+    base: string,
+    path = "/things",
+    init: (index: number) => RequestInit = () => ({}),
+  ): Promise<number[]> => {
+    const answers: number[] = [];
+    for (let index = 0; index < count; index++)
+      answers.push((await api(path, init(index), base)).status);
+    return answers;
+  };
+  const freshWindow = async (env: object) => {
+    await world.client
+      .db(`${world.env.DB_PREFIX}_gateway`)
+      .collection("rate_limits")
+      .deleteMany({});
+    return env;
+  };
+
+  it("too many requests of one address are 429 with Retry-After, whatever X-Forwarded-For says", async () => {
+    await limited(await freshWindow({ RATE_LIMIT_PER_MINUTE: 3 }), async (base) => {
+      const found = await statuses(5, base, "/things", (index) => ({
+        headers: { "x-forwarded-for": `10.0.0.${index}` },
+      }));
+      expect(found).toEqual([200, 200, 200, 429, 429]);
+      const answer = await api("/things", {}, base);
+      expect(Number(answer.headers.get("retry-after"))).toBeGreaterThan(0);
+      expect(((await answer.json()) as { code: string }).code).toBe("RATE_LIMITED");
+    });
+  });
+
+  it("behind a proxy of ours the address it wrote counts, and only that one", async () => {
+    await limited(
+      await freshWindow({ RATE_LIMIT_PER_MINUTE: 2, TRUST_PROXY: true }),
+      async (base) => {
+        const forged = await statuses(3, base, "/things", (index) => ({
+          headers: { "x-forwarded-for": `10.0.0.${index}, 192.0.2.1` },
+        }));
+        expect(forged).toEqual([200, 200, 429]);
+        expect(
+          await statuses(1, base, "/things", () => ({
+            headers: { "x-forwarded-for": "192.0.2.2" },
+          })),
+        ).toEqual([200]);
+      },
+    );
+  });
+
+  it("logging in has a stricter limit", async () => {
+    await limited(
+      await freshWindow({ RATE_LIMIT_PER_MINUTE: 100, RATE_LIMIT_AUTH_PER_MINUTE: 2 }),
+      async (base) => {
+        const login = () => ({ method: "POST", headers: json, body: '{"password":"x"}' });
+        expect(await statuses(3, base, "/auth/login", login)).toEqual([200, 200, 429]);
+        expect(await statuses(1, base)).toEqual([200]);
+      },
+    );
+  });
+
+  it("two gateways share the count through MongoDB; alone each would let more through", async () => {
+    const MINUTE = 66_666_668;
+    const collection = world.client
+      .db(`${world.env.DB_PREFIX}_gateway`)
+      .collection<CounterDoc>("shared_limits");
+    // Far from over: of a minute that is over MongoDB deletes the count.
+    const options = {
+      collection,
+      logger: near.logger,
+      now: () => MINUTE * 60_000 + 30_000,
+    };
+    const [first, second] = [new RateLimiter(options), new RateLimiter(options)];
+    for (let count = 0; count < 3; count++) first.take("ip:a", 4);
+    second.take("ip:a", 4);
+    await first.flush();
+    await second.flush();
+    expect(() => second.take("ip:a", 4)).toThrow(RateLimitedError);
+    expect(() => second.take("ip:b", 4)).not.toThrow();
+    // As the limiter writes and reads it: the client's own majority may be behind for a moment.
+    const local = { readConcern: { level: "local" as const } };
+    expect((await collection.findOne({ _id: `ip:a@${MINUTE}` }, local))?.count).toBe(4);
+  });
+
+  it("a new minute begins with an empty count", () => {
+    let now = 119_000;
+    const limiter = new RateLimiter({
+      collection: {} as never,
+      logger: near.logger,
+      now: () => now,
+    });
+    limiter.take("k", 1);
+    expect(() => limiter.take("k", 1)).toThrow("Try again in 1 s");
+    now = 120_000;
+    expect(() => limiter.take("k", 1)).not.toThrow();
+  });
+});
+
+describe("health", () => {
+  it("live answers at once, also to HEAD", async () => {
+    expect(await bodyOf(fetch(`${local}/health/live`))).toEqual({ status: "live" });
+    expect((await fetch(`${local}/health/ready`, { method: "HEAD" })).status).toBe(200);
+  });
+
+  it("ready names each dependency and its state", async () => {
+    const state = await waitFor(
+      async () => {
+        const found = await bodyOf(fetch(`${local}/health/ready`));
+        return found.status === "ready" && found;
+      },
+      { message: "ready" },
+    );
+    expect(state).toEqual({
+      status: "ready",
+      dependencies: {
+        mongodb: { state: "up" },
+        rabbitmq: { state: "up" },
+        relay: {
+          state: "up",
+          holder: expect.any(String),
+          oldestWaitingSeconds: expect.any(Number),
+        },
+        services: {
+          iam: { state: "up" },
+          things: { state: "up" },
+          relay: { state: "up" },
+        },
+      },
+    });
+  });
+
+  it("degraded while rows wait and the relay publishes nothing", async () => {
+    const own = await createWorld();
+    try {
+      const { client, env } = own;
+      // It holds the lease and renews it, but that is all it does.
+      const holder = "a relay that hangs";
+      const database = `${env.DB_PREFIX}_relay`;
+      const lease = new Lease({ client, database, holder, leaseMs: 100_000 });
+      expect(await lease.acquire()).not.toBe(false);
+      const base = urlOf(
+        await own.startBroker({ contracts, services: [...gatewayServices(), relay] }),
+      );
+      const becomes = (status: string) =>
+        waitFor(
+          async () => {
+            const answer = await fetch(`${base}/health/ready`);
+            const found = (await answer.json()) as Readiness;
+            return found.status === status && { code: answer.status, ...found };
+          },
+          { message: status },
+        );
+      await becomes("ready");
+
+      const sentAt = new Date();
+      const things = `${env.DB_PREFIX}_things`;
+      await client
+        .db(things)
+        .collection(OUTBOX)
+        .insertOne({ timestamp: sentAt, arrived: ON_ARRIVAL });
+      const clock = () => later(sentAt, 20_000);
+      const waiting = new Waiting({ client, databases: [things], clock });
+      await waiting.look();
+      const seenAt = performance.now();
+      const reportAfter = (ms: number) => {
+        const { mock: time } = mock.method(performance, "now", () => seenAt + ms);
+        try {
+          return waiting.report;
+        } finally {
+          time.restore();
+        }
+      };
+      expect(reportAfter(STANDSTILL_MS / 2).stalled).toBe(false);
+      await lease.renew(undefined, reportAfter(STANDSTILL_MS));
+      expect(await becomes("degraded")).toMatchObject({
+        code: 200,
+        dependencies: {
+          mongodb: { state: "up" },
+          rabbitmq: { state: "up" },
+          relay: { state: "stalled", holder, oldestWaitingSeconds: 20 },
+        },
+      });
+      waiting.progressed();
+      await lease.renew(undefined, reportAfter(STANDSTILL_MS));
+      await becomes("ready");
+    } finally {
+      await own.dispose();
+    }
+  });
+
+  it("503 while a service is missing, and its routes are 503 with Retry-After", async () => {
+    const [iam, , gateway] = gatewayServices();
+    const broker = await world.startBroker({
+      contracts,
+      services: [iam, gateway] as never,
+    });
+    const ready = await fetch(`${urlOf(broker)}/health/ready`);
+    expect(ready.status).toBe(503);
+    expect(await ready.json()).toMatchObject({
+      status: "unavailable",
+      dependencies: { services: { things: { state: "down" }, iam: { state: "up" } } },
+    });
+    const answer = await api("/things", {}, urlOf(broker));
+    expect([answer.status, answer.headers.get("retry-after") !== null]).toEqual([
+      503,
+      true,
+    ]);
+    await broker.stop();
+  });
+});
+
+describe("an orderly stop", () => {
+  it("lets the request in flight finish, and takes no new connection", async () => {
+    const [iam, things, gateway] = gatewayServices();
+    let release = (): void => {};
+    const released = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    let entered = (): void => {};
+    const inside = new Promise<void>((resolve) => {
+      entered = resolve;
+    });
+    const slow = {
+      ...things,
+      hooks: {
+        before: {
+          async list() {
+            entered();
+            await released;
+          },
+        },
+      },
+    };
+    const broker = await world.startBroker({
+      contracts,
+      services: [iam, slow, gateway] as never,
+    });
+    const base = urlOf(broker);
+    const pending = api("/things", {}, base);
+    await inside;
+    const stopped = broker.stop();
+    await waitFor(async () => refused(base), { message: "new connections are refused" });
+    release();
+    const answer = await pending;
+    expect([answer.status, answer.headers.get("connection")]).toEqual([200, "close"]);
+    await stopped;
+  });
+});
+
+describe("a stop with notice", () => {
+  it("answers everything while it says that it is not ready, then closes", async () => {
+    const noticeMs = 1_500;
+    const broker = await world.startBroker({
+      contracts,
+      services: [...gatewayServices(), relay],
+      env: { DRAIN_NOTICE_MS: noticeMs },
+    });
+    const base = urlOf(broker);
+    const becomes = (status: number) =>
+      waitFor(async () => (await fetch(`${base}/health/ready`)).status === status, {
+        message: `ready: ${status}`,
+      });
+    await becomes(200);
+    const stopped = broker.stop();
+    await becomes(503);
+    const answer = await api("/things", {}, base);
+    expect([answer.status, answer.headers.get("connection")]).toEqual([200, "close"]);
+    await stopped;
+    expect(await refused(base)).toBe(true);
+  });
+});
+
+const refused = (base: string): Promise<boolean> =>
+  new Promise((resolve) => {
+    const req = request(`${base}/health/live`, { agent: false }, (res) => {
+      res.resume();
+      resolve(false);
+    });
+    req.on("error", () => resolve(true));
+    req.end();
+  });

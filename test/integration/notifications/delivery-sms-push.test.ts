@@ -1,0 +1,185 @@
+/** The whole way of text messages and push to the providers: dead addresses, requested waits, lost answers. */
+
+import { describe, expect, it } from "@jest/globals";
+import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
+import { facts } from "../../../proof/world/crowd.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { setUpDelivery } from "../../support/fixtures/delivery.ts";
+import type { Browser } from "../../support/peers/push.ts";
+
+const { twilio, push, broker, db, ask, someone, assign, told, ends, factsOf, inbox } =
+  await setUpDelivery();
+
+describe("delivery", () => {
+  describe("text messages", () => {
+    const texts = { tickets: { email: false, push: false, sms: true } };
+    let phone = "";
+    const withPhone = async () => {
+      phone = `+49301${String(Math.floor(Math.random() * 1e7)).padStart(7, "0")}`;
+      const person = await someone({ phone });
+      await ask(person, "putPreferences", { types: texts });
+      return person;
+    };
+
+    it("go to who wants them, short; an invalid number is taken out, and told of in the app", async () => {
+      const person = await withPhone();
+      await ends(await assign(person, 5), "sms");
+      expect(
+        twilio.taken.filter(({ to }) => to === phone).map(({ body }) => body),
+      ).toEqual(["Ticket 5 was assigned to you. Open it to see what is to be done."]);
+      twilio.plan(phone, "invalid");
+      const doc = await ends(await assign(person), "sms");
+      expect(await factsOf(doc._id)).toEqual([
+        ["notification.failed", "v2", "ADDRESS_DEAD"],
+      ]);
+      expect((await inbox(person))[0]).toBe("address_dead");
+      const posts = twilio.posts;
+      await ends(await assign(person), "in_app");
+      expect(twilio.posts).toBe(posts);
+      // A new number is a new chance.
+      const changed = {
+        phone: `${phone.slice(0, -1)}${phone.endsWith("1") ? "2" : "1"}`,
+      };
+      await facts(broker, "iam", "user.updated", [
+        { userId: person.id, changed, version: 3 },
+      ]);
+      await waitFor(
+        async () =>
+          (await ask(person, "getPreferences")).addresses.sms.address === changed.phone,
+        {
+          message: "the new number",
+        },
+      );
+      expect((await ends(await assign(person), "sms")).status).toBe("sent");
+    });
+
+    it("429 makes the channel wait, and costs no try", async () => {
+      const person = await withPhone();
+      twilio.plan(phone, "busy");
+      const event = await assign(person);
+      await waitFor(
+        async () =>
+          (await db()
+            .collection(JOBS)
+            .findOne({ "lastError.code": "THROTTLED", attempts: 0 })) !== null,
+        {
+          message: "the wait",
+        },
+      );
+      expect((await ends(event, "sms")).status).toBe("sent");
+      expect(twilio.taken.filter(({ to }) => to === phone)).toHaveLength(1);
+    });
+
+    it("an answer that is lost makes no second message", async () => {
+      const person = await withPhone();
+      twilio.plan(phone, "cut");
+      const { lists } = twilio;
+      expect((await ends(await assign(person), "sms")).status).toBe("sent");
+      expect([
+        twilio.taken.filter(({ to }) => to === phone).length,
+        twilio.lists - lists,
+      ]).toEqual([1, 1]);
+    });
+  });
+
+  describe("push", () => {
+    const withBrowsers = async (count: number) => {
+      const person = await someone();
+      const browsers = Array.from({ length: count }, () => push.subscribe());
+      for (const { endpoint, keys } of browsers)
+        await ask(person, "createPushSubscription", { endpoint, keys });
+      return { person, browsers: browsers as [Browser, Browser] };
+    };
+
+    it("goes to every browser once, also when one of them needs a second try", async () => {
+      const { person, browsers } = await withBrowsers(2);
+      browsers[0].statuses.push(500);
+      expect((await ends(await assign(person, 8), "push")).status).toBe("sent");
+      expect(
+        browsers.map(({ received }) => received.map(({ data }) => data.title)),
+      ).toEqual([["Ticket 8 was assigned to you"], ["Ticket 8 was assigned to you"]]);
+    });
+
+    it("goes to all of them side by side", async () => {
+      const { person, browsers } = await withBrowsers(3);
+      let asked = 0;
+      let letGo = () => {};
+      const all = new Promise<void>((resolve) => {
+        letGo = resolve;
+      });
+      for (const browser of browsers)
+        browser.hold = () => {
+          asked += 1;
+          if (asked === 3) letGo();
+          return all;
+        };
+      expect((await ends(await assign(person), "push", 8_000)).status).toBe("sent");
+      expect(browsers.map(({ received }) => received.length)).toEqual([1, 1, 1]);
+    });
+
+    it("has been told when one browser has it and the other takes nothing until it is too late", async () => {
+      const { person, browsers } = await withBrowsers(2);
+      browsers[1].statuses.push(500, 500, 500);
+      const event = await assign(person);
+      const job = await waitFor(
+        async () => {
+          const doc = await told(event, "push");
+          return db()
+            .collection<JobDoc>(JOBS)
+            .findOne({
+              _id: `deliver/${doc?._id}`,
+              token: null,
+              lastError: { $ne: null },
+            });
+        },
+        { message: "the first try" },
+      );
+      const since = new Date(Date.now() - 48 * 3_600_000);
+      await db()
+        .collection<JobDoc>(JOBS)
+        .updateOne({ _id: job._id }, { $set: { "data.since": since } as object });
+      const doc = await ends(event, "push");
+      expect(await factsOf(doc._id)).toEqual([["notification.sent", "v2", undefined]]);
+      expect(browsers.map(({ received }) => received.length)).toEqual([1, 0]);
+    });
+
+    it("a browser that is gone is taken out at once, also when another one has to be tried again", async () => {
+      const { person, browsers } = await withBrowsers(2);
+      browsers[0].statuses.push(410);
+      browsers[1].statuses.push(500, 500);
+      const event = await assign(person);
+      await waitFor(
+        async () => (await ask(person, "listPushSubscriptions")).items.length === 1,
+        {
+          message: "the end of the subscription",
+        },
+      );
+      expect((await told(event, "push"))?.status).toBe("queued");
+      expect((await ends(event, "push")).status).toBe("sent");
+      expect(
+        (await inbox(person)).filter((template) => template === "address_dead"),
+      ).toHaveLength(1);
+    });
+
+    it("a browser that is gone is taken out, told of in the app, and the others still get it", async () => {
+      const { person, browsers } = await withBrowsers(2);
+      browsers[0].statuses.push(410);
+      expect((await ends(await assign(person), "push")).status).toBe("sent");
+      expect(browsers.map(({ received }) => received.length)).toEqual([0, 1]);
+      expect(
+        (await ask(person, "listPushSubscriptions")).items.map(
+          (one: { endpoint: string }) => one.endpoint,
+        ),
+      ).toEqual([browsers[1].endpoint]);
+      expect((await inbox(person))[0]).toBe("address_dead");
+      browsers[1].statuses.push(404);
+      const doc = await ends(await assign(person), "push");
+      expect(await factsOf(doc._id)).toEqual([
+        ["notification.failed", "v2", "ADDRESS_DEAD"],
+      ]);
+      const last = await assign(person);
+      await ends(last, "in_app");
+      expect(await told(last, "push")).toBeNull();
+    });
+  });
+});
