@@ -9,7 +9,7 @@ import { type PaymentDoc, viewRefund } from "../model.ts";
 import { claimRefund } from "../refund.ts";
 import { findPayment, PAYMENTS, refunds } from "../repository.ts";
 
-const turns = new Serial();
+const serial = new Serial();
 
 export const createRefund = implement(
   "billing.createRefund",
@@ -19,8 +19,9 @@ export const createRefund = implement(
     if (!isManagerOf(actor, buildingId))
       throw new ForbiddenError("Only the building's managers pay back.");
     const key = `manager/${newId()}`;
-    // Those of one payment at the same moment take turns: each is told what is left then. Other processes conflict.
-    return turns.run(id, () =>
+    // Refunds of one payment are serialized, so each sees the current remainder. Across processes, write conflicts
+    // ensure that.
+    return serial.run(id, () =>
       store.inTransaction(async (tx) => {
         const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: id });
         if (!payment) throw new NotFoundError("The payment");
