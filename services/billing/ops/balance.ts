@@ -1,6 +1,5 @@
 /** Computes the trial balance from the balances projection, and recomputes that projection from the postings. */
-import type { Db } from "mongodb";
-import { WITHOUT_DEADLINE } from "../../../mixins/mongo/client.ts";
+import type { ClientSession, Db } from "mongodb";
 import { groupOf } from "../accounts.ts";
 import { ALWAYS, BALANCES, type BalanceDoc } from "../balances.ts";
 import { POSTINGS, type PostingDoc } from "../ledger.ts";
@@ -70,6 +69,8 @@ const keyOf = ({
 /** Sums the postings by building, account and currency, both daily and all-time. */
 export async function addedUp(
   db: Db,
+  only: { buildingId?: string } = {},
+  options: { session?: ClientSession } = {},
 ): Promise<{ postings: number; balances: Map<string, DayBalance> }> {
   const day = { $dateToString: { date: "$at", format: "%Y-%m-%d" } };
   const sums = db.collection<PostingDoc>(POSTINGS).aggregate<{
@@ -78,6 +79,7 @@ export async function addedUp(
     count: number;
   }>(
     [
+      { $match: only },
       {
         $group: {
           _id: {
@@ -91,7 +93,7 @@ export async function addedUp(
         },
       },
     ],
-    WITHOUT_DEADLINE,
+    options,
   );
   const balances = new Map<string, DayBalance>();
   let postings = 0;
@@ -107,9 +109,13 @@ export async function addedUp(
 }
 
 /** The projection's stored balances, keyed as in `addedUp`. */
-export async function keptBalances(db: Db): Promise<Map<string, DayBalance>> {
+export async function keptBalances(
+  db: Db,
+  only: { buildingId?: string } = {},
+  options: { session?: ClientSession } = {},
+): Promise<Map<string, DayBalance>> {
   const balances = new Map<string, DayBalance>();
-  const all = db.collection<BalanceDoc>(BALANCES).find({}, WITHOUT_DEADLINE);
+  const all = db.collection<BalanceDoc>(BALANCES).find(only, options);
   for await (const { amount, buildingId, account, currency, day } of all) {
     const one = { buildingId, account, currency, day, balance: amount };
     balances.set(keyOf(one), {

@@ -1,5 +1,7 @@
 import { implement } from "../../../mixins/domain/implement.ts";
+import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { BALANCES, type BalanceDoc } from "../balances.ts";
+import { POSTINGS } from "../ledger.ts";
 import { addedUp, balancesOf, imbalanceOf, keptBalances } from "./balance.ts";
 
 export const trialBalance = implement(
@@ -10,34 +12,47 @@ export const trialBalance = implement(
   },
 );
 
-/** Corrects each stored balance by its difference from the postings. The two are not read from one snapshot. */
+/** Each building has its own transaction, because MongoDB ends a transaction after a minute. */
 export const rebuildBalances = implement("billing.rebuildBalances", async ({ store }) => {
-  const { postings, balances } = await addedUp(store.db);
-  const kept = await keptBalances(store.db);
-  const corrected = [];
-  for (const key of new Set([...balances.keys(), ...kept.keys()])) {
-    const [is, was] = [balances.get(key), kept.get(key)];
-    const one = is ?? was;
-    const difference = (is?.balance ?? 0) - (was?.balance ?? 0);
-    if (!one || difference === 0) continue;
-    const { buildingId, account, currency, day } = one;
-    await store.inTransaction(async (tx) => {
-      const filter = { _id: `${buildingId}/${account}/${currency}/${day}/corrected` };
-      const update = {
-        $inc: { amount: difference },
-        $setOnInsert: { buildingId, account, currency, day },
-      };
-      await tx
-        .collection<BalanceDoc>(BALANCES)
-        .updateOne(filter, update, { upsert: true });
-    });
-    corrected.push({
-      buildingId,
-      account,
-      currency,
-      balance: is?.balance ?? 0,
-      was: was?.balance ?? 0,
-    });
-  }
-  return { postings, corrected };
+  const buildingIds: string[][] = await Promise.all(
+    [POSTINGS, BALANCES].map((name) => store.db.collection(name).distinct("buildingId")),
+  );
+  const results = [];
+  for (const buildingId of new Set(buildingIds.flat()))
+    results.push(await store.inTransaction((tx) => correctBalances(tx, buildingId)));
+  return {
+    postings: results.reduce((sum, { postings }) => sum + postings, 0),
+    corrected: results.flatMap(({ corrected }) => corrected),
+  };
 });
+
+/**
+ * Corrects each stored balance by its difference from the postings. Both are read from the transaction's snapshot, so an
+ * entry posted meanwhile is no difference. Two rebuilds at once conflict, so only one of them corrects.
+ */
+export async function correctBalances(tx: Tx<"billing">, buildingId: string) {
+  const { postings, balances } = await addedUp(
+    tx.db,
+    { buildingId },
+    { session: tx.session },
+  );
+  const kept = await keptBalances(tx.db, { buildingId }, { session: tx.session });
+  const wrong = [...new Map([...kept, ...balances])]
+    .map(([key, one]) => ({
+      ...one,
+      key,
+      balance: balances.get(key)?.balance ?? 0,
+      was: kept.get(key)?.balance ?? 0,
+    }))
+    .filter(({ balance, was }) => balance !== was);
+  const corrections = wrong.map(({ key, balance, was, ...about }) => ({
+    updateOne: {
+      filter: { _id: `${key}/corrected` },
+      update: { $inc: { amount: balance - was }, $setOnInsert: about },
+      upsert: true,
+    },
+  }));
+  if (corrections.length > 0)
+    await tx.collection<BalanceDoc>(BALANCES).bulkWrite(corrections);
+  return { postings, corrected: wrong.map(({ key, day, ...correction }) => correction) };
+}

@@ -1,0 +1,71 @@
+import { describe, expect, it } from "@jest/globals";
+import { newId } from "../../../mixins/kit/ids.ts";
+import { createRegistry } from "../../../mixins/kit/registry.ts";
+import { inTransaction, type Tx } from "../../../mixins/outbox/transaction.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
+import { bank, revenue } from "../../../services/billing/accounts.ts";
+import { BALANCES } from "../../../services/billing/balances.ts";
+import {
+  credit,
+  debit,
+  ensureLedgerIndexes,
+  postEntries,
+} from "../../../services/billing/ledger.ts";
+import { balancesOf } from "../../../services/billing/ops/balance.ts";
+import { correctBalances } from "../../../services/billing/ops/trial-balance.ts";
+import { contracts } from "../../../services/contracts.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const { client, db } = await setUp(async (defer) => {
+  const { client, env, dispose } = await createWorld();
+  defer(dispose);
+  const db = client.db(`${env.DB_PREFIX}_billing`);
+  await ensureLedgerIndexes(db);
+  return { client, db };
+});
+const options = {
+  client,
+  db,
+  service: "billing",
+  registry: createRegistry(contracts),
+  now: new Date(),
+  cause: {},
+};
+const transact = <R>(work: (tx: Tx<"billing">) => Promise<R>) =>
+  inTransaction(options, work);
+
+function receive(buildingId: string, amount: number) {
+  const subject = { type: "booking" as const, id: newId() };
+  const lines = [debit(bank(buildingId), amount), credit(revenue(buildingId), amount)];
+  return transact((tx) =>
+    postEntries(tx, [{ cause: subject.id, lines, subject, buildingId, currency: "EUR" }]),
+  );
+}
+const amountsOf = async (buildingId: string) =>
+  (await balancesOf(db, buildingId)).map(({ balance }) => balance);
+
+describe("rebuilding the balances", () => {
+  it("does not take a payment that arrives meanwhile for a difference", async () => {
+    const buildingId = newId();
+    await receive(buildingId, 100);
+    const result = await transact(async (tx) => {
+      // The first read fixes the transaction's snapshot.
+      await tx.collection(BALANCES).findOne({});
+      await receive(buildingId, 20);
+      return correctBalances(tx, buildingId);
+    });
+    expect(result).toEqual({ postings: 2, corrected: [] });
+    expect(await amountsOf(buildingId)).toEqual([120, -120]);
+  });
+
+  it("restores lost balances once when several operators ask at the same time", async () => {
+    const buildingId = newId();
+    await receive(buildingId, 100);
+    await db.collection(BALANCES).deleteMany({ buildingId });
+    const results = await Promise.all(
+      Array.from({ length: 3 }, () => transact((tx) => correctBalances(tx, buildingId))),
+    );
+    expect(results.filter(({ corrected }) => corrected.length > 0)).toHaveLength(1);
+    expect(await amountsOf(buildingId)).toEqual([100, -100]);
+  });
+});
