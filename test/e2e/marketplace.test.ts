@@ -291,4 +291,10 @@ describe("the marketplace", () => {
       message,
     );
   });
+
+  it("has books that add up after all these jobs", async () => {
+    const { body } = await rest.ok(200, rest.as(admin).get("/ops/billing/trial-balance"));
+    expect(body.lines).not.toEqual([]);
+    expect(body.balanced).toBe(true);
+  });
 });
