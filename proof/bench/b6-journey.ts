@@ -28,8 +28,9 @@ const BUILDINGS = 4;
 const MOST_OUTSTANDING_S = 1;
 const MOST_GROWTH = 1.5;
 const LOOK_EVERY_MS = 200;
-/** What is written once more by hand. */
-const BY_HAND = { perSecond: 50, seconds: 4 };
+/** What is written once more by hand. With fewer tickets, compiling the driver makes the ceiling look expensive. */
+const BY_HAND = { perSecond: 50, seconds: 30 };
+const PROFILED = { perSecond: 25, seconds: 10 };
 const IDLE_MS = 10_000;
 /** The services that work for a new ticket. */
 const SERVICES = [
@@ -234,7 +235,7 @@ class Journeys {
   /** A separate run, because MongoDB's profiler slows it down. */
   byService(): Promise<Record<string, Figures>> {
     const work = async () =>
-      (await this.#run(BY_HAND.perSecond, BY_HAND.seconds)).accepted;
+      (await this.#run(PROFILED.perSecond, PROFILED.seconds)).accepted;
     return costByService(this.#world, SERVICES, work);
   }
 

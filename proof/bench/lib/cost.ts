@@ -51,6 +51,8 @@ export class CostMeter {
   /** To be called while nothing is done: what is counted then is taken off later. */
   async idle(ms: number): Promise<void> {
     this.#idlePerMs = undefined;
+    // The messages of earlier work must not count as idle ones.
+    await delay(COUNTED_AFTER_MS);
     const { cost, ms: took } = await this.#around(() => delay(ms));
     this.#idlePerMs = each(cost, (value) => value / took);
   }
