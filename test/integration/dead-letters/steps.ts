@@ -2,8 +2,8 @@
 import {
   DEAD_LETTERS,
   type DeadLetter,
-  fingerprintOf,
 } from "../../../mixins/dead-letters/dead-letter.ts";
+import { openLetter } from "../../../proof/world/dead-letters.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { envelope, type Lab, type Shown } from "./lab.ts";
 
@@ -30,36 +30,9 @@ export async function crowd(
   code: string,
   payload: object,
 ): Promise<string[]> {
-  const now = new Date();
-  const letters = Array.from({ length: count }, (): DeadLetter => {
-    const { eventId, ...fields } = envelope(payload);
-    const body = JSON.stringify({ eventId, ...fields });
-    return {
-      _id: `lab:${eventId}`,
-      consumer: "lab",
-      eventId,
-      replayedAs: [],
-      eventType: "thing.made",
-      code,
-      message: "no",
-      fingerprint: fingerprintOf("lab", code, "thing.made"),
-      body,
-      bodyEncoding: "utf8",
-      bytes: body.length,
-      edited: false,
-      properties: {},
-      attempts: 6,
-      episode: 1,
-      firstFailedAt: now,
-      deadAt: now,
-      status: "open",
-      reason: null,
-      version: 1,
-      buildingId: null,
-      createdAt: now,
-      updatedAt: now,
-    };
-  });
+  const letters = Array.from({ length: count }, () =>
+    openLetter("lab", code, envelope(payload)),
+  );
   await lab.db.collection<DeadLetter>(DEAD_LETTERS).insertMany(letters);
   return letters.map(({ _id }) => _id);
 }
