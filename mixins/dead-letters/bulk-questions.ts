@@ -66,7 +66,11 @@ export const bulkQuestions = {
   },
   /** Counts, by current status, the letters that this operation was the last to change. */
   tally: {
-    params: { operationId: Id },
+    params: {
+      operationId: Id,
+      /** Resolved letters are counted only up to this number. */
+      resolvedUpTo: Type.Optional(Type.Integer({ minimum: 1 })),
+    },
     result: Type.Object({
       open: Type.Integer(),
       replaying: Type.Integer(),

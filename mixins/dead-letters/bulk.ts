@@ -4,8 +4,17 @@
  */
 import type { Filter } from "mongodb";
 import { codeOf, isPassing, messageOfError } from "../kit/failure.ts";
+import type { SessionCollection } from "../mongo/session-collection.ts";
+import type { OutboxRow } from "../outbox/row.ts";
 import type { Archive } from "./archive-batch.ts";
-import { type Change, changeLetter, type Operator, type StepTx } from "./change.ts";
+import {
+  type Change,
+  changeLetter,
+  type LetterChange,
+  type Operator,
+  type StepTx,
+  writeChanges,
+} from "./change.ts";
 import {
   type AuditEntry,
   DEAD_LETTER_AUDIT,
@@ -20,6 +29,8 @@ import { discarded, replayed, restored } from "./steps.ts";
 
 /** Number of simultaneous transactions in a step. */
 const AT_A_TIME = 8;
+/** Only letters up to this size share a transaction, which holds all of them in memory. */
+const SMALL_BYTES = 16_384;
 const MAX_MESSAGE = 500;
 
 type Step = Asked<"bulk">;
@@ -97,28 +108,24 @@ export async function statuses(
 
 export async function tally(
   archive: Archive,
-  { operationId }: Asked<"tally">,
+  { operationId, resolvedUpTo }: Asked<"tally">,
 ): Promise<Answer<"tally">> {
   await settleReplays(archive);
-  const rows = await archive.db
-    .collection<DeadLetter>(DEAD_LETTERS)
-    .aggregate<{ _id: DeadLetter["status"]; count: number }>([
-      { $match: { operationId } },
-      { $group: { _id: "$status", count: { $sum: 1 } } },
-    ])
-    .toArray();
+  const letters = archive.db.collection<DeadLetter>(DEAD_LETTERS);
+  const countOf = (status: DeadLetter["status"], limit?: number) =>
+    letters.countDocuments({ operationId, status }, limit ? { limit } : {});
+  // In this order, a letter that gets its result meanwhile is not missed.
   return {
-    open: 0,
-    replaying: 0,
-    resolved: 0,
-    discarded: 0,
-    ...Object.fromEntries(rows.map((row) => [row._id, row.count])),
+    replaying: await countOf("replaying"),
+    open: await countOf("open"),
+    resolved: await countOf("resolved", resolvedUpTo),
+    discarded: await countOf("discarded"),
   };
 }
 
 /**
- * Processes each letter in its own transaction, so a refusal does not affect the others. @throws on an outage, so that
- * the step is repeated
+ * Processes the letters together, and then each remaining one alone, so a refusal does not affect the others.
+ * @throws on an outage, so that the step is repeated
  */
 export async function bulk(
   archive: Archive,
@@ -127,7 +134,10 @@ export async function bulk(
 ): Promise<Answer<"bulk">> {
   const ids = step.letters.map(({ id }) => id);
   await settleThese(archive, ids);
-  const done = await doneAmong(archive, step.operationId, ids);
+  const done = await together(archive, operator, step).catch((error: unknown) => {
+    if (isPassing(error)) throw error;
+    return new Set<string>();
+  });
   const outcomes: Outcome[] = new Array(ids.length);
   let next = 0;
   const work = async (): Promise<void> => {
@@ -143,9 +153,61 @@ export async function bulk(
   const refused = outcomes
     .filter(({ outcome }) => outcome === "refused")
     .map(({ id }) => id);
-  const late = await doneAmong(archive, step.operationId, refused);
+  const audit = archive.db.collection<AuditEntry>(DEAD_LETTER_AUDIT);
+  const late = await doneAmong(audit, step.operationId, refused);
   return { outcomes: outcomes.map((one) => (late.has(one.id) ? doneOf(one) : one)) };
 }
+
+/** Changes all small letters that are not refused in one transaction. @returns the ids that are done by now */
+function together(
+  archive: Archive,
+  { actorId, correlationId }: Operator,
+  step: Step,
+): Promise<Set<string>> {
+  const frozen = new Map(step.letters.map((one) => [one.id, one]));
+  const ids = [...frozen.keys()];
+  const store = archive.backbone.store(archive.service, { actorId, correlationId });
+  return store.inTransaction(async (tx) => {
+    const done = await doneAmong(
+      tx.collection<AuditEntry>(DEAD_LETTER_AUDIT),
+      step.operationId,
+      ids,
+    );
+    const letters = await tx
+      .collection<DeadLetter>(DEAD_LETTERS)
+      .find({
+        _id: { $in: ids.filter((id) => !done.has(id)) },
+        bytes: { $lte: SMALL_BYTES },
+      })
+      .toArray();
+    letters.sort((a, b) => ids.indexOf(a._id) - ids.indexOf(b._id));
+    const changes: LetterChange[] = [];
+    for (const letter of letters) {
+      // A letter can still be refused after its row was made.
+      const rows: OutboxRow[] = [];
+      const change = await changeOf(
+        archive,
+        step,
+        frozen.get(letter._id) as Frozen,
+        letter,
+        { enqueue: (row) => void rows.push(row) },
+      ).catch(() => null);
+      if (!change) continue;
+      done.add(letter._id);
+      if (step.dryRun) continue;
+      changes.push({ letter, ...marked(change, step) });
+      for (const row of rows) tx.enqueue(row);
+    }
+    await writeChanges(tx, actorId, changes);
+    return done;
+  });
+}
+
+const marked = ({ set, step, detail }: Change, { operationId }: Step): Change => ({
+  set: { ...set, operationId },
+  step,
+  detail: { ...detail, operationId },
+});
 
 const doneOf = ({ id }: Pick<Outcome, "id">): Outcome => ({
   id,
@@ -156,13 +218,12 @@ const doneOf = ({ id }: Pick<Outcome, "id">): Outcome => ({
 const entryOf = (operationId: string) => ({ "detail.operationId": operationId });
 
 async function doneAmong(
-  { db }: Archive,
+  audit: Pick<SessionCollection<AuditEntry>, "find">,
   operationId: string,
   ids: string[],
 ): Promise<Set<string>> {
   if (ids.length === 0) return new Set();
-  const entries = await db
-    .collection<AuditEntry>(DEAD_LETTER_AUDIT)
+  const entries = await audit
     .find(
       { deadLetterId: { $in: ids }, ...entryOf(operationId) },
       { projection: { deadLetterId: 1 } },
@@ -212,8 +273,7 @@ async function onceOf(
     .collection<AuditEntry>(DEAD_LETTER_AUDIT)
     .findOne(own, { projection: { _id: 1 } });
   if (done) return null;
-  const { set, detail, ...change } = await changeOf(archive, step, frozen, letter, tx);
-  return { ...change, set: { ...set, operationId }, detail: { ...detail, operationId } };
+  return marked(await changeOf(archive, step, frozen, letter, tx), step);
 }
 
 /** @throws the reason why the step is refused */

@@ -42,26 +42,41 @@ export async function changeLetter(
   decide: Decide,
 ): Promise<void> {
   await backbone.store(service, { actorId, correlationId }).inTransaction(async (tx) => {
-    const letters = tx.collection<DeadLetter>(DEAD_LETTERS);
-    const letter = await letters.findOne({ _id: id });
+    const letter = await tx.collection<DeadLetter>(DEAD_LETTERS).findOne({ _id: id });
     if (!letter) throw new DeadLetterNotFoundError(id);
     checkVersion(letter, expectedVersion);
     const change = await decide(letter, tx as unknown as StepTx);
-    if (!change) return;
-    const { set, step, detail } = change;
-    const now = { ...set, version: letter.version + 1, updatedAt: tx.now };
-    await letters.updateOne({ _id: id, version: letter.version }, { $set: now });
-    const { eventId } = letter;
-    const entry = {
+    if (change) await writeChanges(tx, actorId, [{ letter, ...change }]);
+  });
+}
+
+export type LetterChange = Change & { letter: DeadLetter };
+
+/** The letters must have been read in the same transaction. */
+export async function writeChanges(
+  tx: Pick<StepTx, "collection" | "now">,
+  actorId: string,
+  changes: readonly LetterChange[],
+): Promise<void> {
+  if (changes.length === 0) return;
+  await tx.collection<DeadLetter>(DEAD_LETTERS).bulkWrite(
+    changes.map(({ letter: { _id, version }, set }) => ({
+      updateOne: {
+        filter: { _id, version },
+        update: { $set: { ...set, version: version + 1, updatedAt: tx.now } },
+      },
+    })),
+  );
+  await tx.collection<AuditEntry>(DEAD_LETTER_AUDIT).insertMany(
+    changes.map(({ letter: { _id, consumer, eventId }, step, detail }) => ({
       _id: newId(),
-      deadLetterId: id,
-      consumer: service,
+      deadLetterId: _id,
+      consumer,
       eventId,
       step,
       at: tx.now,
       actorId,
       detail,
-    };
-    await tx.collection<AuditEntry>(DEAD_LETTER_AUDIT).insertOne(entry);
-  });
+    })),
+  );
 }

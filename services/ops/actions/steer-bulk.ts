@@ -46,7 +46,7 @@ export const resumeBulk = implement(
   "ops.resumeBulk",
   async ({ params: { id }, store, call, ifMatch }) => {
     const { shares } = await findBulk(store.db, id);
-    const { open } = await tallyOf(call, id, shares);
+    const { open } = await tallyOf(call, { operationId: id }, shares);
     return store.inTransaction(async (tx) => {
       const going = await changed(tx, id, (operation) => {
         checkVersion(operation, ifMatch);

@@ -205,9 +205,11 @@ async function takeStep(
 async function gateFor({ deps }: Tools, operation: BulkDoc): Promise<Gate> {
   const { _id, stage, shares, updatedAt } = operation;
   if (!stage) return OPEN_GATE;
+  // Counting all resolved letters before each step would make a replay quadratic.
+  const question = { operationId: _id, resolvedUpTo: stage.canary ?? 1 };
   return gateOf(
     stage,
-    await tallyOf(deps.callFor(operation), _id, shares),
+    await tallyOf(deps.callFor(operation), question, shares),
     updatedAt,
     deps.clock(),
   );

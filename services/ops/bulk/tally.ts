@@ -1,5 +1,5 @@
 /** The results of the letters last changed by an operation, as known by their owners. */
-import type { Answer } from "../../../mixins/dead-letters/questions.ts";
+import type { Answer, Asked } from "../../../mixins/dead-letters/questions.ts";
 import type { Call } from "../../../mixins/kit/tools.ts";
 import { ask } from "../owners.ts";
 import type { Share } from "./repository.ts";
@@ -20,11 +20,9 @@ export const sumOf = (answers: readonly Tally[]): Tally =>
 /** @throws UnavailableError if one of them is unavailable */
 export const tallyOf = async (
   call: Call,
-  operationId: string,
+  question: Asked<"tally">,
   shares: readonly Share[],
 ): Promise<Tally> =>
   sumOf(
-    await Promise.all(
-      shares.map(({ service }) => ask(call, service, "tally", { operationId })),
-    ),
+    await Promise.all(shares.map(({ service }) => ask(call, service, "tally", question))),
   );

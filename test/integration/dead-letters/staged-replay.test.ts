@@ -1,6 +1,7 @@
 /** Replays of many that go carefully: a canary first, a rate, a pause when failures return. */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
 import type { Static } from "typebox";
+import { DEAD_LETTER_AUDIT } from "../../../mixins/dead-letters/dead-letter.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import type { BulkDetail, BulkView } from "../../../services/ops/schemas.ts";
 import { type Lab, startLab } from "./lab.ts";
@@ -67,6 +68,17 @@ describe("a careful replay", () => {
     expect(await is(id, "done")).toMatchObject({ selected: 280, done: 30, refused: 250 });
     const ended = await until(id, "28 handled", ({ became }) => became?.resolved === 28);
     expect(ended.became).toMatchObject({ replaying: 0, resolved: 28 });
+  });
+
+  it("sends the small letters of a step in one transaction, and a large one alone", async () => {
+    await crowd(lab, 500, "MANY", { size: 1 });
+    await crowd(lab, 1, "MANY", { size: 1, note: "x".repeat(20_000) });
+    const { id } = await start("MANY", { stopAfterFailures: 1 });
+    await until(id, "all handled", ({ became }) => became?.resolved === 501);
+    const audit = lab.db.collection(DEAD_LETTER_AUDIT);
+    const sent = { "detail.operationId": id };
+    expect(await audit.countDocuments(sent)).toBe(501);
+    expect(await audit.distinct("at", sent)).toHaveLength(6);
   });
 
   it("keeps to its rate", async () => {
