@@ -2,12 +2,14 @@
  * Builds a Moleculer service from a contract with its actions, handlers and jobs. It only connects them: validation,
  * access and result projection follow from the contract.
  */
-import type { ActionSchema, Service, ServiceSchema } from "moleculer";
+import type { ActionSchema, Service, ServiceBroker, ServiceSchema } from "moleculer";
 import type { Handlers } from "../consumer/handler.ts";
 import type { AnyJobKind } from "../jobs/job.ts";
 import { jobsMixin } from "../jobs/mixin.ts";
 import type { Contract } from "../kit/contracts.ts";
 import { serviceOf } from "../kit/moleculer.ts";
+import { partOf } from "../kit/part-of.ts";
+import { Migrations } from "../mongo/migrations.ts";
 import { readsMixin } from "../mongo/reads.ts";
 import { actionSchema } from "./action.ts";
 import { backboneActions } from "./backbone-actions.ts";
@@ -19,6 +21,7 @@ import { sampleService } from "./service-metrics.ts";
 import { depsMixin, toolsOf } from "./tools.ts";
 
 interface DomainService extends Service {
+  migrations?: Migrations;
   endSamples?: () => void;
 }
 
@@ -39,7 +42,7 @@ export function domain<const C extends Contract>(
 
 export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
   const { service } = contract;
-  const { actions = {}, handlers = {}, reads, jobs = [] } = parts;
+  const { actions = {}, handlers = {}, reads, jobs = [], migrations = [] } = parts;
   const schemas: Record<string, ActionSchema> = {};
   for (const [name, def] of Object.entries(contract.actions)) {
     const implementation = actions[name];
@@ -58,6 +61,7 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
   if (taken)
     throw new Error(`${service}.${taken} has the name of one of the backbone's actions.`);
   return serviceOf(service, {
+    metadata: { migrations: migrations.length },
     mixins: [
       ...(contract.consumes.length > 0
         ? [consumerMixin({ service, handlers, toolsOf })]
@@ -74,11 +78,27 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
       const db = backbone.database(service);
       await ensureBackboneIndexes(db, backbone.env);
       await parts.indexes?.(db, backbone);
+      if (migrations.length > 0) {
+        this.migrations = new Migrations(db, migrations, this.logger);
+        await this.migrations.start(() => fewestMigrations(this.broker, service));
+      }
       await parts.prepare?.(backbone, this.logger);
       this.endSamples = sampleService(backbone, service, contract.consumes.length > 0);
     },
     async stopped(this: DomainService) {
       this.endSamples?.();
+      await this.migrations?.stop();
     },
   });
+}
+
+/** The number of migrations that the oldest running node of a service knows. */
+export function fewestMigrations(broker: ServiceBroker, service: string): number {
+  const running: { name: string; metadata?: unknown }[] = broker.registry.getServiceList({
+    onlyAvailable: true,
+  });
+  const counts = running
+    .filter(({ name }) => name === service)
+    .map(({ metadata }) => Number(partOf(metadata, "migrations") ?? 0));
+  return Math.min(...counts);
 }

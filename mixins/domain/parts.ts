@@ -7,6 +7,7 @@ import type { AnyJobKind } from "../jobs/job.ts";
 import type { PoolOptions } from "../jobs/pool.ts";
 import type { ActionName, Contract, DepsOf, EventName } from "../kit/contracts.ts";
 import type { Logger } from "../kit/tools.ts";
+import type { Migration } from "../mongo/migrations.ts";
 import type { ActionImplementation } from "./implement.ts";
 
 type Bindings<C extends Contract> = C["consumes"][number];
@@ -54,6 +55,8 @@ export interface Optional<S extends string> {
   reads?: string;
   /** Creates the indexes. Must be idempotent. */
   indexes?: (db: Db, backbone: Backbone) => Promise<void>;
+  /** Conversions of older data, run after `indexes`. Only append: the position of each is its version. */
+  migrations?: readonly Migration[];
   /** Other preparations before the service starts. Runs on every node, so it must be idempotent. */
   prepare?: (backbone: Backbone, logger: Logger) => Promise<void>;
   /** Created once per broker and passed to actions, handlers and jobs. `close` releases its resources. */

@@ -1,8 +1,4 @@
-/**
- * Converts documents of earlier versions. Every node does this before it starts serving them. Several nodes can do it
- * at once if `write` changes only outdated documents. Completion is not recorded, because old nodes keep writing until
- * the last one has stopped; the next start converts those documents too.
- */
+/** Converts documents in batches, for a migration (migrations.ts). `write` must change only outdated documents. */
 import type { FindCursor } from "mongodb";
 import type { Logger } from "../kit/tools.ts";
 

@@ -12,10 +12,9 @@ import { ensureIndexes, FILES, placePosts } from "./repository.ts";
 
 export default domain(community, {
   indexes: ensureIndexes,
+  migrations: [placePosts],
   async prepare({ database, clock }) {
-    const db = database("community");
-    await placePosts(db);
-    await dropOrphans(db, FILES, clock(), ["_id", "contentId"]);
+    await dropOrphans(database("community"), FILES, clock(), ["_id", "contentId"]);
   },
   deps: ({ backbone: { env } }) => ({ isLimited: env.RATE_LIMIT_PER_MINUTE > 0 }),
   jobs: [postJob, dropFileJob],

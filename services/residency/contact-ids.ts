@@ -1,4 +1,4 @@
-/** Adds ids to contacts of earlier versions when the service starts. */
+/** Adds ids to contacts of earlier versions. */
 import type { Db } from "mongodb";
 import type { Logger } from "../../mixins/kit/tools.ts";
 import { upgradeDocuments } from "../../mixins/mongo/upgrade.ts";

@@ -11,16 +11,17 @@ import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { offer } from "./offers.ts";
 import { ensureIndexes, RESIDENCIES } from "./repository.ts";
 import { moveIn, moveOut, remind } from "./timers.ts";
-import { ensureUnitNames } from "./unit-names.ts";
+import { ensureUnitNameIndex, ensureUnitNames } from "./unit-names.ts";
 
 export default domain(residency, {
   reads: RESIDENCIES,
-  indexes: ensureIndexes,
+  async indexes(db) {
+    await ensureIndexes(db);
+    await ensureUnitNameIndex(db);
+  },
   deps: createDeps,
-  async prepare({ database, clock }, logger) {
-    await ensureUnitNames(database("residency"), logger);
-    await ensureContactIds(database("residency"), logger);
-    await ensurePlaceWords(database("residency"), logger);
+  migrations: [ensureUnitNames, ensureContactIds, ensurePlaceWords],
+  async prepare({ database, clock }) {
     await dropOrphans(database("residency"), REVISIONS, clock());
   },
   jobs: [moveIn, moveOut, remind, offer, readDocument, dropDocumentFile],

@@ -1,7 +1,6 @@
 /**
  * The unique index for unit names within a building, and its upgrade: units of earlier versions have no key yet, and
- * names that used to differ may now be equal. Every node of residency runs this at its start, possibly at the same time
- * as others. Later starts find nothing to do.
+ * names that used to differ may now be equal.
  */
 import { type Collection, type Db, MongoBulkWriteError } from "mongodb";
 import { isAllDuplicateKeys } from "../../mixins/kit/failure.ts";
@@ -19,20 +18,23 @@ const SPACED = /\p{L} \p{N}|\p{N} \p{L}/u;
 /** Used by an earlier version, which only ignored case. */
 const OLD_INDEX = "name_in_building";
 
+export async function ensureUnitNameIndex(db: Db): Promise<void> {
+  await db.collection("units").createIndexes([
+    {
+      key: { buildingId: 1, nameKey: 1 },
+      name: "key_in_building",
+      unique: true,
+      // Old nodes may still create units without a key during an upgrade. They get one after it.
+      partialFilterExpression: { nameKey: { $exists: true } },
+    },
+  ]);
+}
+
 export async function ensureUnitNames(
   db: Db,
   logger: Pick<Logger, "info" | "warn">,
 ): Promise<void> {
   const units: Units = db.collection<UnitDoc>("units");
-  await units.createIndexes([
-    {
-      key: { buildingId: 1, nameKey: 1 },
-      name: "key_in_building",
-      unique: true,
-      // Old nodes may still create units without a key during an upgrade. They get one at the next start.
-      partialFilterExpression: { nameKey: { $exists: true } },
-    },
-  ]);
   await dropIndexes(units, [OLD_INDEX]);
   await upgradeDocuments(
     units.find<OldUnit>(

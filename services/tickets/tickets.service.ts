@@ -30,11 +30,9 @@ export default domain(tickets, {
       ensureViewIndexes(db),
     ]);
   },
-  async prepare({ database, clock }, logger) {
-    const db = database("tickets");
-    await upgradeTickets(db);
-    await upgradeDesk(db, logger);
-    await dropOrphans(db, ATTACHMENTS, clock());
+  migrations: [upgradeTickets, upgradeDesk],
+  async prepare({ database, clock }) {
+    await dropOrphans(database("tickets"), ATTACHMENTS, clock());
   },
   jobs: [...ticketTimers, recalculateTickets],
   actions,

@@ -59,7 +59,6 @@ export const deskIndexes: IndexDescription[] = [
 /** Adds the fields to tickets of earlier versions. A ticket that changes in the meantime gets them with that change. */
 export function upgradeDesk(db: Db, logger: Pick<Logger, "info">): Promise<void> {
   const tickets = db.collection<TicketDoc>("tickets");
-  // Uses an index, because this runs at every start.
   const hint = deskIndex("priority", false);
   return upgradeDocuments(
     tickets.find({ "desk.rank": { $exists: false } }, { hint }),

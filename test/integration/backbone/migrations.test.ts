@@ -1,0 +1,114 @@
+/** Versioned migrations under a lease, on a real MongoDB. */
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
+import type { Db } from "mongodb";
+import { brokerOptions } from "../../../mixins/broker-options.ts";
+import { domainOf, fewestMigrations } from "../../../mixins/domain/domain.ts";
+import {
+  MIGRATIONS,
+  type Migration,
+  type MigrationState,
+  Migrations,
+} from "../../../mixins/mongo/migrations.ts";
+import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { consumerContract } from "../../../proof/world/probe-domain.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+
+let world: World;
+let db: Db;
+const nodes: Migrations[] = [];
+const ran: string[] = [];
+const states = () => db.collection<MigrationState>(MIGRATIONS);
+
+beforeAll(async () => {
+  world = await createWorld();
+  db = world.client.db(`${world.env.DB_PREFIX}_things`);
+});
+afterEach(async () => {
+  await Promise.all(nodes.splice(0).map((node) => node.stop()));
+  await states().deleteMany({});
+  ran.length = 0;
+});
+afterAll(() => world.dispose());
+
+const a: Migration = async () => void ran.push("a");
+const b: Migration = async () => void ran.push("b");
+
+/** Without `oldest`, the node does not look at the others within a test. */
+function start(list: Migration[], oldest?: () => number): Promise<void> {
+  const node = new Migrations(db, list, console);
+  nodes.push(node);
+  return oldest ? node.start(oldest, 5) : node.start(() => 0, 600_000);
+}
+const settled = (count: number) =>
+  waitFor(() => states().findOne({ settled: count }), { message: `${count} settled` });
+
+describe("migrations", () => {
+  it("run once and in order, however many nodes start", async () => {
+    await Promise.all([start([a, b]), start([a, b]), start([a, b])]);
+    await start([a, b]);
+    expect(ran).toEqual(["a", "b"]);
+  });
+
+  it("keep other nodes waiting, also for longer than one lease", async () => {
+    const slow: Migration = async () => {
+      ran.push("slow");
+      const later = { leasedUntil: { $gt: new Date(Date.now() + 6_500) } };
+      await waitFor(() => states().findOne(later), { message: "renewals" });
+      ran.push("done");
+    };
+    await Promise.all([1, 2].map(() => start([slow]).then(() => ran.push("serves"))));
+    expect(ran).toEqual(["slow", "done", "serves", "serves"]);
+  });
+
+  it("go on within seconds where a node has died with the lease", async () => {
+    const dies = () => Promise.reject(new Error("died"));
+    await expect(start([a, dies])).rejects.toThrow("died");
+    const left = { version: 1, holder: expect.any(String) };
+    expect(await states().findOne()).toMatchObject(left);
+    const since = performance.now();
+    await start([a, b]);
+    expect(performance.now() - since).toBeLessThan(6_000);
+    expect(ran).toEqual(["a", "b"]);
+  });
+
+  it("are repeated after the last node without them has gone", async () => {
+    let oldest = 2;
+    await start([a, b], () => oldest);
+    await settled(2);
+    ran.length = 0;
+    oldest = 1;
+    await settled(1);
+    expect(ran).toEqual([]);
+    oldest = 2;
+    await settled(2);
+    expect(ran).toEqual(["b"]);
+  });
+
+  it("never go back when an old node starts, but are due to be repeated", async () => {
+    await start([a, b], () => 2);
+    await settled(2);
+    await start([a]);
+    expect(await states().findOne()).toMatchObject({ version: 2, settled: 1 });
+  });
+
+  it("are declared by a domain, whose nodes see who lacks them", async () => {
+    const contract = consumerContract("things", []);
+    const contracts = [contract];
+    const node = (nodeID: string, migrations: Migration[]) =>
+      world.startBroker({
+        contracts,
+        services: [domainOf(contract, { migrations })],
+        broker: { nodeID, transporter: brokerOptions(world.env, contracts).transporter },
+      });
+    const old = await node("old", [a]);
+    const next = await node("next", [a, b]);
+    expect(ran).toEqual(["a", "b"]);
+    const sees = (count: number) =>
+      waitFor(() => fewestMigrations(next, "things") === count, {
+        message: `${count} migrations on the oldest node`,
+      });
+    await sees(1);
+    await old.stop();
+    await sees(2);
+  });
+});
