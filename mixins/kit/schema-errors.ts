@@ -14,6 +14,8 @@ export interface RawError {
 
 /** Maximum number of errors in a response. */
 const MAX_ERRORS = 20;
+/** Maximum number of legal values in an error. */
+const MAX_VALUES = 20;
 
 export function fieldErrorsOf(
   schema: TSchema,
@@ -57,7 +59,10 @@ function fieldErrors(schema: TSchema, value: unknown, error: RawError): FieldErr
     requiredProperties?: string[];
     additionalProperties?: string[];
     format?: string;
+    allowedValues?: unknown[];
   };
+  if (params.allowedValues)
+    return [{ path: instancePath, message: enumFault(params.allowedValues) }];
   if (keyword === "format")
     return [
       {
@@ -71,6 +76,12 @@ function fieldErrors(schema: TSchema, value: unknown, error: RawError): FieldErr
   if (!names) return [{ path: instancePath, message: error.message }];
   const message = params.requiredProperties ? "is required" : "is not a known field";
   return names.map((name) => ({ path: `${instancePath}/${name}`, message }));
+}
+
+function enumFault(values: readonly unknown[]): string {
+  const shown = values.slice(0, MAX_VALUES).map(String).join(", ");
+  const more = values.length - MAX_VALUES;
+  return `must be one of ${shown}${more > 0 ? ` and ${more} more` : ""}`;
 }
 
 const VAGUE = "has an invalid format";

@@ -185,6 +185,13 @@ describe("the desk", () => {
     });
   });
 
+  it("a wrong priority is answered with the legal ones", async () => {
+    const wrong = rest.as(manager).get("/tickets?priority=soon");
+    expect((await rest.ok(422, wrong)).body.errors).toMatchObject([
+      { message: expect.stringMatching(/^must be one of low, .*urgent$/) },
+    ]);
+  });
+
   it("a ticket tells who has changed what, when and why", async () => {
     const { id } = await report({ title: "A bell" });
     const assign = { assigneeId: caretaker.id, reason: "He has the spare part." };

@@ -1,0 +1,22 @@
+import { describe, expect, it } from "@jest/globals";
+import Type, { type TSchema } from "typebox";
+import { Errors } from "typebox/value";
+import { nullable, oneOf } from "../../mixins/kit/fields.ts";
+import { fieldErrorsOf } from "../../mixins/kit/schema-errors.ts";
+
+const messages = (schema: TSchema): string[] =>
+  fieldErrorsOf(schema, "odd", Errors(schema, "odd")).map(({ message }) => message);
+
+describe("a wrong enum value", () => {
+  it("is answered with the legal ones", () => {
+    const priority = oneOf("low", "high");
+    expect(messages(priority)).toEqual(["must be one of low, high"]);
+    expect(messages(nullable(priority))).toEqual(["must be one of low, high"]);
+  });
+
+  it("is answered with the beginning of a long list", () => {
+    expect(messages(Type.Enum([..."abcdefghijklmnopqrstuvwxyz"]))).toEqual([
+      expect.stringMatching(/^must be one of a, b, .*, t and 6 more$/),
+    ]);
+  });
+});
