@@ -59,11 +59,11 @@ function versionBlock({ type, def }: CatalogueEvent, version: Version): string {
   const current = version === def.current;
   return `<details${current ? " open" : ""}>
 <summary>${version}${current ? ", current" : ", older, still accepted"}: example</summary>
-<pre>${json(exampleOf(schema))}</pre>
+<pre tabindex="0">${json(exampleOf(schema))}</pre>
 </details>
 <details>
 <summary>${version}: schema of the payload</summary>
-<pre>${json((schema.properties as { payload: unknown }).payload)}</pre>
+<pre tabindex="0">${json((schema.properties as { payload: unknown }).payload)}</pre>
 </details>`;
 }
 

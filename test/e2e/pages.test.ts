@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import type { AxeResults } from "axe-core";
 import type { ServiceBroker } from "moleculer";
-import { type Browser, chromium, type Page } from "playwright-core";
+import { type Browser, chromium, type Locator, type Page } from "playwright-core";
 import { newId } from "../../mixins/kit/ids.ts";
 import type { World } from "../../proof/world/cluster.ts";
 import { unpublished } from "../../proof/world/outbox.ts";
@@ -262,23 +262,75 @@ describe("what a browser is given", () => {
           await page.locator('[aria-busy="true"]').first().waitFor({ state: "detached" });
         else await page.waitForLoadState("networkidle");
         await page.getByText("Loading …").first().waitFor({ state: "hidden" });
-        const tooWide = await page.evaluate<number>(
-          "document.documentElement.scrollWidth - innerWidth",
-        );
-        if (tooWide > 0) wrong.push(`/${view} is ${tooWide} px too wide`);
-        const { violations } = await page.evaluate<AxeResults>(
-          colorScheme === "light"
-            ? "axe.run()"
-            : 'axe.run({ runOnly: ["color-contrast"] })',
-        );
-        for (const { id, impact, nodes } of violations)
-          if (impact === "serious" || impact === "critical")
-            wrong.push(`/${view} ${id}: ${nodes[0]?.html}`);
+        wrong.push(...(await flawsOf(page, colorScheme)));
       }
       expect(wrong).toEqual([]);
       faults.length = 0;
     },
   );
+
+  it.each(["light", "dark"] as const)(
+    "details and references fit a phone and are accessible, %s",
+    async (colorScheme) => {
+      const eventId = newId();
+      const id = `search:${eventId}`;
+      await poison(broker, world, eventId);
+      const bulk = await rest.ok(201, rest.as(admin).post("/ops/replays", { ids: [id] }));
+      const page = await logIn(ADMIN.email, ADMIN.password, (opened) =>
+        opened.emulateMedia({ colorScheme }),
+      );
+      await page.getByRole("heading", { level: 1, name: "Overview" }).waitFor();
+      await page.setViewportSize({ width: 390, height: 844 });
+      await page.addInitScript({ path: AXE });
+      const wrong: string[] = [];
+      for (const [path, drawn] of [
+        ["/docs", page.locator(".opblock-tag")],
+        ["/docs/events", page.getByText("ticket.status_changed")],
+        [`/console#/dead-letters/${id}`, page.getByLabel("Payload")],
+        [
+          `/console#/bulk/${bulk.body.id}`,
+          page.getByRole("heading", { name: "Replay done" }),
+        ],
+      ] as const) {
+        await page.goto(`${rest.url}${path}`);
+        await drawn.first().waitFor();
+        wrong.push(...(await flawsOf(page, colorScheme)));
+      }
+      await page.close();
+      await rest.ok(
+        200,
+        rest.as(admin).post(`/ops/dead-letters/${id}/discard`, { reason: "Seen." }),
+      );
+      expect(wrong).toEqual([]);
+    },
+    120_000,
+  );
+
+  it("an operator logs in, navigates and searches with the keyboard alone", async () => {
+    const { eventId, eventType } = await waitFor(
+      async () => (await rest.as(admin).get("/ops/events")).body.items[0],
+      { message: "an event in the log" },
+    );
+    const page = await open("/console");
+    const enter = async (target: Locator, text = "") => {
+      await tabTo(target);
+      await page.keyboard.type(`${text}\n`);
+    };
+    const shows = (name: string) =>
+      page.getByRole("heading", { level: 1, name }).waitFor();
+    await tabTo(page.getByLabel("E-mail"));
+    await page.keyboard.type(ADMIN.email);
+    await enter(page.getByLabel("Password"), ADMIN.password);
+    await shows("Overview");
+    await enter(page.getByRole("link", { name: "Audit", exact: true }));
+    await shows("Audit");
+    await enter(page.getByRole("searchbox", { name: "Find an id" }), eventId);
+    await shows(eventType);
+    await enter(page.getByRole("button", { name: "Log out" }));
+    await page.getByRole("button", { name: "Log in" }).waitFor();
+    await page.close();
+    expect(faults).toEqual([]);
+  });
 
   it("an operator counts what was published in an interval, and sends it again", async () => {
     const from = new Date(Date.now() - 3_600_000).toISOString();
@@ -534,6 +586,38 @@ describe("what a browser is given", () => {
     expect(faults).toEqual([]);
   });
 });
+
+/** Overflow, and what axe finds serious. Only colours differ in the dark. The markup of Swagger UI is not ours. */
+async function flawsOf(page: Page, colorScheme: "light" | "dark"): Promise<string[]> {
+  const tooWide = await page.evaluate<number>(
+    "document.documentElement.scrollWidth - innerWidth",
+  );
+  const options = colorScheme === "light" ? {} : { runOnly: ["color-contrast"] };
+  const { violations } = await page.evaluate<AxeResults>(
+    `axe.run({ exclude: [".swagger-ui"] }, ${JSON.stringify(options)})`,
+  );
+  const flaws = violations
+    .filter(({ impact }) => impact === "serious" || impact === "critical")
+    .map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
+  if (tooWide > 0) flaws.push(`${tooWide} px too wide`);
+  return flaws.map((flaw) => `${page.url()} ${flaw}`);
+}
+
+/** Presses Tab until the target has the focus, which must be visible. */
+async function tabTo(target: Locator): Promise<void> {
+  const page = target.page();
+  await target.waitFor();
+  await waitFor(
+    async () => {
+      await page.keyboard.press("Tab");
+      return target.and(page.locator(":focus")).isVisible();
+    },
+    { message: `the focus on ${target}`, everyMs: 1 },
+  );
+  expect(
+    await page.evaluate("getComputedStyle(document.activeElement).outlineStyle"),
+  ).not.toBe("none");
+}
 
 /** An event that breaks its contract, in one consumer's own queue. */
 async function poison(
