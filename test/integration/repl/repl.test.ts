@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
@@ -250,7 +250,10 @@ describe("the REPL's commands", () => {
     ["dlq show", /needs the id/],
     ["dlq edit lab:1 --payload {", /--payload must be a JSON object/],
     ["dlq list --limit many", /--limit must be a whole number, not many/],
-    ["dlq list --status odd", /INVALID_INPUT.*\/status/s],
+    [
+      "dlq list --status odd",
+      /INVALID_INPUT.*\/status must be one of open, replaying, resolved, discarded/s,
+    ],
     ["dlq list --consumer nobody", /A consumer named nobody was not found/],
     ["event rubbish", /rubbish is not an event id/],
   ])("answer `%s` with a clear error and no stack", async (line, expected) => {
@@ -282,4 +285,29 @@ describe("the REPL's commands", () => {
       expect(text).toContain("--json");
     },
   );
+});
+
+describe("the commands in docs/operations.md", () => {
+  const runbook = readFileSync(
+    new URL("../../../docs/operations.md", import.meta.url),
+    "utf8",
+  );
+  const quoted = (pattern: RegExp) => [...new Set(runbook.match(pattern))];
+  /** What follows "REPL:" in a **Check** only reads. */
+  const checks = quoted(/(?<=(?<!the )REPL:\s+`)[^`]+/g);
+  const names = [...checks.map((line) => line.split(" ")[0]), "user"].join("|");
+  const lines = quoted(new RegExp(`(?<=\`)(${names})( [^\`]+)?(?=\`)`, "g"));
+
+  it.each(checks)("`%s` runs", async (line) => {
+    expect(await type(line)).not.toMatch(/^$|(^|\n)\W*(error|unknown)/i);
+  });
+
+  const others = lines.filter((line) => !checks.includes(line));
+  it.each(others)("`%s` exists, with its verb and options", async (line) => {
+    const [name, ...words] = line.split(" ");
+    const help = await type(`${name} --help`);
+    expect(help).toMatch(new RegExp(`Usage:.* ${name} `));
+    const named = words.filter((word) => /^[a-z-]+$/.test(word));
+    expect(help.split(/[^a-z-]+/)).toEqual(expect.arrayContaining(named));
+  });
 });

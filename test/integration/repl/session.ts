@@ -3,6 +3,8 @@ import type { ServiceSchema } from "moleculer";
 import { openRepl } from "../../../repl/open.ts";
 import analyticsService from "../../../services/analytics/analytics.service.ts";
 import { analytics } from "../../../services/analytics/contract.ts";
+import billingService from "../../../services/billing/billing.service.ts";
+import { billing } from "../../../services/billing/contract.ts";
 import { iam } from "../../../services/iam/contract.ts";
 import iamService from "../../../services/iam/iam.service.ts";
 import { startLab } from "../dead-letters/lab.ts";
@@ -12,8 +14,8 @@ async function main(): Promise<void> {
     {},
     {
       and: {
-        contracts: [analytics, iam],
-        services: [analyticsService as ServiceSchema, iamService],
+        contracts: [analytics, billing, iam],
+        services: [analyticsService as ServiceSchema, billingService, iamService],
       },
     },
   );
