@@ -5,7 +5,6 @@
  * documents to release/, which is not committed.
  */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { breaksOf, type ReleasedEvent, releaseOf } from "../mixins/kit/compatibility.ts";
 import { metricsPage } from "../mixins/metrics/page.ts";
 import { contracts } from "../services/contracts.ts";
 import { asyncApi } from "../services/gateway/asyncapi.ts";
@@ -15,6 +14,7 @@ import {
   previewPage,
 } from "../services/notifications/templates/preview.ts";
 import { apiPage } from "./lib/api-page.ts";
+import { breaksOf, type ReleasedEvent, releaseOf } from "./lib/compatibility.ts";
 import { domainPages } from "./lib/domain-page.ts";
 import { envExample } from "./lib/env-example.ts";
 import { declaredErrors, errorsPage } from "./lib/errors-page.ts";

@@ -2,18 +2,18 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
 import Type, { type TObject } from "typebox";
 import {
-  breaksOf,
-  type ReleasedEvent,
-  releaseOf,
-  unreleasedOf,
-} from "../../mixins/kit/compatibility.ts";
-import {
   defineContract,
   type EventDef,
   event,
   olderVersion,
   versionedEvent,
 } from "../../mixins/kit/contracts.ts";
+import {
+  breaksOf,
+  type ReleasedEvent,
+  releaseOf,
+  unreleasedOf,
+} from "../../scripts/lib/compatibility.ts";
 import { contracts } from "../../services/contracts.ts";
 
 const release = (def: EventDef, service = "tickets"): ReleasedEvent[] =>
