@@ -2,6 +2,7 @@
  * Bulk `dlq replay|discard|restore`. Without `--confirm` it counts, and prints the command to confirm, including the
  * number and the time of the count. The operation then processes exactly the letters that were counted.
  */
+import { setTimeout as delay } from "node:timers/promises";
 import { isId } from "../mixins/kit/ids.ts";
 import {
   type Bulk,
@@ -112,7 +113,7 @@ async function watched(ask: Ask, verb: Verb, params: object): Promise<Output> {
       return { data, text: shownBulk(data) };
     if (performance.now() > until)
       return { data, text: `${shownBulk(data)}\n\n${goesOn(id)}` };
-    await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
+    await delay(LOOK_MS);
   }
 }
 

@@ -6,6 +6,7 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
+import { setTimeout as delay } from "node:timers/promises";
 import { isSame } from "../mixins/kit/signed.ts";
 import { Book, type Payment, RefusedError } from "./book.ts";
 import { type Outcome, outcomeOf } from "./cards.ts";
@@ -94,7 +95,7 @@ export async function startSandbox(options: SandboxOptions): Promise<Sandbox> {
       return send(res, 401, { error: "The secret key is wrong." });
     const { status, delayMs = 0, afterwards = false, meanwhile } = sandbox.trouble;
     await meanwhile?.();
-    if (delayMs > 0) await new Promise((resolve) => setTimeout(resolve, delayMs).unref());
+    if (delayMs > 0) await delay(delayMs, undefined, { ref: false });
     if (status !== undefined && !afterwards)
       return send(res, status, { error: "Trouble." });
     const [code, value] = api(
@@ -190,7 +191,7 @@ export async function startSandbox(options: SandboxOptions): Promise<Sandbox> {
     const event = book.succeed(payment, card);
     if (card.webhook === "twice" && event) webhooks.tell(event);
     if (card.disputed) later(() => book.dispute(payment));
-    if (isToldFirst) await new Promise((go) => setTimeout(go, 300));
+    if (isToldFirst) await delay(300);
   }
 
   async function close(): Promise<void> {

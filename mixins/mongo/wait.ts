@@ -1,3 +1,4 @@
+import { setTimeout as delay } from "node:timers/promises";
 import { type MongoClient, MongoServerError } from "mongodb";
 import { MONGO_TLS, tlsFault } from "../kit/tls-fault.ts";
 import type { Logger } from "../kit/tools.ts";
@@ -25,7 +26,7 @@ export async function waitForMongo(client: MongoClient, logger: Logger): Promise
       logger.warn(
         `MongoDB is not ready (${error instanceof Error ? error.message : String(error)}); trying again.`,
       );
-      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+      await delay(RETRY_MS);
     }
   }
 }

@@ -1,4 +1,5 @@
 /** The time from taking the lease to losing or releasing it. */
+import { setTimeout as delay } from "node:timers/promises";
 import type { ResumeToken } from "mongodb";
 import { messageOf, type OutgoingMessage } from "../amqp/message.ts";
 import { ConfirmedPublisher, type Outcome } from "../amqp/publisher.ts";
@@ -380,7 +381,7 @@ export class Tenure {
     const { lease } = this.#options;
     const deadline = performance.now() + FINISH_MS;
     while (this.#pipeline.size > 0 && lease.valid && performance.now() < deadline) {
-      await new Promise((resolve) => setTimeout(resolve, 20));
+      await delay(20);
     }
     const passed = this.#pipeline.passedToken;
     // If it is saved, an idle stream may have saved a later position since.

@@ -2,6 +2,7 @@
  * A client for OpenAI's chat-completions protocol, which many providers support. It requests one JSON answer with a
  * deadline, a retry and a daily budget, and pauses all requests while the provider is unavailable.
  */
+import { setTimeout as delay } from "node:timers/promises";
 import Type, { type Static, type TSchema } from "typebox";
 import { backOff } from "../../../mixins/kit/back-off.ts";
 import type { Clock } from "../../../mixins/kit/clock.ts";
@@ -109,7 +110,7 @@ export class Chat {
       return await this.#once(body);
     } catch (error) {
       if (!(error instanceof Hiccup)) throw error;
-      await new Promise((resolve) => setTimeout(resolve, AGAIN_AFTER_MS));
+      await delay(AGAIN_AFTER_MS);
     }
     return this.#once(body).catch((error: unknown) => {
       throw error instanceof Hiccup

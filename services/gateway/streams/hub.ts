@@ -2,6 +2,7 @@
  * The open streams of this gateway. New entries are read once for all streams, in the order shared by all nodes. Each
  * stream remembers its position, so a client can resume on any node.
  */
+import { setTimeout as delay } from "node:timers/promises";
 import type { Actor } from "../../../mixins/kit/actor.ts";
 import { isAppError } from "../../../mixins/kit/app-error-regenerator.ts";
 import type { ParamsOf, ResultOf } from "../../../mixins/kit/contracts.ts";
@@ -123,7 +124,7 @@ export class StreamHub {
 
   async #read(): Promise<void> {
     while (this.#isWoken && this.#position !== undefined) {
-      await new Promise((resolve) => setTimeout(resolve, GATHER_MS));
+      await delay(GATHER_MS);
       this.#isWoken = false;
       const { items, position, isMore } = await this.#options.since({
         after: this.#position,
