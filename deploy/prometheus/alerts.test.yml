@@ -94,11 +94,11 @@ tests:
     input_series:
       - series: 'up{job="residents",instance="a"}'
         values: 1 0x20
-      - series: 'residents_relay_stalled'
+      - series: "residents_relay_stalled"
         values: 0 1x20
       - series: 'residents_outbox_oldest_seconds{service="iam"}'
         values: 30 31x20
-      - series: 'residents_relay_lost_places'
+      - series: "residents_relay_lost_places"
         values: 0 2x20
       - series: 'residents_consumer_paused{consumer="ai"}'
         values: 0 1x20
@@ -108,11 +108,11 @@ tests:
         values: 0 2x20
       - series: 'nodejs_eventloop_lag_p99_seconds{node="a"}'
         values: 0.5 0.6x20
-      - series: 'residents_payments_stuck'
+      - series: "residents_payments_stuck"
         values: 0 2x20
-      - series: 'residents_refunds_failed'
+      - series: "residents_refunds_failed"
         values: 0 2x20
-      - series: 'residents_marketplace_jobs_stuck'
+      - series: "residents_marketplace_jobs_stuck"
         values: 0 2x20
     alert_rule_test:
       - { eval_time: 1m, alertname: NodeDown }
