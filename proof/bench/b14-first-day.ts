@@ -55,7 +55,8 @@ export const b14: Bench = {
     },
   ],
   limit:
-    "Lists: names, validation of the answer and HTTP; MongoDB reads 20 documents off one index.",
+    "Lists: names, validation of the answer and HTTP; MongoDB reads 20 documents off one index. Stream: 50 tickets/s " +
+    "nearly fill two cores (B6), and the stream's consumer takes turns with eight others.",
   async open() {
     const world = await openWorld();
     const { rest, ready, stop } = await startMeasuredNode(world);

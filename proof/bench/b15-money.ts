@@ -30,7 +30,8 @@ export const b15: Bench = {
     },
   ],
   limit:
-    "Four events one after the other, each with its transaction, and the PDF of the invoice.",
+    "A paid booking takes about 100 requests to MongoDB in 8 transactions, with its ledger entries, invoice and e-mails. " +
+    "At 10/s they keep the one node 70 to 90 % busy, so every step queues. The PDF is a sixth of the node's time.",
   async open() {
     const world = await openWorld();
     const sandbox = await startSandbox({ secret: SECRET });

@@ -107,12 +107,9 @@ export const b6: Bench = {
     },
   ],
   limit:
-    "The processor: node, mongod and RabbitMQ share two cores. At 50/s a ticket took 33 to 37 ms of it on the slowest machine " +
-    "so far (mongod 14 to 16, node 13 to 14, RabbitMQ 4 to 5, the load itself 2). The answer and the relay alone take 19, and answer within " +
-    "31 ms (p99); beside them search 5, AI 9, notifications 14, each alone: the more processor is free, the smaller are " +
-    "the consumers' batches and the more each of their messages costs, so that it is never free for long. What is slow " +
-    "comes in bursts of 0.2 to 0.4 s, a dozen requests each: a collection of the whole heap (five threads), mongod's " +
-    "eviction, its checkpoint.",
+    "Node, mongod and RabbitMQ share two cores. Half of the node's time is spent in the MongoDB driver and its sockets, a " +
+    "sixth in the product's own code. A ticket causes six events, each with an outbox row, an entry in the event log and an " +
+    "inbox entry per consumer; [decision 15](adr/0015-every-delivery-has-an-inbox-entry.md) lists what they cost.",
   async open({ minutes }) {
     const world = await openWorld();
     const journeys = await Journeys.open(world);
