@@ -1,5 +1,6 @@
-/** The sweep can't read any outbox; the change stream goes on alone, and nothing piles up behind the sweep. */
+/** The sweep can't read the outbox; the change stream goes on alone, and nothing piles up behind the sweep. */
 import { setTimeout as delay } from "node:timers/promises";
+import { OUTBOX } from "../../../mixins/outbox/row.ts";
 import { withFailCommand } from "../../world/fail-point.ts";
 import { effectTimes, heldMemory, longestGap, noDeadLetters } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
@@ -10,7 +11,7 @@ const UNKNOWN = 8;
 export default scenario({
   row: 28,
   name: "sweep-fails-for-ever",
-  fault: "a sweep that fails for 20 s: no outbox can be read",
+  fault: "a sweep that fails for 20 s: the outbox under load can't be read",
   async run(lab) {
     const relay = await lab.start("relay", { services: ["relay"] });
     await lab.start("work", { services: ["alpha", "beta"] });
@@ -21,12 +22,16 @@ export default scenario({
     const data = {
       failCommands: ["find", "distinct"],
       errorCode: UNKNOWN,
+      // Without a namespace, the fail point also breaks some of the relay's writes, such as the renewal of its lease.
+      namespace: lab.database("probe").collection(OUTBOX).namespace,
       appName: `${lab.prefix}-relay`,
     };
     await withFailCommand(lab.client, "alwaysOn", data, () => delay(FAILS_MS));
     const gapMs = longestGap(await effectTimes(lab, "beta"), from, Date.now());
     const grown = (await heldMemory(relay)) - before;
     await load.stop();
+    if (!relay.log.includes("sweep not finished"))
+      throw new Error("The sweep did not fail.");
     lab.promise("longest time without an effect", gapMs / 1_000, "s", { atMost: 5 });
     await noDeadLetters(lab);
     return {
