@@ -51,9 +51,9 @@ export async function writtenSince(
     .collection<Entry & Document>("oplog.rs")
     .find({ ts: { $gt: since }, op: { $ne: "n" } })
     .sort({ $natural: 1 });
-  // The relay's lease is renewed whether there is work or not.
+  // The relay's lease and fences are written whether there is work or not, and a fence is no event.
   const isOurs = ({ ns }: Entry): boolean =>
-    ns.startsWith(`${prefix}_`) && !ns.endsWith(".leases");
+    ns.startsWith(`${prefix}_`) && !ns.startsWith(`${prefix}_relay.`);
   const steps: Step[] = [];
   for await (const entry of entries) {
     const isTransaction = Array.isArray(entry.o.applyOps);
