@@ -1,61 +1,17 @@
-/** Second factor, sessions, and another e-mail address: what a thief of a password or a session must not get by with. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { generate } from "otplib";
-import { testClock } from "../../proof/world/clock.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  ADMIN,
-  type Answer,
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+/** Second factors, sessions, passkeys and changes of address, which limit what a thief of a password or session can do. */
+
+import { describe, expect, it } from "@jest/globals";
+import { ADMIN, type Answer, type Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { Authenticator } from "../support/authenticator.ts";
+import { setUpAccountSafety } from "../support/fixtures/account-safety.ts";
 
-let world: World;
-let rest: Rest;
-let admin: Person;
-const clock = testClock();
+const { clock, world, rest, admin, codeOf, enrol, linkTo } = await setUpAccountSafety();
+
 const MINUTE_MS = 60_000;
 
-beforeAll(async () => {
-  world = await createProductWorld({
-    RATE_LIMIT_AUTH_PER_MINUTE: 10_000,
-    SECOND_FACTOR_FOR: "managers",
-    APP_URL: "https://app.example.com",
-  });
-  ({ rest } = await startProduct(world, { clock }));
-  admin = await rest.admin();
-});
-afterAll(() => world.dispose());
-
-const codeOf = (secret: string): Promise<string> =>
-  generate({ secret, epoch: Math.floor((Date.now() + clock.ahead) / 1000) });
-
-interface Factor {
-  secret: string;
-  recoveryCodes: string[];
-}
-async function enrol(person: Person): Promise<Factor> {
-  const as = rest.as(person);
-  const { secret, uri } = (
-    await rest.ok(
-      200,
-      as.post("/users/me/second-factor", { currentPassword: person.password }),
-    )
-  ).body;
-  expect(uri).toMatch(/^otpauth:\/\/totp\/.*secret=/);
-  const confirmed = await rest.ok(
-    200,
-    as.post("/users/me/second-factor/confirm", { code: await codeOf(secret) }),
-  );
-  return { secret, recoveryCodes: confirmed.body.recoveryCodes };
-}
-
 describe("where managers need a second factor", () => {
-  it("an administrator is one only once there is one", async () => {
+  it("an administrator has no rights before enrolling one", async () => {
     const as = rest.as(admin);
     expect((await as.get("/users")).status).toBe(403);
     expect((await as.get("/users/me/second-factor")).body).toMatchObject({
@@ -68,7 +24,7 @@ describe("where managers need a second factor", () => {
     expect([login.status, login.body.code]).toEqual([401, "SECOND_FACTOR_NEEDED"]);
   });
 
-  it("a manager is one only once there is one, too", async () => {
+  it("a manager has no rights before enrolling one", async () => {
     const mona = await rest.newPerson(admin, "Mona");
     const house = { name: "Lime", address: "1 Lime Street", timeZone: "Europe/Berlin" };
     const { body } = await rest.ok(201, rest.as(admin).post("/buildings", house));
@@ -117,7 +73,7 @@ describe("a second factor", () => {
     });
   });
 
-  it("can't be guessed, and is in no database as it is", async () => {
+  it("can't be guessed, and is not stored in plain text", async () => {
     const bob = await rest.newPerson(admin, "Bob");
     const { secret, recoveryCodes } = await enrol(bob);
     const users = world.client
@@ -132,7 +88,7 @@ describe("a second factor", () => {
     expect((await login(bob, await codeOf(secret))).status).toBe(429);
   });
 
-  it("is turned off by who has it, or by an administrator; the person is told", async () => {
+  it("is turned off by its owner or by an administrator; the owner is told", async () => {
     const cleo = await rest.newPerson(admin, "Cleo");
     const { secret, recoveryCodes } = await enrol(cleo);
     const off = (body: object) =>
@@ -236,26 +192,16 @@ describe("a passkey", () => {
   });
 });
 
-describe("another e-mail address", () => {
-  const linkTo = async (email: string, subject: RegExp): Promise<string> => {
-    const mail = await waitFor(
-      async () => {
-        const { items } = (await rest.as(admin).get(`/ops/deliveries?to=${email}`)).body;
-        return items.find((one: { subject: string }) => subject.test(one.subject));
-      },
-      { message: `the link to ${email}` },
-    );
-    return decodeURIComponent(/confirm-email#token=(\S+)/.exec(mail.text)?.[1] ?? "");
-  };
+describe("a new e-mail address", () => {
   const confirm = (token: string) => rest.post("/auth/confirm-email", { token });
 
-  it("counts when both have confirmed, in any order, and not before", async () => {
+  it("counts once both addresses have confirmed it, in any order", async () => {
     const emil = await rest.newPerson(admin, "Emil");
     const ask = (body: object) => rest.as(emil).post("/users/me/email", body);
     expect(
       (await ask({ email: "emil@example.org", currentPassword: "not his" })).body.code,
     ).toBe("WRONG_PASSWORD");
-    // Who registers with an address that is not theirs keeps nobody from it.
+    // An unverified registration must not keep the owner from their address.
     const squatter = {
       email: "emil@example.org",
       password: "a long password of a squatter",
@@ -305,7 +251,7 @@ describe("another e-mail address", () => {
       { message: "word to the owner" },
     );
     expect((await confirm(old)).body).toEqual({ changed: false, waitingFor: "new" });
-    // With the old address's proof alone nothing can be made for the new one.
+    // The old address's token can't be turned into one for the new address.
     expect((await confirm(old.replace(".old.", ".new."))).body.code).toBe(
       "EMAIL_TOKEN_INVALID",
     );
@@ -313,7 +259,7 @@ describe("another e-mail address", () => {
     await rest.login(fay.email, fay.password);
   });
 
-  it("is given to who has lost the old one by an administrator, and counts once its owner has confirmed it", async () => {
+  it("is set by an administrator if the old one is lost, and counts once its owner has confirmed it", async () => {
     const ida = await rest.newPerson(admin, "Ida");
     const give = (email: string) =>
       rest.ok(202, rest.as(admin).post(`/users/${ida.id}/email`, { email }));
@@ -327,7 +273,7 @@ describe("another e-mail address", () => {
       );
     };
     await waitFor(told, { message: "word to the old address" });
-    // Who does read there does what the mail says.
+    // The owner still reads the old address, and follows the e-mail's advice.
     const newPassword = "another long enough password";
     const change = { currentPassword: ida.password, newPassword };
     await rest.ok(204, rest.as(ida).post("/auth/change-password", change));

@@ -1,290 +1,145 @@
-/** What people get wrong, or try: each a clear refusal, and nothing changed by it. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+/** Mistaken and malicious input is refused clearly, and changes nothing. */
+
+import { describe, expect, it } from "@jest/globals";
 import { hash } from "@node-rs/argon2";
-import type { ServiceBroker } from "moleculer";
 import { newId } from "../../mixins/kit/ids.ts";
-import { testClock } from "../../proof/world/clock.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import type { UnitDoc } from "../../services/residency/model.ts";
 import { ensureUnitNames } from "../../services/residency/unit-names.ts";
+import { setUpBadInput } from "../support/fixtures/bad-input.ts";
 
-describe("bad input", () => {
-  let world: World;
-  let broker: ServiceBroker;
-  let rest: Rest;
-  let admin: Person;
-  let resident: Person;
-  let neighbour: Person;
-  let home: { buildingId: string; unitId: string; manager: Person };
-  let elsewhere: typeof home;
-  const clock = testClock();
-  const ticket = () => ({
-    unitId: home.unitId,
-    category: "other",
-    title: "Tap",
-    description: "It drips.",
+const { broker, rest, admin, home, elsewhere, resident, neighbour, ticket } =
+  await setUpBadInput();
+
+it("an id of somebody else's thing is 404, exactly as one that does not exist", async () => {
+  const { body } = await rest.ok(201, rest.as(resident).post("/tickets", ticket()));
+  const there = await rest.as(resident).get("/residencies");
+  const paths = [
+    ["GET", `/tickets/{id}`, body.id],
+    ["PATCH", `/tickets/{id}`, body.id, { title: "mine" }],
+    ["POST", `/tickets/{id}/transitions`, body.id, { to: "cancelled", reason: "mine" }],
+    ["GET", `/residencies/{id}`, there.body.items[0].id],
+    ["POST", `/residencies/{id}/end`, there.body.items[0].id, {}],
+    ["GET", `/buildings/{id}`, home.buildingId],
+  ] as const;
+  for (const person of [neighbour, elsewhere.manager])
+    for (const [method, path, id, send] of paths) {
+      const [foreign, nowhere] = [id, newId()];
+      const [one, other] = await Promise.all(
+        [foreign, nowhere].map((which) =>
+          rest.as(person).call(method, path.replace("{id}", which), send),
+        ),
+      );
+      expect([path, one?.status, one?.body.code, one?.body.detail]).toEqual([
+        path,
+        404,
+        "NOT_FOUND",
+        other?.body.detail,
+      ]);
+    }
+  expect((await rest.as(resident).get(`/tickets/${body.id}`)).body).toMatchObject({
+    version: 1,
+    status: "open",
   });
-  const claim = (person: Person, code: string, unitId = home.unitId) =>
-    rest.as(person).post("/residencies", { unitId, relation: "tenant", code });
-  const newCode = async (options: object = {}): Promise<{ id: string; code: string }> =>
-    (
-      await rest.ok(
-        201,
-        rest.as(home.manager).post(`/units/${home.unitId}/codes`, options),
-      )
-    ).body;
+});
 
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ broker, rest } = await startProduct(world, {
-      clock,
-    }));
-    admin = await rest.admin();
-    [home, elsewhere] = [
-      await rest.newBuilding(admin, "Lime"),
-      await rest.newBuilding(admin, "Oak"),
-    ];
-    [resident, neighbour] = [
-      await rest.newPerson(admin, "Ann"),
-      await rest.newPerson(admin, "Bob"),
-    ];
-    await rest.moveIn(resident, home.manager, home.unitId);
-  });
-  afterAll(() => world.dispose());
+it.each([
+  ["__proto__", '{"__proto__":{"admin":true}}'],
+  ["constructor", '{"constructor":{"prototype":{"admin":true}}}'],
+  ["$where", '{"$where":"1"}'],
+  ["a nested operator", '{"title":{"$gt":""}}'],
+])("%s in a body is refused, and pollutes no prototype", async (_, extra) => {
+  const text = JSON.stringify(ticket()).slice(0, -1).concat(",", extra.slice(1));
+  const { status, body } = await rest.as(resident).call("POST", "/tickets", text);
+  expect([status, body.code]).toEqual([422, "INVALID_INPUT"]);
+  expect(({} as { admin?: boolean }).admin).toBeUndefined();
+});
 
-  describe("a code", () => {
-    it("that was used up, revoked, made for another unit, or never made is refused, and the claim is not there", async () => {
-      const used = await newCode({ maxUses: 1 });
-      const third = await rest.newPerson(admin, "Cleo");
-      expect((await claim(third, used.code)).status).toBe(201);
-      expect(await claim(neighbour, used.code)).toMatchObject({
-        status: 422,
-        body: { code: "CODE_USED_UP" },
-      });
-      const revoked = await newCode();
-      const gone = await rest
-        .as(home.manager)
-        .delete(`/units/${home.unitId}/codes/${revoked.id}`);
-      expect(gone.status).toBe(204);
-      expect(await claim(neighbour, revoked.code)).toMatchObject({
-        status: 422,
-        body: { code: "CODE_INVALID" },
-      });
-      const other = await claim(neighbour, (await newCode()).code, elsewhere.unitId);
-      expect(other).toMatchObject({ status: 422, body: { code: "CODE_INVALID" } });
-      expect((await rest.as(neighbour).get("/residencies")).body.items).toEqual([]);
-    });
+it("a query parameter that MongoDB would read as an operator is refused", async () => {
+  const { status } = await rest.as(resident).get("/tickets?status[$ne]=open");
+  expect(status).toBe(422);
+});
 
-    it("that has expired is refused", async () => {
-      const { code } = await newCode({ expiresInDays: 1 });
-      clock.ahead = 24 * 3_600_000 + 1_000;
-      try {
-        const late = await rest.login(neighbour.email, neighbour.password);
-        expect(await claim(late, code)).toMatchObject({
-          status: 422,
-          body: { code: "CODE_EXPIRED" },
-        });
-      } finally {
-        clock.ahead = 0;
-      }
-    });
-  });
+describe("the same thing, written in another way", () => {
+  const up = (id: string) => id.toUpperCase();
 
-  it("a unit is renamed, but not to a name that the building has, and not over a newer version", async () => {
-    const as = rest.as(home.manager);
-    const { body } = await rest.ok(
-      201,
-      as.post(`/buildings/${home.buildingId}/units`, { name: "B2" }),
+  it("a UUID in upper case is the same in path, query, body and lists, and in what a key replays", async () => {
+    const as = rest.as(resident);
+    const key = { "idempotency-key": newId() };
+    const made = await rest.ok(201, as.post("/tickets", ticket(), key));
+    const again = await as.post(
+      "/tickets",
+      { ...ticket(), unitId: up(home.unitId) },
+      key,
     );
-    const taken = { status: 409, body: { code: "UNIT_NAME_TAKEN" } };
-    for (const name of ["A1", "a 1", " A1 "])
-      expect(await as.patch(`/units/${body.id}`, { name })).toMatchObject(taken);
-    expect(
-      await as.post(`/buildings/${home.buildingId}/units`, { name: "a1" }),
-    ).toMatchObject(taken);
-    expect((await as.patch(`/units/${body.id}`, { name: "b2" })).status).toBe(200);
-    const renamed = await as.patch(
-      `/units/${body.id}`,
-      { name: "B3", floor: null },
-      { "if-match": '"2"' },
-    );
-    expect(renamed).toMatchObject({
-      status: 200,
-      body: { name: "B3", floor: null, version: 3 },
+    expect([again.status, again.body.id]).toEqual([201, made.body.id]);
+    expect((await as.get(`/tickets/${up(made.body.id)}`)).body).toMatchObject({
+      id: made.body.id,
     });
-    expect(
-      (await as.patch(`/units/${body.id}`, { floor: 3 }, { "if-match": '"1"' })).status,
-    ).toBe(412);
+    const [lower, upper] = await Promise.all(
+      [home.buildingId, up(home.buildingId)].map((id) =>
+        as.get(`/tickets?buildingId=${id}`),
+      ),
+    );
+    expect(upper?.body).toEqual(lower?.body);
+    const audience = { type: "unit", unitIds: [up(home.unitId)] };
+    const post = {
+      buildingId: up(home.buildingId),
+      kind: "announcement",
+      title: "t",
+      body: "b",
+      audience,
+    };
+    const posted = await rest.ok(201, rest.as(home.manager).post("/posts", post));
+    expect(posted.body).toMatchObject({
+      buildingId: home.buildingId,
+      audience: { unitIds: [home.unitId] },
+    });
+    const role = { role: "staff", buildingId: up(home.buildingId) };
+    const granted = await rest.ok(
+      200,
+      rest.as(admin).post(`/users/${up(elsewhere.manager.id)}/roles`, role),
+    );
+    expect(granted.body.roles).toContainEqual({
+      role: "staff",
+      buildingId: home.buildingId,
+    });
+    const asked = await as.get("/tickets", { "x-request-id": up(made.body.id) });
+    expect(asked.headers.get("x-request-id")).toBe(made.body.id);
+    const direct = await broker.call("residency.unitsOf", {
+      buildingId: up(home.buildingId),
+      unitIds: [up(home.unitId)],
+    });
+    expect(direct).toEqual({ known: [home.unitId] });
+    await rest.renew(elsewhere.manager);
   });
 
-  it("an id of somebody else's thing is 404, exactly as one that does not exist", async () => {
-    const { body } = await rest.ok(201, rest.as(resident).post("/tickets", ticket()));
-    const there = await rest.as(resident).get("/residencies");
-    const paths = [
-      ["GET", `/tickets/{id}`, body.id],
-      ["PATCH", `/tickets/{id}`, body.id, { title: "mine" }],
-      ["POST", `/tickets/{id}/transitions`, body.id, { to: "cancelled", reason: "mine" }],
-      ["GET", `/residencies/{id}`, there.body.items[0].id],
-      ["POST", `/residencies/{id}/end`, there.body.items[0].id, {}],
-      ["GET", `/buildings/{id}`, home.buildingId],
-    ] as const;
-    for (const person of [neighbour, elsewhere.manager])
-      for (const [method, path, id, send] of paths) {
-        const [foreign, nowhere] = [id, newId()];
-        const [one, other] = await Promise.all(
-          [foreign, nowhere].map((which) =>
-            rest.as(person).call(method, path.replace("{id}", which), send),
-          ),
-        );
-        expect([path, one?.status, one?.body.code, one?.body.detail]).toEqual([
-          path,
-          404,
-          "NOT_FOUND",
-          other?.body.detail,
-        ]);
-      }
-    expect((await rest.as(resident).get(`/tickets/${body.id}`)).body).toMatchObject({
-      version: 1,
-      status: "open",
-    });
+  it("a role for an unknown building is 404, and is not stored", async () => {
+    const granted = await rest
+      .as(admin)
+      .post(`/users/${neighbour.id}/roles`, { role: "staff", buildingId: newId() });
+    expect([granted.status, granted.body.code]).toEqual([404, "NOT_FOUND"]);
+    expect((await rest.as(neighbour).get("/users/me")).body.roles).toEqual([]);
   });
 
   it.each([
-    ["__proto__", '{"__proto__":{"admin":true}}'],
-    ["constructor", '{"constructor":{"prototype":{"admin":true}}}'],
-    ["$where", '{"$where":"1"}'],
-    ["a nested operator", '{"title":{"$gt":""}}'],
-  ])("%s in a body is refused, and poisons nobody", async (_, extra) => {
-    const text = JSON.stringify(ticket()).slice(0, -1).concat(",", extra.slice(1));
-    const { status, body } = await rest.as(resident).call("POST", "/tickets", text);
-    expect([status, body.code]).toEqual([422, "INVALID_INPUT"]);
-    expect(({} as { admin?: boolean }).admin).toBeUndefined();
+    [
+      "Stra\u00dfe\u00a012\u2011A",
+      ["STRASSE 12-a", " stra\u1e9ee  12\u2013A", "Stra\u00ad\u00dfe 12-A\u200b"],
+    ],
+    ["K\u00e4fig", ["Ka\u0308fig", "K\u00c4FIG"]],
+  ])("a unit %s is there already under its other names", async (name, others) => {
+    const add = (other: string) =>
+      rest.as(home.manager).post(`/buildings/${home.buildingId}/units`, { name: other });
+    expect((await rest.ok(201, add(name))).body.name).toBe(name);
+    for (const other of others)
+      expect(await add(other)).toMatchObject({
+        status: 409,
+        body: { code: "UNIT_NAME_TAKEN" },
+      });
   });
 
-  it("a word of a query that MongoDB would read as an operator is a wrong query", async () => {
-    const { status } = await rest.as(resident).get("/tickets?status[$ne]=open");
-    expect(status).toBe(422);
-  });
-
-  describe("the same thing, written in another way", () => {
-    const up = (id: string) => id.toUpperCase();
-
-    it("a UUID in upper case is the same in path, query, body and lists, and in what a key replays", async () => {
-      const as = rest.as(resident);
-      const key = { "idempotency-key": newId() };
-      const made = await rest.ok(201, as.post("/tickets", ticket(), key));
-      const again = await as.post(
-        "/tickets",
-        { ...ticket(), unitId: up(home.unitId) },
-        key,
-      );
-      expect([again.status, again.body.id]).toEqual([201, made.body.id]);
-      expect((await as.get(`/tickets/${up(made.body.id)}`)).body).toMatchObject({
-        id: made.body.id,
-      });
-      const [lower, upper] = await Promise.all(
-        [home.buildingId, up(home.buildingId)].map((id) =>
-          as.get(`/tickets?buildingId=${id}`),
-        ),
-      );
-      expect(upper?.body).toEqual(lower?.body);
-      const audience = { type: "unit", unitIds: [up(home.unitId)] };
-      const post = {
-        buildingId: up(home.buildingId),
-        kind: "announcement",
-        title: "t",
-        body: "b",
-        audience,
-      };
-      const posted = await rest.ok(201, rest.as(home.manager).post("/posts", post));
-      expect(posted.body).toMatchObject({
-        buildingId: home.buildingId,
-        audience: { unitIds: [home.unitId] },
-      });
-      const role = { role: "staff", buildingId: up(home.buildingId) };
-      const granted = await rest.ok(
-        200,
-        rest.as(admin).post(`/users/${up(elsewhere.manager.id)}/roles`, role),
-      );
-      expect(granted.body.roles).toContainEqual({
-        role: "staff",
-        buildingId: home.buildingId,
-      });
-      const asked = await as.get("/tickets", { "x-request-id": up(made.body.id) });
-      expect(asked.headers.get("x-request-id")).toBe(made.body.id);
-      const direct = await broker.call("residency.unitsOf", {
-        buildingId: up(home.buildingId),
-        unitIds: [up(home.unitId)],
-      });
-      expect(direct).toEqual({ known: [home.unitId] });
-      Object.assign(
-        elsewhere.manager,
-        await rest.login(elsewhere.manager.email, elsewhere.manager.password),
-      );
-    });
-
-    it("a role for a building that there is not is 404, and not kept", async () => {
-      const granted = await rest
-        .as(admin)
-        .post(`/users/${neighbour.id}/roles`, { role: "staff", buildingId: newId() });
-      expect([granted.status, granted.body.code]).toEqual([404, "NOT_FOUND"]);
-      expect((await rest.as(neighbour).get("/users/me")).body.roles).toEqual([]);
-    });
-
-    it.each([
-      [
-        "Stra\u00dfe\u00a012\u2011A",
-        ["STRASSE 12-a", " stra\u1e9ee  12\u2013A", "Stra\u00ad\u00dfe 12-A\u200b"],
-      ],
-      ["K\u00e4fig", ["Ka\u0308fig", "K\u00c4FIG"]],
-    ])("a unit %s is there already under its other names", async (name, others) => {
-      const add = (other: string) =>
-        rest
-          .as(home.manager)
-          .post(`/buildings/${home.buildingId}/units`, { name: other });
-      expect((await rest.ok(201, add(name))).body.name).toBe(name);
-      for (const other of others)
-        expect(await add(other)).toMatchObject({
-          status: 409,
-          body: { code: "UNIT_NAME_TAKEN" },
-        });
-    });
-
-    it("units of a release before get their keys, and two whose names are one by now both stay", async () => {
-      const db = broker.backbone.database("residency");
-      const units = db.collection<UnitDoc>("units");
-      const old = ["Gasse 1", "GASSE\u00a01", "Gasse 2"].map((name, index) => ({
-        ...fresh,
-        _id: newId(),
-        name,
-        ...(index === 2 && { nameKey: "gasse 2" }),
-      }));
-      await units.insertMany(old as UnitDoc[]);
-      const warned: string[] = [];
-      const told: string[] = [];
-      const logger = {
-        info: (message: string) => told.push(message),
-        warn: (message: string) => warned.push(message),
-      };
-      await ensureUnitNames(db, logger);
-      await ensureUnitNames(db, logger);
-      expect(told).toEqual([expect.stringContaining("units: 3 documents")]);
-      const keys = (
-        await units.find({ buildingId: fresh.buildingId }).sort({ _id: 1 }).toArray()
-      ).map((unit) => unit.nameKey);
-      expect(keys).toEqual(["gasse1", `gasse1\n${old[1]?._id}`, "gasse2"]);
-      expect(warned).toEqual([expect.stringContaining(old[1]?._id as string)]);
-      await expect(
-        units.insertOne({ ...fresh, _id: newId(), name: "Gasse 2", nameKey: "gasse2" }),
-      ).rejects.toThrow(/E11000/);
-    });
+  it("units of an earlier release get their name keys, and two whose keys collide both stay", async () => {
     const fresh = {
       buildingId: newId(),
       floor: 1,
@@ -292,106 +147,132 @@ describe("bad input", () => {
       createdAt: new Date(),
       updatedAt: new Date(),
     };
-
-    it("a password opens in every form of its letters, also one that was hashed as it was typed", async () => {
-      const users = broker.backbone
-        .database("iam")
-        .collection<{ _id: string; passwordHash: string }>("users");
-      const typed = "Schlu\u0308sselbrett gru\u0308n Ka\u0308fig\u00a042";
-      const forms = [typed, typed.normalize("NFC"), typed.normalize("NFKC")];
-      const login = (password: string) =>
-        rest.post("/auth/login", { email: resident.email, password });
-      const passwordHash = await hash(typed);
-      await users.updateOne({ _id: resident.id }, { $set: { passwordHash } });
-      expect((await login(typed.normalize("NFC"))).status).toBe(401);
-      expect((await login(typed)).status).toBe(200);
-      for (const form of forms) expect((await login(form)).status).toBe(200);
-      expect((await login(typed.replace("42", "43"))).status).toBe(401);
-      expect((await users.findOne({ _id: resident.id }))?.passwordHash).not.toBe(
-        passwordHash,
-      );
-    });
-
-    it("an e-mail address opens in any case, in full width and with its domain in letters", async () => {
-      const account = { password: "four words nobody puts together", displayName: "Zoe" };
-      const made = await rest.ok(
-        201,
-        rest.post("/auth/register", {
-          ...account,
-          email: "Zoe\uff20M\u00dcNCHEN.example",
-        }),
-      );
-      expect(made.body.email).toBe("zoe@xn--mnchen-3ya.example");
-      const login = (email: string) =>
-        rest.post("/auth/login", { email, password: account.password });
-      for (const email of ["zoe@m\u00fcnchen.example", " ZOE@xn--mnchen-3ya.EXAMPLE"])
-        expect(await login(email)).toMatchObject({
-          status: 403,
-          body: { code: "EMAIL_NOT_VERIFIED" },
-        });
-    });
-
-    it("a member is found by another spelling of the name", async () => {
-      await rest.ok(
-        200,
-        rest.as(resident).patch("/users/me", { displayName: "Ann-Lena Gro\u00df" }),
-      );
-      await waitFor(
-        async () =>
-          (await rest.as(resident).get(`/members?q=${encodeURIComponent("GROSS")}`)).body
-            .items.length === 1 &&
-          (await rest.as(resident).get("/members?q=lena")).body.items.length === 1,
-        { message: "the new name to be known" },
-      );
-    });
+    const db = broker.backbone.database("residency");
+    const units = db.collection<UnitDoc>("units");
+    const old = ["Gasse 1", "GASSE\u00a01", "Gasse 2"].map((name, index) => ({
+      ...fresh,
+      _id: newId(),
+      name,
+      ...(index === 2 && { nameKey: "gasse 2" }),
+    }));
+    await units.insertMany(old as UnitDoc[]);
+    const warned: string[] = [];
+    const told: string[] = [];
+    const logger = {
+      info: (message: string) => told.push(message),
+      warn: (message: string) => warned.push(message),
+    };
+    await ensureUnitNames(db, logger);
+    await ensureUnitNames(db, logger);
+    expect(told).toEqual([expect.stringContaining("units: 3 documents")]);
+    const keys = (
+      await units.find({ buildingId: fresh.buildingId }).sort({ _id: 1 }).toArray()
+    ).map((unit) => unit.nameKey);
+    expect(keys).toEqual(["gasse1", `gasse1\n${old[1]?._id}`, "gasse2"]);
+    expect(warned).toEqual([expect.stringContaining(old[1]?._id as string)]);
+    await expect(
+      units.insertOne({ ...fresh, _id: newId(), name: "Gasse 2", nameKey: "gasse2" }),
+    ).rejects.toThrow(/E11000/);
   });
 
-  it.each<[string, string, object, RegExp]>([
-    ["displayName", "/users/me", { displayName: "\u3164\u200b" }, /is blank/],
-    [
-      "displayName",
-      "/users/me",
-      { displayName: "Ann\u202e" },
-      /U\+202E RIGHT-TO-LEFT OVERRIDE/,
-    ],
-    ["displayName", "/users/me", { displayName: "Ann\ud83d" }, /lone surrogate U\+D83D/],
-    ["phone", "/users/me", { phone: "+490309018200" }, /use \+49309018200/],
-    ["phone", "/users/me", { phone: "030 90182" }, /must be an E\.164 phone number/],
-    ["timeZone", "/users/me", { timeZone: "+01:00" }, /IANA time zone/],
-    ["locale", "/users/me", { locale: "de_DE" }, /BCP 47/],
-  ])("%s of %s %j is refused with a sentence", async (field, path, body, sentence) => {
-    const { status, body: problem } = await rest.as(neighbour).patch(path, body);
-    expect([status, problem.errors[0].path]).toEqual([422, `/${field}`]);
-    expect(problem.errors[0].message).toMatch(sentence);
-  });
-
-  it("100 tickets reported at once get the numbers without gap or double", async () => {
-    const before = (await rest.as(resident).get("/tickets?limit=1")).body.items[0]
-      .number as number;
-    const made = await Promise.all(
-      Array.from({ length: 100 }, () => rest.as(resident).post("/tickets", ticket())),
+  it("a password works in every Unicode form, also if it was hashed as typed", async () => {
+    const users = broker.backbone
+      .database("iam")
+      .collection<{ _id: string; passwordHash: string }>("users");
+    const typed = "Schlu\u0308sselbrett gru\u0308n Ka\u0308fig\u00a042";
+    const forms = [typed, typed.normalize("NFC"), typed.normalize("NFKC")];
+    const login = (password: string) =>
+      rest.post("/auth/login", { email: resident.email, password });
+    const passwordHash = await hash(typed);
+    await users.updateOne({ _id: resident.id }, { $set: { passwordHash } });
+    expect((await login(typed.normalize("NFC"))).status).toBe(401);
+    expect((await login(typed)).status).toBe(200);
+    for (const form of forms) expect((await login(form)).status).toBe(200);
+    expect((await login(typed.replace("42", "43"))).status).toBe(401);
+    expect((await users.findOne({ _id: resident.id }))?.passwordHash).not.toBe(
+      passwordHash,
     );
-    expect(new Set(made.map(({ status }) => status))).toEqual(new Set([201]));
-    const numbers = made.map(({ body }) => body.number as number).sort((a, b) => a - b);
-    expect(numbers).toEqual(Array.from({ length: 100 }, (_, n) => before + 1 + n));
   });
 
-  it("nothing of moleculer-db's CRUD can be called, over REST or by another service", async () => {
-    const actions = broker.registry
-      .getActionList({ onlyLocal: true })
-      .map(({ name }: { name: string }) => name);
-    const crud = ["find", "count", "insert", "entity", "remove", "resolve"];
-    const own = broker.services.flatMap(({ name }) =>
-      crud.map((verb) => `${name}.${verb}`),
+  it("an e-mail address is recognised in any case, in full width and with a Unicode domain", async () => {
+    const account = { password: "four words nobody puts together", displayName: "Zoe" };
+    const made = await rest.ok(
+      201,
+      rest.post("/auth/register", {
+        ...account,
+        email: "Zoe\uff20M\u00dcNCHEN.example",
+      }),
     );
-    expect(actions.filter((name: string) => own.includes(name))).toEqual([]);
-    for (const verb of crud) {
-      await expect(broker.call(`tickets.${verb}`, {})).rejects.toMatchObject({
-        type: "SERVICE_NOT_FOUND",
+    expect(made.body.email).toBe("zoe@xn--mnchen-3ya.example");
+    const login = (email: string) =>
+      rest.post("/auth/login", { email, password: account.password });
+    for (const email of ["zoe@m\u00fcnchen.example", " ZOE@xn--mnchen-3ya.EXAMPLE"])
+      expect(await login(email)).toMatchObject({
+        status: 403,
+        body: { code: "EMAIL_NOT_VERIFIED" },
       });
-      expect(
-        (await rest.as(admin).get(`/tickets/${verb}`)).status,
-      ).toBeGreaterThanOrEqual(404);
-    }
   });
+
+  it("a member is found by another spelling of the name", async () => {
+    await rest.ok(
+      200,
+      rest.as(resident).patch("/users/me", { displayName: "Ann-Lena Gro\u00df" }),
+    );
+    await waitFor(
+      async () =>
+        (await rest.as(resident).get(`/members?q=${encodeURIComponent("GROSS")}`)).body
+          .items.length === 1 &&
+        (await rest.as(resident).get("/members?q=lena")).body.items.length === 1,
+      { message: "the new name to be known" },
+    );
+  });
+});
+
+it.each<[string, string, object, RegExp]>([
+  ["displayName", "/users/me", { displayName: "\u3164\u200b" }, /is blank/],
+  [
+    "displayName",
+    "/users/me",
+    { displayName: "Ann\u202e" },
+    /U\+202E RIGHT-TO-LEFT OVERRIDE/,
+  ],
+  ["displayName", "/users/me", { displayName: "Ann\ud83d" }, /lone surrogate U\+D83D/],
+  ["phone", "/users/me", { phone: "+490309018200" }, /use \+49309018200/],
+  ["phone", "/users/me", { phone: "030 90182" }, /must be an E\.164 phone number/],
+  ["timeZone", "/users/me", { timeZone: "+01:00" }, /IANA time zone/],
+  ["locale", "/users/me", { locale: "de_DE" }, /BCP 47/],
+])("%s of %s %j is refused with a sentence", async (field, path, body, sentence) => {
+  const { status, body: problem } = await rest.as(neighbour).patch(path, body);
+  expect([status, problem.errors[0].path]).toEqual([422, `/${field}`]);
+  expect(problem.errors[0].message).toMatch(sentence);
+});
+
+it("100 tickets reported at once get the numbers without gap or double", async () => {
+  const before = (await rest.as(resident).get("/tickets?limit=1")).body.items[0]
+    .number as number;
+  const made = await Promise.all(
+    Array.from({ length: 100 }, () => rest.as(resident).post("/tickets", ticket())),
+  );
+  expect(new Set(made.map(({ status }) => status))).toEqual(new Set([201]));
+  const numbers = made.map(({ body }) => body.number as number).sort((a, b) => a - b);
+  expect(numbers).toEqual(Array.from({ length: 100 }, (_, n) => before + 1 + n));
+});
+
+it("nothing of moleculer-db's CRUD can be called, over REST or by another service", async () => {
+  const actions = broker.registry
+    .getActionList({ onlyLocal: true })
+    .map(({ name }: { name: string }) => name);
+  const crud = ["find", "count", "insert", "entity", "remove", "resolve"];
+  const own = broker.services.flatMap(({ name }) =>
+    crud.map((verb) => `${name}.${verb}`),
+  );
+  expect(actions.filter((name: string) => own.includes(name))).toEqual([]);
+  for (const verb of crud) {
+    await expect(broker.call(`tickets.${verb}`, {})).rejects.toMatchObject({
+      type: "SERVICE_NOT_FOUND",
+    });
+    expect((await rest.as(admin).get(`/tickets/${verb}`)).status).toBeGreaterThanOrEqual(
+      404,
+    );
+  }
 });

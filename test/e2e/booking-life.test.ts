@@ -1,4 +1,4 @@
-/** Bookings as a house lives with them: nights, series, households, waiting lists, calendars, changed hours. */
+/** Everyday bookings by REST: nights, series, households, waiting lists, calendars. */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Answer, Body, Person } from "../../proof/world/product.ts";
@@ -11,41 +11,25 @@ const {
   clock,
   rest,
   admin,
+  buildingId,
   manager,
   ann,
   bob,
-  buildingId,
   inHours,
   newResource,
   book,
   booked,
+  notified,
+  newNeighbour,
 } = await setUpBookings();
-/** Cat lives next door to Ann and Bob. */
-const cat = await setUp(async () => {
-  const next = await rest.ok(
-    201,
-    rest.as(manager).post(`/buildings/${buildingId}/units`, { name: "A2" }),
-  );
-  const person = await rest.newPerson(admin, "Cat");
-  await rest.moveIn(person, manager, next.body.id);
-  return person;
-});
+
+const cat = await setUp(() => newNeighbour("Cat"));
 
 describe("bookings of a house", () => {
   const wait = async (ms: number): Promise<void> => {
     clock.ahead += ms;
     await rest.renew(admin, manager, ann, bob, cat);
   };
-  const told = (person: Person, template: string, id: string): Promise<Body> =>
-    waitFor(
-      async () => {
-        const { items } = (await rest.as(person).get("/notifications?limit=100")).body;
-        return items.find(
-          (one: Body) => one.template === template && one.subject?.id === id,
-        );
-      },
-      { message: `${template} for ${person.email}` },
-    );
 
   it("go on over midnight where the hours do", async () => {
     const sauna = await newResource({
@@ -82,7 +66,7 @@ describe("bookings of a house", () => {
       status: "confirmed",
     });
     expect((await rest.as(ann).get(`/bookings/${made.id}`)).status).toBe(200);
-    await told(ann, "booking_created", made.id);
+    await notified(ann, "booking_created", made.id);
     const others = await book(bob, hall, { ...span(inHours(5)), userId: ann.id });
     expect(others).toMatchObject({
       status: 403,
@@ -134,7 +118,7 @@ describe("bookings of a house", () => {
         span(at).from,
         span(at + 14 * DAY).from,
       ]);
-      await told(ann, "booking_series_created", made.body.id);
+      await notified(ann, "booking_series_created", made.body.id);
       const [first] = made.body.bookings;
       await rest.ok(200, rest.as(ann).post(`/bookings/${first.id}/cancel`));
       const over = await rest.ok(
@@ -153,7 +137,7 @@ describe("bookings of a house", () => {
       );
     });
 
-    it("stops at the quota and gives the time back; with a price there is none", async () => {
+    it("stops at the quota, leaves skipped times free, and is refused for a resource with a price", async () => {
       const court = await newResource({ quotaPerWeek: 1 });
       const asked = { every: "day", count: 14, skipConflicts: true };
       const at = inHours(1);
@@ -179,7 +163,7 @@ describe("bookings of a house", () => {
       const hall = await newResource({ needsApproval: true });
       const asked = { resourceId: hall.id, ...span(inHours(2)), every: "day", count: 3 };
       const { body } = await rest.ok(201, rest.as(ann).post("/booking-series", asked));
-      await told(manager, "booking_to_approve", body.id);
+      await notified(manager, "booking_to_approve", body.id);
       const approved = await rest.ok(
         200,
         rest.as(manager).post(`/booking-series/${body.id}/approve`),
@@ -217,7 +201,7 @@ describe("bookings of a house", () => {
       );
       await rest.ok(200, rest.as(ann).post(`/bookings/${taken.id}/cancel`));
       await becomes(bob, first.id, "offered");
-      await told(bob, "booking_offered", first.id);
+      await notified(bob, "booking_offered", first.id);
       expect((await book(ann, sauna, at)).body.code).toBe("SLOT_TAKEN");
       expect((await rest.as(cat).get(`/waiting/${second.id}`)).body.status).toBe(
         "waiting",
@@ -254,48 +238,6 @@ describe("bookings of a house", () => {
     });
   });
 
-  it("that lie in time which a manager closes are named first; then they stay, or go with a reason", async () => {
-    const sauna = await newResource();
-    const day = new Date(inHours(72)).toISOString().slice(0, 10);
-    const made = await booked(ann, sauna, { from: `${day}T10:00`, to: `${day}T11:00` });
-    const later = await booked(bob, sauna, { from: `${day}T18:00`, to: `${day}T19:00` });
-    const patch = (changes: object) =>
-      rest.as(manager).patch(`/resources/${sauna.id}`, changes);
-    const mornings = { openingHours: [{ days: EVERY_DAY, from: "12:00", to: "20:00" }] };
-    expect(await patch(mornings)).toMatchObject({
-      status: 409,
-      body: {
-        code: "BOOKINGS_AFFECTED",
-        detail: expect.stringMatching(/^1 /),
-        conflicts: [{ id: made.id, userId: ann.id }],
-      },
-    });
-    expect((await rest.as(manager).get(`/resources/${sauna.id}`)).body.version).toBe(1);
-    await rest.ok(200, patch({ ...mornings, affected: "keep" }));
-    expect((await rest.as(ann).get(`/bookings/${made.id}`)).body.status).toBe(
-      "confirmed",
-    );
-    const closed = { exceptions: [{ date: day, hours: [], note: "Repairs" }] };
-    expect((await patch({ ...closed, affected: "cancel" })).body.code).toBe(
-      "CANCEL_REASON_MISSING",
-    );
-    await rest.ok(
-      200,
-      patch({ ...closed, affected: "cancel", reason: "The stove is repaired." }),
-    );
-    const gone = await waitFor(
-      async () => {
-        const { body } = await rest.as(bob).get(`/bookings/${later.id}`);
-        return body.status === "cancelled" ? body : undefined;
-      },
-      { message: "the booking to be cancelled" },
-    );
-    expect(gone.reason).toBe("The stove is repaired.");
-    expect((await rest.as(ann).get(`/bookings/${made.id}`)).body.status).toBe(
-      "confirmed",
-    );
-  });
-
   describe("in a calendar program", () => {
     const read = async ({ url }: { url: string }): Promise<Answer> =>
       rest.get(new URL(url).pathname.slice(7));
@@ -323,7 +265,7 @@ describe("bookings of a house", () => {
       expect((await read(feed)).status).toBe(404);
     });
 
-    it("of a resource tell nobody's name, and nothing to who has moved out", async () => {
+    it("show no names in a resource's feed, which ends when its reader moves out", async () => {
       const sauna = await newResource();
       await booked(ann, sauna, span(inHours(3)));
       const dan = await rest.newPerson(admin, "Dan");
@@ -340,63 +282,5 @@ describe("bookings of a house", () => {
       await rest.moveOut(dan);
       expect((await read(feed)).status).toBe(404);
     });
-  });
-
-  it("keep their time on the clock when the time zone of the building is corrected", async () => {
-    const sauna = await newResource();
-    const day = new Date(inHours(72)).toISOString().slice(0, 10);
-    const hour = (from: number) => ({
-      from: `${day}T${from}:00`,
-      to: `${day}T${from + 1}:00`,
-    });
-    const [first, next] = [
-      await booked(ann, sauna, hour(10)),
-      await booked(bob, sauna, hour(11)),
-    ];
-    // In this order, the first entry moves to the time of the second one.
-    for (const from of [11, 10])
-      await rest.ok(201, rest.as(cat).post(`/resources/${sauna.id}/waiting`, hour(from)));
-    // It applies to new bookings only.
-    const buffer = { bufferAfterMinutes: 30 };
-    await rest.ok(200, rest.as(manager).patch(`/resources/${sauna.id}`, buffer));
-    const timeZone = "Europe/Kyiv";
-    const path = `/buildings/${buildingId}/time-zone`;
-    const preview = (
-      await rest.ok(200, rest.as(manager).get(`${path}-preview?timeZone=${timeZone}`))
-    ).body;
-    expect(preview.newLocalTime > preview.localTime).toBe(true);
-    expect(preview.affected.bookings).toBeGreaterThanOrEqual(2);
-    expect((await rest.as(manager).post(path, { timeZone })).body.code).toBe(
-      "TIME_ZONE_UNCONFIRMED",
-    );
-    const { affected } = preview;
-    await rest.ok(200, rest.as(manager).post(path, { timeZone, affected }));
-
-    const earlier = (time: string): string =>
-      new Date(Date.parse(time) - HOUR).toISOString();
-    for (const [person, before] of [
-      [ann, first],
-      [bob, next],
-    ]) {
-      const now = await waitFor(
-        async () => {
-          const { body } = await rest.as(person).get(`/bookings/${before.id}`);
-          return body.from !== before.from && body;
-        },
-        { message: "the booking to move" },
-      );
-      expect(now).toMatchObject({
-        status: "confirmed",
-        from: earlier(before.from),
-        to: earlier(before.to),
-      });
-      await told(person, "booking_moved", before.id);
-    }
-    expect((await book(cat, sauna, hour(11))).body.code).toBe("SLOT_TAKEN");
-    await booked(cat, sauna, hour(12));
-    await waitFor(
-      async () => (await rest.as(ann).get("/users/me")).body.timeZone === timeZone,
-      { message: "the time zone of the residents" },
-    );
   });
 });

@@ -1,8 +1,8 @@
-/** Making a booking by REST: free times, wrong times and the rules of a resource. */
+/** Making a booking by REST: free times and the rules of a resource. */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body } from "../../proof/world/product.ts";
-import { ALWAYS_OPEN, EVERY_DAY } from "../support/bookable.ts";
+import { ALWAYS_OPEN } from "../support/bookable.ts";
 import { DAY, HOUR, setUpBookings, span } from "../support/fixtures/bookings.ts";
 
 const {
@@ -23,286 +23,206 @@ const {
   told,
 } = await setUpBookings();
 
-describe("bookings", () => {
-  describe("a free one", () => {
-    it("is confirmed at once, and nobody else gets the time or a part of it", async () => {
-      const sauna = await newResource();
-      const at = inHours(2);
-      const made = await rest.ok(201, book(ann, sauna, span(at, 2)));
-      expect(made.body).toMatchObject({
-        status: "confirmed",
-        amount: 0,
-        userId: ann.id,
-        unitId,
-        version: 1,
-      });
-      expect(made.headers.get("location")).toBe(`/api/v1/bookings/${made.body.id}`);
-      for (const [from, hours] of [
-        [at, 2],
-        [at + HOUR, 2],
-        [at - HOUR, 2],
-        [at + HOUR, 1],
-      ] as const)
-        expect(await book(bob, sauna, span(from, hours))).toMatchObject({
-          status: 409,
-          body: { code: "SLOT_TAKEN" },
-        });
-      await booked(bob, sauna, span(at + 2 * HOUR));
-      const own = await rest.as(ann).get(`/bookings?resourceId=${sauna.id}`);
-      expect(own.body.items.map(({ id }: Body) => id)).toEqual([made.body.id]);
-      const all = `/bookings?buildingId=${buildingId}&resourceId=${sauna.id}`;
-      expect((await rest.as(manager).get(all)).body.items).toHaveLength(2);
-      const later = `${all}&from=${span(at + 2 * HOUR).from}&status=confirmed`;
-      expect((await rest.as(manager).get(later)).body.items).toHaveLength(1);
-      expect(await told("booking.created", made.body.id)).toMatchObject({
-        resourceName: "Sauna",
-        status: "confirmed",
-      });
+describe("a free booking", () => {
+  it("is confirmed at once, and nobody else gets the time or a part of it", async () => {
+    const sauna = await newResource();
+    const at = inHours(2);
+    const made = await rest.ok(201, book(ann, sauna, span(at, 2)));
+    expect(made.body).toMatchObject({
+      status: "confirmed",
+      amount: 0,
+      userId: ann.id,
+      unitId,
+      version: 1,
     });
-
-    it("by a local time without an offset means the building's clock", async () => {
-      const sauna = await newResource();
-      const day =
-        clock().toISOString().slice(0, 8) + String(clock().getUTCDate()).padStart(2, "0");
-      const { body } = await rest
-        .as(ann)
-        .get(`/resources/${sauna.id}/availability?from=${day}`);
-      const slot = body.days.at(-1).slots[10];
-      const local = {
-        from: `${body.days.at(-1).date}T10:00`,
-        to: `${body.days.at(-1).date}T11:00`,
-      };
-      expect(await booked(ann, sauna, local)).toMatchObject({
-        from: slot.from,
-        to: slot.to,
-      });
-    });
-
-    it("of an unverified neighbour, a foreign resident and a provider is not to be had: there is nothing there", async () => {
-      const sauna = await newResource();
-      const stranger = await rest.newPerson(admin, "Stranger");
-      for (const answer of [
-        await book(stranger, sauna, span(inHours(2))),
-        await rest.as(stranger).get(`/resources/${sauna.id}`),
-        await rest.as(stranger).get(`/resources/${sauna.id}/availability`),
-        await rest.as(stranger).get(`/buildings/${buildingId}/resources`),
-      ])
-        expect(answer).toMatchObject({ status: 404, body: { code: "NOT_FOUND" } });
-    });
-
-    it("is made once for one Idempotency-Key", async () => {
-      const sauna = await newResource();
-      const sent = { resourceId: sauna.id, ...span(inHours(2)) };
-      const send = () =>
-        rest.as(ann).post("/bookings", sent, { "idempotency-key": "sauna-tonight" });
-      const [first, second] = [await send(), await send()];
-      expect([first.status, second.status, second.body.id]).toEqual([
-        201,
-        201,
-        first.body.id,
-      ]);
-      expect(second.headers.get("idempotency-replayed")).toBe("true");
-    });
-  });
-
-  it("every wrong time has its own code, sentence and field", async () => {
-    const next = new Date(inHours(0));
-    const year = next.getUTCFullYear() + (next.getUTCMonth() > 1 ? 1 : 0);
-    // The last Sundays of March and October.
-    const sunday = (month: number): string => {
-      const last = new Date(Date.UTC(year, month, 0));
-      return new Date(last.getTime() - last.getUTCDay() * DAY).toISOString().slice(0, 10);
-    };
-    const day = new Date(inHours(48)).toISOString().slice(0, 10);
-    const rules = {
-      openingHours: [{ days: EVERY_DAY, from: "08:00", to: "20:00" }],
-      minSlots: 2,
-      maxSlots: 4,
-      daysAhead: 30,
-    };
-    const closed = { exceptions: [{ date: day, hours: [], note: "Cleaning" }] };
-    const [usual, shut, notice] = [
-      await newResource(rules),
-      await newResource({ ...rules, ...closed }),
-      await newResource({ ...rules, noticeMinutes: 43_200 }),
-    ];
-    const hour = (from: string, to: string) => ({
-      from: `${day}T${from}`,
-      to: `${day}T${to}`,
-    });
-    const past = { from: "2020-06-01T10:00", to: "2020-06-01T12:00" };
-    const cases: [string, string, { id: string }, object][] = [
-      ["END_BEFORE_START", "/to", usual, hour("12:00", "10:00")],
-      ["TIME_IN_PAST", "/from", usual, past],
-      ["TOO_SOON", "/from", notice, hour("10:00", "12:00")],
-      [
-        "TOO_FAR_AHEAD",
-        "/from",
-        usual,
-        { from: `${year + 2}-06-01T10:00`, to: `${year + 2}-06-01T12:00` },
-      ],
-      ["TOO_SHORT", "/to", usual, hour("10:00", "11:00")],
-      ["TOO_LONG", "/to", usual, hour("10:00", "15:00")],
-      ["NOT_A_SLOT", "/from", usual, hour("10:30", "12:30")],
-      ["NOT_A_SLOT", "/to", usual, hour("10:00", "12:30")],
-      ["OUTSIDE_OPENING_HOURS", "/from", usual, hour("07:00", "09:00")],
-      ["OUTSIDE_OPENING_HOURS", "/to", usual, hour("19:00", "21:00")],
-      ["CLOSED_THAT_DAY", "/from", shut, hour("10:00", "12:00")],
-      [
-        "TIME_IN_DST_GAP",
-        "/from",
-        usual,
-        { from: `${sunday(3)}T02:30`, to: `${sunday(3)}T04:00` },
-      ],
-      [
-        "TIME_AMBIGUOUS",
-        "/to",
-        usual,
-        { from: `${sunday(10)}T00:00`, to: `${sunday(10)}T02:30` },
-      ],
-      [
-        "TIME_INVALID",
-        "/from",
-        usual,
-        { from: `${year}-02-30T10:00`, to: `${year}-03-01T10:00` },
-      ],
-      ["INVALID_INPUT", "/from", usual, { from: "tomorrow", to: `${year}-03-01T10:00` }],
-    ];
-    for (const [code, path, resource, at] of cases) {
-      const { status, body } = await book(ann, resource, at);
-      expect([
-        code,
-        status,
-        body.code,
-        body.errors?.[0]?.path,
-        body.detail.length > 10,
-      ]).toEqual([code, 422, code, path, true]);
-    }
-  });
-
-  describe("rules of a resource", () => {
-    it("buffers keep others away, and availability says so", async () => {
-      const sauna = await newResource({ bufferAfterMinutes: 30 });
-      const at = inHours(3);
-      await booked(ann, sauna, span(at));
-      expect((await book(bob, sauna, span(at + HOUR))).body.code).toBe("SLOT_TAKEN");
-      const { from, to } = span(at - 2 * HOUR, 5);
-      const { body } = await rest.ok(
-        200,
-        rest.as(bob).get(`/resources/${sauna.id}/availability?from=${from}&to=${to}`),
-      );
-      const slots = body.days.flatMap((day: Body) => day.slots);
-      expect(slots.map(({ reason, free }: Body) => [reason, free])).toEqual([
-        [null, 1],
-        ["buffer", 0],
-        ["taken", 0],
-        ["buffer", 0],
-        [null, 1],
-      ]);
-      await booked(bob, sauna, span(at + 2 * HOUR));
-    });
-
-    it("as many as fit get in at the same time, no more", async () => {
-      const gym = await newResource({ name: "Gym", capacity: 3 });
-      const at = span(inHours(2));
-      const answers = await Promise.all(
-        Array.from({ length: 8 }, (_, n) => book(n % 2 ? ann : bob, gym, at)),
-      );
-      const statuses = answers.map(({ status }) => status).sort();
-      expect(statuses).toEqual([201, 201, 201, 409, 409, 409, 409, 409]);
-      expect(
-        new Set(
-          answers.filter(({ status }) => status === 409).map(({ body }) => body.code),
-        ),
-      ).toEqual(new Set(["SLOT_TAKEN"]));
-    });
-
-    it("a resident's quota of a week holds also for bookings at the same moment; a cancelled one counts no more", async () => {
-      const court = await newResource({ kind: "court", quotaPerWeek: 2 });
-      // A week that has not begun: all of it is to come.
-      const today = Math.floor(inHours(0) / DAY) * DAY;
-      const monday = today + ((8 - new Date(today).getUTCDay()) % 7 || 7) * DAY;
-      const tries = await Promise.all(
-        Array.from({ length: 6 }, (_, n) =>
-          book(ann, court, span(monday + n * 2 * HOUR)),
-        ),
-      );
-      const made = tries.filter(({ status }) => status === 201);
-      expect(made).toHaveLength(2);
-      for (const { status, body } of tries.filter((one) => one.status !== 201))
-        expect([status, body.code]).toEqual([409, "QUOTA_REACHED"]);
-      await booked(bob, court, span(monday + 13 * HOUR));
-      const day = new Date(monday).toISOString().slice(0, 10);
-      const slots = async (): Promise<Body[]> =>
-        (
-          await rest
-            .as(ann)
-            .get(`/resources/${court.id}/availability?from=${day}&to=${day}`)
-        ).body.days[0].slots;
-      expect(new Set((await slots()).map(({ reason }) => reason))).toEqual(
-        new Set(["quota", "taken"]),
-      );
-      await rest.ok(200, command(ann, made[0]?.body.id, "cancel"));
-      expect((await slots()).some(({ reason }) => reason === null)).toBe(true);
-      await booked(ann, court, span(monday + 15 * HOUR));
-      await booked(manager, court, span(monday + 17 * HOUR));
-      await booked(manager, court, span(monday + 18 * HOUR));
-      await booked(manager, court, span(monday + 19 * HOUR));
-      // Lowered, or taken off, it counts for what comes.
-      const change = (quotaPerWeek: number | null) =>
-        rest.ok(200, rest.as(manager).patch(`/resources/${court.id}`, { quotaPerWeek }));
-      await change(1);
-      expect((await book(ann, court, span(monday + 21 * HOUR))).body.code).toBe(
-        "QUOTA_REACHED",
-      );
-      await change(null);
-      const to = span(monday + 21 * HOUR);
-      await rest.ok(200, command(ann, made[1]?.body.id, "move", to));
-      await booked(ann, court, span(monday + 22 * HOUR));
-    });
-
-    it("change for what comes; what was booked stays; an inactive one takes nothing new", async () => {
-      const sauna = await newResource();
-      const made = await booked(ann, sauna, span(inHours(2)));
-      const path = `/resources/${sauna.id}`;
-      expect(
-        (await rest.as(manager).patch(path, { capacity: 2 }, { "if-match": '"7"' }))
-          .status,
-      ).toBe(412);
-      const changed = await rest.ok(
-        200,
-        rest
-          .as(manager)
-          .patch(path, { status: "inactive", name: "Old sauna", affected: "keep" }),
-      );
-      expect(changed.body).toMatchObject({ version: 2, status: "inactive", capacity: 1 });
-      expect(await book(bob, sauna, span(inHours(5)))).toMatchObject({
+    expect(made.headers.get("location")).toBe(`/api/v1/bookings/${made.body.id}`);
+    for (const [from, hours] of [
+      [at, 2],
+      [at + HOUR, 2],
+      [at - HOUR, 2],
+      [at + HOUR, 1],
+    ] as const)
+      expect(await book(bob, sauna, span(from, hours))).toMatchObject({
         status: 409,
-        body: { code: "RESOURCE_INACTIVE" },
+        body: { code: "SLOT_TAKEN" },
       });
-      expect((await get(made.id)).status).toBe("confirmed");
-      await told("resource.updated", sauna.id);
-      for (const [rules, code] of [
-        [{ minSlots: 5, maxSlots: 4 }, "LENGTH_RANGE"],
-        [{ openingHours: [{ days: [1], from: "10:00", to: "10:00" }] }, "OPENING_EMPTY"],
-        [
-          { openingHours: [...ALWAYS_OPEN, { days: [1], from: "08:00", to: "09:00" }] },
-          "OPENING_OVERLAPS",
-        ],
-        [
-          {
-            exceptions: [
-              { date: "2027-01-01", hours: [] },
-              { date: "2027-01-01", hours: [] },
-            ],
-          },
-          "EXCEPTION_TWICE",
-        ],
-      ] as const)
-        expect(await rest.as(manager).patch(path, rules)).toMatchObject({
-          status: 422,
-          body: { code },
-        });
+    await booked(bob, sauna, span(at + 2 * HOUR));
+    const own = await rest.as(ann).get(`/bookings?resourceId=${sauna.id}`);
+    expect(own.body.items.map(({ id }: Body) => id)).toEqual([made.body.id]);
+    const all = `/bookings?buildingId=${buildingId}&resourceId=${sauna.id}`;
+    expect((await rest.as(manager).get(all)).body.items).toHaveLength(2);
+    const later = `${all}&from=${span(at + 2 * HOUR).from}&status=confirmed`;
+    expect((await rest.as(manager).get(later)).body.items).toHaveLength(1);
+    expect(await told("booking.created", made.body.id)).toMatchObject({
+      resourceName: "Sauna",
+      status: "confirmed",
     });
+  });
+
+  it("by a local time without an offset means the building's clock", async () => {
+    const sauna = await newResource();
+    const day =
+      clock().toISOString().slice(0, 8) + String(clock().getUTCDate()).padStart(2, "0");
+    const { body } = await rest
+      .as(ann)
+      .get(`/resources/${sauna.id}/availability?from=${day}`);
+    const slot = body.days.at(-1).slots[10];
+    const local = {
+      from: `${body.days.at(-1).date}T10:00`,
+      to: `${body.days.at(-1).date}T11:00`,
+    };
+    expect(await booked(ann, sauna, local)).toMatchObject({
+      from: slot.from,
+      to: slot.to,
+    });
+  });
+
+  it("is 404 for a stranger, as are the resource and its availability", async () => {
+    const sauna = await newResource();
+    const stranger = await rest.newPerson(admin, "Stranger");
+    for (const answer of [
+      await book(stranger, sauna, span(inHours(2))),
+      await rest.as(stranger).get(`/resources/${sauna.id}`),
+      await rest.as(stranger).get(`/resources/${sauna.id}/availability`),
+      await rest.as(stranger).get(`/buildings/${buildingId}/resources`),
+    ])
+      expect(answer).toMatchObject({ status: 404, body: { code: "NOT_FOUND" } });
+  });
+
+  it("is made once for one Idempotency-Key", async () => {
+    const sauna = await newResource();
+    const sent = { resourceId: sauna.id, ...span(inHours(2)) };
+    const send = () =>
+      rest.as(ann).post("/bookings", sent, { "idempotency-key": "sauna-tonight" });
+    const [first, second] = [await send(), await send()];
+    expect([first.status, second.status, second.body.id]).toEqual([
+      201,
+      201,
+      first.body.id,
+    ]);
+    expect(second.headers.get("idempotency-replayed")).toBe("true");
+  });
+});
+
+describe("rules of a resource", () => {
+  it("buffers keep others away, and availability says so", async () => {
+    const sauna = await newResource({ bufferAfterMinutes: 30 });
+    const at = inHours(3);
+    await booked(ann, sauna, span(at));
+    expect((await book(bob, sauna, span(at + HOUR))).body.code).toBe("SLOT_TAKEN");
+    const { from, to } = span(at - 2 * HOUR, 5);
+    const { body } = await rest.ok(
+      200,
+      rest.as(bob).get(`/resources/${sauna.id}/availability?from=${from}&to=${to}`),
+    );
+    const slots = body.days.flatMap((day: Body) => day.slots);
+    expect(slots.map(({ reason, free }: Body) => [reason, free])).toEqual([
+      [null, 1],
+      ["buffer", 0],
+      ["taken", 0],
+      ["buffer", 0],
+      [null, 1],
+    ]);
+    await booked(bob, sauna, span(at + 2 * HOUR));
+  });
+
+  it("as many as fit get in at the same time, no more", async () => {
+    const gym = await newResource({ name: "Gym", capacity: 3 });
+    const at = span(inHours(2));
+    const answers = await Promise.all(
+      Array.from({ length: 8 }, (_, n) => book(n % 2 ? ann : bob, gym, at)),
+    );
+    const statuses = answers.map(({ status }) => status).sort();
+    expect(statuses).toEqual([201, 201, 201, 409, 409, 409, 409, 409]);
+    expect(
+      new Set(
+        answers.filter(({ status }) => status === 409).map(({ body }) => body.code),
+      ),
+    ).toEqual(new Set(["SLOT_TAKEN"]));
+  });
+
+  it("a resident's quota of a week holds also for bookings at the same moment; a cancelled one counts no more", async () => {
+    const court = await newResource({ kind: "court", quotaPerWeek: 2 });
+    // The test uses next week, because none of its hours has passed.
+    const today = Math.floor(inHours(0) / DAY) * DAY;
+    const monday = today + ((8 - new Date(today).getUTCDay()) % 7 || 7) * DAY;
+    const tries = await Promise.all(
+      Array.from({ length: 6 }, (_, n) => book(ann, court, span(monday + n * 2 * HOUR))),
+    );
+    const made = tries.filter(({ status }) => status === 201);
+    expect(made).toHaveLength(2);
+    for (const { status, body } of tries.filter((one) => one.status !== 201))
+      expect([status, body.code]).toEqual([409, "QUOTA_REACHED"]);
+    await booked(bob, court, span(monday + 13 * HOUR));
+    const day = new Date(monday).toISOString().slice(0, 10);
+    const slots = async (): Promise<Body[]> =>
+      (
+        await rest
+          .as(ann)
+          .get(`/resources/${court.id}/availability?from=${day}&to=${day}`)
+      ).body.days[0].slots;
+    expect(new Set((await slots()).map(({ reason }) => reason))).toEqual(
+      new Set(["quota", "taken"]),
+    );
+    await rest.ok(200, command(ann, made[0]?.body.id, "cancel"));
+    expect((await slots()).some(({ reason }) => reason === null)).toBe(true);
+    await booked(ann, court, span(monday + 15 * HOUR));
+    await booked(manager, court, span(monday + 17 * HOUR));
+    await booked(manager, court, span(monday + 18 * HOUR));
+    await booked(manager, court, span(monday + 19 * HOUR));
+    // A lowered or removed quota applies to later bookings.
+    const change = (quotaPerWeek: number | null) =>
+      rest.ok(200, rest.as(manager).patch(`/resources/${court.id}`, { quotaPerWeek }));
+    await change(1);
+    expect((await book(ann, court, span(monday + 21 * HOUR))).body.code).toBe(
+      "QUOTA_REACHED",
+    );
+    await change(null);
+    const to = span(monday + 21 * HOUR);
+    await rest.ok(200, command(ann, made[1]?.body.id, "move", to));
+    await booked(ann, court, span(monday + 22 * HOUR));
+  });
+
+  it("a change applies to new bookings only, and an inactive resource takes none", async () => {
+    const sauna = await newResource();
+    const made = await booked(ann, sauna, span(inHours(2)));
+    const path = `/resources/${sauna.id}`;
+    expect(
+      (await rest.as(manager).patch(path, { capacity: 2 }, { "if-match": '"7"' })).status,
+    ).toBe(412);
+    const changed = await rest.ok(
+      200,
+      rest
+        .as(manager)
+        .patch(path, { status: "inactive", name: "Old sauna", affected: "keep" }),
+    );
+    expect(changed.body).toMatchObject({ version: 2, status: "inactive", capacity: 1 });
+    expect(await book(bob, sauna, span(inHours(5)))).toMatchObject({
+      status: 409,
+      body: { code: "RESOURCE_INACTIVE" },
+    });
+    expect((await get(made.id)).status).toBe("confirmed");
+    await told("resource.updated", sauna.id);
+    for (const [rules, code] of [
+      [{ minSlots: 5, maxSlots: 4 }, "LENGTH_RANGE"],
+      [{ openingHours: [{ days: [1], from: "10:00", to: "10:00" }] }, "OPENING_EMPTY"],
+      [
+        { openingHours: [...ALWAYS_OPEN, { days: [1], from: "08:00", to: "09:00" }] },
+        "OPENING_OVERLAPS",
+      ],
+      [
+        {
+          exceptions: [
+            { date: "2027-01-01", hours: [] },
+            { date: "2027-01-01", hours: [] },
+          ],
+        },
+        "EXCEPTION_TWICE",
+      ],
+    ] as const)
+      expect(await rest.as(manager).patch(path, rules)).toMatchObject({
+        status: 422,
+        body: { code },
+      });
   });
 });

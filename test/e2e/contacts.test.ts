@@ -1,44 +1,12 @@
 /** The manager's list of contacts, from JSON and CSV, and the tickets as CSV. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Answer,
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+
+import { describe, expect, it } from "@jest/globals";
+import type { Person } from "../../proof/world/product.ts";
+import { setUpContacts } from "../support/fixtures/contacts.ts";
+
+const { world, rest, admin, home, path, csv, listed } = await setUpContacts();
 
 describe("the list of contacts", () => {
-  let world: World;
-  let rest: Rest;
-  let admin: Person;
-  let home: { buildingId: string; unitId: string; manager: Person };
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ rest } = await startProduct(world));
-    admin = await rest.admin();
-    home = await rest.newBuilding(admin, "Lime");
-    await rest.ok(
-      201,
-      rest
-        .as(home.manager)
-        .post(`/buildings/${home.buildingId}/units`, { name: "Ü 2, left" }),
-    );
-  });
-  afterAll(() => world.dispose());
-
-  const path = (query = "") => `/buildings/${home.buildingId}/contacts${query}`;
-  const csv = (text: string | Buffer, query = "", type = "text/csv"): Promise<Answer> =>
-    rest
-      .as(home.manager)
-      .call("POST", path(query), text as string, { "content-type": type });
-  const listed = async (): Promise<string[]> =>
-    (await rest.as(home.manager).get(path("?limit=100"))).body.items.map(
-      ({ email }: { email: string }) => email,
-    );
-
   it("verifies who claims a listed unit with a listed address, and nobody else", async () => {
     const contacts = [{ email: "Ann@Example.com ", unit: "a1" }];
     expect(await rest.as(home.manager).post(path(), { contacts })).toMatchObject({
@@ -78,7 +46,7 @@ describe("the list of contacts", () => {
     expect(await names(path("?q=m%C3%BCLL"))).toEqual(["Zoë Müller"]);
     expect(await names(path("?q=max@ex"))).toEqual(["Max (left)"]);
     expect(await names(path("?q=(left"))).toEqual(["Max (left)"]);
-    // As names are compared everywhere: another apostrophe, ss for ß, another hyphen.
+    // The search ignores what all comparisons of names ignore: kinds of apostrophes and hyphens, and ss for ß.
     expect(await names(path("?q=o'brien%E2%80%93GROSSE"))).toEqual(["Pat O’Brien-Große"]);
     const units = `/buildings/${home.buildingId}/units`;
     expect([await names(`${units}?q=%C3%BC%202`), await names(`${units}?q=9`)]).toEqual([
@@ -87,7 +55,7 @@ describe("the list of contacts", () => {
     ]);
   });
 
-  it("whom a manager has sent away comes back neither by the list nor by a code from before, but by a new one", async () => {
+  it("a revoked resident comes back only by a new code, not by the list or an old code", async () => {
     const eve = await rest.newPerson(admin, "Eve");
     const contacts = [{ email: eve.email, unit: "a1" }];
     await rest.ok(200, rest.as(home.manager).post(path(), { contacts }));
@@ -182,7 +150,7 @@ describe("the list of contacts", () => {
     expect(body.errors[0].message).toMatch(message);
   });
 
-  it("asks whether a unit without its zeros is the one with them", async () => {
+  it("suggests the unit whose leading zeros a row has lost", async () => {
     await rest.ok(
       201,
       rest
@@ -218,7 +186,7 @@ describe("the list of contacts", () => {
     });
   });
 
-  it("a type that it does not take is answered with those that it does", async () => {
+  it("answers an unsupported content type with the supported ones", async () => {
     const { status, body } = await csv("<contacts/>", "", "text/xml");
     expect([status, body.detail]).toEqual([
       415,

@@ -1,378 +1,296 @@
 /** The ticket desk: filters, orders, totals, teams, tickets for others, and what became of each. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+
+import { describe, expect, it } from "@jest/globals";
+import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { setUpDesk } from "../support/fixtures/desk.ts";
 
-describe("the desk", () => {
-  let world: World;
-  let broker: ServiceBroker;
-  let rest: Rest;
-  let admin: Person;
-  let manager: Person;
-  let caretaker: Person;
-  let second: Person;
-  let resident: Person;
-  let buildingId = "";
-  let unitId = "";
+const {
+  broker,
+  rest,
+  admin,
+  buildingId,
+  unitId,
+  manager,
+  caretaker,
+  second,
+  resident,
+  report,
+  titles,
+  step,
+  told,
+  made,
+} = await setUpDesk();
 
-  const report = async (more: object = {}, person = resident): Promise<Body> => {
+describe("lists of tickets", () => {
+  it.each([
+    ["status=in_progress,deferred", ["Cold radiator"]],
+    ["status=open", ["Door squeaks", "Pipe burst", "Lamp is dark"]],
+    ["priority=urgent,high", ["Cold radiator", "Pipe burst"]],
+    ["category=electrical,plumbing&sort=created", ["Lamp is dark", "Pipe burst"]],
+    ["assigneeId=none&priority=high", ["Cold radiator"]],
+    ["text=lamp", ["Door squeaks", "Lamp is dark"]],
+    ["text=radi%20cold", ["Cold radiator"]],
+    ["text=2", ["Pipe burst"]],
+    ["overdue=true", []],
+    ["breached=false&priority=low", ["Lamp is dark"]],
+    ["sort=-priority", ["Pipe burst", "Cold radiator", "Door squeaks", "Lamp is dark"]],
+    ["sort=due", ["Pipe burst", "Cold radiator", "Door squeaks", "Lamp is dark"]],
+    ["sort=-updated&limit=2", ["Pipe burst", "Cold radiator"]],
+    ["createdTo=2020-01-01T00:00:00Z", []],
+    ["dueTo=2020-01-01T00:00:00Z&sort=-due", []],
+  ])("%s", async (query, expected) => {
+    expect(await titles(query)).toEqual(expected);
+    expect(await titles(`${query}&buildingId=${buildingId}`)).toEqual(expected);
+  });
+
+  it("find what somebody works on, and what was due by a moment", async () => {
+    expect(await titles(`assigneeId=${caretaker.id}`)).toEqual(["Pipe burst"]);
+    const { dueAt } = made.heat;
+    expect(await titles(`dueFrom=${dueAt}&sort=due&limit=1`)).toEqual(["Cold radiator"]);
+    expect(await titles(`dueTo=${dueAt}`)).toEqual(["Pipe burst"]);
+    expect(await titles(`createdFrom=${made.heat.createdAt}&status=in_progress`)).toEqual(
+      ["Cold radiator"],
+    );
+  });
+
+  it("are paged without gaps in every order, and refuse a cursor of another order", async () => {
+    for (const sort of [
+      "created",
+      "-created",
+      "due",
+      "-due",
+      "updated",
+      "-updated",
+      "priority",
+      "-priority",
+    ]) {
+      const whole = await titles(`sort=${sort}`);
+      const seen: string[] = [];
+      let cursor: string | null = null;
+      do {
+        const page: Body = await rest
+          .as(manager)
+          .get(`/tickets?limit=1&sort=${sort}${cursor ? `&cursor=${cursor}` : ""}`);
+        seen.push(...page.body.items.map(({ title }: Body) => title));
+        cursor = page.body.nextCursor;
+      } while (cursor !== null);
+      expect([sort, ...seen]).toEqual([sort, ...whole]);
+    }
+    const { nextCursor } = (await rest.as(manager).get("/tickets?limit=1&sort=due")).body;
+    expect(
+      (await rest.as(manager).get(`/tickets?limit=1&sort=updated&cursor=${nextCursor}`))
+        .status,
+    ).toBe(422);
+  });
+
+  it("count by status, priority and category", async () => {
+    const { body } = await rest.ok(
+      200,
+      rest
+        .as(manager)
+        .get(`/tickets/totals?buildingId=${buildingId}&priority=urgent,high`),
+    );
+    expect(body).toEqual({
+      total: 2,
+      overdue: 0,
+      breached: 0,
+      unassigned: 1,
+      byStatus: { open: 1, in_progress: 1 },
+      byPriority: { urgent: 1, high: 1 },
+      byCategory: { plumbing: 1, heating: 1 },
+    });
+    expect((await rest.as(resident).get("/tickets/totals")).body.total).toBe(4);
+  });
+
+  it("include tickets of earlier releases", async () => {
+    const { upgradeDesk } = await import("../../services/tickets/desk/indexes.ts");
+    const db = broker.backbone.database("tickets");
+    await db.collection("tickets").updateMany({}, { $unset: { desk: 1 } });
+    await upgradeDesk(db, broker.logger);
+    expect(await titles("sort=-priority&limit=1")).toEqual(["Pipe burst"]);
+  });
+});
+
+it("a wrong priority is answered with the legal ones", async () => {
+  const wrong = rest.as(manager).get("/tickets?priority=soon");
+  expect((await rest.ok(422, wrong)).body.errors).toMatchObject([
+    { message: expect.stringMatching(/^must be one of low, .*urgent$/) },
+  ]);
+});
+
+it("a ticket tells who has changed what, when and why", async () => {
+  const { id } = await report({ title: "A bell" });
+  const assign = { assigneeId: caretaker.id, reason: "He has the spare part." };
+  await rest.ok(200, rest.as(manager).post(`/tickets/${id}/assign`, assign));
+  await rest.ok(200, rest.as(manager).patch(`/tickets/${id}`, { priority: "high" }));
+  await step(id, "cancelled", { reason: "It rings again." });
+  const { items } = (await rest.ok(200, rest.as(resident).get(`/tickets/${id}/history`)))
+    .body;
+  expect(
+    items.map(({ actorName, reason, changes }: Body) => ({
+      actorName,
+      reason,
+      changes,
+    })),
+  ).toEqual([
+    {
+      actorName: "Lime-manager",
+      reason: "It rings again.",
+      changes: [{ field: "status", from: "open", to: "cancelled" }],
+    },
+    {
+      actorName: "Lime-manager",
+      reason: null,
+      changes: [{ field: "priority", from: "normal", to: "high" }],
+    },
+    {
+      actorName: "Lime-manager",
+      reason: "He has the spare part.",
+      changes: [{ field: "assignee", from: null, to: "Carl" }],
+    },
+  ]);
+});
+
+describe("a common area", () => {
+  it("has tickets as a unit has, of residents and of staff, until it is retired", async () => {
+    const path = `/buildings/${buildingId}/common-areas`;
+    const { body: lift } = await rest.ok(
+      201,
+      rest.as(manager).post(path, { name: "Lift" }),
+    );
+    expect(await rest.as(manager).post(path, { name: "LIFT" })).toMatchObject({
+      status: 409,
+      body: { code: "AREA_NAME_TAKEN" },
+    });
+    for (const person of [resident, caretaker])
+      expect(
+        await report({ unitId: lift.id, title: "It stands still" }, person),
+      ).toMatchObject({ unitName: "Lift" });
+    expect(await titles(`unitId=${lift.id}`)).toHaveLength(2);
+    const stranger = await rest.newPerson(admin, "Zoe");
     const sent = {
-      unitId,
-      category: "other",
-      title: "A tap",
-      description: "It drips.",
-      ...more,
+      unitId: lift.id,
+      category: "elevator",
+      title: "x",
+      description: "y",
     };
-    return (await rest.ok(201, rest.as(person).post("/tickets", sent))).body;
-  };
-  const listed = async (query: string, person = manager): Promise<Body[]> =>
-    (await rest.ok(200, rest.as(person).get(`/tickets?${query}`))).body.items;
-  const titles = async (query: string, person = manager): Promise<string[]> =>
-    (await listed(query, person)).map(({ title }) => title);
-  const step = (id: string, to: string, more: object = {}) =>
-    rest.ok(200, rest.as(manager).post(`/tickets/${id}/transitions`, { to, ...more }));
-  const hire = async (name: string): Promise<Person> => {
-    const person = await rest.newPerson(admin, name);
+    expect((await rest.as(stranger).post("/tickets", sent)).status).toBe(404);
     await rest.ok(
       200,
-      rest.as(admin).post(`/users/${person.id}/roles`, { role: "staff", buildingId }),
+      rest.as(manager).patch(`/common-areas/${lift.id}`, { retired: true }),
     );
-    return rest.login(person.email, person.password);
-  };
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ broker, rest } = await startProduct(world));
-    admin = await rest.admin();
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime"));
-    [caretaker, second, resident] = [
-      await hire("Carl"),
-      await hire("Sue"),
-      await rest.newPerson(admin, "Ann"),
-    ];
-    await rest.moveIn(resident, manager, unitId);
-  });
-  afterAll(() => world.dispose());
-
-  describe("lists", () => {
-    const made: Record<string, Body> = {};
-    beforeAll(async () => {
-      made.lamp = await report({
-        title: "Lamp is dark",
-        category: "electrical",
-        priority: "low",
-      });
-      made.pipe = await report({
-        title: "Pipe burst",
-        category: "plumbing",
-        priority: "urgent",
-      });
-      made.heat = await report({
-        title: "Cold radiator",
-        category: "heating",
-        priority: "high",
-      });
-      made.door = await report({
-        title: "Door squeaks",
-        description: "Also the lamp above it.",
-      });
-      await step(made.heat.id, "in_progress");
-      await rest.ok(
-        200,
-        rest
-          .as(manager)
-          .post(`/tickets/${made.pipe.id}/assign`, { assigneeId: caretaker.id }),
-      );
-    });
-
-    it.each([
-      ["status=in_progress,deferred", ["Cold radiator"]],
-      ["status=open", ["Door squeaks", "Pipe burst", "Lamp is dark"]],
-      ["priority=urgent,high", ["Cold radiator", "Pipe burst"]],
-      ["category=electrical,plumbing&sort=created", ["Lamp is dark", "Pipe burst"]],
-      ["assigneeId=none&priority=high", ["Cold radiator"]],
-      ["text=lamp", ["Door squeaks", "Lamp is dark"]],
-      ["text=radi%20cold", ["Cold radiator"]],
-      ["text=2", ["Pipe burst"]],
-      ["overdue=true", []],
-      ["breached=false&priority=low", ["Lamp is dark"]],
-      ["sort=-priority", ["Pipe burst", "Cold radiator", "Door squeaks", "Lamp is dark"]],
-      ["sort=due", ["Pipe burst", "Cold radiator", "Door squeaks", "Lamp is dark"]],
-      ["sort=-updated&limit=2", ["Pipe burst", "Cold radiator"]],
-      ["createdTo=2020-01-01T00:00:00Z", []],
-      ["dueTo=2020-01-01T00:00:00Z&sort=-due", []],
-    ])("%s", async (query, expected) => {
-      expect(await titles(query)).toEqual(expected);
-      expect(await titles(`${query}&buildingId=${buildingId}`)).toEqual(expected);
-    });
-
-    it("find what somebody works on, and what was due by a moment", async () => {
-      expect(await titles(`assigneeId=${caretaker.id}`)).toEqual(["Pipe burst"]);
-      const { dueAt } = made.heat;
-      expect(await titles(`dueFrom=${dueAt}&sort=due&limit=1`)).toEqual([
-        "Cold radiator",
-      ]);
-      expect(await titles(`dueTo=${dueAt}`)).toEqual(["Pipe burst"]);
-      expect(
-        await titles(`createdFrom=${made.heat.createdAt}&status=in_progress`),
-      ).toEqual(["Cold radiator"]);
-    });
-
-    it("of every order go on where the page before has ended, and refuse a cursor of another one", async () => {
-      for (const sort of [
-        "created",
-        "-created",
-        "due",
-        "-due",
-        "updated",
-        "-updated",
-        "priority",
-        "-priority",
-      ]) {
-        const whole = await titles(`sort=${sort}`);
-        const seen: string[] = [];
-        let cursor: string | null = null;
-        do {
-          const page: Body = await rest
-            .as(manager)
-            .get(`/tickets?limit=1&sort=${sort}${cursor ? `&cursor=${cursor}` : ""}`);
-          seen.push(...page.body.items.map(({ title }: Body) => title));
-          cursor = page.body.nextCursor;
-        } while (cursor !== null);
-        expect([sort, ...seen]).toEqual([sort, ...whole]);
-      }
-      const { nextCursor } = (await rest.as(manager).get("/tickets?limit=1&sort=due"))
-        .body;
-      expect(
-        (await rest.as(manager).get(`/tickets?limit=1&sort=updated&cursor=${nextCursor}`))
-          .status,
-      ).toBe(422);
-    });
-
-    it("count by status, priority and category", async () => {
-      const { body } = await rest.ok(
-        200,
-        rest
-          .as(manager)
-          .get(`/tickets/totals?buildingId=${buildingId}&priority=urgent,high`),
-      );
-      expect(body).toEqual({
-        total: 2,
-        overdue: 0,
-        breached: 0,
-        unassigned: 1,
-        byStatus: { open: 1, in_progress: 1 },
-        byPriority: { urgent: 1, high: 1 },
-        byCategory: { plumbing: 1, heating: 1 },
-      });
-      expect((await rest.as(resident).get("/tickets/totals")).body.total).toBe(4);
-    });
-
-    it("are there for tickets of releases before", async () => {
-      const { upgradeDesk } = await import("../../services/tickets/desk/indexes.ts");
-      const db = broker.backbone.database("tickets");
-      await db.collection("tickets").updateMany({}, { $unset: { desk: 1 } });
-      await upgradeDesk(db, broker.logger);
-      expect(await titles("sort=-priority&limit=1")).toEqual(["Pipe burst"]);
-    });
-  });
-
-  it("a wrong priority is answered with the legal ones", async () => {
-    const wrong = rest.as(manager).get("/tickets?priority=soon");
-    expect((await rest.ok(422, wrong)).body.errors).toMatchObject([
-      { message: expect.stringMatching(/^must be one of low, .*urgent$/) },
+    expect((await rest.as(resident).post("/tickets", sent)).status).toBe(404);
+    expect((await rest.as(resident).get(path)).body.items).toMatchObject([
+      { name: "Lift", retired: true },
     ]);
   });
+});
 
-  it("a ticket tells who has changed what, when and why", async () => {
-    const { id } = await report({ title: "A bell" });
-    const assign = { assigneeId: caretaker.id, reason: "He has the spare part." };
-    await rest.ok(200, rest.as(manager).post(`/tickets/${id}/assign`, assign));
-    await rest.ok(200, rest.as(manager).patch(`/tickets/${id}`, { priority: "high" }));
-    await step(id, "cancelled", { reason: "It rings again." });
-    const { items } = (
-      await rest.ok(200, rest.as(resident).get(`/tickets/${id}/history`))
-    ).body;
+describe("a call", () => {
+  it("becomes a ticket of the resident who has called, or of the caretaker for somebody without an account", async () => {
+    const own = await report({ reporterId: resident.id }, caretaker);
+    expect(own).toMatchObject({
+      reporterName: "Ann",
+      recordedByName: "Carl",
+      source: "phone",
+    });
+    expect((await rest.as(resident).get(`/tickets/${own.id}`)).status).toBe(200);
+    const caller = { name: "Aunt May", phone: "555-0100" };
+    const other = await report({ caller, source: "in_person" }, caretaker);
+    expect(other).toMatchObject({ reporterName: "Carl", caller, source: "in_person" });
+    const ended = await step(other.id, "cancelled", { reason: "She has found it." });
+    expect(ended.body.caller).toEqual({ name: "Aunt May" });
+  });
+
+  it("is refused from residents, and for people who do not live there", async () => {
+    const sent = { unitId, category: "other", title: "x", description: "y" };
     expect(
-      items.map(({ actorName, reason, changes }: Body) => ({
-        actorName,
-        reason,
-        changes,
-      })),
-    ).toEqual([
-      {
-        actorName: "Lime-manager",
-        reason: "It rings again.",
-        changes: [{ field: "status", from: "open", to: "cancelled" }],
-      },
-      {
-        actorName: "Lime-manager",
-        reason: null,
-        changes: [{ field: "priority", from: "normal", to: "high" }],
-      },
-      {
-        actorName: "Lime-manager",
-        reason: "He has the spare part.",
-        changes: [{ field: "assignee", from: null, to: "Carl" }],
-      },
-    ]);
-  });
-
-  describe("a common area", () => {
-    it("has tickets as a unit has, of residents and of staff, until it is retired", async () => {
-      const path = `/buildings/${buildingId}/common-areas`;
-      const { body: lift } = await rest.ok(
-        201,
-        rest.as(manager).post(path, { name: "Lift" }),
-      );
-      expect(await rest.as(manager).post(path, { name: "LIFT" })).toMatchObject({
-        status: 409,
-        body: { code: "AREA_NAME_TAKEN" },
-      });
-      for (const person of [resident, caretaker])
-        expect(
-          await report({ unitId: lift.id, title: "It stands still" }, person),
-        ).toMatchObject({ unitName: "Lift" });
-      expect(await titles(`unitId=${lift.id}`)).toHaveLength(2);
-      const stranger = await rest.newPerson(admin, "Zoe");
-      const sent = {
-        unitId: lift.id,
-        category: "elevator",
-        title: "x",
-        description: "y",
-      };
-      expect((await rest.as(stranger).post("/tickets", sent)).status).toBe(404);
-      await rest.ok(
-        200,
-        rest.as(manager).patch(`/common-areas/${lift.id}`, { retired: true }),
-      );
-      expect((await rest.as(resident).post("/tickets", sent)).status).toBe(404);
-      expect((await rest.as(resident).get(path)).body.items).toMatchObject([
-        { name: "Lift", retired: true },
-      ]);
+      await rest.as(resident).post("/tickets", { ...sent, caller: { name: "Bob" } }),
+    ).toMatchObject({
+      status: 403,
+      body: { code: "STAFF_ONLY" },
+    });
+    expect(
+      await rest.as(caretaker).post("/tickets", { ...sent, reporterId: second.id }),
+    ).toMatchObject({
+      status: 422,
+      body: { code: "REPORTER_NOT_RESIDENT" },
     });
   });
+});
 
-  describe("a call", () => {
-    it("becomes a ticket of the resident who has called, or of the caretaker for somebody without an account", async () => {
-      const own = await report({ reporterId: resident.id }, caretaker);
-      expect(own).toMatchObject({
-        reporterName: "Ann",
-        recordedByName: "Carl",
-        source: "phone",
-      });
-      expect((await rest.as(resident).get(`/tickets/${own.id}`)).status).toBe(200);
-      const caller = { name: "Aunt May", phone: "555-0100" };
-      const other = await report({ caller, source: "in_person" }, caretaker);
-      expect(other).toMatchObject({ reporterName: "Carl", caller, source: "in_person" });
-      const ended = await step(other.id, "cancelled", { reason: "She has found it." });
-      expect(ended.body.caller).toEqual({ name: "Aunt May" });
-    });
-
-    it("is refused from residents, and for people who do not live there", async () => {
-      const sent = { unitId, category: "other", title: "x", description: "y" };
-      expect(
-        await rest.as(resident).post("/tickets", { ...sent, caller: { name: "Bob" } }),
-      ).toMatchObject({
-        status: 403,
-        body: { code: "STAFF_ONLY" },
-      });
-      expect(
-        await rest.as(caretaker).post("/tickets", { ...sent, reporterId: second.id }),
-      ).toMatchObject({
-        status: 422,
-        body: { code: "REPORTER_NOT_RESIDENT" },
-      });
-    });
-  });
-
-  describe("a team", () => {
-    const told = async (person: Person, number: number): Promise<boolean> => {
-      const { items } = (await rest.as(person).get("/notifications?limit=100")).body;
-      return items.some(({ title }: Body) => title.includes(String(number)));
+describe("a team", () => {
+  it("gets the tickets of its categories in turn, skips absent members, and hears of each", async () => {
+    const members = [caretaker, second].map(({ id: userId }) => ({ userId }));
+    const sent = {
+      name: "House",
+      categories: ["security", "noise"],
+      members,
+      assigns: true,
     };
+    const { body: team } = await rest.ok(
+      201,
+      rest.as(manager).post(`/buildings/${buildingId}/teams`, sent),
+    );
+    expect(team.members.map(({ name }: Body) => name)).toEqual(["Carl", "Sue"]);
+    const some = [
+      await report({ category: "noise" }),
+      await report({ category: "security" }),
+      await report(),
+    ];
+    expect(some.map(({ teamName, assigneeName }) => [teamName, assigneeName])).toEqual([
+      ["House", "Carl"],
+      ["House", "Sue"],
+      [null, null],
+    ]);
+    expect(some[0].sla[0].metAt).toBeNull();
+    for (const person of [caretaker, second])
+      await waitFor(() => told(person, some[0].number), {
+        message: `${person.email} to hear of the ticket`,
+      });
+    const awayUntil = new Date(Date.now() + 3_600_000).toISOString();
+    const away = {
+      members: [{ userId: caretaker.id, awayUntil }, { userId: second.id }],
+    };
+    await rest.ok(200, rest.as(manager).patch(`/teams/${team.id}`, away));
+    for (let n = 0; n < 2; n++)
+      expect((await report({ category: "noise" })).assigneeName).toBe("Sue");
+    expect(await titles(`teamId=${team.id}&assigneeId=${caretaker.id}`)).toHaveLength(1);
+  });
 
-    it("gets the tickets of its categories in turn, past who is away, and hears of each", async () => {
-      const members = [caretaker, second].map(({ id: userId }) => ({ userId }));
-      const sent = {
-        name: "House",
-        categories: ["security", "noise"],
-        members,
-        assigns: true,
-      };
-      const { body: team } = await rest.ok(
-        201,
-        rest.as(manager).post(`/buildings/${buildingId}/teams`, sent),
-      );
-      expect(team.members.map(({ name }: Body) => name)).toEqual(["Carl", "Sue"]);
-      const some = [
-        await report({ category: "noise" }),
-        await report({ category: "security" }),
-        await report(),
-      ];
-      expect(some.map(({ teamName, assigneeName }) => [teamName, assigneeName])).toEqual([
-        ["House", "Carl"],
-        ["House", "Sue"],
-        [null, null],
-      ]);
-      expect(some[0].sla[0].metAt).toBeNull();
-      for (const person of [caretaker, second])
-        await waitFor(() => told(person, some[0].number), {
-          message: `${person.email} to hear of the ticket`,
-        });
-      const awayUntil = new Date(Date.now() + 3_600_000).toISOString();
-      const away = {
-        members: [{ userId: caretaker.id, awayUntil }, { userId: second.id }],
-      };
-      await rest.ok(200, rest.as(manager).patch(`/teams/${team.id}`, away));
-      for (let n = 0; n < 2; n++)
-        expect((await report({ category: "noise" })).assigneeName).toBe("Sue");
-      expect(await titles(`teamId=${team.id}&assigneeId=${caretaker.id}`)).toHaveLength(
-        1,
-      );
+  it("has staff of the building only, and no category of another team", async () => {
+    const path = `/buildings/${buildingId}/teams`;
+    expect(
+      await rest
+        .as(manager)
+        .post(path, { name: "B", members: [{ userId: resident.id }] }),
+    ).toMatchObject({
+      status: 422,
+      body: { code: "MEMBER_NOT_STAFF", errors: [{ path: "/members/0/userId" }] },
     });
-
-    it("has staff of the building only, and no category of another team", async () => {
-      const path = `/buildings/${buildingId}/teams`;
-      expect(
-        await rest
-          .as(manager)
-          .post(path, { name: "B", members: [{ userId: resident.id }] }),
-      ).toMatchObject({
-        status: 422,
-        body: { code: "MEMBER_NOT_STAFF", errors: [{ path: "/members/0/userId" }] },
-      });
-      expect(
-        await rest.as(manager).post(path, { name: "B", categories: ["noise"] }),
-      ).toMatchObject({
-        status: 409,
-        body: { code: "CATEGORY_TAKEN" },
-      });
-      for (const name of ["B", "C"])
-        await rest.ok(201, rest.as(manager).post(path, { name }));
+    expect(
+      await rest.as(manager).post(path, { name: "B", categories: ["noise"] }),
+    ).toMatchObject({
+      status: 409,
+      body: { code: "CATEGORY_TAKEN" },
     });
+    for (const name of ["B", "C"])
+      await rest.ok(201, rest.as(manager).post(path, { name }));
+  });
 
-    it("loses who works there no more", async () => {
-      await rest.ok(
-        204,
-        rest.as(admin).delete(`/users/${second.id}/roles/staff?buildingId=${buildingId}`),
-      );
-      const membersOf = async () => {
-        const { items } = (await rest.as(manager).get(`/buildings/${buildingId}/teams`))
-          .body;
-        return items.find(({ name }: Body) => name === "House").members.length;
-      };
-      await waitFor(async () => (await membersOf()) === 1, {
-        message: "the team to be one person",
-      });
+  it("loses a member who no longer works in the building", async () => {
+    await rest.ok(
+      204,
+      rest.as(admin).delete(`/users/${second.id}/roles/staff?buildingId=${buildingId}`),
+    );
+    const membersOf = async () => {
+      const { items } = (await rest.as(manager).get(`/buildings/${buildingId}/teams`))
+        .body;
+      return items.find(({ name }: Body) => name === "House").members.length;
+    };
+    await waitFor(async () => (await membersOf()) === 1, {
+      message: "the team to be one person",
     });
   });
 });

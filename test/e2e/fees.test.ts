@@ -1,96 +1,33 @@
-/** House fees by REST: plan, preview, run, issue; 400 units at once, two managers at once, a crash in between. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
+/** House fees by REST: plan, preview, run, issue; many units at once, two managers at once, a crash in between. */
+
+import { describe, expect, it } from "@jest/globals";
 import { newId } from "../../mixins/kit/ids.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Answer,
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import type { Answer, Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { issueBatch } from "../../services/billing/fees/issue-run.ts";
 import { camt } from "../support/camt.ts";
+import { setUpFees } from "../support/fixtures/fees.ts";
+
+const {
+  broker,
+  rest,
+  admin,
+  buildingId,
+  unitId,
+  manager,
+  ann,
+  as,
+  newPlan,
+  run,
+  issued,
+  numbers,
+  withoutGaps,
+} = await setUpFees();
 
 const UNITS = 60;
 
 describe("house fees", () => {
-  let world: World;
-  let broker: ServiceBroker;
-  let rest: Rest;
-  let admin: Person;
-  let ann: Person;
-  let manager: Person;
-  let buildingId = "";
-  let unitId = "";
-
-  const as = (person: Person) => rest.as(person);
-  const newPlan = async (more: object = {}): Promise<Body> => {
-    const plan = {
-      name: "House fee",
-      basis: "unit",
-      amount: 25_000,
-      interval: "month",
-      from: "2026-01-01",
-      ...more,
-    };
-    return (
-      await rest.ok(201, as(manager).post(`/buildings/${buildingId}/charge-plans`, plan))
-    ).body;
-  };
-  const run = (plan: Body, period: string): Promise<Answer> =>
-    as(manager).post(`/charge-plans/${plan.id}/runs`, { period });
-  const issued = (id: string): Promise<Body> =>
-    waitFor(
-      async () => {
-        const { body } = await as(manager).get(`/charge-runs/${id}`);
-        return body.status === "issued" ? body : undefined;
-      },
-      { message: "the run to be issued", deadlineMs: 110_000 },
-    );
-  /** Counts of the numbers that there are, in order. */
-  const numbers = async (): Promise<number[]> => {
-    const found = await broker.backbone
-      .database("billing")
-      .collection<{ _id: string; number: string }>("invoices")
-      .find({ buildingId, kind: "invoice", number: { $type: "string" } })
-      .toArray();
-    return found
-      .map(({ number }) => Number(number.split("-").at(-1)))
-      .toSorted((a, b) => a - b);
-  };
-  const withoutGaps = (found: number[]) =>
-    expect(found).toEqual(found.map((_, index) => index + 1));
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ rest, broker } = await startProduct(world));
-    admin = await rest.admin();
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime"));
-    ann = await rest.newPerson(admin, "Ann");
-    await rest.moveIn(ann, manager, unitId);
-    const settings = {
-      prefix: "LIME",
-      currency: "EUR",
-      iban: "DE89370400440532013000",
-      country: "DE",
-      taxId: "12/345",
-    };
-    await waitFor(
-      async () =>
-        (await as(manager).patch(`/buildings/${buildingId}/billing`, settings)).status ===
-        200,
-      {
-        message: "the billing settings",
-      },
-    );
-  });
-  afterAll(() => world.dispose());
-
-  it("are previewed, drafted, issued and told to who owes them", async () => {
+  it("are previewed, drafted, issued and shown to their payer", async () => {
     const plan = await newPlan({ payer: "tenant" });
     const preview = (
       await rest.ok(
@@ -165,7 +102,7 @@ describe("house fees", () => {
     ]);
     expect(await restOf(named)).toBe(600);
     expect((await rest.ok(201, upload(first))).body).toMatchObject({ fresh: 0 });
-    // The rest of the first one fits no other; the account is known by now.
+    // The second transfer is matched by its known account and its amount, which only the first invoice has left.
     const second = camt([
       { amount: "4.00", text: `Hausgeld ${named.reference}`, iban, name: "Ann" },
       { amount: "6.00", iban, text: "the rest" },
@@ -316,7 +253,7 @@ describe("house fees", () => {
     expect(one?.body.id).toBe(two?.body.id);
     const { id, drafts } = (await as(manager).get(`/charge-runs/${one?.body.id}`)).body;
     expect(drafts).toBe(UNITS);
-    // A process that has issued some, and dies within the next batch.
+    // A process issues one batch, and dies within the next.
     const store = broker.backbone.store("billing", {
       correlationId: newId(),
       actorId: "system:test",

@@ -1,111 +1,31 @@
 /** Invoices by REST: of a paid booking and written by hand, who may see them, what can't be done to them. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { testClock } from "../../proof/world/clock.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import { startTill, type Till } from "../../proof/world/paying.ts";
-import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
+
+import { describe, expect, it } from "@jest/globals";
+import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { download, textOfPdf } from "../support/documents.ts";
+import { HOUR, setUpInvoicing } from "../support/fixtures/invoicing.ts";
+import { newStaff } from "../support/fixtures/product.ts";
 
-const HOUR = 3_600_000;
-const ALWAYS = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }];
+const {
+  clock,
+  till,
+  rest,
+  admin,
+  buildingId,
+  manager,
+  other,
+  ann,
+  bob,
+  api,
+  paidBooking,
+  invoiceOf,
+  draft,
+  issue,
+  until,
+} = await setUpInvoicing();
 
 describe("invoices", () => {
-  let world: World;
-  let till: Awaited<ReturnType<typeof startTill>>;
-  let rest: Till["rest"];
-  let admin: Person;
-  let ann: Person;
-  let bob: Person;
-  let manager: Person;
-  let other: Person;
-  let buildingId = "";
-  let unitId = "";
-  const clock = testClock();
-  const api = () => `${rest.url}/api/v1`;
-
-  const paidBooking = async (person: Person): Promise<Body> => {
-    const court = {
-      name: "Court",
-      kind: "court",
-      unit: "hour",
-      openingHours: ALWAYS,
-      price: 1_200,
-    };
-    const { body } = await rest.ok(
-      201,
-      rest.as(manager).post(`/buildings/${buildingId}/resources`, court),
-    );
-    const from = (Math.floor(Date.now() / HOUR) + 48) * HOUR;
-    const span = {
-      from: new Date(from).toISOString(),
-      to: new Date(from + HOUR).toISOString(),
-    };
-    const booking = await rest.ok(
-      201,
-      rest.as(person).post("/bookings", { resourceId: body.id, ...span }),
-    );
-    await till.payFor(person, booking.body.id);
-    return booking.body;
-  };
-  const invoiceOf = (person: Person, subjectId: string): Promise<Body> =>
-    waitFor(
-      async () =>
-        (await rest.as(person).get(`/invoices?subjectId=${subjectId}`)).body.items[0],
-      {
-        message: `an invoice for ${subjectId}`,
-      },
-    );
-  const draft = async (more: object = {}): Promise<Body> => {
-    const lines = [{ text: "Second key", unitPrice: 2_500 }];
-    return (
-      await rest.ok(
-        201,
-        rest
-          .as(manager)
-          .post("/invoices", { buildingId, payerId: ann.id, lines, ...more }),
-      )
-    ).body;
-  };
-  const issue = async (id: string): Promise<Body> =>
-    (await rest.ok(200, rest.as(manager).post(`/invoices/${id}/issue`))).body;
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    till = await startTill(world, { clock });
-    ({ rest } = till);
-    admin = await rest.admin();
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime"));
-    other = (await rest.newBuilding(admin, "Oak")).manager;
-    [ann, bob] = await Promise.all([
-      rest.newPerson(admin, "Ann"),
-      rest.newPerson(admin, "Bob"),
-    ]);
-    await rest.moveIn(ann, manager, unitId);
-    const settings = {
-      country: "DE",
-      taxId: "DE123456789",
-      iban: "DE89 3704 0044 0532 0130 00",
-      currency: "EUR",
-    };
-    const more = {
-      prefix: "LIME",
-      taxRate: 1900,
-      taxCategory: "S",
-      ownerName: "Lime Street Owners",
-    };
-    const path = `/buildings/${buildingId}/billing`;
-    const { body } = await rest.ok(
-      200,
-      rest.as(manager).patch(path, { ...settings, ...more }),
-    );
-    expect(body).toMatchObject({ iban: "DE89370400440532013000", prefix: "LIME" });
-  });
-  afterAll(async () => {
-    await till.close();
-    await world.dispose();
-  });
-
   it("come by themselves when a booking is paid: issued, paid, as PDF and XML, by e-mail with a link", async () => {
     const booking = await paidBooking(ann);
     const invoice = await invoiceOf(ann, booking.id);
@@ -176,12 +96,10 @@ describe("invoices", () => {
     const lines = [{ text: "Key", unitPrice: 100 }];
     const kept = await issue((await draft({ payerId: carl.id, lines })).id);
     await rest.ok(204, rest.as(carl).delete("/users/me"));
-    const anonymous = await waitFor(
-      async () => {
-        const { body } = await rest.as(manager).get(`/invoices/${kept.id}`);
-        return body.payerId === null ? body : undefined;
-      },
-      { message: "the invoice to be nobody's" },
+    const anonymous = await until(
+      manager,
+      `/invoices/${kept.id}`,
+      ({ payerId }) => payerId === null,
     );
     expect(anonymous).toMatchObject({
       number: kept.number,
@@ -192,12 +110,7 @@ describe("invoices", () => {
 
   it("are seen by their payer and the managers of the building, by nobody else", async () => {
     const { id } = await issue((await draft()).id);
-    const staff = await rest.newPerson(admin, "Stan");
-    await rest.ok(
-      200,
-      rest.as(admin).post(`/users/${staff.id}/roles`, { role: "staff", buildingId }),
-    );
-    const stan = await rest.login(staff.email, staff.password);
+    const stan = await newStaff(rest, admin, "Stan", buildingId);
     for (const path of [
       `/invoices/${id}`,
       `/invoices/${id}.pdf`,
@@ -257,13 +170,7 @@ describe("invoices", () => {
       subject: { type: "invoice", id },
     });
     await till.pay(await till.confirm(ann, payment.body.id));
-    const paid = await waitFor(
-      async () => {
-        const { body } = await rest.as(ann).get(`/invoices/${id}`);
-        return body.status === "paid" ? body : undefined;
-      },
-      { message: "the invoice to be paid" },
-    );
+    const paid = await until(ann, `/invoices/${id}`, ({ status }) => status === "paid");
     expect(paid).toMatchObject({ paid: 2_000, credited: 500, rest: 0 });
     expect(await rest.as(ann).post(`/invoices/${id}/pay`)).toMatchObject({
       status: 409,
@@ -283,11 +190,7 @@ describe("invoices", () => {
       status: 409,
       body: { code: "PAYMENT_ENDED" },
     });
-    await waitFor(
-      async () =>
-        (await rest.as(ann).get(`/payments/${old.id}`)).body.status === "cancelled",
-      { message: "the old payment to end" },
-    );
+    await until(ann, `/payments/${old.id}`, ({ status }) => status === "cancelled");
     const atProvider = till.sandbox.book.all.find(
       ({ reference }) => reference === old.id,
     );
@@ -313,7 +216,7 @@ describe("invoices", () => {
     });
   });
 
-  it("refuse what no invoice can be, and say why", async () => {
+  it("refuse invalid lines and settings, and say why", async () => {
     const write = (body: object) =>
       rest.as(manager).post("/invoices", { buildingId, payerId: ann.id, ...body });
     const lines = [{ text: "Key", unitPrice: 100 }];

@@ -1,55 +1,29 @@
-/** What the manager of a building can do without an administrator: staff, and who did what. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { testClock } from "../../proof/world/clock.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+/** What the manager of a building does without an administrator: staff, the audit log, deputies. */
+
+import { describe, expect, it } from "@jest/globals";
+import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { DAY_MS, setUpOnboarding } from "../support/fixtures/onboarding.ts";
 
-let world: World;
-let rest: Rest;
-let admin: Person;
-let home: { buildingId: string; unitId: string; manager: Person };
-const clock = testClock();
+const { clock, rest, admin, home, manager } = await setUpOnboarding();
 
-beforeAll(async () => {
-  world = await createProductWorld({ RATE_LIMIT_AUTH_PER_MINUTE: 10_000 });
-  ({ rest } = await startProduct(world, { clock }));
-  admin = await rest.admin();
-  home = await rest.newBuilding(admin, "Lime");
-});
-afterAll(() => world.dispose());
-
-const manager = (): Rest => rest.as(home.manager);
 const path = (rest: string): string => `/buildings/${home.buildingId}/${rest}`;
+const grant = (person: Person, role: string, buildingId = home.buildingId) =>
+  rest.ok(200, rest.as(admin).post(`/users/${person.id}/roles`, { role, buildingId }));
 
 describe("the manager's staff", () => {
-  it("works in several buildings of one manager, and in no other's by their doing", async () => {
+  it("is appointed to a second building only by a manager of both", async () => {
     const cara = await rest.newPerson(admin, "Cara");
     const both = await rest.newPerson(admin, "Both");
     const elm = await rest.newBuilding(admin, "Elm");
-    for (const { buildingId } of [home, elm])
-      await rest.ok(
-        200,
-        rest.as(admin).post(`/users/${both.id}/roles`, { role: "manager", buildingId }),
-      );
+    for (const { buildingId } of [home, elm]) await grant(both, "manager", buildingId);
     await rest.renew(both);
     const appoint = ({ buildingId }: { buildingId: string }) =>
       rest
         .as(both)
         .call("PUT", `/buildings/${buildingId}/staff/${cara.id}`, { role: "staff" });
     expect((await appoint(elm)).status).toBe(404);
-    await rest.ok(
-      200,
-      rest
-        .as(admin)
-        .post(`/users/${cara.id}/roles`, { role: "staff", buildingId: home.buildingId }),
-    );
+    await grant(cara, "staff");
     expect((await appoint(elm)).body).toMatchObject({
       userId: cara.id,
       roles: ["staff"],
@@ -67,7 +41,7 @@ describe("the manager's staff", () => {
       displayName: "Ann",
       roles: ["staff"],
     });
-    // With the token that she has.
+    // The role counts with the token that she already has.
     expect((await rest.as(ann).get(path("units"))).status).toBe(200);
     expect(
       (await manager().get(path("staff"))).body.items.map(
@@ -79,15 +53,9 @@ describe("the manager's staff", () => {
     expect((await manager().delete(path(`staff/${ann.id}`))).status).toBe(404);
   });
 
-  it("does not hold other managers, oneself, or another building's", async () => {
+  it("excludes other managers, the manager themselves, and staff of other buildings", async () => {
     const second = await rest.newPerson(admin, "Second");
-    await rest.ok(
-      200,
-      rest.as(admin).post(`/users/${second.id}/roles`, {
-        role: "manager",
-        buildingId: home.buildingId,
-      }),
-    );
+    await grant(second, "manager");
     expect((await manager().delete(path(`staff/${second.id}`))).status).toBe(404);
     expect((await manager().delete(path(`staff/${home.manager.id}`))).body.code).toBe(
       "OWN_ROLE",
@@ -98,58 +66,6 @@ describe("the manager's staff", () => {
     ).toBe(422);
     const oak = await rest.newBuilding(admin, "Oak");
     expect((await manager().get(`/buildings/${oak.buildingId}/staff`)).status).toBe(404);
-  });
-
-  it("is invited by e-mail, with the same answer for who has an account and who has none", async () => {
-    const bob = await rest.newPerson(admin, "Bob");
-    for (const email of [bob.email, "cleo@example.com"]) {
-      const { status, body } = await manager().post(path("staff-invitations"), {
-        email,
-        role: "staff",
-      });
-      expect([status, Object.keys(body).sort()]).toEqual([
-        201,
-        ["buildingId", "email", "expiresAt", "id", "role", "sentAt"],
-      ]);
-    }
-    const again = await manager().post(path("staff-invitations"), {
-      email: bob.email,
-      role: "staff",
-    });
-    expect(again.body.code).toBe("STAFF_INVITED_ALREADY");
-    const tokenOf = async (email: string): Promise<string> => {
-      const mail = await waitFor(
-        async () => {
-          const { items } = (await rest.as(admin).get(`/ops/deliveries?to=${email}`))
-            .body;
-          return items.find(
-            ({ subject }: { subject: string }) => subject === "Work with Lime",
-          );
-        },
-        { message: `the invitation of ${email}` },
-      );
-      return decodeURIComponent(/join#token=(\S+)/.exec(mail.text)?.[1] ?? "");
-    };
-    const accept = (token: string, account: object = {}) =>
-      rest.post("/auth/accept-invitation", { token, ...account });
-    const token = await tokenOf(bob.email);
-    expect((await accept(token)).body).toMatchObject({
-      created: false,
-      role: "staff",
-      unitId: null,
-    });
-    expect((await rest.as(bob).get(path("units"))).status).toBe(200);
-    expect((await accept(token)).body.code).toBe("INVITATION_INVALID");
-    const account = { displayName: "Cleo", password: "a long password of Cleo" };
-    expect((await accept(await tokenOf("cleo@example.com"), account)).body).toMatchObject(
-      {
-        created: true,
-        role: "staff",
-      },
-    );
-    const cleo = await rest.login("cleo@example.com", account.password);
-    expect((await rest.as(cleo).get(path("units"))).status).toBe(200);
-    expect((await manager().get(path("staff-invitations"))).body.items).toEqual([]);
   });
 });
 
@@ -245,11 +161,8 @@ describe("the manager's audit", () => {
 });
 
 describe("a deputy", () => {
-  const DAY = 24 * 3_600_000;
   const inDays = (days: number): string =>
-    new Date(clock().getTime() + days * DAY).toISOString();
-  const grant = (person: Person, role: string, buildingId = home.buildingId) =>
-    rest.ok(200, rest.as(admin).post(`/users/${person.id}/roles`, { role, buildingId }));
+    new Date(clock().getTime() + days * DAY_MS).toISOString();
   const isTold = (person: Person, template: string) =>
     waitFor(
       async () =>
@@ -261,7 +174,7 @@ describe("a deputy", () => {
   const manages = async (person: Person, buildingId: string): Promise<boolean> =>
     (await rest.as(person).get(`/buildings/${buildingId}/staff`)).status === 200;
 
-  it("has the manager's permissions and news from the first day to the last, and loses nothing else", async () => {
+  it("has the manager's permissions and notifications from the first day to the last, and keeps other roles", async () => {
     const fir = await rest.newBuilding(admin, "Fir");
     await grant(home.manager, "manager", fir.buildingId);
     const dora = await rest.newPerson(admin, "Deputy");
@@ -277,7 +190,7 @@ describe("a deputy", () => {
     expect((await isTold(dora, "deputy_named")).title).toContain("Fir, Lime");
     expect(await manages(dora, fir.buildingId)).toBe(false);
 
-    clock.ahead += DAY + 1_000;
+    clock.ahead += DAY_MS + 1_000;
     await rest.renew(admin, home.manager, fir.manager, dora);
     await waitFor(() => manages(dora, fir.buildingId), { message: "the first day" });
     const newcomer = await rest.newPerson(admin, "Nina");
@@ -287,7 +200,7 @@ describe("a deputy", () => {
     await rest.ok(200, rest.as(dora).post(`/residencies/${claim.body.id}/verify`));
     const exported = await rest.ok(200, rest.as(dora).get("/users/me/export"));
     expect(exported.body.deputies).toMatchObject([{ id, status: "active" }]);
-    // She can't stay longer than the manager wants, nor by somebody else.
+    // A deputy can neither extend her term nor name another deputy.
     expect(
       (await rest.as(dora).patch(`/deputies/${id}`, { to: inDays(30) })).body.code,
     ).toBe("OWN_ROLE");
@@ -296,7 +209,7 @@ describe("a deputy", () => {
       "DEPUTY_OF_DEPUTY",
     );
 
-    clock.ahead += 7 * DAY;
+    clock.ahead += 7 * DAY_MS;
     await rest.renew(admin, home.manager, fir.manager);
     const isOver = async () => (await manager().get("/deputies")).body.items.length === 0;
     await waitFor(isOver, { message: "the last day" });
@@ -335,7 +248,7 @@ describe("a deputy", () => {
     // The timers of that moment run in any order.
     await rest.ok(201, name(between, inDays(2)));
     await rest.ok(201, name(inDays(0), between));
-    clock.ahead += DAY + 1_000;
+    clock.ahead += DAY_MS + 1_000;
     await rest.renew(admin, home.manager);
     const left = async () => (await manager().get("/deputies")).body.items.length === 1;
     await waitFor(left, { message: "the end of the first holiday" });
@@ -357,7 +270,7 @@ describe("a deputy", () => {
       expect(named.body.status).toBe("active");
       ids.push(named.body.id);
     }
-    // With the tokens that they have.
+    // The role counts with the tokens that they already have.
     expect(await manages(eve, home.buildingId)).toBe(true);
     await grant(finn, "manager");
     for (const id of ids) await rest.ok(204, manager().delete(`/deputies/${id}`));

@@ -1,16 +1,13 @@
-/** Providers by REST: refunds and payouts for their jobs, admission, pictures, moderation and documents. */
+/** Providers by REST: admission, pictures, moderation and documents. */
 
 import { describe, expect, it } from "@jest/globals";
-import { facts } from "../../proof/world/crowd.ts";
-import { WINDOWS, workTime } from "../../proof/world/market.ts";
+import { WINDOWS } from "../../proof/world/market.ts";
 import { type Body, PNG } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { download, textOfPdf } from "../support/documents.ts";
-import { code, HOUR, setUpMarketplace } from "../support/fixtures/marketplace.ts";
+import { code, DAY, setUpMarketplace } from "../support/fixtures/marketplace.ts";
 
 const {
   clock,
-  till,
   rest,
   market,
   admin,
@@ -23,209 +20,11 @@ const {
   listing,
   time,
   isTold,
+  wait,
 } = await setUpMarketplace();
 
-const DAY = 24 * HOUR;
-
 describe("the marketplace", () => {
-  /** Time goes on; tokens that were given out before have expired then. */
-  const wait = async (ms: number): Promise<void> => {
-    clock.ahead += ms;
-    await rest.renew(admin, manager, olga, bob, pat);
-  };
-
-  const isRefunded = (paymentId: string, refundedAmount: number): Promise<Body> =>
-    waitFor(
-      async () =>
-        (await rest.as(olga).get(`/payments/${paymentId}`)).body.refundedAmount ===
-        refundedAmount,
-      {
-        message: `${refundedAmount} to be refunded`,
-      },
-    );
-
-  describe("money that comes for nothing goes back", () => {
-    const refused = (quoteId: string): Promise<Body> =>
-      waitFor(
-        async () => {
-          const { items } = (
-            await rest.as(admin).get("/ops/events?eventType=job.refused&limit=100")
-          ).body;
-          return items.find(({ aggregateId }: Body) => aggregateId === quoteId);
-        },
-        { message: "job.refused" },
-      );
-
-    it("when the hours are somebody else's by then", async () => {
-      const at = time();
-      const [ours, theirs] = [
-        await market.offered(olga, pat, listing, at),
-        await market.offered(bob, pat, listing, at),
-      ];
-      const { jobId } = await market.ok(200, market.accept(olga, ours));
-      const late = await market.payable(olga, jobId);
-      expect(await code(market.accept(bob, theirs))).toBe("409 HOURS_TAKEN");
-      await wait(21 * 60_000);
-      await market.becomes(olga, jobId, "cancelled");
-      expect((await rest.as(olga).get(`/quotes/${ours.id}`)).body).toMatchObject({
-        status: "offered",
-        jobId: null,
-      });
-      const won = await market.ok(200, market.accept(bob, theirs));
-      // A payment that was on its way for longer than the hours were kept.
-      const { paymentId, buildingId: house, amount, currency } = late;
-      const subject = { type: "quote" as const, id: ours.id };
-      const paid = {
-        paymentId,
-        subject,
-        payerId: olga.id,
-        buildingId: house,
-        amount,
-        currency,
-      };
-      await facts(till.broker, "billing", "payment.succeeded", [
-        { ...paid, paidAt: clock().toISOString() },
-      ]);
-      await refused(ours.id);
-      await market.paid(bob, { quoteId: theirs.id });
-      await market.becomes(bob, won.jobId, "booked");
-    });
-
-    it("when the provider was suspended meanwhile, who gets no new work until verified again", async () => {
-      const quote = await market.offered(olga, pat, listing, time());
-      const other = await market.offered(olga, pat, listing, time());
-      const { jobId } = await market.ok(200, market.accept(olga, quote));
-      await market.ok(
-        200,
-        rest
-          .as(manager)
-          .post(`/providers/${provider.id}/suspend`, { reason: "No insurance." }),
-      );
-      await isRefunded(
-        await market.paid(olga, { quoteId: quote.id }),
-        quote.offers[0].amount,
-      );
-      expect(await market.job(olga, jobId)).toMatchObject({
-        status: "cancelled",
-        refundAmount: 0,
-      });
-      expect(await code(market.accept(olga, other))).toBe("409 PROVIDER_SUSPENDED");
-      expect(await code(market.request(olga, listing))).toBe("409 PROVIDER_SUSPENDED");
-      expect(
-        (await rest.as(bob).get("/listings")).body.items.map(({ id }: Body) => id),
-      ).not.toContain(listing.id);
-      await market.ok(200, rest.as(manager).post(`/providers/${provider.id}/verify`));
-      expect(
-        (await rest.as(bob).get("/listings")).body.items.map(({ id }: Body) => id),
-      ).toContain(listing.id);
-      await market.ok(200, market.accept(olga, other));
-      await rest.renew(pat);
-    });
-  });
-
-  it("gives back by the policy that the job has copied, and shows before what that is", async () => {
-    const job = await market.booked(olga, pat, listing, workTime(clock(), 4), 9_999);
-    const preview = await market.ok(
-      200,
-      rest.as(olga).get(`/jobs/${job.id}/cancellation-preview`),
-    );
-    expect(preview).toMatchObject({
-      refundPercent: 50,
-      refundAmount: 5_000,
-      currency: "EUR",
-    });
-    expect(await code(market.step(pat, job.id, "cancelled"))).toBe(
-      "422 JOB_REASON_MISSING",
-    );
-    const cancelled = await market.ok(200, market.step(olga, job.id, "cancelled"));
-    expect(cancelled).toMatchObject({ status: "cancelled", refundAmount: 5_000 });
-    await isRefunded(job.paymentId, 5_000);
-    const invoice = await waitFor(
-      async () =>
-        (await rest.as(olga).get(`/invoices?subjectId=${job.quoteId}`)).body.items[0],
-      { message: "an invoice for what the provider keeps" },
-    );
-    expect(invoice).toMatchObject({ total: 4_999, paid: 4_999, credited: 0 });
-    expect(invoice.lines[0].text).toBe("Cancellation fee: Six windows");
-  });
-
-  it("completes delivered work by itself, and leaves disputes to the manager", async () => {
-    const job = await market.booked(olga, pat, listing, time());
-    await market.ok(200, market.step(pat, job.id, "delivered"));
-    await wait(7 * DAY);
-    await market.becomes(olga, job.id, "completed");
-    await market.ok(
-      200,
-      market.step(olga, job.id, "disputed", "Two windows were left out."),
-    );
-    expect(await code(market.step(pat, job.id, "completed"))).toBe(
-      "409 JOB_STEP_ILLEGAL",
-    );
-    const decided = await market.ok(
-      200,
-      market.step(manager, job.id, "cancelled", "They were."),
-    );
-    expect(decided).toMatchObject({ refundAmount: job.amount });
-  });
-
-  it("pays the provider two days after the end, less the commission, once, and the books add up", async () => {
-    const job = await market.booked(olga, pat, listing, time(), 10_001);
-    await market.completed(olga, pat, job.id);
-    const runs = `/buildings/${buildingId}/payout-runs`;
-    await rest.ok(
-      200,
-      rest.as(pat).call("PUT", "/payout-account", {
-        holder: "Pat",
-        iban: "DE89 3704 0044 0532 0130 00",
-      }),
-    );
-    expect(
-      await code(
-        rest.as(pat).call("PUT", "/payout-account", { holder: "Pat", iban: "DE89" }),
-      ),
-    ).toBe("422 IBAN_INVALID");
-    await wait(2 * DAY + 2 * HOUR);
-    const earning = await waitFor(
-      async () =>
-        (await rest.as(pat).get("/earnings?status=payable")).body.items.find(
-          ({ id }: Body) => id === job.id,
-        ),
-      { message: "the job to be payable" },
-    );
-    expect(earning).toMatchObject({ amount: 10_001, commission: 1_000, net: 9_001 });
-    expect(await code(rest.as(manager).post(runs))).toBe("409 HOUSE_ACCOUNT_MISSING");
-    await rest.ok(
-      200,
-      rest
-        .as(manager)
-        .patch(`/buildings/${buildingId}/billing`, { iban: "DE75512108001245126199" }),
-    );
-    const answers = await Promise.all([1, 2, 3].map(() => rest.as(manager).post(runs)));
-    const [made, ...others] = answers.sort((a, b) => a.status - b.status);
-    expect(others.map(({ body }) => body.code)).toEqual([
-      "NOTHING_TO_PAY_OUT",
-      "NOTHING_TO_PAY_OUT",
-    ]);
-    const run = made?.body;
-    expect(run.payouts).toHaveLength(1);
-    expect(run.payouts[0].amount).toBe(run.amount);
-    const xml = (await rest.ok(200, rest.as(manager).get(`/payout-runs/${run.id}.xml`)))
-      .body;
-    expect(xml).toContain("<IBAN>DE89370400440532013000</IBAN>");
-    expect(xml).toContain(`<CtrlSum>${(run.amount / 100).toFixed(2)}</CtrlSum>`);
-    expect((await rest.as(pat).get("/earnings.csv")).body).toContain(job.id);
-    const printed = await download(
-      `${rest.url}/api/v1/earnings.pdf?language=de`,
-      pat.token,
-    );
-    expect(printed).toMatchObject({ status: 200, type: "application/pdf" });
-    expect(await textOfPdf(printed.bytes)).toContain("Windows cleaned");
-    const balance = (await rest.ok(200, rest.as(admin).get("/ops/billing/trial-balance")))
-      .body;
-    expect(balance).toMatchObject({ balanced: true });
-  });
-
-  it("has the role provider in the buildings that have admitted the provider, and in no others", async () => {
+  it("grants the role provider only in the buildings that have admitted the provider", async () => {
     const roles = async () => (await rest.as(admin).get(`/users/${pat.id}`)).body.roles;
     const has = (count: number) =>
       waitFor(async () => (await roles()).length === count, {

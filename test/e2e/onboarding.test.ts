@@ -1,72 +1,12 @@
-/** The first day: how people come into their flats, whichever of the doors they take. */
+/** How people claim their flat, with a code or without one, and which claims are refused. */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Answer, Person } from "../../proof/world/product.ts";
+import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { DAY_MS, setUpOnboarding } from "../support/fixtures/onboarding.ts";
+import { setUpOnboarding } from "../support/fixtures/onboarding.ts";
 
-const { world, rest, admin, home, travel, manager, newUnit, newCode } =
+const { clock, rest, admin, home, travel, manager, newUnit, newCode } =
   await setUpOnboarding();
-
-const mailTo = (email: string, subject: RegExp) =>
-  waitFor(
-    async () => {
-      const { items } = (
-        await rest.as(admin).get(`/ops/deliveries?to=${encodeURIComponent(email)}`)
-      ).body;
-      return items.find((one: { subject: string }) => subject.test(one.subject));
-    },
-    { message: `an e-mail to ${email} about ${subject}` },
-  );
-const inviteTokenOf = async (email: string): Promise<string> =>
-  decodeURIComponent(
-    /join#token=(\S+)/.exec((await mailTo(email, /Join/)).text)?.[1] ?? "",
-  );
-
-describe("a code", () => {
-  it("alone finds the unit and its building, as people type it", async () => {
-    const unitId = await newUnit("Code 1");
-    const code = await newCode(unitId, { relation: "owner" });
-    const ann = await rest.newPerson(admin, "Ann");
-    const typed = ` ${code.slice(0, 5).toLowerCase()} - ${code.slice(5)}`;
-    expect(await rest.as(ann).post("/residencies", { code: typed })).toMatchObject({
-      status: 201,
-      body: {
-        status: "verified",
-        unitId,
-        unitName: "Code 1",
-        buildingName: "Lime",
-        relation: "owner",
-        method: "code",
-      },
-    });
-  });
-
-  it("that is wrong is counted for the person, however many come at once; a good one is not", async () => {
-    const bob = await rest.newPerson(admin, "Bob");
-    const good = await newCode(home.unitId);
-    const guess = (code: string) => rest.as(bob).post("/residencies", { code });
-    const wrong = (n: number) => guess(`WRONGCODE${n}`);
-    const answers = await Promise.all(Array.from({ length: 30 }, (_, n) => wrong(n)));
-    // When many come at once, fewer than ten may have been looked at; one after the other makes them full.
-    for (let n = 30; n < 41; n++) answers.push(await wrong(n));
-    const codes = answers.map(({ body }) => body.code);
-    expect(new Set(codes)).toEqual(new Set(["CODE_INVALID", "TOO_MANY_CODES"]));
-    expect(codes.filter((code) => code === "CODE_INVALID")).toHaveLength(10);
-    expect((await guess(good)).body.code).toBe("TOO_MANY_CODES");
-    await travel(16 * 60_000, bob);
-    expect((await guess(good)).status).toBe(201);
-  });
-
-  it("without one, and without a unit, a claim says what it needs", async () => {
-    const answer = await manager().post("/residencies", {});
-    expect([answer.status, answer.body.code, answer.body.errors[0].path]).toEqual([
-      422,
-      "CLAIM_EMPTY",
-      "/code",
-    ]);
-  });
-});
 
 describe("without a code, a newcomer", () => {
   const found = async (person: Person, q: string) =>
@@ -149,219 +89,184 @@ describe("without a code, a newcomer", () => {
   });
 });
 
-describe("a list", () => {
-  it("offers the flat to who has verified the address, before and after the list was made", async () => {
-    const unitId = await newUnit("Offer 1");
-    const early = await rest.newPerson(admin, "Early");
-    const entry = (email: string) =>
-      manager().post(`/units/${unitId}/contacts`, { email, relation: "family" });
-    await rest.ok(201, entry(early.email));
-    await rest.ok(201, entry("late@example.com"));
-    const late = await rest.newPerson(admin, "Late");
-    for (const person of [early, late]) {
-      const told = await waitFor(
-        async () => {
-          const { items } = (await rest.as(person).get("/notifications")).body;
-          return items.find(
-            (one: { template: string }) => one.template === "residency_offered",
-          );
-        },
-        { message: "news of the offer" },
-      );
-      expect(told).toMatchObject({
-        title: "Offer 1 in Lime is ready for you",
-        subject: { type: "unit", id: unitId },
-      });
-      const { items } = (await rest.as(person).get("/residencies/offers")).body;
-      expect(items).toMatchObject([
-        { unitId, unitName: "Offer 1", buildingName: "Lime", relation: "family" },
-      ]);
-      expect(await rest.as(person).post("/residencies", { unitId })).toMatchObject({
-        status: 201,
-        body: { status: "verified", method: "contact", relation: "family" },
-      });
-      expect((await rest.as(person).get("/residencies/offers")).body.items).toEqual([]);
-    }
+describe("an old code", () => {
+  const claim = (person: Person, code: string, unitId = home.unitId) =>
+    rest.as(person).post("/residencies", { unitId, relation: "tenant", code });
+  const homeCode = async (options: object = {}): Promise<{ id: string; code: string }> =>
+    (
+      await rest.ok(
+        201,
+        rest.as(home.manager).post(`/units/${home.unitId}/codes`, options),
+      )
+    ).body;
+
+  it("that is used up, revoked or for another unit is refused, and leaves no claim", async () => {
+    const elsewhere = await rest.newBuilding(admin, "Oak");
+    const neighbour = await rest.newPerson(admin, "Neighbour");
+    const used = await homeCode({ maxUses: 1 });
+    const third = await rest.newPerson(admin, "Cleo");
+    expect((await claim(third, used.code)).status).toBe(201);
+    expect(await claim(neighbour, used.code)).toMatchObject({
+      status: 422,
+      body: { code: "CODE_USED_UP" },
+    });
+    const revoked = await homeCode();
+    const gone = await rest
+      .as(home.manager)
+      .delete(`/units/${home.unitId}/codes/${revoked.id}`);
+    expect(gone.status).toBe(204);
+    expect(await claim(neighbour, revoked.code)).toMatchObject({
+      status: 422,
+      body: { code: "CODE_INVALID" },
+    });
+    const other = await claim(neighbour, (await homeCode()).code, elsewhere.unitId);
+    expect(other).toMatchObject({ status: 422, body: { code: "CODE_INVALID" } });
+    expect((await rest.as(neighbour).get("/residencies")).body.items).toEqual([]);
   });
 
-  it("is the manager's: entries are read, changed and withdrawn, by nobody else", async () => {
-    const unitId = await newUnit("List 1");
-    const made = await rest.ok(
-      201,
-      manager().post(`/units/${unitId}/contacts`, {
-        name: "Old Tom",
-        phone: "+4930901820",
-      }),
-    );
-    const path = made.headers.get("location")?.replace("/api/v1", "") ?? "";
-    expect((await manager().get(path)).body).toMatchObject({
-      name: "Old Tom",
-      email: null,
-      unitName: "List 1",
-    });
-    const changed = await manager().patch(path, {
-      email: "tom@example.com",
-      relation: "owner",
-    });
-    expect(changed.body).toMatchObject({
-      id: made.body.id,
-      email: "tom@example.com",
-      relation: "owner",
-    });
-    expect(
-      await manager().post(`/units/${unitId}/contacts`, { email: "Tom@Example.com" }),
-    ).toMatchObject({
-      status: 409,
-      body: { code: "CONTACT_EXISTS" },
-    });
-    expect((await manager().patch(path, { email: null, name: null })).body.code).toBe(
-      "CONTACT_EMPTY",
-    );
-    const tom = await rest.newPerson(admin, "Tom");
-    expect((await rest.as(tom).get(path)).status).toBe(403);
-    expect((await manager().delete(path)).status).toBe(204);
-    expect((await manager().get(path)).status).toBe(404);
-    expect((await rest.as(tom).post("/residencies", { unitId })).body.status).toBe(
-      "pending",
-    );
+  it("that has expired is refused", async () => {
+    const neighbour = await rest.newPerson(admin, "Latecomer");
+    const { code } = await homeCode({ expiresInDays: 1 });
+    clock.ahead = 24 * 3_600_000 + 1_000;
+    try {
+      const late = await rest.login(neighbour.email, neighbour.password);
+      expect(await claim(late, code)).toMatchObject({
+        status: 422,
+        body: { code: "CODE_EXPIRED" },
+      });
+    } finally {
+      clock.ahead = 0;
+    }
   });
 });
 
-describe("an invitation", () => {
-  const accept = (token: string, more: object = {}) =>
-    rest.post("/auth/accept-invitation", { token, ...more });
-  const invited = async (
-    email: string,
-    unit: string,
-  ): Promise<{ unitId: string; contact: Answer }> => {
-    const unitId = await newUnit(unit);
-    const contact = await rest.ok(
-      201,
-      manager().post(`/units/${unitId}/contacts`, { email, name: "Ida", invite: true }),
-    );
-    return { unitId, contact };
-  };
+describe("a former resident", () => {
+  const reusableCode = (unit: string) => newCode(unit, { maxUses: 10 });
+  const claim = async (person: Person, unit: string, code: string): Promise<Body> =>
+    (
+      await rest.ok(
+        201,
+        rest.as(person).post("/residencies", { unitId: unit, relation: "tenant", code }),
+      )
+    ).body;
 
-  it("ends in an account with the flat, and works once", async () => {
-    const { unitId } = await invited("ida@example.com", "Invite 1");
-    const token = await inviteTokenOf("ida@example.com");
-    expect((await rest.post("/auth/show-invitation", { token })).body).toMatchObject({
-      email: "ida@example.com",
-      name: "Ida",
-      unitName: "Invite 1",
-      buildingName: "Lime",
-      hasAccount: false,
+  it.each(["end", "revoke", "reject"] as const)(
+    "whom a manager has sent away (%s) comes back only by a new code",
+    async (verb) => {
+      const person = await rest.newPerson(admin, `Sent-${verb}`);
+      const unit = await newUnit(`sent ${verb}`);
+      const code = await reusableCode(unit);
+      // A claim without a code waits for the manager, who may reject it.
+      const first =
+        verb === "reject"
+          ? (
+              await rest.ok(
+                201,
+                rest
+                  .as(person)
+                  .post("/residencies", { unitId: unit, relation: "tenant" }),
+              )
+            ).body
+          : await claim(person, unit, code);
+      await rest.ok(
+        200,
+        rest
+          .as(home.manager)
+          .post(
+            `/residencies/${first.id}/${verb}`,
+            verb === "end" ? {} : { reason: "no" },
+          ),
+      );
+      const again = await claim(person, unit, code);
+      expect([again.status, again.method]).toEqual(["pending", null]);
+      const fresh = await claim(person, unit, await reusableCode(unit));
+      expect([fresh.id, fresh.status, fresh.method]).toEqual([
+        again.id,
+        "verified",
+        "code",
+      ]);
+    },
+  );
+
+  it("who has moved out voluntarily comes back by the old code", async () => {
+    const person = await rest.newPerson(admin, "Returning");
+    const unit = await newUnit("returning");
+    const code = await reusableCode(unit);
+    const { id } = await claim(person, unit, code);
+    await rest.ok(200, rest.as(person).post(`/residencies/${id}/end`));
+    expect((await claim(person, unit, code)).status).toBe("verified");
+  });
+});
+
+it("a unit is renamed, but not to a name that the building has, and not over a newer version", async () => {
+  const as = rest.as(home.manager);
+  const { body } = await rest.ok(
+    201,
+    as.post(`/buildings/${home.buildingId}/units`, { name: "B2" }),
+  );
+  const taken = { status: 409, body: { code: "UNIT_NAME_TAKEN" } };
+  for (const name of ["A1", "a 1", " A1 "])
+    expect(await as.patch(`/units/${body.id}`, { name })).toMatchObject(taken);
+  expect(
+    await as.post(`/buildings/${home.buildingId}/units`, { name: "a1" }),
+  ).toMatchObject(taken);
+  expect((await as.patch(`/units/${body.id}`, { name: "b2" })).status).toBe(200);
+  const renamed = await as.patch(
+    `/units/${body.id}`,
+    { name: "B3", floor: null },
+    { "if-match": '"2"' },
+  );
+  expect(renamed).toMatchObject({
+    status: 200,
+    body: { name: "B3", floor: null, version: 3 },
+  });
+  expect(
+    (await as.patch(`/units/${body.id}`, { floor: 3 }, { "if-match": '"1"' })).status,
+  ).toBe(412);
+});
+
+// These tests come last because they leave the clock ahead.
+describe("a code", () => {
+  it("alone finds the unit and its building, as people type it", async () => {
+    const unitId = await newUnit("Code 1");
+    const code = await newCode(unitId, { relation: "owner" });
+    const ann = await rest.newPerson(admin, "Ann");
+    const typed = ` ${code.slice(0, 5).toLowerCase()} - ${code.slice(5)}`;
+    expect(await rest.as(ann).post("/residencies", { code: typed })).toMatchObject({
+      status: 201,
+      body: {
+        status: "verified",
+        unitId,
+        unitName: "Code 1",
+        buildingName: "Lime",
+        relation: "owner",
+        method: "code",
+      },
     });
-    expect((await accept(token)).body).toMatchObject({
-      status: 422,
-      code: "ACCOUNT_NEEDED",
-    });
-    const account = { displayName: "Ida", password: "a long password of Ida" };
-    expect(await accept(token, account)).toMatchObject({
-      status: 200,
-      body: { created: true, unitId, status: "verified" },
-    });
-    const ida = await rest.login("ida@example.com", account.password);
-    expect((await rest.as(ida).get("/residencies")).body.items).toMatchObject([
-      { unitId, status: "verified" },
+  });
+
+  it("that is wrong is counted for the person, however many come at once; a good one is not", async () => {
+    const bob = await rest.newPerson(admin, "Bob");
+    const good = await newCode(home.unitId);
+    const guess = (code: string) => rest.as(bob).post("/residencies", { code });
+    const wrong = (n: number) => guess(`WRONGCODE${n}`);
+    const answers = await Promise.all(Array.from({ length: 30 }, (_, n) => wrong(n)));
+    // Simultaneous guesses may use fewer than the ten tries; these use up the rest.
+    for (let n = 30; n < 41; n++) answers.push(await wrong(n));
+    const codes = answers.map(({ body }) => body.code);
+    expect(new Set(codes)).toEqual(new Set(["CODE_INVALID", "TOO_MANY_CODES"]));
+    expect(codes.filter((code) => code === "CODE_INVALID")).toHaveLength(10);
+    expect((await guess(good)).body.code).toBe("TOO_MANY_CODES");
+    await travel(16 * 60_000, bob);
+    expect((await guess(good)).status).toBe(201);
+  });
+
+  it("is asked for when a claim has neither a code nor a unit", async () => {
+    const answer = await manager().post("/residencies", {});
+    expect([answer.status, answer.body.code, answer.body.errors[0].path]).toEqual([
+      422,
+      "CLAIM_EMPTY",
+      "/code",
     ]);
-    // Once more changes neither the account nor the flat.
-    const again = await accept(token, {
-      displayName: "Eve",
-      password: "a long password of Eve",
-    });
-    expect(again.body).toMatchObject({ created: false, unitId });
-    expect(
-      (
-        await rest.post("/auth/login", {
-          email: ida.email,
-          password: "a long password of Eve",
-        })
-      ).status,
-    ).toBe(401);
-    expect((await rest.as(ida).get("/users/me")).body.displayName).toBe("Ida");
-    // Who has moved out does not come back by the old link.
-    const { items } = (await rest.as(ida).get("/residencies")).body;
-    await rest.ok(200, rest.as(ida).post(`/residencies/${items[0].id}/end`));
-    expect((await accept(token)).body.code).toBe("INVITATION_INVALID");
-  });
-
-  it("gives nothing to who has registered with the address before its owner", async () => {
-    const stranger = {
-      email: "jon@example.com",
-      password: "a long password of a stranger",
-      displayName: "Jon",
-    };
-    await rest.ok(201, rest.post("/auth/register", stranger));
-    await invited(stranger.email, "Invite 2");
-    const token = await inviteTokenOf(stranger.email);
-    const owner = { password: "a long password of Jon", displayName: "Jon" };
-    expect((await accept(token, owner)).body).toMatchObject({ created: true });
-    const { email, password } = stranger;
-    expect((await rest.post("/auth/login", { email, password })).status).toBe(401);
-    await rest.login(email, owner.password);
-  });
-
-  it("that was withdrawn, has expired, or was made up is one and the same: not valid", async () => {
-    const { contact } = await invited("kim@example.com", "Invite 3");
-    await invited("leo@example.com", "Invite 4");
-    const [kim, leo] = [
-      await inviteTokenOf("kim@example.com"),
-      await inviteTokenOf("leo@example.com"),
-    ];
-    await rest.ok(204, manager().delete(`/contacts/${contact.body.id}`));
-    const forged = `${leo.slice(0, 36)}.${kim.slice(37)}`;
-    await travel(31 * DAY_MS);
-    for (const token of [kim, leo, forged, "x".repeat(80)]) {
-      const { status, body } = await accept(token, {
-        displayName: "X",
-        password: "a long password of nobody",
-      });
-      expect([status, body.code]).toEqual([422, "INVITATION_INVALID"]);
-    }
-  });
-
-  it("is sent again once a day, and the link of the first e-mail works then", async () => {
-    const { contact } = await invited("mia@example.com", "Invite 5");
-    const token = await inviteTokenOf("mia@example.com");
-    const again = () => manager().post(`/contacts/${contact.body.id}/invite`);
-    const soon = await again();
-    expect([soon.status, soon.body.code]).toEqual([429, "INVITED_ALREADY"]);
-    expect(Number(soon.headers.get("retry-after"))).toBeGreaterThan(80_000);
-    await travel(DAY_MS);
-    await rest.ok(200, again());
-    expect(
-      (await accept(token, { displayName: "Mia", password: "a long password of Mia" }))
-        .status,
-    ).toBe(200);
-    expect((await again()).body.code).toBe("CONTACT_CLAIMED");
-  });
-
-  it("goes to a whole list, once to each; its secret is in no event", async () => {
-    const unitId = await newUnit("Invite all");
-    const rows = Array.from({ length: 5 }, (_, n) => ({
-      unit: "Invite all",
-      email: `guest-${n}@example.com`,
-    }));
-    await rest.ok(200, manager().post(`/buildings/${home.buildingId}/import`, { rows }));
-    const all = () =>
-      manager().post(`/buildings/${home.buildingId}/invitations`, { locale: "de" });
-    const first = await rest.ok(200, all());
-    expect(first.body.invited).toBeGreaterThanOrEqual(5);
-    expect((await all()).body).toEqual({ invited: 0, left: 0 });
-    const mail = await mailTo("guest-4@example.com", /Willkommen in Lime/);
-    const token = decodeURIComponent(/join#token=(\S+)/.exec(mail.text)?.[1] ?? "");
-    expect((await rest.post("/auth/show-invitation", { token })).body.unitName).toBe(
-      "Invite all",
-    );
-    const rowsOfOutbox = world.client
-      .db(`${world.env.DB_PREFIX}_residency`)
-      .collection<{ body: string }>("outbox");
-    const bodies = (await rowsOfOutbox.find().toArray())
-      .map(({ body }) => body)
-      .join("\n");
-    expect(bodies).toContain(unitId);
-    expect(bodies).not.toContain(token.slice(37));
-    expect(bodies).not.toContain("guest-4@example.com");
   });
 });

@@ -1,62 +1,21 @@
 /** A booking with a price, from the click to the money and back: every branch, by REST and at the provider's own page. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+
+import { describe, expect, it } from "@jest/globals";
 import { chromium } from "playwright-core";
-import { testClock } from "../../proof/world/clock.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import { type Court, expectBooksToBalance, openCourt } from "../../proof/world/court.ts";
-import { CARD, type OpenTill, startTill } from "../../proof/world/paying.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-} from "../../proof/world/product.ts";
+import { expectBooksToBalance } from "../../proof/world/court.ts";
+import { CARD } from "../../proof/world/paying.ts";
+import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { chromiumPath } from "../../scripts/lib/chromium.ts";
+import { setUpPaidBooking } from "../support/fixtures/paid-booking.ts";
+
+const { clock, world, till, rest, house, ann, bob, wait, isTold, refunded } =
+  await setUpPaidBooking();
 
 const MINUTE = 60_000;
 const CHROMIUM = chromiumPath();
 
 describe("a paid booking", () => {
-  let world: World;
-  let till: OpenTill;
-  let rest: Rest;
-  let house: Court;
-  let ann: Person;
-  let bob: Person;
-  const clock = testClock();
-  /** Time goes on; tokens that were given out before have expired then. */
-  const wait = async (ms: number): Promise<void> => {
-    clock.ahead += ms;
-    await rest.renew(house.admin, house.manager, ann, bob);
-  };
-  const titlesOf = async (person: Person): Promise<string[]> =>
-    (await rest.as(person).get("/notifications?limit=100")).body.items.map(
-      ({ title }: Body) => title,
-    );
-  const isTold = (person: Person, title: string): Promise<unknown> =>
-    waitFor(async () => (await titlesOf(person)).includes(title), {
-      message: `"${title}" for ${person.email}`,
-    });
-  const refunded = (bookingId: string, amount: number): Promise<Body> =>
-    house.until(
-      `/bookings/${bookingId}`,
-      (body) => body.refundedAmount === amount,
-      `to have ${amount} refunded`,
-    );
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    till = await startTill(world, { clock });
-    ({ rest } = till);
-    house = await openCourt(till, clock);
-    [ann, bob] = await Promise.all([house.moveIn("Ann"), house.moveIn("Bob")]);
-  });
-  afterAll(async () => {
-    await till.close();
-    await world.dispose();
-  });
-
   it("is held until it is paid at the provider's page, then confirmed, and the payer is told", async () => {
     const booking = await house.book(ann, await house.newCourt());
     expect(booking).toMatchObject({
@@ -89,7 +48,7 @@ describe("a paid booking", () => {
   });
 
   (CHROMIUM ? it : it.skip)(
-    "in a browser it is a form, a question of the bank, and a click",
+    "is paid in a browser by a form, the bank's question, and a click",
     async () => {
       const booking = await house.book(ann, await house.newCourt());
       const { id } = await till.paymentOf(ann, booking.id);
@@ -145,7 +104,7 @@ describe("a paid booking", () => {
     await house.becomes(`/bookings/${booking.id}`, "confirmed");
   });
 
-  it("card after card that is declined ends it, and the time is free for others", async () => {
+  it("expires after five declined cards, which frees its time", async () => {
     const court = await house.newCourt();
     const booking = await house.book(ann, court);
     const { id } = await till.paymentOf(ann, booking.id);
@@ -159,7 +118,7 @@ describe("a paid booking", () => {
     await house.book(bob, court);
   });
 
-  it("a bank that takes its time confirms it when the money comes", async () => {
+  it("is confirmed when the money of a slow bank arrives", async () => {
     const booking = await house.book(ann, await house.newCourt());
     const id = await till.payFor(ann, booking.id, CARD.late);
     const busy = await rest.as(ann).post(`/payments/${id}/confirm`);
@@ -168,7 +127,7 @@ describe("a paid booking", () => {
     await house.becomes(`/bookings/${booking.id}`, "confirmed");
   });
 
-  it("cancelled before it is paid, it can't be paid any more", async () => {
+  it("can't be paid once it is cancelled", async () => {
     const booking = await house.book(ann, await house.newCourt());
     const { id } = await till.paymentOf(ann, booking.id);
     const payUrl = await till.confirm(ann, id);
@@ -182,7 +141,7 @@ describe("a paid booking", () => {
     );
   });
 
-  it("cancelled by its policy, it pays back what the preview has said", async () => {
+  it("is refunded on cancellation by its policy, as the preview says", async () => {
     const half = [{ hoursBefore: 24, refundPercent: 50 }];
     const { booking, paymentId } = await house.bookPaid(
       ann,
@@ -201,7 +160,7 @@ describe("a paid booking", () => {
     await isTold(ann, "You get back €5.01");
   });
 
-  it("one that needs approval waits for it once it is paid, and is paid back when it is rejected", async () => {
+  it("that needs approval waits for it once paid, and is refunded if rejected", async () => {
     const { booking } = await house.bookPaid(
       ann,
       await house.newCourt({ needsApproval: true }),
@@ -216,7 +175,7 @@ describe("a paid booking", () => {
     await refunded(booking.id, 1_200);
   });
 
-  it("who moves out gets back what the policy says; who deletes their account too, and is named nowhere any more", async () => {
+  it("is refunded when its payer moves out or deletes the account, which also removes the payer's id", async () => {
     const court = await house.newCourt();
     const carl = await house.moveIn("Carl");
     const moved = await house.bookPaid(carl, court);
@@ -289,8 +248,8 @@ describe("a paid booking", () => {
     await waitFor(isWhole, { message: `the story to tell of ${steps.join(", ")}` });
   });
 
-  // Last but one: the clock goes on.
-  it("not paid in time, it is free again; and money that comes after that goes back, all of it, once", async () => {
+  // This test comes late because it moves the clock.
+  it("expires if not paid in time, and late money is refunded in full, once", async () => {
     const court = await house.newCourt();
     const [idle, paid] = [
       await house.book(ann, court, 60),
@@ -302,7 +261,7 @@ describe("a paid booking", () => {
     ];
     const idleUrl = await till.confirm(ann, idlePayment.id);
     const payUrl = await till.confirm(ann, latePayment.id);
-    // Nothing is heard of it until the hold is over.
+    // The payment stays unknown to billing until the hold is over.
     till.sandbox.webhooks.held = [];
     expect(await till.pay(payUrl)).toBe(200);
     till.sandbox.trouble = { status: 503 };

@@ -1,380 +1,300 @@
 /** Payments where things go wrong: races, webhooks of all kinds, a provider that fails, disputes, who may see what. */
-import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { World } from "../../proof/world/cluster.ts";
-import { type Court, expectBooksToBalance, openCourt } from "../../proof/world/court.ts";
-import { CARD, type OpenTill, SECRET, startTill } from "../../proof/world/paying.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-} from "../../proof/world/product.ts";
+
+import { expect, it } from "@jest/globals";
+import { expectBooksToBalance } from "../../proof/world/court.ts";
+import { CARD, SECRET } from "../../proof/world/paying.ts";
+import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { signatureOf } from "../../sandbox/webhooks.ts";
 import { payments } from "../../services/billing/payments/repository.ts";
+import { eventOf, setUpPayments } from "../support/fixtures/payments.ts";
 
-describe("payments", () => {
-  let world: World;
-  let till: OpenTill;
-  let rest: Rest;
-  let house: Court;
-  let court: Body;
-  let ann: Person;
-  let bob: Person;
-  let hour = 30;
-  /** A paid booking of its own hour. */
-  const paid = () => house.bookPaid(ann, court, hour++);
-  const refund = (id: string, body: object, by = house.manager) =>
-    rest.as(by).post(`/payments/${id}/refunds`, body);
-  const refundsOf = async (id: string): Promise<Body[]> =>
-    (await rest.as(house.manager).get(`/payments/${id}/refunds?limit=100`)).body.items;
-  const atProvider = (id: string) =>
-    till.sandbox.book.all.find(({ reference }) => reference === id);
-  const webhook = (body: string, signature?: string) =>
-    rest.call(
-      "POST",
-      "/webhooks/sandbox",
-      body,
-      signature === undefined ? {} : { "sandbox-signature": signature },
-    );
-  const eventOf = (payment: string, reference = randomUUID()) =>
-    JSON.stringify({
-      id: `evt_${randomUUID()}`,
-      type: "payment.succeeded",
-      createdAt: new Date().toISOString(),
-      data: { payment, reference },
-    });
+const {
+  world,
+  till,
+  rest,
+  house,
+  ann,
+  bob,
+  book,
+  paid,
+  refund,
+  refundsOf,
+  atProvider,
+  webhook,
+  refundBecomes,
+  disputeBecomes,
+  heldByProvider,
+} = await setUpPayments();
 
-  beforeAll(async () => {
-    world = await createProductWorld();
-    till = await startTill(world);
-    ({ rest } = till);
-    house = await openCourt(till);
-    [ann, bob] = await Promise.all([house.moveIn("Ann"), house.moveIn("Bob")]);
-    court = await house.newCourt();
+it("a payment is refunded in parts, and a refund above the rest is refused with what is left", async () => {
+  const { paymentId } = await paid();
+  await rest.ok(
+    201,
+    refund(paymentId, { amount: 500, reason: "error", note: "The net was torn." }),
+  );
+  const tooMuch = await refund(paymentId, { amount: 701, reason: "error" });
+  expect(tooMuch.body).toMatchObject({
+    code: "REFUND_TOO_HIGH",
+    detail: "Only 7.00 EUR are left to refund.",
   });
-  afterAll(async () => {
-    await till.close();
-    await world.dispose();
-  });
+  expect((await rest.ok(201, refund(paymentId, { reason: "error" }))).body).toMatchObject(
+    { amount: 700 },
+  );
+  expect((await rest.as(ann).get(`/payments/${paymentId}`)).body.refundedAmount).toBe(
+    1_200,
+  );
+  const unpaid = await till.paymentOf(ann, (await book()).id);
+  expect((await refund(unpaid.id, { reason: "error" })).body.code).toBe(
+    "NOTHING_TO_REFUND",
+  );
+});
 
-  it("a part goes back, then the rest, and whoever asks for more is told what is left", async () => {
-    const { paymentId } = await paid();
-    await rest.ok(
-      201,
-      refund(paymentId, { amount: 500, reason: "error", note: "The net was torn." }),
-    );
-    const tooMuch = await refund(paymentId, { amount: 701, reason: "error" });
-    expect(tooMuch.body).toMatchObject({
-      code: "REFUND_TOO_HIGH",
-      detail: "Only 7.00 EUR are left to refund.",
-    });
-    expect(
-      (await rest.ok(201, refund(paymentId, { reason: "error" }))).body,
-    ).toMatchObject({ amount: 700 });
-    expect((await rest.as(ann).get(`/payments/${paymentId}`)).body.refundedAmount).toBe(
-      1_200,
-    );
-    const unpaid = await till.paymentOf(ann, (await house.book(ann, court, hour++)).id);
-    expect((await refund(unpaid.id, { reason: "error" })).body.code).toBe(
-      "NOTHING_TO_REFUND",
-    );
-  });
+it("a refund that the bank does not take is told to operators, who send it again", async () => {
+  const booking = await book();
+  const paymentId = await till.payFor(ann, booking.id, CARD.keepsRefunds);
+  await house.becomes(`/payments/${paymentId}`, "succeeded");
+  const { id } = (await rest.ok(201, refund(paymentId, { reason: "duplicate" }))).body;
+  const failed = await house.until(
+    "/ops/billing/refunds?status=failed",
+    ({ items }) => items.some((one: Body) => one.id === id),
+    "to show it",
+  );
+  expect(failed.items[0].failure).toBe("The card's account is closed.");
+  const there = atProvider(paymentId);
+  if (there) there.keepsRefunds = false;
+  const retry = () => rest.as(house.admin).post(`/ops/billing/refunds/${id}/retry`);
+  await rest.ok(200, retry());
+  await refundBecomes(paymentId, "succeeded");
+  expect((await retry()).body.code).toBe("REFUND_NOT_FAILED");
+});
 
-  it("a refund that the bank does not take is told to operators, who send it again", async () => {
-    const booking = await house.book(ann, court, hour++);
-    const paymentId = await till.payFor(ann, booking.id, CARD.keepsRefunds);
-    await house.becomes(`/payments/${paymentId}`, "succeeded");
-    const { id } = (await rest.ok(201, refund(paymentId, { reason: "duplicate" }))).body;
-    const failed = await house.until(
-      "/ops/billing/refunds?status=failed",
-      ({ items }) => items.some((one: Body) => one.id === id),
-      "to show it",
-    );
-    expect(failed.items[0].failure).toBe("The card's account is closed.");
-    const there = atProvider(paymentId);
-    if (there) there.keepsRefunds = false;
-    await rest.ok(200, rest.as(house.admin).post(`/ops/billing/refunds/${id}/retry`));
-    await waitFor(async () => (await refundsOf(paymentId))[0].status === "succeeded", {
-      message: "it to be sent",
-    });
-    expect(
-      (await rest.as(house.admin).post(`/ops/billing/refunds/${id}/retry`)).body.code,
-    ).toBe("REFUND_NOT_FAILED");
+it("an operator pays a failed refund in another way, and gives up a payment that does not come; both are audited", async () => {
+  const [refunded, open] = [await book(), await book()];
+  const paymentId = await till.payFor(ann, refunded.id, CARD.keepsRefunds);
+  await house.becomes(`/payments/${paymentId}`, "succeeded");
+  const { id } = (await rest.ok(201, refund(paymentId, { reason: "error" }))).body;
+  const settle = () =>
+    rest
+      .as(house.admin)
+      .post(`/ops/billing/refunds/${id}/settle`, { reason: "By transfer." });
+  await refundBecomes(paymentId, "failed");
+  expect((await rest.ok(200, settle())).body).toMatchObject({
+    status: "succeeded",
+    failure: null,
   });
-
-  it("an operator pays a failed refund in another way, and gives up a payment that does not come; both are audited", async () => {
-    const [refunded, open] = [
-      await house.book(ann, court, hour++),
-      await house.book(ann, court, hour++),
-    ];
-    const paymentId = await till.payFor(ann, refunded.id, CARD.keepsRefunds);
-    await house.becomes(`/payments/${paymentId}`, "succeeded");
-    const { id } = (await rest.ok(201, refund(paymentId, { reason: "error" }))).body;
-    const settle = () =>
-      rest
-        .as(house.admin)
-        .post(`/ops/billing/refunds/${id}/settle`, { reason: "By transfer." });
-    await waitFor(async () => (await refundsOf(paymentId))[0].status === "failed", {
-      message: "it to fail",
+  expect((await settle()).body.code).toBe("REFUND_NOT_FAILED");
+  const cancel = (payment: string) =>
+    rest.as(house.admin).post(`/ops/billing/payments/${payment}/cancel`, {
+      reason: "The page was lost.",
     });
-    expect((await rest.ok(200, settle())).body).toMatchObject({
-      status: "succeeded",
-      failure: null,
-    });
-    expect((await settle()).body.code).toBe("REFUND_NOT_FAILED");
-    const cancel = (payment: string) =>
-      rest.as(house.admin).post(`/ops/billing/payments/${payment}/cancel`, {
-        reason: "The page was lost.",
-      });
-    const payment = await till.paymentOf(ann, open.id);
-    await till.confirm(ann, payment.id);
-    await rest.ok(200, cancel(payment.id));
-    await house.becomes(`/payments/${payment.id}`, "cancelled");
-    expect(atProvider(payment.id)?.status).toBe("cancelled");
-    expect((await cancel(payment.id)).body.code).toBe("PAYMENT_ENDED");
-    expect((await cancel(paymentId)).body.code).toBe("ALREADY_PAID");
-    const { items } = await house.until(
-      `/buildings/${house.buildingId}/audit?action=intervention.made`,
-      (audit) => audit.items.length === 3,
-      "to have both, and the refund that was sent again",
-    );
-    expect(items.map(({ detail }: Body) => [detail.step, detail.reason])).toEqual([
-      ["payment_cancelled", "The page was lost."],
-      ["refund_paid_otherwise", "By transfer."],
-      ["refund_sent_again", null],
-    ]);
-  });
+  const payment = await till.paymentOf(ann, open.id);
+  await till.confirm(ann, payment.id);
+  await rest.ok(200, cancel(payment.id));
+  await house.becomes(`/payments/${payment.id}`, "cancelled");
+  expect(atProvider(payment.id)?.status).toBe("cancelled");
+  expect((await cancel(payment.id)).body.code).toBe("PAYMENT_ENDED");
+  expect((await cancel(paymentId)).body.code).toBe("ALREADY_PAID");
+  const { items } = await house.until(
+    `/buildings/${house.buildingId}/audit?action=intervention.made`,
+    (audit) => audit.items.length === 3,
+    "to have both, and the refund that was sent again",
+  );
+  expect(items.map(({ detail }: Body) => [detail.step, detail.reason])).toEqual([
+    ["payment_cancelled", "The page was lost."],
+    ["refund_paid_otherwise", "By transfer."],
+    ["refund_sent_again", null],
+  ]);
+});
 
-  it("a webhook that comes twice, twenty at once, before the answer, and out of order does everything once", async () => {
-    const [twice, first, held] = [
-      await house.book(ann, court, hour++),
-      await house.book(ann, court, hour++),
-      await house.book(ann, court, hour++),
-    ];
-    await till.payFor(ann, twice.id, CARD.twice);
-    await till.payFor(ann, first.id, CARD.toldFirst);
-    till.sandbox.webhooks.held = [];
-    const { id } = await till.paymentOf(ann, held.id);
-    const payUrl = await till.confirm(ann, id);
-    await till.pay(payUrl, CARD.declined);
-    await till.pay(payUrl);
-    const events = till.sandbox.webhooks.held.splice(0);
-    till.sandbox.webhooks.held = undefined;
-    expect(events.map(({ type }) => type)).toEqual([
-      "payment.declined",
-      "payment.succeeded",
-    ]);
-    const many = Array.from({ length: 10 }, () => [...events].reverse()).flat();
-    const statuses = await Promise.all(
-      many.map((event) => till.sandbox.webhooks.send(event)),
-    );
-    expect(new Set(statuses)).toEqual(new Set([200]));
-    for (const booking of [twice, first, held]) {
-      await house.becomes(`/bookings/${booking.id}`, "confirmed");
-      const { items } = (
-        await rest
-          .as(house.admin)
-          .get("/ops/events?eventType=payment.succeeded&limit=100")
-      ).body;
-      const payment = await till.paymentOf(ann, booking.id);
-      expect(
-        items.filter(({ aggregateId }: Body) => aggregateId === payment.id).length,
-      ).toBeLessThan(2);
-    }
-  });
-
-  it("a webhook without a signature, with another's, too old or changed by a space is refused and counted", async () => {
-    const body = eventOf("pay_1");
-    const now = new Date();
-    const old = new Date(now.getTime() - 301_000);
-    const cases = [
-      [body, undefined],
-      [body, signatureOf(body, "another secret", now)],
-      [body, signatureOf(body, SECRET, old)],
-      [`${body} `, signatureOf(body, SECRET, now)],
-    ] as const;
-    for (const [sent, signature] of cases)
-      expect(await webhook(sent, signature)).toMatchObject({
-        status: 400,
-        body: { code: "WEBHOOK_REFUSED" },
-      });
-    // About nothing of ours: kept, and ignored.
-    expect(await webhook(body, signatureOf(body, SECRET, now))).toMatchObject({
-      status: 200,
-    });
-    const state = await house.until(
-      "/ops/billing/state",
-      ({ webhooks }) => webhooks.some(({ status }: Body) => status === "ignored"),
-      "to show the ignored one",
-    );
-    const refused = state.webhooks.filter(({ status }: Body) =>
-      status.startsWith("refused"),
-    );
-    expect(
-      Object.fromEntries(refused.map(({ status, count }: Body) => [status, count])),
-    ).toEqual({
-      "refused: unsigned": 1,
-      "refused: forged": 2,
-      "refused: old": 1,
-    });
-  });
-
-  it("a provider that is down, or fails after the work is done, loses nothing and does nothing twice", async () => {
-    const { paymentId } = await paid();
-    const next = await till.paymentOf(ann, (await house.book(ann, court, hour++)).id);
-    till.sandbox.trouble = { status: 503 };
-    const away = await rest.as(ann).post(`/payments/${next.id}/confirm`);
-    expect([away.status, away.headers.get("retry-after")]).toEqual([503, "5"]);
-    till.sandbox.trouble = { status: 500, afterwards: true };
-    await rest.ok(201, refund(paymentId, { amount: 300, reason: "error" }));
-    expect((await rest.as(ann).post(`/payments/${next.id}/confirm`)).status).toBe(503);
-    await waitFor(() => atProvider(paymentId)?.refunds.length, {
-      message: "the refund at the provider",
-    });
-    till.sandbox.trouble = {};
-    await waitFor(async () => (await refundsOf(paymentId))[0].status === "succeeded", {
-      message: "it to be known",
-    });
-    expect(atProvider(paymentId)?.refunds).toHaveLength(1);
-    await till.pay(await till.confirm(ann, next.id), CARD.breaks);
-    await house.becomes(`/payments/${next.id}`, "succeeded");
-    expect(
-      till.sandbox.book.all.filter(({ reference }) => reference === next.id),
-    ).toHaveLength(1);
-  });
-
-  it("a dispute takes the money back until it is decided; a lost one is a refund, and managers are told", async () => {
-    const cases = await Promise.all(
-      (["won", "lost"] as const).map(async (end) => ({
-        end,
-        booking: await house.book(ann, court, hour++),
-      })),
-    );
-    for (const { end, booking } of cases) {
-      const id = await till.payFor(ann, booking.id, CARD.disputed);
-      await house.until(
-        `/payments/${id}`,
-        ({ dispute }) => dispute === "opened",
-        "to be disputed",
-      );
-      expect((await refund(id, { reason: "goodwill" })).body.code).toBe(
-        "PAYMENT_DISPUTED",
-      );
-      await house.until(
-        `/bookings/${booking.id}`,
-        ({ dispute }) => dispute === "opened",
-        "to show the dispute",
-      );
-      const there = atProvider(id);
-      if (there) till.sandbox.book.decide(there, end);
-      const decided = await house.until(
-        `/payments/${id}`,
-        ({ dispute }) => dispute === end,
-        `to be ${end}`,
-      );
-      expect(decided.refundedAmount).toBe(end === "lost" ? 1_200 : 0);
-    }
-    const { items } = (await rest.as(house.manager).get("/notifications?limit=100")).body;
-    expect(items.map(({ title }: Body) => title)).toContain(
-      "A resident disputes a payment of €12.00",
-    );
-  });
-
-  it("a booking that is cancelled while its payment is disputed is paid back once the dispute is won", async () => {
-    const booking = await house.book(ann, court, hour++);
-    const id = await till.payFor(ann, booking.id, CARD.disputed);
+it("a webhook that comes twice, twenty at once, before the answer, and out of order does everything once", async () => {
+  const [twice, first, held] = [await book(), await book(), await book()];
+  await till.payFor(ann, twice.id, CARD.twice);
+  await till.payFor(ann, first.id, CARD.toldFirst);
+  till.sandbox.webhooks.held = [];
+  const { id } = await till.paymentOf(ann, held.id);
+  const payUrl = await till.confirm(ann, id);
+  await till.pay(payUrl, CARD.declined);
+  await till.pay(payUrl);
+  const events = till.sandbox.webhooks.held.splice(0);
+  till.sandbox.webhooks.held = undefined;
+  expect(events.map(({ type }) => type)).toEqual([
+    "payment.declined",
+    "payment.succeeded",
+  ]);
+  const many = Array.from({ length: 10 }, () => [...events].reverse()).flat();
+  const statuses = await Promise.all(
+    many.map((event) => till.sandbox.webhooks.send(event)),
+  );
+  expect(new Set(statuses)).toEqual(new Set([200]));
+  for (const booking of [twice, first, held]) {
     await house.becomes(`/bookings/${booking.id}`, "confirmed");
-    await house.until(
-      `/payments/${id}`,
-      ({ dispute }) => dispute === "opened",
-      "to be disputed",
-    );
-    await rest.ok(200, rest.as(ann).post(`/bookings/${booking.id}/cancel`));
-    const known = payments(world.client.db(`${world.env.DB_PREFIX}_billing`));
-    await waitFor(async () => (await known.findOne({ _id: id }))?.promised, {
-      message: "billing to know that a refund is promised",
-    });
-    const there = atProvider(id);
-    if (there) till.sandbox.book.decide(there, "won");
-    await waitFor(async () => (await refundsOf(id))[0]?.status === "succeeded", {
-      message: "the promised refund",
-    });
-    expect((await refundsOf(id))[0]).toMatchObject({
-      amount: 1_200,
-      reason: "cancellation",
-    });
-  });
-
-  it("others' payments are not there, and neither staff nor a client's own amount change that", async () => {
-    const { paymentId } = await paid();
-    for (const path of [`/payments/${paymentId}`, `/payments/${paymentId}/refunds`])
-      expect(await rest.as(bob).get(path)).toMatchObject({
-        status: 404,
-        body: { code: "NOT_FOUND" },
-      });
-    expect((await rest.as(bob).post(`/payments/${paymentId}/confirm`)).status).toBe(404);
-    const open = await till.paymentOf(ann, (await house.book(ann, court, hour++)).id);
-    expect(
-      (await rest.as(ann).post(`/payments/${open.id}/confirm`, { amount: 1 })).status,
-    ).toBe(422);
-    expect(
-      (await rest.as(house.manager).post(`/payments/${open.id}/confirm`)).body.code,
-    ).toBe("NOT_THE_PAYER");
-    expect((await fetch(`${till.sandbox.url}/pay/guessed`)).status).toBe(404);
-  });
-
-  it("a resource that closes pays back what was booked, or keeps it", async () => {
-    const [kept, closed] = [await house.newCourt(), await house.newCourt()];
-    const [stays, goes] = [
-      await house.bookPaid(ann, kept),
-      await house.bookPaid(bob, closed),
-    ];
-    const changes = { status: "inactive", reason: "The floor is renewed." };
-    const close = (id: string, affected: string) =>
-      rest.ok(
-        200,
-        rest.as(house.manager).patch(`/resources/${id}`, { ...changes, affected }),
-      );
-    expect((await close(kept.id, "keep")).body.status).toBe("inactive");
-    await close(closed.id, "cancel");
-    await house.until(
-      `/bookings/${goes.booking.id}`,
-      ({ refundedAmount }) => refundedAmount === 1_200,
-      "to be paid back",
-    );
-    expect((await rest.as(ann).get(`/bookings/${stays.booking.id}`)).body.status).toBe(
-      "confirmed",
-    );
-  });
-
-  it("in the end the books balance, and the provider says the same", async () => {
-    await expectBooksToBalance(world, rest, house.admin);
-    const { lines } = (
-      await rest
-        .as(house.admin)
-        .get(`/ops/billing/trial-balance?buildingId=${house.buildingId}`)
+    const { items } = (
+      await rest.as(house.admin).get("/ops/events?eventType=payment.succeeded&limit=100")
     ).body;
-    const of = (account: string) =>
-      lines.find((line: Body) => line.account === account)?.balance ?? 0;
-    const there = till.sandbox.book.all.reduce(
-      (sum, { status, amount, fee, refunds, dispute }) => {
-        const sent = refunds.reduce(
-          (so, one) => so + (one.status === "succeeded" ? one.amount : 0),
-          0,
-        );
-        const taken = dispute && dispute.status !== "won" ? dispute.amount : 0;
-        return status === "succeeded" ? sum + amount - fee - sent - taken : sum;
-      },
-      0,
-    );
-    expect([
-      of("provider_clearing:sandbox"),
-      of("refunds_pending"),
-      of("dispute_reserve"),
-    ]).toEqual([there, 0, 0]);
-    // What an operator has paid back from there.
-    expect(of(`bank:${house.buildingId}`)).toBe(-1_200);
+    const payment = await till.paymentOf(ann, booking.id);
+    expect(
+      items.filter(({ aggregateId }: Body) => aggregateId === payment.id).length,
+    ).toBeLessThan(2);
+  }
+});
+
+it("a webhook without a signature, with another's, too old or changed by a space is refused and counted", async () => {
+  const body = eventOf("pay_1");
+  const now = new Date();
+  const old = new Date(now.getTime() - 301_000);
+  const cases = [
+    [body, undefined],
+    [body, signatureOf(body, "another secret", now)],
+    [body, signatureOf(body, SECRET, old)],
+    [`${body} `, signatureOf(body, SECRET, now)],
+  ] as const;
+  for (const [sent, signature] of cases)
+    expect(await webhook(sent, signature)).toMatchObject({
+      status: 400,
+      body: { code: "WEBHOOK_REFUSED" },
+    });
+  // A signed webhook about an unknown payment is stored and ignored.
+  expect(await webhook(body, signatureOf(body, SECRET, now))).toMatchObject({
+    status: 200,
   });
+  const state = await house.until(
+    "/ops/billing/state",
+    ({ webhooks }) => webhooks.some(({ status }: Body) => status === "ignored"),
+    "to show the ignored one",
+  );
+  const refused = state.webhooks.filter(({ status }: Body) =>
+    status.startsWith("refused"),
+  );
+  expect(
+    Object.fromEntries(refused.map(({ status, count }: Body) => [status, count])),
+  ).toEqual({
+    "refused: unsigned": 1,
+    "refused: forged": 2,
+    "refused: old": 1,
+  });
+});
+
+it("a provider that is down, or fails after the work is done, loses nothing and does nothing twice", async () => {
+  const { paymentId } = await paid();
+  const next = await till.paymentOf(ann, (await book()).id);
+  till.sandbox.trouble = { status: 503 };
+  const away = await rest.as(ann).post(`/payments/${next.id}/confirm`);
+  expect([away.status, away.headers.get("retry-after")]).toEqual([503, "5"]);
+  till.sandbox.trouble = { status: 500, afterwards: true };
+  await rest.ok(201, refund(paymentId, { amount: 300, reason: "error" }));
+  expect((await rest.as(ann).post(`/payments/${next.id}/confirm`)).status).toBe(503);
+  await waitFor(() => atProvider(paymentId)?.refunds.length, {
+    message: "the refund at the provider",
+  });
+  till.sandbox.trouble = {};
+  await refundBecomes(paymentId, "succeeded");
+  expect(atProvider(paymentId)?.refunds).toHaveLength(1);
+  await till.pay(await till.confirm(ann, next.id), CARD.breaks);
+  await house.becomes(`/payments/${next.id}`, "succeeded");
+  expect(
+    till.sandbox.book.all.filter(({ reference }) => reference === next.id),
+  ).toHaveLength(1);
+});
+
+it("a dispute takes the money back until it is decided; a lost one is a refund, and managers are told", async () => {
+  const cases = await Promise.all(
+    (["won", "lost"] as const).map(async (end) => ({
+      end,
+      booking: await book(),
+    })),
+  );
+  for (const { end, booking } of cases) {
+    const id = await till.payFor(ann, booking.id, CARD.disputed);
+    await disputeBecomes(`/payments/${id}`, "opened");
+    expect((await refund(id, { reason: "goodwill" })).body.code).toBe("PAYMENT_DISPUTED");
+    await disputeBecomes(`/bookings/${booking.id}`, "opened");
+    const there = atProvider(id);
+    if (there) till.sandbox.book.decide(there, end);
+    const decided = await disputeBecomes(`/payments/${id}`, end);
+    expect(decided.refundedAmount).toBe(end === "lost" ? 1_200 : 0);
+  }
+  const { items } = (await rest.as(house.manager).get("/notifications?limit=100")).body;
+  expect(items.map(({ title }: Body) => title)).toContain(
+    "A resident disputes a payment of €12.00",
+  );
+});
+
+it("a booking that is cancelled while its payment is disputed is paid back once the dispute is won", async () => {
+  const booking = await book();
+  const id = await till.payFor(ann, booking.id, CARD.disputed);
+  await house.becomes(`/bookings/${booking.id}`, "confirmed");
+  await disputeBecomes(`/payments/${id}`, "opened");
+  await rest.ok(200, rest.as(ann).post(`/bookings/${booking.id}/cancel`));
+  const known = payments(world.client.db(`${world.env.DB_PREFIX}_billing`));
+  await waitFor(async () => (await known.findOne({ _id: id }))?.promised, {
+    message: "billing to know that a refund is promised",
+  });
+  const there = atProvider(id);
+  if (there) till.sandbox.book.decide(there, "won");
+  await refundBecomes(id, "succeeded");
+  expect((await refundsOf(id))[0]).toMatchObject({
+    amount: 1_200,
+    reason: "cancellation",
+  });
+});
+
+it("a payment is hidden from other residents; only its payer confirms it, and can't choose the amount", async () => {
+  const { paymentId } = await paid();
+  for (const path of [`/payments/${paymentId}`, `/payments/${paymentId}/refunds`])
+    expect(await rest.as(bob).get(path)).toMatchObject({
+      status: 404,
+      body: { code: "NOT_FOUND" },
+    });
+  expect((await rest.as(bob).post(`/payments/${paymentId}/confirm`)).status).toBe(404);
+  const open = await till.paymentOf(ann, (await book()).id);
+  expect(
+    (await rest.as(ann).post(`/payments/${open.id}/confirm`, { amount: 1 })).status,
+  ).toBe(422);
+  expect(
+    (await rest.as(house.manager).post(`/payments/${open.id}/confirm`)).body.code,
+  ).toBe("NOT_THE_PAYER");
+  expect((await fetch(`${till.sandbox.url}/pay/guessed`)).status).toBe(404);
+});
+
+it("a resource that closes pays back what was booked, or keeps it", async () => {
+  const [kept, closed] = [await house.newCourt(), await house.newCourt()];
+  const [stays, goes] = [
+    await house.bookPaid(ann, kept),
+    await house.bookPaid(bob, closed),
+  ];
+  const changes = { status: "inactive", reason: "The floor is renewed." };
+  const close = (id: string, affected: string) =>
+    rest.ok(
+      200,
+      rest.as(house.manager).patch(`/resources/${id}`, { ...changes, affected }),
+    );
+  expect((await close(kept.id, "keep")).body.status).toBe("inactive");
+  await close(closed.id, "cancel");
+  await house.until(
+    `/bookings/${goes.booking.id}`,
+    ({ refundedAmount }) => refundedAmount === 1_200,
+    "to be paid back",
+  );
+  expect((await rest.as(ann).get(`/bookings/${stays.booking.id}`)).body.status).toBe(
+    "confirmed",
+  );
+});
+
+it("in the end the books balance, and the provider says the same", async () => {
+  await expectBooksToBalance(world, rest, house.admin);
+  const { lines } = (
+    await rest
+      .as(house.admin)
+      .get(`/ops/billing/trial-balance?buildingId=${house.buildingId}`)
+  ).body;
+  const of = (account: string) =>
+    lines.find((line: Body) => line.account === account)?.balance ?? 0;
+  expect([
+    of("provider_clearing:sandbox"),
+    of("refunds_pending"),
+    of("dispute_reserve"),
+  ]).toEqual([heldByProvider(), 0, 0]);
+  // An operator has paid one refund from the bank account, in an earlier test.
+  expect(of(`bank:${house.buildingId}`)).toBe(-1_200);
 });

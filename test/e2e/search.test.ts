@@ -1,126 +1,32 @@
 /** Search by REST: what is found, by whom, in which order, in pages; and the rebuild of the index beside the live one. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
+
+import { describe, expect, it } from "@jest/globals";
 import { newId } from "../../mixins/kit/ids.ts";
 import { WORD_RULES } from "../../mixins/kit/words.ts";
 import type { Doc } from "../../mixins/mongo/session-collection.ts";
 import { JOBS, type JobDoc } from "../../mixins/outbox/job-row.ts";
-import { testClock } from "../../proof/world/clock.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import type { Body, Person } from "../../proof/world/product.ts";
 import { documentsOf, indexes, readIndex } from "../../services/search/generation.ts";
 import searchService from "../../services/search/search.service.ts";
+import { soon } from "../support/fixtures/product.ts";
+import { setUpSearch } from "../support/fixtures/search.ts";
 
-// biome-ignore lint/suspicious/noExplicitAny: what the API said
-type Hit = any;
+const {
+  clock,
+  world,
+  broker,
+  rest,
+  admin,
+  home,
+  away,
+  people,
+  ids,
+  post,
+  search,
+  titles,
+} = await setUpSearch();
 
 describe("search", () => {
-  let world: World;
-  let broker: ServiceBroker;
-  let rest: Rest;
-  let admin: Person;
-  let home: Awaited<ReturnType<Rest["newBuilding"]>>;
-  let away: typeof home;
-  const clock = testClock();
-  const people: Record<string, Person> = {};
-  const ids: Record<string, string> = {};
-
-  const post = async (name: string, by: Person, about: object) => {
-    const sent = { buildingId: home.buildingId, title: name, ...about };
-    ids[name] = (await rest.ok(201, rest.as(by).post("/posts", sent))).body.id;
-  };
-  const search = async (who: Person, query: string): Promise<Hit> =>
-    (await rest.ok(200, rest.as(who).get(`/search?${query}`))).body;
-  const titles = async (who: Person, query: string): Promise<string[]> =>
-    (await search(who, query)).items.map(({ title }: Hit) => title).sort();
-  const soon = <T>(condition: () => Promise<T>, message: string) =>
-    waitFor(condition, { message });
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ broker, rest } = await startProduct(world, {
-      clock,
-    }));
-    admin = await rest.admin();
-    [home, away] = [
-      await rest.newBuilding(admin, "Lime"),
-      await rest.newBuilding(admin, "Oak"),
-    ];
-    for (const name of ["ann", "bob", "stranger", "waiting", "staff"])
-      people[name] = await rest.newPerson(admin, name);
-    const { ann, bob, stranger, waiting, staff } = people as Record<string, Person>;
-    const second = await rest.ok(
-      201,
-      rest.as(home.manager).post(`/buildings/${home.buildingId}/units`, { name: "B2" }),
-    );
-    await rest.moveIn(ann as Person, home.manager, home.unitId);
-    await rest.moveIn(bob as Person, home.manager, second.body.id);
-    await rest.moveIn(stranger as Person, away.manager, away.unitId);
-    await rest.ok(
-      201,
-      rest
-        .as(waiting as Person)
-        .post("/residencies", { unitId: home.unitId, relation: "family" }),
-    );
-    const role = { role: "staff", buildingId: home.buildingId };
-    await rest.ok(200, rest.as(admin).post(`/users/${staff?.id}/roles`, role));
-    people.staff = await rest.login(staff?.email as string, staff?.password as string);
-
-    await soon(
-      async () => (await rest.as(ann as Person).get("/posts")).status === 200,
-      "the membership in community",
-    );
-    const member = () =>
-      rest.as(ann as Person).post("/posts", {
-        title: "Lantern party",
-        body: "Bring your lanterns to the courtyard.",
-      });
-    ids["Lantern party"] = await soon(async () => {
-      const { status, body } = await member();
-      return status === 201 && body.id;
-    }, "a member of the building");
-    await post("For everybody", home.manager, {
-      kind: "announcement",
-      public: true,
-      body: "The lantern festival is public.",
-    });
-    await post("For unit A1", home.manager, {
-      kind: "announcement",
-      audience: { type: "unit", unitIds: [home.unitId] },
-      body: "Your lantern is broken.",
-    });
-    await post("For staff", home.manager, {
-      kind: "announcement",
-      audience: { type: "role", roles: ["staff"] },
-      body: "Count the lanterns in the cellar.",
-    });
-    await post("Elsewhere", away.manager, {
-      buildingId: away.buildingId,
-      kind: "announcement",
-      body: "A lantern in another building.",
-    });
-    const ticket = {
-      unitId: home.unitId,
-      category: "electrical",
-      title: "Dark stairs",
-      description: "The lantern at the stairs is out.",
-    };
-    ids["Dark stairs"] = (
-      await rest.ok(201, rest.as(ann as Person).post("/tickets", ticket))
-    ).body.id;
-    await soon(
-      async () => (await titles(admin, "q=lantern")).length === 6,
-      "all six documents",
-    );
-  });
-  afterAll(() => world.dispose());
-
   it.each([
     ["ann", ["Dark stairs", "For everybody", "For unit A1", "Lantern party"]],
     ["bob", ["For everybody", "Lantern party"]],
@@ -176,16 +82,16 @@ describe("search", () => {
 
   it("comes in pages that leave nothing out and show nothing twice, while more arrives", async () => {
     const whole = (await search(home.manager, "q=lantern")).items.map(
-      ({ id }: Hit) => id,
+      ({ id }: Body) => id,
     );
     const seen: string[] = [];
     let cursor: string | null = "";
     while (cursor !== null) {
-      const page: Hit = await search(
+      const page: Body = await search(
         home.manager,
         `q=lantern&limit=2${cursor && `&cursor=${cursor}`}`,
       );
-      seen.push(...page.items.map(({ id }: Hit) => id));
+      seen.push(...page.items.map(({ id }: Body) => id));
       cursor = page.nextCursor;
       if (seen.length === 2) {
         await post("Lantern lantern", home.manager, { body: "A newer lantern." });
@@ -277,7 +183,7 @@ describe("search", () => {
   it("is rebuilt from the event log while it is used: nothing is missing before, during or after, also what the log has lost", async () => {
     const db = broker.backbone.database("search");
     const all = async () =>
-      (await search(admin, "q=lantern&limit=100")).items.map(({ id }: Hit) => id).sort();
+      (await search(admin, "q=lantern&limit=100")).items.map(({ id }: Body) => id).sort();
     const before = await all();
     // The log has lost one, and the live index another.
     const events = broker.backbone.database("analytics").collection("events");
@@ -334,7 +240,7 @@ describe("search", () => {
     const jobs = db.collection<JobDoc>(JOBS);
     const now = async () => (await rest.as(admin).get("/ops/search/rebuild")).body;
     const start = () => rest.ok(202, rest.as(admin).post("/ops/search/rebuild"));
-    /** The page has failed once; all its tries but the last are over. */
+    /** Starts a rebuild, lets the page fail once, and skips to its last try. */
     const endsAfter = async (tries: Partial<JobDoc>, reason: RegExp) => {
       await start();
       const failing = { kind: "rebuild", lastError: { $ne: null } };
@@ -369,7 +275,7 @@ describe("search", () => {
   it("an index by older rules of words is rebuilt by itself at the next start, and keeps answering", async () => {
     const db = broker.backbone.database("search");
     const { live } = await readIndex(db);
-    // As a version of before has left it.
+    // The index is made to look as an earlier release left it.
     await indexes(db).updateMany({}, { $unset: { rules: 1 } });
     await documentsOf(db, live).updateMany({}, { $pull: { words: "wifi" } });
     expect(await titles(home.manager, "q=wifi")).toEqual([]);

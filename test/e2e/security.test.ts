@@ -1,42 +1,9 @@
-/** The open defaults of moleculer-web 0.11 (reliability.md, Security), each closed, over real HTTP. */
-import { request } from "node:http";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { createWorld, urlOf, type World } from "../../proof/world/cluster.ts";
-import { gatewayContracts, gatewayServices } from "../support/gateway-domain.ts";
+/** Each unsafe default of moleculer-web 0.11 is closed, and bad input is refused, over real HTTP. */
 
-let world: World;
-let base = "";
+import { describe, expect, it } from "@jest/globals";
+import { AS_USER, JSON_TYPE, setUpSecurity } from "../support/fixtures/security.ts";
 
-beforeAll(async () => {
-  world = await createWorld();
-  base = urlOf(
-    await world.startBroker({ contracts: gatewayContracts, services: gatewayServices() }),
-  );
-});
-afterAll(() => world.dispose());
-
-const JSON_TYPE = { "content-type": "application/json" };
-const AS_USER = { authorization: "Bearer user" };
-interface Answer {
-  status: number;
-  headers: Headers;
-  // biome-ignore lint/suspicious/noExplicitAny: whatever the server said
-  body: any;
-  text: string;
-}
-
-async function call(
-  method: string,
-  path: string,
-  init: { headers?: Record<string, string>; body?: string } = {},
-): Promise<Answer> {
-  const response = await fetch(base + path, { method, ...init });
-  const text = await response.text();
-  const body = text.startsWith("{") ? JSON.parse(text) : undefined;
-  return { status: response.status, headers: response.headers, body, text };
-}
-const post = (path: string, body: string, headers: Record<string, string> = AS_USER) =>
-  call("POST", path, { headers: { ...JSON_TYPE, ...headers }, body });
+const { world, call, post, rawPost } = await setUpSecurity();
 
 describe("the open defaults of moleculer-web", () => {
   it("1: an operator in the query (?email[$ne]=x) never reaches an action", async () => {
@@ -282,22 +249,3 @@ describe("bad input", () => {
     expect(answer.headers.get("allow")).toBe("DELETE, GET, HEAD, PATCH");
   });
 });
-
-/** A POST by node:http, for headers that fetch keeps to itself. @returns the status */
-function rawPost(
-  path: string,
-  headers: Record<string, string>,
-  body: string,
-): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const req = request(base + path, { method: "POST", headers }, (res) => {
-      res.resume();
-      resolve(res.statusCode ?? 0);
-    });
-    // The server may have answered and closed before all is sent.
-    req.on("error", (error: NodeJS.ErrnoException) =>
-      error.code === "EPIPE" || error.code === "ECONNRESET" ? undefined : reject(error),
-    );
-    req.end(body);
-  });
-}

@@ -1,414 +1,292 @@
-/** Rules that were wrong once, each with the right value, by REST only. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+/** Regression tests for business rules that were once wrong, by REST only. */
+
+import { describe, expect, it } from "@jest/globals";
+import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { setUpRules } from "../support/fixtures/wrong-rules.ts";
 
-describe("rules", () => {
-  let world: World;
-  let rest: Rest;
-  let admin: Person;
-  let manager: Person;
-  let buildingId: string;
-  let unitId: string;
+const {
+  rest,
+  admin,
+  buildingId,
+  unitId,
+  manager,
+  newUnit,
+  templatesFor,
+  toldOf,
+  hire,
+  assigned,
+  assigneeOf,
+  register,
+  mailsTo,
+} = await setUpRules();
 
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ rest } = await startProduct(world));
-    admin = await rest.admin();
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Rules"));
-  });
-  afterAll(() => world.dispose());
-
-  const newUnit = async (name: string): Promise<string> =>
-    (
-      await rest.ok(
-        201,
-        rest.as(manager).post(`/buildings/${buildingId}/units`, { name, floor: 1 }),
-      )
-    ).body.id;
-  const newCode = async (unit: string): Promise<string> =>
-    (await rest.ok(201, rest.as(manager).post(`/units/${unit}/codes`, { maxUses: 10 })))
-      .body.code;
-  const claim = async (person: Person, unit: string, code: string): Promise<Body> =>
-    (
-      await rest.ok(
-        201,
-        rest.as(person).post("/residencies", { unitId: unit, relation: "tenant", code }),
-      )
-    ).body;
-  const templatesFor = async (person: Person): Promise<string[]> =>
-    (await rest.as(person).get("/notifications?limit=100")).body.items.map(
-      (one: Body) => one.template,
-    );
-  const toldOf = (person: Person, template: string) =>
-    waitFor(async () => (await templatesFor(person)).includes(template), {
-      message: `${template} for ${person.email}`,
-    });
-
-  describe("who a manager has sent away", () => {
-    it.each(["end", "revoke", "reject"] as const)(
-      "(%s) is not let in again by the old code, only by a new one",
-      async (verb) => {
-        const person = await rest.newPerson(admin, `Sent-${verb}`);
-        const unit = await newUnit(`sent ${verb}`);
-        const code = await newCode(unit);
-        // A claim without a code waits for the manager, who may reject it.
-        const first =
-          verb === "reject"
-            ? (
-                await rest.ok(
-                  201,
-                  rest
-                    .as(person)
-                    .post("/residencies", { unitId: unit, relation: "tenant" }),
-                )
-              ).body
-            : await claim(person, unit, code);
-        await rest.ok(
-          200,
-          rest
-            .as(manager)
-            .post(
-              `/residencies/${first.id}/${verb}`,
-              verb === "end" ? {} : { reason: "no" },
-            ),
-        );
-        const again = await claim(person, unit, code);
-        expect([again.status, again.method]).toEqual(["pending", null]);
-        const fresh = await claim(person, unit, await newCode(unit));
-        expect([fresh.id, fresh.status, fresh.method]).toEqual([
-          again.id,
-          "verified",
-          "code",
-        ]);
-      },
-    );
-
-    it("who has moved out by themselves comes back by the code that they have", async () => {
-      const person = await rest.newPerson(admin, "Returning");
-      const unit = await newUnit("returning");
-      const code = await newCode(unit);
-      const { id } = await claim(person, unit, code);
-      await rest.ok(200, rest.as(person).post(`/residencies/${id}/end`));
-      expect((await claim(person, unit, code)).status).toBe("verified");
-    });
-  });
-
-  describe("the manager that a building names", () => {
-    it("has the role for it at once, and loses it when another one is named", async () => {
-      const [first, second] = [
-        await rest.newPerson(admin, "First"),
-        await rest.newPerson(admin, "Second"),
-      ];
-      const made = {
-        name: "Named",
-        address: "1 Lime Street",
-        timeZone: "Europe/Berlin",
-        managerId: first.id,
-      };
-      const { id } = (await rest.ok(201, rest.as(admin).post("/buildings", made))).body;
-      const manages = async (person: Person): Promise<boolean> =>
-        (await rest.as(person).get(`/tickets?buildingId=${id}`)).status === 200;
-      await waitFor(() => manages(first), { message: "the first one's role" });
-      expect(
-        await rest.as(first).patch(`/buildings/${id}`, { managerId: second.id }),
-      ).toMatchObject({ status: 403 });
-      await rest.ok(
-        200,
-        rest.as(admin).patch(`/buildings/${id}`, { managerId: second.id }),
-      );
-      await waitFor(() => manages(second), { message: "the second one's role" });
-      await toldOf(second, "building_assigned");
-      // Their session has ended with the role.
-      expect((await rest.as(first).get("/users/me")).status).toBe(401);
-      expect(await manages(await rest.login(first.email, first.password))).toBe(false);
-    });
-
-    it("can't lose the role while the building names them, and has to be somebody", async () => {
-      const role = `/users/${manager.id}/roles/manager?buildingId=${buildingId}`;
-      expect(await rest.as(admin).delete(role)).toMatchObject({
-        status: 409,
-        body: { code: "IS_BUILDING_MANAGER" },
-      });
-      const nobody = { managerId: "0197c8a0-0000-7000-8000-000000000000" };
-      expect(
-        await rest.as(admin).patch(`/buildings/${buildingId}`, nobody),
-      ).toMatchObject({
-        status: 422,
-        body: { code: "MANAGER_UNKNOWN" },
-      });
-    });
-  });
-
-  describe("a ticket's assignee", () => {
-    const newStaff = async (name: string): Promise<Person> => {
-      const person = await rest.newPerson(admin, name);
-      await rest.ok(
-        200,
-        rest.as(admin).post(`/users/${person.id}/roles`, { role: "staff", buildingId }),
-      );
-      return rest.login(person.email, person.password);
-    };
-    const assigned = async (staff: Person): Promise<string> => {
-      const body = {
-        unitId,
-        category: "plumbing",
-        title: "A tap",
-        description: "It drips.",
-      };
-      const { id } = (await rest.ok(201, rest.as(manager).post("/tickets", body))).body;
-      await rest.ok(
-        200,
-        rest.as(manager).post(`/tickets/${id}/assign`, { assigneeId: staff.id }),
-      );
-      return id;
-    };
-    const assigneeOf = async (id: string) =>
-      (await rest.as(manager).get(`/tickets/${id}`)).body.assigneeId;
-
-    it("is nobody once their role has ended, and the manager is told", async () => {
-      const staff = await newStaff("Gone");
-      const id = await assigned(staff);
-      await rest.ok(
-        204,
-        rest.as(admin).delete(`/users/${staff.id}/roles/staff?buildingId=${buildingId}`),
-      );
-      await waitFor(async () => (await assigneeOf(id)) === null, { message: "nobody" });
-      await toldOf(manager, "ticket_unassigned");
-    });
-
-    it("is nobody once their account is deleted, and can be nobody by choice", async () => {
-      const [deleted, taken] = [await newStaff("Deleted"), await newStaff("Taken")];
-      const ids = [await assigned(deleted), await assigned(taken)];
-      await rest.ok(204, rest.as(deleted).delete("/users/me"));
-      await waitFor(async () => (await assigneeOf(ids[0] as string)) === null, {
-        message: "nobody",
-      });
-      const { body } = await rest.ok(
-        200,
-        rest.as(manager).post(`/tickets/${ids[1]}/assign`, { assigneeId: null }),
-      );
-      expect(body.assigneeId).toBeNull();
-    });
-  });
-
-  it("what is new about a ticket that nobody works on reaches the manager; its place is corrected by staff", async () => {
-    const person = await rest.newPerson(admin, "Unheard");
-    await rest.ok(200, rest.as(person).patch("/users/me", { phone: "+4930901821" }));
-    await rest.moveIn(person, manager, unitId);
-    const about = { category: "plumbing", title: "Damp", description: "A spot." };
-    const { id } = (
-      await rest.ok(201, rest.as(person).post("/tickets", { unitId, ...about }))
-    ).body;
-    await toldOf(manager, "ticket_reported");
-    const comment = { body: "Now it comes through the ceiling." };
-    await rest.ok(201, rest.as(person).post(`/tickets/${id}/comments`, comment));
-    await toldOf(manager, "ticket_commented");
-    const stairs = await rest.ok(
-      201,
-      rest
-        .as(manager)
-        .post(`/buildings/${buildingId}/common-areas`, { name: "Stairwell" }),
-    );
-    const seen = async (by: Person) =>
-      (await rest.as(by).get(`/tickets/${id}`)).body.reporterContact;
-    expect(await seen(manager)).toEqual({ email: person.email, phone: "+4930901821" });
-    expect(await seen(person)).toBeUndefined();
-    expect((await rest.as(person).get("/users/me")).body.timeZone).toBe("Europe/Berlin");
-    const place = { unitId: stairs.body.id };
-    expect((await rest.as(person).patch(`/tickets/${id}`, place)).status).toBe(403);
-    const moved = await rest.ok(200, rest.as(manager).patch(`/tickets/${id}`, place));
-    expect(moved.body).toMatchObject({ ...place, unitName: "Stairwell" });
-    const elsewhere = await rest.newBuilding(admin, "Elsewhere");
-    const strange = { unitId: elsewhere.unitId };
-    expect((await rest.as(manager).patch(`/tickets/${id}`, strange)).status).toBe(404);
-  });
-
-  it("who moves within the house keeps conversations, phone number and bookings, and hears that they stay", async () => {
-    const [mover, friend] = [
-      await rest.newPerson(admin, "Mover"),
-      await rest.newPerson(admin, "Friend"),
+describe("the manager that a building names", () => {
+  it("has the role for it at once, and loses it when another one is named", async () => {
+    const [first, second] = [
+      await rest.newPerson(admin, "First"),
+      await rest.newPerson(admin, "Second"),
     ];
-    const [from, to] = [await newUnit("move from"), await newUnit("move to")];
-    const entry = { email: mover.email, name: "Mover", phone: "+4930901820" };
-    await rest.ok(201, rest.as(manager).post(`/units/${from}/contacts`, entry));
-    const { id } = (
-      await rest.ok(201, rest.as(mover).post("/residencies", { unitId: from }))
-    ).body;
-    await rest.moveIn(friend, manager, unitId);
-    const participants = { buildingId, participantIds: [friend.id] };
-    const talk = await waitFor(
-      async () => {
-        const { status, body } = await rest
-          .as(mover)
-          .post("/conversations", participants);
-        return status === 201 && body;
-      },
-      { message: "a conversation" },
+    const made = {
+      name: "Named",
+      address: "1 Lime Street",
+      timeZone: "Europe/Berlin",
+      managerId: first.id,
+    };
+    const { id } = (await rest.ok(201, rest.as(admin).post("/buildings", made))).body;
+    const manages = async (person: Person): Promise<boolean> =>
+      (await rest.as(person).get(`/tickets?buildingId=${id}`)).status === 200;
+    await waitFor(() => manages(first), { message: "the first one's role" });
+    expect(
+      await rest.as(first).patch(`/buildings/${id}`, { managerId: second.id }),
+    ).toMatchObject({ status: 403 });
+    await rest.ok(
+      200,
+      rest.as(admin).patch(`/buildings/${id}`, { managerId: second.id }),
     );
-    await rest.ok(200, rest.as(manager).post(`/residencies/${id}/move`, { unitId: to }));
-    const ended = await waitFor(
-      async () =>
-        (await rest.as(mover).get("/notifications?limit=100")).body.items.find(
-          (one: Body) => one.template === "resident_unverified",
-        ),
-      { message: "the news of the move" },
+    await waitFor(() => manages(second), { message: "the second one's role" });
+    await toldOf(second, "building_assigned");
+    // Their session has ended with the role.
+    expect((await rest.as(first).get("/users/me")).status).toBe(401);
+    expect(await manages(await rest.login(first.email, first.password))).toBe(false);
+  });
+
+  it("can't lose the role while the building names them, and must have an account", async () => {
+    const role = `/users/${manager.id}/roles/manager?buildingId=${buildingId}`;
+    expect(await rest.as(admin).delete(role)).toMatchObject({
+      status: 409,
+      body: { code: "IS_BUILDING_MANAGER" },
+    });
+    const nobody = { managerId: "0197c8a0-0000-7000-8000-000000000000" };
+    expect(await rest.as(admin).patch(`/buildings/${buildingId}`, nobody)).toMatchObject({
+      status: 422,
+      body: { code: "MANAGER_UNKNOWN" },
+    });
+  });
+});
+
+describe("a ticket's assignee", () => {
+  it("is nobody once their role has ended, and the manager is told", async () => {
+    const staff = await hire("Gone");
+    const id = await assigned(staff);
+    await rest.ok(
+      204,
+      rest.as(admin).delete(`/users/${staff.id}/roles/staff?buildingId=${buildingId}`),
     );
-    expect(`${ended.title} ${ended.body}`).toMatch(/move from.*still live/s);
+    await waitFor(async () => (await assigneeOf(id)) === null, { message: "nobody" });
+    await toldOf(manager, "ticket_unassigned");
+  });
+
+  it("is nobody once their account is deleted, and can be nobody by choice", async () => {
+    const [deleted, taken] = [await hire("Deleted"), await hire("Taken")];
+    const ids = [await assigned(deleted), await assigned(taken)];
+    await rest.ok(204, rest.as(deleted).delete("/users/me"));
+    await waitFor(async () => (await assigneeOf(ids[0] as string)) === null, {
+      message: "nobody",
+    });
+    const { body } = await rest.ok(
+      200,
+      rest.as(manager).post(`/tickets/${ids[1]}/assign`, { assigneeId: null }),
+    );
+    expect(body.assigneeId).toBeNull();
+  });
+});
+
+it("the manager hears of an unassigned ticket and its comments; only staff correct its place", async () => {
+  const person = await rest.newPerson(admin, "Unheard");
+  await rest.ok(200, rest.as(person).patch("/users/me", { phone: "+4930901821" }));
+  await rest.moveIn(person, manager, unitId);
+  const about = { category: "plumbing", title: "Damp", description: "A spot." };
+  const { id } = (
+    await rest.ok(201, rest.as(person).post("/tickets", { unitId, ...about }))
+  ).body;
+  await toldOf(manager, "ticket_reported");
+  const comment = { body: "Now it comes through the ceiling." };
+  await rest.ok(201, rest.as(person).post(`/tickets/${id}/comments`, comment));
+  await toldOf(manager, "ticket_commented");
+  const stairs = await rest.ok(
+    201,
+    rest.as(manager).post(`/buildings/${buildingId}/common-areas`, { name: "Stairwell" }),
+  );
+  const seen = async (by: Person) =>
+    (await rest.as(by).get(`/tickets/${id}`)).body.reporterContact;
+  expect(await seen(manager)).toEqual({ email: person.email, phone: "+4930901821" });
+  expect(await seen(person)).toBeUndefined();
+  expect((await rest.as(person).get("/users/me")).body.timeZone).toBe("Europe/Berlin");
+  const place = { unitId: stairs.body.id };
+  expect((await rest.as(person).patch(`/tickets/${id}`, place)).status).toBe(403);
+  const moved = await rest.ok(200, rest.as(manager).patch(`/tickets/${id}`, place));
+  expect(moved.body).toMatchObject({ ...place, unitName: "Stairwell" });
+  const elsewhere = await rest.newBuilding(admin, "Elsewhere");
+  const strange = { unitId: elsewhere.unitId };
+  expect((await rest.as(manager).patch(`/tickets/${id}`, strange)).status).toBe(404);
+});
+
+it("a resident who moves within the house keeps conversations and phone number, and is told of the move", async () => {
+  const [mover, friend] = [
+    await rest.newPerson(admin, "Mover"),
+    await rest.newPerson(admin, "Friend"),
+  ];
+  const [from, to] = [await newUnit("move from"), await newUnit("move to")];
+  const entry = { email: mover.email, name: "Mover", phone: "+4930901820" };
+  await rest.ok(201, rest.as(manager).post(`/units/${from}/contacts`, entry));
+  const { id } = (
+    await rest.ok(201, rest.as(mover).post("/residencies", { unitId: from }))
+  ).body;
+  await rest.moveIn(friend, manager, unitId);
+  const participants = { buildingId, participantIds: [friend.id] };
+  const talk = await waitFor(
+    async () => {
+      const { status, body } = await rest.as(mover).post("/conversations", participants);
+      return status === 201 && body;
+    },
+    { message: "a conversation" },
+  );
+  await rest.ok(200, rest.as(manager).post(`/residencies/${id}/move`, { unitId: to }));
+  const ended = await waitFor(
+    async () =>
+      (await rest.as(mover).get("/notifications?limit=100")).body.items.find(
+        (one: Body) => one.template === "resident_unverified",
+      ),
+    { message: "the news of the move" },
+  );
+  expect(`${ended.title} ${ended.body}`).toMatch(/move from.*still live/s);
+  const { items } = (
+    await rest.as(manager).get(`/buildings/${buildingId}/contacts?unitId=${to}`)
+  ).body;
+  expect(items).toMatchObject([{ phone: "+4930901820", claimed: true }]);
+  const kept = await rest.as(friend).get(`/conversations/${talk.id}`);
+  expect(JSON.stringify(kept.body.participants)).toContain(mover.id);
+  await rest.ok(
+    201,
+    rest.as(mover).post(`/conversations/${talk.id}/messages`, { body: "Moved!" }),
+  );
+});
+
+it("an emergency reaches who waits for the manager's decision, and who is only on the list, by e-mail too", async () => {
+  const waiting = await rest.newPerson(admin, "Waiting");
+  await rest.ok(
+    201,
+    rest
+      .as(waiting)
+      .post("/residencies", { unitId: await newUnit("waiting"), relation: "tenant" }),
+  );
+  const listed = "listed@example.com";
+  await rest.ok(
+    200,
+    rest.as(manager).post(`/buildings/${buildingId}/contacts`, {
+      contacts: [{ email: listed, unit: "A1" }],
+    }),
+  );
+  await toldOf(manager, "claim_to_decide");
+  const post = {
+    buildingId,
+    kind: "emergency",
+    title: "Gas leak",
+    body: "Leave the house.",
+  };
+  const { id } = (await rest.ok(201, rest.as(manager).post("/posts", post))).body;
+  const mailed = async (to: string): Promise<boolean> => {
     const { items } = (
-      await rest.as(manager).get(`/buildings/${buildingId}/contacts?unitId=${to}`)
+      await rest
+        .as(admin)
+        .get(`/ops/deliveries?channel=email&to=${encodeURIComponent(to)}`)
     ).body;
-    expect(items).toMatchObject([{ phone: "+4930901820", claimed: true }]);
-    const kept = await rest.as(friend).get(`/conversations/${talk.id}`);
-    expect(JSON.stringify(kept.body.participants)).toContain(mover.id);
-    await rest.ok(
-      201,
-      rest.as(mover).post(`/conversations/${talk.id}/messages`, { body: "Moved!" }),
+    return items.filter(({ subject }: Body) => /Gas leak/.test(subject)).length === 1;
+  };
+  for (const to of [waiting.email, listed])
+    await waitFor(() => mailed(to), { message: `the e-mail to ${to}` });
+  await toldOf(waiting, "emergency");
+  // A deleted post leaves no empty notification behind.
+  await rest.ok(204, rest.as(manager).delete(`/posts/${id}`));
+  await waitFor(async () => !(await templatesFor(waiting)).includes("emergency"), {
+    message: "no line of it",
+  });
+  const { items } = (await rest.as(waiting).get("/notifications?limit=100")).body;
+  expect(items.filter(({ title }: Body) => title.trim() === "")).toEqual([]);
+});
+
+it("a step that only the staff may take is not said to be final", async () => {
+  const person = await rest.newPerson(admin, "Reporter");
+  await rest.moveIn(person, manager, unitId);
+  const body = {
+    unitId,
+    category: "plumbing",
+    title: "A tap",
+    description: "It drips.",
+  };
+  const { id } = (await rest.ok(201, rest.as(person).post("/tickets", body))).body;
+  await rest.ok(
+    200,
+    rest.as(manager).post(`/tickets/${id}/transitions`, { to: "in_progress" }),
+  );
+  const step = (to: string) => rest.as(person).post(`/tickets/${id}/transitions`, { to });
+  expect((await step("closed")).body.detail).toMatch(
+    /only others can change it, to: .*resolved/,
+  );
+  await rest.ok(
+    200,
+    rest
+      .as(manager)
+      .post(`/tickets/${id}/transitions`, { to: "cancelled", reason: "a mistake" }),
+  );
+  expect((await step("open")).body.detail).toMatch(/this is final/);
+});
+
+describe("a registration", () => {
+  it("says the same where there is an account already; its owner is told by e-mail, and keeps it", async () => {
+    const owner = await rest.newPerson(admin, "Owner");
+    const known = await register(owner.email, "Thief");
+    const fresh = await register("nobody-yet@example.com", "Thief");
+    const shape = ({ status, body }: { status: number; body: Body }) => [
+      status,
+      Object.keys(body).sort(),
+      body.version,
+    ];
+    expect(shape(known)).toEqual(shape(fresh));
+    expect(known.body).toMatchObject({ email: owner.email, displayName: "Thief" });
+    expect(known.body.id).not.toBe(owner.id);
+    await waitFor(
+      async () =>
+        (await mailsTo(owner.email)).some(
+          ({ subject }) => subject === "You have an account already",
+        ),
+      {
+        message: "the e-mail to the owner",
+      },
     );
+    expect((await rest.login(owner.email, owner.password)).id).toBe(owner.id);
+    expect(
+      (
+        await rest.post("/auth/login", {
+          email: owner.email,
+          password: "a long password of Thief",
+        })
+      ).status,
+    ).toBe(401);
   });
 
-  it("an emergency reaches who waits for the manager's decision, and who is only on the list, by e-mail too", async () => {
-    const waiting = await rest.newPerson(admin, "Waiting");
-    await rest.ok(
-      201,
-      rest
-        .as(waiting)
-        .post("/residencies", { unitId: await newUnit("waiting"), relation: "tenant" }),
+  it("that nobody has verified belongs to who registers last, and only the latest e-mail verifies it", async () => {
+    const email = "contested@example.com";
+    await rest.ok(201, register(email, "Early"));
+    const early = await rest.mailedToken(admin, email);
+    await rest.ok(201, register(email, "Late"));
+    const late = await waitFor(
+      async () => {
+        const token = await rest.mailedToken(admin, email);
+        return token === early ? undefined : token;
+      },
+      { message: "the second e-mail" },
     );
-    const listed = "listed@example.com";
-    await rest.ok(
-      200,
-      rest.as(manager).post(`/buildings/${buildingId}/contacts`, {
-        contacts: [{ email: listed, unit: "A1" }],
-      }),
-    );
-    await toldOf(manager, "claim_to_decide");
-    const post = {
-      buildingId,
-      kind: "emergency",
-      title: "Gas leak",
-      body: "Leave the house.",
-    };
-    const { id } = (await rest.ok(201, rest.as(manager).post("/posts", post))).body;
-    const mailed = async (to: string): Promise<boolean> => {
-      const { items } = (
-        await rest
-          .as(admin)
-          .get(`/ops/deliveries?channel=email&to=${encodeURIComponent(to)}`)
-      ).body;
-      return items.filter(({ subject }: Body) => /Gas leak/.test(subject)).length === 1;
-    };
-    for (const to of [waiting.email, listed])
-      await waitFor(() => mailed(to), { message: `the e-mail to ${to}` });
-    await toldOf(waiting, "emergency");
-    // What nobody may read any more leaves no empty line behind.
-    await rest.ok(204, rest.as(manager).delete(`/posts/${id}`));
-    await waitFor(async () => !(await templatesFor(waiting)).includes("emergency"), {
-      message: "no line of it",
+    expect(await rest.post("/auth/verify-email", { token: early })).toMatchObject({
+      status: 422,
+      body: { code: "VERIFICATION_TOKEN_INVALID" },
     });
-    const { items } = (await rest.as(waiting).get("/notifications?limit=100")).body;
-    expect(items.filter(({ title }: Body) => title.trim() === "")).toEqual([]);
-  });
-
-  it("a step that only the staff may take is not said to be final", async () => {
-    const person = await rest.newPerson(admin, "Reporter");
-    await rest.moveIn(person, manager, unitId);
-    const body = {
-      unitId,
-      category: "plumbing",
-      title: "A tap",
-      description: "It drips.",
-    };
-    const { id } = (await rest.ok(201, rest.as(person).post("/tickets", body))).body;
-    await rest.ok(
-      200,
-      rest.as(manager).post(`/tickets/${id}/transitions`, { to: "in_progress" }),
-    );
-    const step = (to: string) =>
-      rest.as(person).post(`/tickets/${id}/transitions`, { to });
-    expect((await step("closed")).body.detail).toMatch(
-      /only others can change it, to: .*resolved/,
-    );
-    await rest.ok(
-      200,
-      rest
-        .as(manager)
-        .post(`/tickets/${id}/transitions`, { to: "cancelled", reason: "a mistake" }),
-    );
-    expect((await step("open")).body.detail).toMatch(/this is final/);
-  });
-
-  describe("a registration", () => {
-    const register = (
-      email: string,
-      name: string,
-      password = `a long password of ${name}`,
-    ) => rest.post("/auth/register", { email, password, displayName: name });
-    const mailsTo = async (email: string): Promise<Body[]> =>
-      (await rest.as(admin).get(`/ops/deliveries?to=${encodeURIComponent(email)}`)).body
-        .items;
-
-    it("says the same where there is an account already; its owner is told by e-mail, and keeps it", async () => {
-      const owner = await rest.newPerson(admin, "Owner");
-      const known = await register(owner.email, "Thief");
-      const fresh = await register("nobody-yet@example.com", "Thief");
-      const shape = ({ status, body }: { status: number; body: Body }) => [
-        status,
-        Object.keys(body).sort(),
-        body.version,
-      ];
-      expect(shape(known)).toEqual(shape(fresh));
-      expect(known.body).toMatchObject({ email: owner.email, displayName: "Thief" });
-      expect(known.body.id).not.toBe(owner.id);
-      await waitFor(
-        async () =>
-          (await mailsTo(owner.email)).some(
-            ({ subject }) => subject === "You have an account already",
-          ),
-        {
-          message: "the e-mail to the owner",
-        },
-      );
-      expect((await rest.login(owner.email, owner.password)).id).toBe(owner.id);
-      expect(
-        (
-          await rest.post("/auth/login", {
-            email: owner.email,
-            password: "a long password of Thief",
-          })
-        ).status,
-      ).toBe(401);
-    });
-
-    it("that nobody has verified belongs to who registers last, and only the latest e-mail verifies it", async () => {
-      const email = "contested@example.com";
-      await rest.ok(201, register(email, "Early"));
-      const early = await rest.mailedToken(admin, email);
-      await rest.ok(201, register(email, "Late"));
-      const late = await waitFor(
-        async () => {
-          const token = await rest.mailedToken(admin, email);
-          return token === early ? undefined : token;
-        },
-        { message: "the second e-mail" },
-      );
-      expect(await rest.post("/auth/verify-email", { token: early })).toMatchObject({
-        status: 422,
-        body: { code: "VERIFICATION_TOKEN_INVALID" },
-      });
-      await rest.ok(200, rest.post("/auth/verify-email", { token: late }));
-      expect(
-        (await rest.post("/auth/login", { email, password: "a long password of Early" }))
-          .status,
-      ).toBe(401);
-      await rest.login(email, "a long password of Late");
-    });
+    await rest.ok(200, rest.post("/auth/verify-email", { token: late }));
+    expect(
+      (await rest.post("/auth/login", { email, password: "a long password of Early" }))
+        .status,
+    ).toBe(401);
+    await rest.login(email, "a long password of Late");
   });
 });

@@ -1,84 +1,28 @@
-/** The provider outside of the house, against a server that speaks the documented protocol, its errors and its slowness. */
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
-import { type Db, MongoClient } from "mongodb";
-import type { AppError } from "../../../mixins/kit/errors.ts";
+/** The external provider, against a server that speaks the documented protocol, with its errors and delays. */
+
+import { describe, expect, it } from "@jest/globals";
 import { newId } from "../../../mixins/kit/ids.ts";
-import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
-import { chooseProvider } from "../../../services/ai/choose.ts";
 import { AiAnswerError, AiAwayError } from "../../../services/ai/errors.ts";
 import type { BudgetDoc } from "../../../services/ai/http/budget.ts";
-import type { Known, Passage } from "../../../services/ai/provider.ts";
+import type { Passage } from "../../../services/ai/provider.ts";
 import {
-  type Behaviour,
   ChatServer,
   completion,
   fault,
   obedient,
   type Reply,
 } from "../../support/chat-server.ts";
+import {
+  failure,
+  inTurn,
+  nobody,
+  scores,
+  setUpProvider,
+} from "../../support/fixtures/ai-provider.ts";
 
-const nobody: Known = { names: async () => [] };
-const scores = (more: object = {}) => ({
-  scores: {
-    profanity: 0,
-    threat: 0,
-    harassment: 0,
-    hate: 0,
-    sexual: 0,
-    violence: 0,
-    spam: 0,
-    ...more,
-  },
-});
+const { server, db, time, provider } = await setUpProvider();
 
-describe("the provider outside", () => {
-  let server: ChatServer;
-  let client: MongoClient;
-  let db: Db;
-  let now = new Date("2030-01-31T12:00:00Z");
-
-  beforeAll(async () => {
-    server = await ChatServer.start();
-    client = new MongoClient(testServers().mongoUrl);
-    db = client.db(`${uniquePrefix()}_ai`);
-  });
-  beforeEach(async () => {
-    server.behave = obedient;
-    server.requests.length = 0;
-    await db.collection("budget").deleteMany({});
-  });
-  afterAll(async () => {
-    await server.stop();
-    await db.dropDatabase();
-    await client.close();
-  });
-
-  const provider = (settings: Partial<Parameters<typeof chooseProvider>[0]> = {}) =>
-    chooseProvider(
-      {
-        AI_BASE_URL: server.url,
-        AI_API_KEY: "sk-test",
-        AI_MODEL: "test-model",
-        AI_TIMEOUT_MS: 2_000,
-        AI_DAILY_TOKENS: 0,
-        ...settings,
-      },
-      db,
-      () => now,
-    );
-  const failure = async (work: Promise<unknown>): Promise<AppError> =>
-    work.then(
-      () => {
-        throw new Error("It succeeded.");
-      },
-      (error: AppError) => error,
-    );
-  /** Each of them once, the last one for ever. */
-  const inTurn = (...replies: Reply[]): Behaviour => {
-    let turn = 0;
-    return () => replies[Math.min(turn++, replies.length - 1)] as Reply;
-  };
-
+describe("the external provider", () => {
   it("is asked with key, model, rules and data apart, and its results name it", async () => {
     const ai = provider();
     expect(await ai.moderate("Hello.", nobody)).toMatchObject({ flagged: false });
@@ -140,10 +84,10 @@ describe("the provider outside", () => {
       });
       expect(server.requests).toHaveLength(1);
       server.behave = obedient;
-      const then = now;
-      now = new Date(now.getTime() + waits);
+      const then = time.now;
+      time.now = new Date(time.now.getTime() + waits);
       expect(await ai.moderate("Hello.", nobody)).toMatchObject({ flagged: false });
-      now = then;
+      time.now = then;
     });
 
     it.each<[string, Reply]>([
@@ -157,17 +101,17 @@ describe("the provider outside", () => {
       expect(server.requests).toHaveLength(2);
       server.behave = () => reply;
       const waits: number[] = [];
-      const then = now;
+      const then = time.now;
       for (let n = 0; n < 4; n++) {
         const { retryMs } = (await failure(ai.moderate("Hello.", nobody))) as AiAwayError;
         waits.push(retryMs);
-        now = new Date(now.getTime() + retryMs);
+        time.now = new Date(time.now.getTime() + retryMs);
       }
-      now = then;
+      time.now = then;
       expect(waits).toEqual([1_000, 2_000, 4_000, 8_000]);
     });
 
-    it("nobody at the address", async () => {
+    it("a refused connection counts as an outage", async () => {
       const gone = await ChatServer.start();
       const url = gone.url;
       await gone.stop();
@@ -290,16 +234,16 @@ describe("the provider outside", () => {
       expect(await days()).toEqual([{ _id: "2030-01-31", tokens: 321, requests: 2 }]);
     });
 
-    it("used up, the work waits for midnight (UTC), and goes on then", async () => {
+    it("makes work wait until midnight (UTC) once it is used up", async () => {
       server.behave = () => completion(scores(), {}, 1_500);
       const ai = provider({ AI_DAILY_TOKENS: 2_000 });
       await ai.moderate("Hello.", nobody);
       const error = (await failure(ai.moderate("Hello.", nobody))) as AiAwayError;
       expect([error.code, error.retryMs]).toEqual(["AI_AWAY", 12 * 3_600_000]);
-      const then = now;
-      now = new Date("2030-02-01T00:00:01Z");
+      const then = time.now;
+      time.now = new Date("2030-02-01T00:00:01Z");
       expect(await ai.moderate("Hello.", nobody)).toMatchObject({ flagged: false });
-      now = then;
+      time.now = then;
     });
 
     it("is never overdrawn by many at once, from two nodes", async () => {

@@ -1,93 +1,28 @@
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import amqp, { type Channel, type ChannelModel } from "amqplib";
-import type { ServiceBroker } from "moleculer";
+/** How a consumer deals with duplicates, failing handlers, broken messages and outages. */
+
+import { describe, expect, it } from "@jest/globals";
 import { MAX_ROUNDS } from "../../../mixins/amqp/pausing.ts";
 import { Subscription } from "../../../mixins/amqp/subscription.ts";
-import type { ConsumingService } from "../../../mixins/domain/consumer-mixin.ts";
-import { UnavailableError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
-import {
-  consumerContract,
-  consumerService,
-  handler,
-  producer,
-} from "../../../proof/world/probe-domain.ts";
 import { bestOf, waitFor } from "../../../proof/world/waits.ts";
+import { envelope, setUpConsumer } from "../../support/fixtures/consumer.ts";
 
-interface Run {
-  n: number;
-  at: number;
-}
+const {
+  world,
+  runs,
+  iam,
+  unanswered,
+  broker,
+  connection,
+  channel,
+  db,
+  effects,
+  deadLetters,
+  consumer,
+  publish,
+} = await setUpConsumer();
 
 describe("a consumer", () => {
-  let world: World;
-  let broker: ServiceBroker;
-  let connection: ChannelModel;
-  let channel: Channel;
-  const runs: Run[] = [];
-  let away = false;
-  const unanswered = new Set<number>();
-  const contracts = [producer, consumerContract("search"), consumerContract("ai")];
-  const db = (service: string) => world.client.db(`${world.env.DB_PREFIX}_${service}`);
-  const effects = (service = "search") =>
-    db(service).collection<{ _id: string; n: number }>("effects");
-  const deadLetters = () => db("search").collection("dead_letters");
-  const consumer = () => (broker.getLocalService("search") as ConsumingService).consumer;
-
-  const envelope = (n: number, more: object = {}, payload: object = {}) => ({
-    eventId: newId(),
-    version: "v1",
-    eventType: "ticket.created",
-    timestamp: new Date().toISOString(),
-    payload: { n, ...payload },
-    ...more,
-  });
-  const publish = (body: object | Buffer) =>
-    channel.publish(
-      "app.events",
-      "ticket.created",
-      Buffer.isBuffer(body) ? body : Buffer.from(JSON.stringify(body)),
-      {
-        persistent: true,
-        correlationId: "request-1",
-      },
-    );
-
-  beforeAll(async () => {
-    world = await createWorld();
-    const search = handler(async (event, tx) => {
-      const { n, mode } = event.payload;
-      runs.push({ n, at: performance.now() });
-      if (mode === "never answered" || unanswered.has(n))
-        throw new UnavailableError("iam does not answer this");
-      if (mode === "fail") throw new TypeError("does not work");
-      if (mode === "once" && runs.filter((run) => run.n === n).length === 1)
-        throw new Error("the first time only");
-      if (away) throw new UnavailableError("iam is away");
-      await tx
-        .collection<{ _id: string; n: number }>("effects")
-        .insertOne({ _id: event.eventId, n });
-    });
-    const ai = handler(
-      async (event, tx) =>
-        void (await tx
-          .collection<{ _id: string; n: number }>("effects")
-          .insertOne({ _id: event.eventId, n: event.payload.n })),
-    );
-    broker = await world.startBroker({
-      contracts,
-      services: [consumerService("search", [search]), consumerService("ai", [ai])],
-    });
-    connection = await amqp.connect(world.env.AMQP_URL);
-    channel = await connection.createChannel();
-  });
-  afterAll(async () => {
-    await connection?.close();
-    await world.dispose();
-  });
-
   it("does one thing once when the same event is delivered 100 times at once", async () => {
     const event = envelope(1);
     for (let i = 0; i < 100; i++) publish(event);
@@ -106,7 +41,7 @@ describe("a consumer", () => {
       message: "the first time",
     });
     const fresh = Array.from({ length: 50 }, () => envelope(12));
-    // Each old one twice, and each new one twice, among one another.
+    // Old and new events are interleaved, and each is sent twice.
     for (const [index, event] of fresh.entries())
       for (const one of [event, done[index * 2], done[index * 2 + 1]] as object[])
         for (let i = 0; i < 2; i++) publish(one);
@@ -162,7 +97,7 @@ describe("a consumer", () => {
   });
 
   it("tries a failing event at 0, 0, 1, 2, 4 and 8 s, then dead-letters it; another consumer sees it once", async () => {
-    /** @returns by how much the latest attempt was later than half as long again as its wait, milliseconds */
+    /** @returns the most milliseconds by which an attempt exceeded 1.5 times its wait */
     const lateness = async (index: number): Promise<number> => {
       const n = 200 + index;
       const event = envelope(n, {}, { mode: "fail" });
@@ -247,13 +182,13 @@ describe("a consumer", () => {
   });
 
   it("pauses while a service that it asks is away, burns no attempt, and goes on by itself", async () => {
-    away = true;
+    iam.away = true;
     const events = Array.from({ length: 20 }, () => envelope(7));
     for (const event of events) publish(event);
     await waitFor(() => consumer().state === "paused", { message: "the pause" });
     const probes = runs.length;
     await waitFor(() => runs.length >= probes + 2, { message: "two probes" });
-    away = false;
+    iam.away = false;
     await waitFor(async () => (await effects().countDocuments({ n: 7 })) === 20, {
       message: "all of them, later",
     });
@@ -273,7 +208,7 @@ describe("a consumer", () => {
 
   it("lets a question that never gets its answer fail by itself in the end, while its neighbours flow", async () => {
     const { pauses } = consumer().counts;
-    // As it comes back after its third round: each has begun with it, and ended with somebody else.
+    // The header makes the event look as if it had already paused the consumer for all its rounds.
     const body = envelope(14, {}, { mode: "never answered" });
     const rounds = { headers: { "x-rounds": MAX_ROUNDS } };
     channel.publish("app.events", "ticket.created", Buffer.from(JSON.stringify(body)), {

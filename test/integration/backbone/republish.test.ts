@@ -1,8 +1,6 @@
 /** A broker that lost everything, and a service whose database is that of a backup: what was published is sent again. */
-import { setTimeout as delay } from "node:timers/promises";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
-import amqp, { type Channel, type ChannelModel } from "amqplib";
-import type { ServiceBroker } from "moleculer";
+
+import { describe, expect, it } from "@jest/globals";
 import { topologyOf } from "../../../mixins/amqp/topology.ts";
 import { inboxKey } from "../../../mixins/idempotency/inbox.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
@@ -12,127 +10,52 @@ import {
   type OutboxAuditEntry,
 } from "../../../mixins/outbox/failed-rows.ts";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
-import { arePublished } from "../../../proof/world/outbox.ts";
-import {
-  consumerContract,
-  consumerService,
-  handler,
-  producer,
-  producerService,
-} from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { ops } from "../../../services/ops/contract.ts";
-import opsService from "../../../services/ops/ops.service.ts";
-import { relay as relayContract } from "../../../services/relay/contract.ts";
-import relayService from "../../../services/relay/relay.service.ts";
+import {
+  ADMIN,
+  contracts,
+  moment,
+  once,
+  setUpRepublish,
+} from "../../support/fixtures/republish.ts";
 
-interface Effect {
-  _id: string;
-  times: number;
-}
-interface Answer {
-  to: string;
-  items: { service: string; found: number; republished: number }[];
-  remaining: number;
-  unavailable: string[];
-}
+const {
+  broker,
+  database,
+  outbox,
+  effects,
+  stopConsumer,
+  restartConsumer,
+  channel,
+  create,
+  published,
+  handled,
+  ask,
+} = await setUpRepublish();
 
-const ADMIN = {
-  userId: "olga",
-  sessionId: "s",
-  roles: [{ role: "admin" as const, buildingId: null }],
-  memberships: [],
-};
-const moment = async (): Promise<string> => {
-  // Marks are dated by the server, to the millisecond.
-  await delay(20);
-  const now = new Date().toISOString();
-  await delay(20);
-  return now;
-};
-
-describe("sending again what was published", () => {
-  let world: World;
-  let broker: ServiceBroker;
-  let consumer: ServiceBroker;
-  let connection: ChannelModel;
-  let channel: Channel;
-
-  const database = (service: string) =>
-    world.client.db(`${world.env.DB_PREFIX}_${service}`);
-  const outbox = () => database("tickets").collection<OutboxRow>("outbox");
-  const effects = () => database("search").collection<Effect>("effects");
-  const startConsumer = (): Promise<ServiceBroker> => {
-    const count = handler(
-      async ({ eventId }, tx) =>
-        void (await tx
-          .collection<Effect>("effects")
-          .updateOne({ _id: eventId }, { $inc: { times: 1 } }, { upsert: true })),
-    );
-    return world.startBroker({
-      contracts,
-      services: [consumerService("search", [count])],
-    });
-  };
-  const contracts = [producer, relayContract, consumerContract("search"), ops];
-  const create = async (n: number): Promise<string> =>
-    (await broker.call<{ id: string }, object>("tickets.create", { n })).id;
-  const published = (ids: readonly string[]): Promise<boolean> =>
-    arePublished(database("tickets"), ids);
-  const handled = async (ids: readonly string[]): Promise<number[]> =>
-    (
-      await effects()
-        .find({ _id: { $in: [...ids] } })
-        .toArray()
-    ).map(({ times }) => times);
-  const once = (ids: readonly string[]): number[] => ids.map(() => 1);
-  const ask = (params: object): Promise<Answer> =>
-    broker.call("ops.republish", params, { meta: { actor: ADMIN } });
-
-  beforeAll(async () => {
-    world = await createWorld({ RELAY_SWEEP_MS: 60_000 });
-    broker = await world.startBroker({
-      contracts,
-      services: [producerService(), relayService, opsService],
-    });
-    consumer = await startConsumer();
-    connection = await amqp.connect(world.env.AMQP_URL);
-    channel = await connection.createChannel();
-  });
-  afterAll(async () => {
-    await connection.close();
-    await world.dispose();
-  });
-  beforeEach(async () => {
-    await waitFor(
-      async () => (await channel.checkQueue("search.q")).consumerCount === 1,
-      { message: "the consumer" },
-    );
-  });
-
-  it("a broker that lost its queues and what was in them: each event takes effect, and none twice", async () => {
+describe("republishing", () => {
+  it("restores what a broker has lost with its queues: each event takes effect once", async () => {
     const from = await moment();
     const seen = await Promise.all([1, 2, 3].map(create));
     await waitFor(async () => (await handled(seen)).length === 3, {
       message: "three effects",
     });
-    await consumer.stop();
+    await stopConsumer();
     const lost = await Promise.all([4, 5, 6, 7].map(create));
     await waitFor(() => published([...seen, ...lost]), { message: "seven marks" });
     const to = await moment();
     for (const { name } of topologyOf(createRegistry(contracts)).queues)
       await channel.deleteQueue(name);
     await channel.deleteExchange("app.events");
-    // Written while nothing is there: nothing of it may depend on being sent again.
+    // This event is written while the queues are gone, and must arrive without republishing.
     const meanwhile = await create(8);
-    consumer = await startConsumer();
+    await restartConsumer();
 
     expect(await ask({ from, to, dryRun: true })).toEqual({
       items: [{ service: "tickets", found: 7, republished: 0 }],
       to,
       remaining: 0,
-      // In a process of its own, without a transporter between them.
+      // The consumer runs on another broker, which no transporter connects.
       unavailable: ["search"],
     });
     expect(await outbox().countDocuments({ republish: { $exists: true } })).toBe(0);
@@ -152,7 +75,7 @@ describe("sending again what was published", () => {
     });
     await waitFor(() => published(all), { message: "eight marks" });
     expect(await ask({ from, to })).toMatchObject({ items: [{ found: 0 }] });
-    // Whoever had seen it knows it: given the last one has been handled, the first ones were too.
+    // The queue must be empty before the counts can show that duplicates had no effect.
     await waitFor(async () => (await channel.checkQueue("search.q")).messageCount === 0, {
       message: "an empty queue",
     });
@@ -177,7 +100,7 @@ describe("sending again what was published", () => {
     });
     await waitFor(() => published([before, ...since]), { message: "four marks" });
     const to = await moment();
-    // As of the moment `from`.
+    // The consumer's database is put back to the moment `from`.
     await effects().deleteMany({ _id: { $in: since } });
     await database("search")
       .collection<{ _id: string }>("inbox")
@@ -237,7 +160,7 @@ describe("sending again what was published", () => {
     expect(Date.parse(to)).toBeGreaterThanOrEqual(asked);
   });
 
-  it("asks for administrators, and for somebody at all", async () => {
+  it("needs a signed-in administrator", async () => {
     const interval = {
       from: new Date(Date.now() - 60_000).toISOString(),
       to: new Date().toISOString(),
@@ -261,7 +184,7 @@ describe("sending again what was published", () => {
         meta: { actor: ADMIN },
       },
     );
-  /** A row as the relay leaves it that it could not send. */
+  /** Inserts a row as the relay leaves one that it could not send. */
   const failing = async (): Promise<string> => {
     const id = newId();
     const model = (await outbox().findOne({ _id: await create(31) })) as OutboxRow;
@@ -276,7 +199,7 @@ describe("sending again what was published", () => {
   };
   const audits = () => database("tickets").collection<OutboxAuditEntry>(OUTBOX_AUDIT);
 
-  it("shows what can't be published, sends it again when asked, and keeps for whom", async () => {
+  it("lists a failed row, retries it on request, and audits who asked", async () => {
     const id = await failing();
     expect((await operate("listFailedRows", { service: "tickets" })).items).toEqual([
       expect.objectContaining({
@@ -300,7 +223,7 @@ describe("sending again what was published", () => {
     ).rejects.toMatchObject({ status: 409 });
   });
 
-  it("gives it up with a reason, which is kept, and may still send it", async () => {
+  it("discards a failed row with a reason, and can still retry it", async () => {
     const id = await failing();
     await operate("discardFailedRow", {
       service: "tickets",
@@ -332,7 +255,7 @@ describe("sending again what was published", () => {
     ).toEqual(["discarded", "retried"]);
   });
 
-  it("does not send a row again that waits or is published, and tells which there is not", async () => {
+  it("refuses to retry a published row, and answers 404 for an unknown one", async () => {
     const id = await create(41);
     await waitFor(() => published([id]), { message: "the mark" });
     await expect(

@@ -1,78 +1,32 @@
 /** Bulk operations: one verb over all that a filter matches, frozen at the start, carried on by jobs. */
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
-import type { Static } from "typebox";
+
+import { describe, expect, it } from "@jest/globals";
 import type { Answer } from "../../../mixins/dead-letters/questions.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
-import { stepOf } from "../../../services/ops/bulk/progress.ts";
 import {
   type BulkDoc,
   CHUNKS,
   type ChunkDoc,
   OPERATIONS,
 } from "../../../services/ops/bulk/repository.ts";
-import type { BulkDetail, BulkLetter, BulkView } from "../../../services/ops/schemas.ts";
-import { type Lab, startLab } from "./lab.ts";
+import type { BulkView } from "../../../services/ops/schemas.ts";
+import { filterOf, setUpBulk } from "../../support/fixtures/bulk.ts";
 import { crowd, resolved } from "./steps.ts";
 
-type Detail = Static<typeof BulkDetail>;
-type Letters = { items: Static<typeof BulkLetter>[]; nextCursor: string | null };
-
-let lab: Lab;
-beforeAll(async () => {
-  lab = await startLab();
-});
-afterAll(() => lab.dispose());
-beforeEach(() => {
-  lab.fail.code = null;
-});
-
-const fingerprintOf = (code: string) => `lab|${code}|thing.made`;
-const start = (verb: "Replay" | "Discard" | "Restore", params: object) =>
-  lab.ask<BulkView>(`ops.start${verb}`, params);
-const shown = (id: string) => lab.ask<Detail>("ops.showBulk", { id });
-const ended = (id: string, status = "done") =>
-  waitFor(
-    async () => {
-      const operation = await shown(id);
-      return operation.status === status ? operation : undefined;
-    },
-    { message: `${id} to be ${status}` },
-  );
-const stepsOf = async (id: string) => (await lab.audit(id)).map(({ step }) => step);
-const ops = () => lab.world.client.db(`${lab.world.env.DB_PREFIX}_ops`);
-
-async function lettersOf(id: string, params: object = {}): Promise<Letters["items"]> {
-  const all: Letters["items"] = [];
-  let cursor: string | null = null;
-  do {
-    const page: Letters = await lab.ask("ops.listBulkLetters", {
-      id,
-      limit: 100,
-      ...params,
-      ...(cursor && { cursor }),
-    });
-    all.push(...page.items);
-    cursor = page.nextCursor;
-  } while (cursor);
-  return all;
-}
+const { lab, start, shown, ended, stepsOf, ops, lettersOf, runStep } = await setUpBulk();
 
 describe("a bulk replay", () => {
   it("reaches the one that was mended among 1,500 that can't be replayed, and tells the refusals by reason", async () => {
     const broken = await crowd(lab, 1_500, "HOPELESS", { size: "x" });
     const mended = await lab.dead({ size: 1 }, "HOPELESS");
-    const counted = await lab.ask("ops.countDeadLetters", {
-      fingerprint: fingerprintOf("HOPELESS"),
-    });
+    const filter = filterOf("HOPELESS");
+    const counted = await lab.ask("ops.countDeadLetters", filter);
     expect(counted).toMatchObject({
       count: 1_501,
       services: [{ service: "lab", count: 1_501 }],
       unavailable: [],
     });
 
-    const { id, ...begun } = await start("Replay", {
-      filter: { fingerprint: fingerprintOf("HOPELESS") },
-    });
+    const { id, ...begun } = await start("Replay", { filter });
     expect(begun).toMatchObject({
       status: "selecting",
       expected: 1_501,
@@ -121,13 +75,10 @@ describe("a bulk replay", () => {
     expect(Math.max(...chunks.map(({ letters }) => letters.length))).toBe(100);
   });
 
-  it("sends what its limit allows, the oldest first, and by ids just these", async () => {
+  it("sends the oldest letters up to its limit, or exactly the ids it is given", async () => {
     const first = await lab.dead({ size: 1 }, "PICKED");
     const second = await lab.dead({ size: 1 }, "PICKED");
-    const limited = await start("Replay", {
-      filter: { fingerprint: fingerprintOf("PICKED") },
-      limit: 1,
-    });
+    const limited = await start("Replay", { filter: filterOf("PICKED"), limit: 1 });
     expect(await ended(limited.id)).toMatchObject({ expected: 1, selected: 1, done: 1 });
     expect((await lettersOf(limited.id)).map(({ id }) => id)).toEqual([first.id]);
     const named = await start("Replay", {
@@ -144,7 +95,7 @@ describe("a bulk replay", () => {
 
   it("leaves alone what died after the moment that it was asked for", async () => {
     const early = await lab.dead({ size: 1 }, "TIMELY");
-    const filter = { fingerprint: fingerprintOf("TIMELY") };
+    const filter = filterOf("TIMELY");
     const { until } = await lab.ask<{ until: string }>("ops.countDeadLetters", filter);
     const late = await lab.dead({ size: 1 }, "TIMELY");
     const { id } = await start("Replay", { filter, until });
@@ -186,7 +137,7 @@ describe("a bulk replay", () => {
     const letters = await Promise.all(
       Array.from({ length: 20 }, () => lab.dead({ size: 1 }, "TWICE")),
     );
-    const filter = { fingerprint: fingerprintOf("TWICE") };
+    const filter = filterOf("TWICE");
     const [one, two] = await Promise.all([
       start("Replay", { filter }),
       start("Replay", { filter }),
@@ -240,10 +191,7 @@ describe("a bulk replay", () => {
   it("as a dry run tells what would happen, and changes nothing", async () => {
     const fine = await lab.dead({ size: 1 }, "TRIED");
     await lab.dead({ size: "x" }, "TRIED");
-    const { id } = await start("Replay", {
-      filter: { fingerprint: fingerprintOf("TRIED") },
-      dryRun: true,
-    });
+    const { id } = await start("Replay", { filter: filterOf("TRIED"), dryRun: true });
     expect(await ended(id)).toMatchObject({
       done: 1,
       refused: 1,
@@ -256,9 +204,7 @@ describe("a bulk replay", () => {
 
   it("is stopped between two steps; what has not been reached stays as it is, and a second stop says so", async () => {
     await crowd(lab, 2_000, "ENDLESS", { size: "x" });
-    const { id } = await start("Replay", {
-      filter: { fingerprint: fingerprintOf("ENDLESS") },
-    });
+    const { id } = await start("Replay", { filter: filterOf("ENDLESS") });
     expect(await lab.ask("ops.stopBulk", { id }, "zoe")).toMatchObject({
       status: "stopping",
       stoppedBy: "zoe",
@@ -279,7 +225,7 @@ describe("a bulk replay", () => {
     });
   });
 
-  it("of nothing is a clear refusal", async () => {
+  it("is refused clearly if it selects nothing", async () => {
     const filter = { consumer: "lab", eventType: "thing.never" };
     await expect(start("Replay", { filter })).rejects.toMatchObject({
       status: 422,
@@ -308,11 +254,11 @@ describe("a bulk replay", () => {
 });
 
 describe("a bulk discard", () => {
-  it("gives up a group with a reason, and a bulk restore takes it back; each letter's audit says who and in which", async () => {
+  it("discards a group with a reason, which a bulk restore undoes; the audit names operator and operation", async () => {
     const letters = await Promise.all(
       [1, 2, 3].map((size) => lab.dead({ size }, "GIVEN_UP")),
     );
-    const filter = { fingerprint: fingerprintOf("GIVEN_UP") };
+    const filter = filterOf("GIVEN_UP");
     await expect(start("Discard", { filter })).rejects.toMatchObject({ status: 422 });
     const discard = await start("Discard", { filter, reason: "of a test" });
     expect(await ended(discard.id)).toMatchObject({
@@ -348,26 +294,3 @@ describe("a bulk discard", () => {
     expect(items.map(({ id }) => id)).toEqual([discard.id]);
   });
 });
-
-/** The job's next step, as it was before its process died. */
-async function runStep(id: string): Promise<void> {
-  const { kind, key, data } = stepOf(id, 1_000);
-  const state = {
-    attempts: 0,
-    failures: 0,
-    lapses: 0,
-    leasedUntil: new Date(0),
-    token: null,
-    lastError: null,
-  };
-  const job = {
-    kind,
-    data,
-    dueAt: new Date(),
-    ...state,
-    cause: { correlationId: id, actorId: "ann" },
-  };
-  await ops()
-    .collection("jobs")
-    .insertOne({ _id: `${kind}/${key}` as never, ...job });
-}

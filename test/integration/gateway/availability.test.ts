@@ -3,7 +3,6 @@
 import { request } from "node:http";
 import { mock } from "node:test";
 import { describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
 import { later } from "../../../mixins/kit/clock.ts";
 import { RateLimitedError } from "../../../mixins/kit/errors.ts";
 import { ON_ARRIVAL, OUTBOX } from "../../../mixins/outbox/row.ts";
@@ -14,47 +13,14 @@ import { waitFor } from "../../../proof/world/waits.ts";
 import type { Readiness } from "../../../services/gateway/health.ts";
 import { type CounterDoc, RateLimiter } from "../../../services/gateway/rate-limit.ts";
 import relay from "../../../services/relay/relay.service.ts";
-import {
-  bodyOf,
-  contracts,
-  json,
-  setUpGateways,
-} from "../../support/fixtures/gateways.ts";
+import { setUpGatewayLimits } from "../../support/fixtures/gateway-limits.ts";
+import { bodyOf, contracts, json } from "../../support/fixtures/gateways.ts";
 import { gatewayServices } from "../../support/gateway-domain.ts";
 
-const { world, near, local, api } = await setUpGateways();
+const { world, near, local, api, limited, statuses, freshWindow } =
+  await setUpGatewayLimits();
 
 describe("limits", () => {
-  const limited = async (
-    env: object,
-    test: (base: string, broker: ServiceBroker) => Promise<void>,
-  ): Promise<void> => {
-    const broker = await world.startBroker({
-      contracts,
-      services: gatewayServices(),
-      env,
-    });
-    await test(urlOf(broker), broker).finally(() => broker.stop());
-  };
-  const statuses = async (
-    count: number,
-    base: string,
-    path = "/things",
-    init: (index: number) => RequestInit = () => ({}),
-  ): Promise<number[]> => {
-    const answers: number[] = [];
-    for (let index = 0; index < count; index++)
-      answers.push((await api(path, init(index), base)).status);
-    return answers;
-  };
-  const freshWindow = async (env: object) => {
-    await world.client
-      .db(`${world.env.DB_PREFIX}_gateway`)
-      .collection("rate_limits")
-      .deleteMany({});
-    return env;
-  };
-
   it("too many requests of one address are 429 with Retry-After, whatever X-Forwarded-For says", async () => {
     await limited(await freshWindow({ RATE_LIMIT_PER_MINUTE: 3 }), async (base) => {
       const found = await statuses(5, base, "/things", (index) => ({
@@ -100,7 +66,7 @@ describe("limits", () => {
     const collection = world.client
       .db(`${world.env.DB_PREFIX}_gateway`)
       .collection<CounterDoc>("shared_limits");
-    // Far from over: of a minute that is over MongoDB deletes the count.
+    // The minute lies far ahead, because MongoDB deletes the counts of past minutes.
     const options = {
       collection,
       logger: near.logger,
@@ -113,7 +79,7 @@ describe("limits", () => {
     await second.flush();
     expect(() => second.take("ip:a", 4)).toThrow(RateLimitedError);
     expect(() => second.take("ip:b", 4)).not.toThrow();
-    // As the limiter writes and reads it: the client's own majority may be behind for a moment.
+    // The read is local like the limiter's, because a majority read may lag.
     const local = { readConcern: { level: "local" as const } };
     expect((await collection.findOne({ _id: `ip:a@${MINUTE}` }, local))?.count).toBe(4);
   });
@@ -165,7 +131,7 @@ describe("health", () => {
     });
   });
 
-  it("degraded while rows wait and the relay publishes nothing", async () => {
+  it("the state is degraded while rows wait and the relay publishes nothing", async () => {
     const own = await createWorld();
     try {
       const { client, env } = own;
@@ -224,7 +190,7 @@ describe("health", () => {
     }
   });
 
-  it("503 while a service is missing, and its routes are 503 with Retry-After", async () => {
+  it("ready is 503 while a service is missing, whose routes are 503 with Retry-After", async () => {
     const [iam, , gateway] = gatewayServices();
     const broker = await world.startBroker({
       contracts,

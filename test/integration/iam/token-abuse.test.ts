@@ -1,225 +1,27 @@
 /** What people try with tokens (RFC 8725, RFC 9700), over REST. Each forged token differs from a good one in one thing. */
-import {
-  createHmac,
-  createPrivateKey,
-  createPublicKey,
-  generateKeyPairSync,
-  type KeyObject,
-  sign,
-} from "node:crypto";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { decodeJwt, decodeProtectedHeader } from "jose";
+
+import { describe, expect, it } from "@jest/globals";
+import { decodeProtectedHeader } from "jose";
 import type { Db } from "mongodb";
-import { testClock } from "../../../proof/world/clock.ts";
-import type { World } from "../../../proof/world/cluster.ts";
-import {
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../../proof/world/product.ts";
+import type { Person } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { Keyring } from "../../../services/iam/keys.ts";
+import {
+  forgeries,
+  type Good,
+  setUpTokens,
+  signed,
+} from "../../support/fixtures/tokens.ts";
 
-type Json = Record<string, unknown>;
-interface Good {
-  header: Json;
-  claims: Json;
-  key: KeyObject;
-}
-
-const encode = (value: unknown): string =>
-  Buffer.from(JSON.stringify(value)).toString("base64url");
-const signed = (key: KeyObject, header: Json, claims: unknown): string => {
-  const input = `${encode(header)}.${encode(claims)}`;
-  return `${input}.${sign(null, Buffer.from(input), key).toString("base64url")}`;
-};
-const hmac = (secret: string | Buffer, header: Json, claims: Json): string => {
-  const input = `${encode(header)}.${encode(claims)}`;
-  return `${input}.${createHmac("sha256", secret).update(input).digest("base64url")}`;
-};
-const without = (object: Json, field: string): Json => {
-  const { [field]: _, ...rest } = object;
-  return rest;
-};
-const stranger = generateKeyPairSync("ed25519").privateKey;
-const strangerJwk = createPublicKey(stranger).export({ format: "jwk" });
-const now = (): number => Math.floor(Date.now() / 1000);
-
-let world: World;
-let rest: Rest;
-const clock = testClock();
-let admin: Person;
-let ann: Person;
-let bob: Person;
-let good: Good;
-
-beforeAll(async () => {
-  world = await createProductWorld();
-  ({ rest } = await startProduct(world, { clock }));
-  admin = await rest.admin();
-  [ann, bob] = [await rest.newPerson(admin, "Ann"), await rest.newPerson(admin, "Bob")];
-  const keys = world.client
-    .db(`${world.env.DB_PREFIX}_iam`)
-    .collection<{ privateKey: string }>("signing_keys");
-  const { privateKey } = (await keys.findOne({})) as { privateKey: string };
-  const header = decodeProtectedHeader(ann.token) as Json;
-  good = {
-    header,
-    claims: decodeJwt(ann.token) as Json,
-    key: createPrivateKey(privateKey),
-  };
-});
-afterAll(() => world.dispose());
-
-const whoIs = (token: string) => rest.as({ token }).get("/users/me");
+const { clock, world, rest, admin, ann, bob, good, whoIs } = await setUpTokens();
 
 describe("an access token", () => {
-  it("that is made by the same helper, with nothing wrong, is good: so it is the one thing that each case changes", async () => {
+  it("that the forging helper makes without a flaw is accepted, so each forgery fails by its own flaw", async () => {
     const { key, header, claims } = good;
     expect((await whoIs(signed(key, header, claims))).body.id).toBe(ann.id);
   });
 
-  const forged: Record<string, (good: Good) => string> = {
-    "that is empty": () => "",
-    "that is a word": () => "token",
-    "of one dot": ({ header, claims }) => `${encode(header)}.${encode(claims)}`,
-    "with a fourth part": ({ key, header, claims }) => `${signed(key, header, claims)}.x`,
-    "in the form of a JWE": () => "a.b.c.d.e",
-    "with alg none and no signature": ({ header, claims }) =>
-      `${encode({ ...header, alg: "none" })}.${encode(claims)}.`,
-    "with alg None": ({ header, claims }) =>
-      `${encode({ ...header, alg: "None" })}.${encode(claims)}.`,
-    "with alg nOnE": ({ header, claims }) =>
-      `${encode({ ...header, alg: "nOnE" })}.${encode(claims)}.`,
-    "with alg none and a good signature": ({ key, header, claims }) =>
-      signed(key, { ...header, alg: "none" }, claims),
-    "with an empty alg": ({ key, header, claims }) =>
-      signed(key, { ...header, alg: "" }, claims),
-    "without alg": ({ key, header, claims }) =>
-      signed(key, without(header, "alg"), claims),
-    "with HS256 and our public PEM as secret": ({ key, header, claims }) =>
-      hmac(
-        createPublicKey(key).export({ format: "pem", type: "spki" }).toString(),
-        { ...header, alg: "HS256" },
-        claims,
-      ),
-    "with HS256 and our public bytes as secret": ({ key, header, claims }) =>
-      hmac(
-        Buffer.from(
-          createPublicKey(key).export({ format: "jwk" }).x as string,
-          "base64url",
-        ),
-        { ...header, alg: "HS256" },
-        claims,
-      ),
-    "with HS256 and an empty secret": ({ header, claims }) =>
-      hmac("", { ...header, alg: "HS256" }, claims),
-    "that says RS256": ({ key, header, claims }) =>
-      signed(key, { ...header, alg: "RS256" }, claims),
-    "that says ES256": ({ key, header, claims }) =>
-      signed(key, { ...header, alg: "ES256" }, claims),
-    "signed by a stranger under our kid": ({ header, claims }) =>
-      signed(stranger, header, claims),
-    "that brings its own jwk": ({ header, claims }) =>
-      signed(stranger, { ...header, jwk: strangerJwk }, claims),
-    "that brings its own jwk and no kid": ({ header, claims }) =>
-      signed(stranger, { ...without(header, "kid"), jwk: strangerJwk }, claims),
-    "with a jku": ({ header, claims }) =>
-      signed(stranger, { ...header, jku: "https://evil.example/jwks.json" }, claims),
-    "with an x5u": ({ header, claims }) =>
-      signed(stranger, { ...header, x5u: "https://evil.example/cert" }, claims),
-    "with an x5c": ({ header, claims }) =>
-      signed(stranger, { ...header, x5c: ["MIIB"] }, claims),
-    "without kid": ({ key, header, claims }) =>
-      signed(key, without(header, "kid"), claims),
-    "with an unknown kid": ({ key, header, claims }) =>
-      signed(key, { ...header, kid: "another" }, claims),
-    "with a path as kid": ({ key, header, claims }) =>
-      signed(key, { ...header, kid: "../../../dev/null" }, claims),
-    "with an operator as kid": ({ key, header, claims }) =>
-      signed(key, { ...header, kid: { $ne: "" } }, claims),
-    "with a list as kid": ({ key, header, claims }) =>
-      signed(key, { ...header, kid: [header.kid] }, claims),
-    "with __proto__ as kid": ({ key, header, claims }) =>
-      signed(key, { ...header, kid: "__proto__" }, claims),
-    "with an endless kid": ({ key, header, claims }) =>
-      signed(key, { ...header, kid: "k".repeat(3_000) }, claims),
-    "with a critical extension": ({ key, header, claims }) =>
-      signed(key, { ...header, crit: ["exp"], exp: now() + 60 }, claims),
-    "with b64 false": ({ key, header, claims }) =>
-      signed(key, { ...header, crit: ["b64"], b64: false }, claims),
-    "without typ": ({ key, header, claims }) =>
-      signed(key, without(header, "typ"), claims),
-    "of typ JWT": ({ key, header, claims }) =>
-      signed(key, { ...header, typ: "JWT" }, claims),
-    "of typ verify-email+jwt": ({ key, header, claims }) =>
-      signed(key, { ...header, typ: "verify-email+jwt" }, claims),
-    "of typ reset-password+jwt": ({ key, header, claims }) =>
-      signed(key, { ...header, typ: "reset-password+jwt" }, claims),
-    "of another issuer": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, iss: "https://evil.example" }),
-    "without issuer": ({ key, header, claims }) =>
-      signed(key, header, without(claims, "iss")),
-    "with a list of issuers": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, iss: [claims.iss] }),
-    "for another audience": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, aud: "another-api" }),
-    "without audience": ({ key, header, claims }) =>
-      signed(key, header, without(claims, "aud")),
-    "that has expired": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, exp: now() - 60 }),
-    "that never expires": ({ key, header, claims }) =>
-      signed(key, header, without(claims, "exp")),
-    "that expires at a text": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, exp: "2999-01-01" }),
-    "that is not valid yet": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, nbf: now() + 3_600 }),
-    "that was never issued": ({ key, header, claims }) =>
-      signed(key, header, without(claims, "iat")),
-    "without subject": ({ key, header, claims }) =>
-      signed(key, header, without(claims, "sub")),
-    "with an operator as subject": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, sub: { $ne: "" } }),
-    "of somebody else's subject": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, sub: bob.id }),
-    "of nobody": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, sub: "nobody" }),
-    "without session": ({ key, header, claims }) =>
-      signed(key, header, without(claims, "sid")),
-    "of somebody else's session": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, sid: decodeJwt(bob.token).sid }),
-    "of a session with an operator": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, sid: { $gt: "" } }),
-    "of an older session version": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, sv: 0 }),
-    "of a later session version": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, sv: 2 }),
-    "of a session version as text": ({ key, header, claims }) =>
-      signed(key, header, { ...claims, sv: "1" }),
-    "whose claims are a list": ({ key, header, claims }) => signed(key, header, [claims]),
-    "whose claims are no JSON": ({ key, header }) => {
-      const input = `${encode(header)}.${Buffer.from("{nonsense").toString("base64url")}`;
-      return `${input}.${sign(null, Buffer.from(input), key).toString("base64url")}`;
-    },
-    "with a signature cut short": ({ key, header, claims }) =>
-      signed(key, header, claims).slice(0, -10),
-    "with one letter of the signature changed": ({ key, header, claims }) => {
-      const token = signed(key, header, claims);
-      const at = token.length - 20;
-      return token.slice(0, at) + (token[at] === "A" ? "B" : "A") + token.slice(at + 1);
-    },
-    "with the signature of another": ({ key, header, claims }) => {
-      const [head, , signature] = signed(key, header, claims).split(".");
-      return `${head}.${encode({ ...claims, sub: bob.id })}.${signature}`;
-    },
-    "that gives itself a role, unsigned": ({ key, header, claims }) => {
-      const [head, , signature] = signed(key, header, claims).split(".");
-      return `${head}.${encode({ ...claims, roles: ["admin"] })}.${signature}`;
-    },
-    "that is a refresh token": () => ann.refreshToken,
-    "of 10,000 letters": () => "x".repeat(10_000),
-  };
+  const forged = forgeries(ann, bob);
 
   it("is tried in at least 40 ways", () =>
     expect(Object.keys(forged).length).toBeGreaterThanOrEqual(40));
@@ -324,7 +126,7 @@ describe("a refresh token", () => {
       401,
     ],
     ["an empty text", () => "", 422],
-  ])("%s is none", async (_, make, status) => {
+  ])("%s is not accepted as one", async (_, make, status) => {
     const [mine, other] = [await fresh(), bob];
     expect((await refresh(make(mine, other))).status).toBe(status);
   });

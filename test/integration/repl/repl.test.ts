@@ -1,74 +1,12 @@
-import { type ChildProcess, spawn } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir, userInfo } from "node:os";
-import { join } from "node:path";
-import { stripVTControlCharacters } from "node:util";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+/** The operators' commands, typed into a real REPL. */
+
+import { readFileSync } from "node:fs";
+import { userInfo } from "node:os";
+import { describe, expect, it } from "@jest/globals";
 import { waitFor } from "../../../proof/world/waits.ts";
+import { COLUMNS, setUpRepl, widest } from "../../support/fixtures/repl.ts";
 
-const COLUMNS = 100;
-/** The REPL keeps its history there. */
-const home = mkdtempSync(join(tmpdir(), "residents-repl-"));
-let child: ChildProcess;
-let screen = "";
-let known: { pid: number; id: string; eventId: string; second: string };
-
-/** Without the terminal's own language: colours, cursor, clearing. */
-const plain = (text: string): string =>
-  stripVTControlCharacters(text).replaceAll("\r", "");
-
-beforeAll(async () => {
-  const session = new URL("session.ts", import.meta.url).pathname;
-  const command = `stty cols ${COLUMNS} rows 50; exec '${process.execPath}' --disable-warning=ExperimentalWarning '${session}'`;
-  // A terminal of its own (util-linux).
-  child = spawn("script", ["--quiet", "--return", "--command", command, "/dev/null"], {
-    env: { ...process.env, HOME: home, TERM: "xterm", NODE_OPTIONS: "" },
-    stdio: ["pipe", "pipe", "inherit"],
-  });
-  child.stdout?.setEncoding("utf8").on("data", (text: string) => {
-    screen += text;
-  });
-  const ready = await waitFor(() => /ready (\{.*\})/.exec(plain(screen))?.[1], {
-    message: "the REPL",
-  });
-  known = JSON.parse(ready);
-  await waitFor(() => plain(screen).endsWith("\n$ "), { message: "the prompt" });
-});
-afterAll(async () => {
-  const gone = new Promise((resolve) => child.once("exit", resolve));
-  process.kill(known.pid, "SIGTERM");
-  await gone;
-  rmSync(home, { recursive: true, force: true });
-});
-
-/** What the REPL prints for a line, up to its next prompt. */
-async function type(line: string): Promise<string> {
-  screen = "";
-  child.stdin?.write(`${line}\r`);
-  const answer = await waitFor(() => /^[^\n]*\n([\s\S]*)\$ $/.exec(plain(screen)), {
-    message: `an answer to ${line}`,
-  });
-  return (answer[1] as string).trimEnd();
-}
-
-/** What stands on the screen after a tab, once it shows what is expected; the line is thrown away. */
-async function tab(line: string, expected: RegExp): Promise<string> {
-  screen = "";
-  child.stdin?.write(`${line}\t`);
-  await waitFor(() => plain(screen).includes(line), { message: `${line} on the screen` });
-  child.stdin?.write("\t");
-  const shown = await waitFor(
-    () => (expected.test(plain(screen)) ? plain(screen) : undefined),
-    {
-      message: `completions of ${line}: ${expected}`,
-    },
-  ).finally(() => child.stdin?.write("\x15"));
-  return shown;
-}
-
-const json = async (line: string) => JSON.parse(await type(`${line} --json`));
-const widest = (text: string): number =>
-  Math.max(...text.split("\n").map((line) => line.length));
+const { known, type, tab, json } = await setUpRepl();
 
 describe("the REPL's commands", () => {
   it.each([
@@ -193,7 +131,7 @@ describe("the REPL's commands", () => {
   });
 
   it("count what would be sent again", async () => {
-    // The replays of the tests before.
+    // The rows come from the replays of earlier tests.
     const text = await waitFor(
       async () => {
         const shown = await type("outbox republish --from 1h --dry-run");

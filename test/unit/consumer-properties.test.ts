@@ -1,4 +1,5 @@
-/** The backbone's pure decisions under random input. */
+/** The consumer's pure decisions under random input. */
+
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
@@ -18,63 +19,8 @@ import {
 import { MAX_ATTEMPTS, nextStep } from "../../mixins/consumer/policy.ts";
 import { groupsOf, type Work } from "../../mixins/consumer/work.ts";
 import { backOff } from "../../mixins/kit/back-off.ts";
-import { Pipeline } from "../../mixins/relay/pipeline.ts";
-import { type Entry, Watermark } from "../../mixins/relay/watermark.ts";
 
-describe("the watermark", () => {
-  it("is the last event of the finished prefix, whatever the order of the confirms", () => {
-    fc.assert(
-      fc.property(
-        fc.array(fc.boolean(), { maxLength: 4_000 }),
-        fc.infiniteStream(fc.nat()),
-        (steps, picks) => {
-          const mark = new Watermark<number>();
-          const open: Entry<number>[] = [];
-          let added = 0;
-          for (const add of steps) {
-            if (add || open.length === 0) open.push(mark.add(added++));
-            else
-              mark.done(
-                open.splice(
-                  (picks.next().value as number) % open.length,
-                  1,
-                )[0] as Entry<number>,
-              );
-            const firstOpen =
-              open.length === 0 ? added : Math.min(...open.map(({ index }) => index));
-            expect(mark.token).toBe(firstOpen === 0 ? undefined : firstOpen - 1);
-            expect(mark.pending).toBe(added - firstOpen);
-          }
-        },
-      ),
-      { numRuns: 200 },
-    );
-  });
-
-  it("keeps little of what is done behind an event that stays open", () => {
-    const mark = new Watermark<number>();
-    const open = mark.add(0);
-    for (let n = 1; n <= 10_000; n++) mark.done(mark.add(n));
-    let kept = 0;
-    for (let entry: Entry<number> | undefined = open; entry; entry = entry.next) kept++;
-    expect([kept, mark.token, mark.pending]).toEqual([2, undefined, 10_001]);
-    mark.done(open);
-    expect([mark.token, mark.pending]).toEqual([10_000, 0]);
-  });
-
-  it("takes a second confirm of one event, and one of an event long gone, for nothing", () => {
-    const mark = new Watermark<string>();
-    const handles = Array.from({ length: 5_000 }, (_, n) => mark.add(String(n)));
-    for (const handle of handles) mark.done(handle);
-    for (const handle of handles) mark.done(handle);
-    expect([mark.token, mark.pending]).toEqual(["4999", 0]);
-    mark.add("next");
-    mark.done(handles[0] as Entry<string>);
-    expect([mark.token, mark.pending]).toEqual(["4999", 1]);
-  });
-});
-
-describe("what the consumer takes next", () => {
+describe("the consumer", () => {
   const handleAll = async () => {};
   const limits = { batch: 5, shared: 2, beside: 3, singles: 4 };
   const isSuspect = ({ state }: Candidate) => state.deliveryCount >= SUSPECT_AFTER;
@@ -100,7 +46,7 @@ describe("what the consumer takes next", () => {
       }),
     );
 
-  /** Takes all that may begin, ends one at random when nothing may, and looks on after each step. */
+  /** Starts every plan that may begin, passing it to `look`, and ends a random one when none may. */
   function drain(
     all: readonly Candidate[],
     picks: Iterator<number>,
@@ -193,7 +139,7 @@ describe("what the consumer takes next", () => {
     const tooFew = buffer.slice(1);
     expect(takeNext(tooFew, [first], limits)).toBeUndefined();
     expect(takeNext([...tooFew], [], limits)?.chunk).toHaveLength(2);
-    // The same where the node's turns are taken by other services.
+    // The same minimum applies while other services hold the node's slots.
     const taken = { taken: true };
     expect(takeNext([...tooFew], [], limits, taken)).toBeUndefined();
     expect(takeNext([...first.chunk], [], limits, taken)?.chunk).toHaveLength(5);
@@ -202,7 +148,7 @@ describe("what the consumer takes next", () => {
   });
 });
 
-describe("what shares a call of its handler, and what waits for company", () => {
+describe("batching", () => {
   const handleAll = async () => {};
   const kinds = {
     a: { handleAll },
@@ -212,7 +158,7 @@ describe("what shares a call of its handler, and what waits for company", () => 
   };
   const kind = fc.constantFrom(...(Object.keys(kinds) as (keyof typeof kinds)[]));
 
-  it("neighbours with the same one do, in their order; nobody else does", () => {
+  it("only adjacent events with the same handleAll share a call, in their order", () => {
     fc.assert(
       fc.property(fc.array(kind, { maxLength: 30 }), (names) => {
         const works = names.map((name) => ({
@@ -231,7 +177,7 @@ describe("what shares a call of its handler, and what waits for company", () => 
     );
   });
 
-  it("until the first of them has waited its time, one comes that does not wait, or they fill a batch", () => {
+  it("events linger until the first deadline, an event that does not linger, or a full batch", () => {
     const work = (lingerMs: number | undefined, since: number) =>
       ({ handler: lingerMs === undefined ? {} : { lingerMs }, since }) as Pick<
         Work,
@@ -297,8 +243,8 @@ describe("topic patterns", () => {
   });
 });
 
-describe("what follows a failed attempt", () => {
-  it("is at once, then 1, 2, 4, 8 s, then the dead letters, for ever", () => {
+describe("a retry", () => {
+  it("comes at once, then after 1, 2, 4 and 8 s; after that the event is a dead letter", () => {
     const steps = Array.from({ length: MAX_ATTEMPTS + 2 }, (_, index) =>
       nextStep(index + 1),
     );
@@ -315,32 +261,5 @@ describe("what follows a failed attempt", () => {
       }),
     );
     expect(backOff(0)).toBe(250);
-  });
-});
-
-describe("a row that the live path leaves to the sweep", () => {
-  it("keeps the checkpoint back until a sweep that began later has ended", () => {
-    const pipeline = new Pipeline<number>();
-    pipeline.passed(1);
-    const early = pipeline.sweepBegins();
-    pipeline.leaveToSweep();
-    pipeline.passed(2);
-    pipeline.sweepEnds(early);
-    expect(pipeline.safeToken(2)).toBe(1);
-    const late = pipeline.sweepBegins();
-    pipeline.leaveToSweep();
-    pipeline.sweepEnds(late);
-    expect(pipeline.safeToken(2)).toBe(1);
-    pipeline.sweepEnds(pipeline.sweepBegins());
-    expect(pipeline.safeToken(2)).toBe(2);
-  });
-
-  it("is no gap of its own, however many there are", () => {
-    const pipeline = new Pipeline<number>();
-    for (let n = 0; n < 1_000; n++) {
-      pipeline.leaveToSweep();
-      pipeline.passed(n);
-    }
-    expect(pipeline.sweepBegins()).toHaveLength(1);
   });
 });

@@ -1,0 +1,269 @@
+/** What operators see and do in the console, in a real browser. */
+
+import { mock } from "node:test";
+import { expect, it } from "@jest/globals";
+import { newId } from "../../mixins/kit/ids.ts";
+import { unpublished } from "../../proof/world/outbox.ts";
+import { ADMIN } from "../../proof/world/product.ts";
+import { waitFor } from "../../proof/world/waits.ts";
+import { newPayment } from "../../services/billing/payments/model.ts";
+import { payments } from "../../services/billing/payments/repository.ts";
+import { describeInChromium, poison, setUpPages } from "../support/fixtures/pages.ts";
+
+const { world, broker, rest, admin, faults, logIn } = await setUpPages();
+
+describeInChromium("in Chromium", () => {
+  it("an operator sees a payment that is stuck, and has its provider asked", async () => {
+    const lastHour = new Date(Date.now() - 3_600_000);
+    const subject = { type: "booking" as const, id: newId() };
+    const charge = {
+      subject,
+      payerId: admin.id,
+      buildingId: newId(),
+      amount: 1_250,
+      currency: "EUR",
+    };
+    const payment = newPayment(
+      newId(),
+      { ...charge, expiresAt: lastHour },
+      null,
+      lastHour,
+    );
+    await payments(world.client.db(`${world.env.DB_PREFIX}_billing`)).insertOne(payment);
+    const page = await logIn(ADMIN.email, ADMIN.password);
+    const asked: string[] = [];
+    page.on("dialog", (dialog) => {
+      asked.push(dialog.message());
+      void dialog.accept("A test.");
+    });
+    await page.getByRole("link", { name: "Money" }).click();
+    const stuck = page
+      .locator("section")
+      .filter({ has: page.getByRole("heading", { name: "Stuck payments" }) });
+    await stuck.getByRole("cell", { name: "€12.50" }).waitFor();
+    await stuck.getByText("Nobody looks at it any more").waitFor();
+    await stuck.getByRole("button", { name: "Ask the provider" }).click();
+    await stuck.getByText("No payment is stuck.").waitFor();
+    expect(asked).toEqual(["Reason for asking the provider now:"]);
+    expect(faults).toEqual([]);
+  });
+
+  it("the overview shows each part by itself: what hangs or fails hides nothing else, and its last good data stays", async () => {
+    const page = await logIn(ADMIN.email, ADMIN.password);
+    const part = (name: string) =>
+      page.locator("section").filter({ has: page.getByRole("heading", { name }) });
+    await part("Queues").getByText("have consumers").waitFor();
+    const hung = mock.method(
+      broker.backbone.connection,
+      "createChannel",
+      () => new Promise(() => {}),
+    );
+    const detail = "RabbitMQ did not respond within 3 seconds.";
+    await part("Queues").getByRole("alert").filter({ hasText: detail }).waitFor();
+    await part("Queues").getByText("have consumers").waitFor();
+    expect(await part("Queues").textContent()).toMatch(/Data from \d+ s ago:/);
+    expect(await part("Relay").textContent()).toMatch(/Holder.*Epoch.*Published/s);
+    expect(await page.getByRole("alert").count()).toBe(1);
+    hung.mock.restore();
+    await part("Queues").getByRole("alert").waitFor({ state: "detached" });
+    expect(faults).toEqual([]);
+  });
+
+  it("the overview has one stream while it is seen, and asks for a log-in when the session ends", async () => {
+    const olga = await rest.newPerson(admin, "Olga");
+    await rest.ok(
+      200,
+      rest.as(admin).post(`/users/${olga.id}/roles`, { role: "observer" }),
+    );
+    const asked: string[] = [];
+    const page = await logIn(olga.email, olga.password, async (opened) =>
+      opened.on("request", (request) => asked.push(new URL(request.url()).pathname)),
+    );
+    const hide = (value: boolean) =>
+      page.evaluate(`
+        Object.defineProperty(document, "hidden", { value: ${value}, configurable: true });
+        document.dispatchEvent(new Event("visibilitychange"));`);
+    const closes = (step: () => Promise<unknown>) =>
+      Promise.all([page.waitForEvent("requestfailed"), step()]);
+    const opens = (step: () => Promise<unknown>) =>
+      Promise.all([page.waitForResponse("**/ops/overview"), step()]);
+    await page.getByText("have consumers").waitFor();
+    expect(asked.filter((path) => /ops|health/.test(path))).toEqual([
+      "/api/v1/ops/overview",
+    ]);
+    await closes(() => hide(true));
+    expect(await page.getByRole("alert").count()).toBe(0);
+    await opens(() => hide(false));
+    await closes(() => page.getByRole("link", { name: "Audit" }).click());
+    await opens(() => page.goBack());
+    await rest.ok(204, rest.as(admin).delete(`/users/${olga.id}/roles/observer`));
+    await page.getByRole("button", { name: "Log in" }).waitFor();
+    expect(faults).toEqual([]);
+  });
+
+  it("the overview shows the state even while its stream is refused", async () => {
+    const json = { detail: "No token can be checked." };
+    const page = await logIn(ADMIN.email, ADMIN.password, (opened) =>
+      opened.route("**/ops/overview", (route) => route.fulfill({ status: 503, json })),
+    );
+    await page.getByText(json.detail).first().waitFor();
+    await page.getByText("MongoDB").waitFor();
+    await page.unrouteAll();
+    await page.getByText("have consumers").waitFor();
+    await page.close();
+    expect(faults).toEqual([]);
+  });
+
+  it("the last hour is drawn and goes on by itself; a lost connection is told, and heals", async () => {
+    const page = await logIn(ADMIN.email, ADMIN.password);
+    const published = page.getByRole("img", { name: /^Events published: [\d.]+\/s/ });
+    await published.waitFor();
+    expect(await page.locator("time-chart canvas").count()).toBe(8);
+    await page.context().setOffline(true);
+    await page.getByRole("alert").filter({ hasText: "No connection since" }).waitFor();
+    await published.waitFor();
+    await page.context().setOffline(false);
+    await page.getByText("Connected").waitFor();
+    expect(faults.filter((fault) => !fault.includes("ERR_INTERNET"))).toEqual([]);
+    faults.length = 0;
+  });
+
+  it("whatever has an id is found from every page", async () => {
+    const { buildingId, unitId } = await rest.newBuilding(admin, "Elm");
+    const page = await logIn(ADMIN.email, ADMIN.password);
+    const find = async (id: string) => {
+      await page.getByRole("searchbox", { name: "Find an id" }).fill(id);
+      await page.keyboard.press("Enter");
+    };
+    const about = { unitId, category: "other", title: "A tap", description: "It drips." };
+    const ticket = await rest.ok(201, rest.as(admin).post("/tickets", about));
+    const events = `/ops/events?aggregateId=${ticket.body.id}`;
+    const logged = await waitFor(
+      async () => (await rest.as(admin).get(events)).body.items[0],
+      { message: "the ticket in the event log" },
+    );
+    await find(ticket.body.id);
+    await page.getByRole("heading", { name: "Events about" }).waitFor();
+    await find(logged.eventId);
+    await page.getByRole("heading", { level: 1, name: "ticket.created" }).waitFor();
+    await page.getByText("Committed by tickets").waitFor();
+    await page.getByText("Elm", { exact: false }).first().waitFor();
+    await find(logged.correlationId);
+    await page.getByRole("heading", { level: 1, name: "Request" }).waitFor();
+    await page.getByRole("link", { name: "ticket.created" }).waitFor();
+    await find(buildingId.replace(/^.{8}/, "00000000"));
+    await page.getByRole("heading", { name: "Nothing found" }).waitFor();
+    expect(faults).toEqual([]);
+  });
+
+  it("an operator rebuilds the search index, once asked", async () => {
+    const page = await logIn(ADMIN.email, ADMIN.password);
+    const asked: string[] = [];
+    page.on("dialog", (dialog) => {
+      asked.push(dialog.message());
+      void dialog.accept();
+    });
+    await page.getByRole("link", { name: "Maintenance" }).click();
+    await page.getByRole("button", { name: "Rebuild the index" }).click();
+    await page.getByText(/^[1-9]\d* events read/).waitFor();
+    await page.getByRole("button", { name: "Rotate keys" }).click();
+    await waitFor(() => asked.length === 2, { message: "both questions" });
+    expect(asked).toEqual([
+      "Rebuild the search index?",
+      "Sign with a new key from now on?",
+    ]);
+    expect(faults).toEqual([]);
+  });
+
+  it("an operator counts what was published in an interval, and sends it again", async () => {
+    const from = new Date(Date.now() - 3_600_000).toISOString();
+    const page = await logIn(ADMIN.email, ADMIN.password);
+    page.on("dialog", (dialog) => void dialog.accept());
+    await page.getByRole("link", { name: "Send again" }).click();
+    await page.getByLabel("Published from").fill("yesterday");
+    await page.getByRole("button", { name: "Show" }).click();
+    await page.getByRole("alert").filter({ hasText: "/from" }).waitFor();
+    await page.getByRole("link", { name: "Send again" }).click();
+    await page.getByLabel("Published from").fill(from);
+    await page.getByLabel("By service").fill("iam");
+    await page.getByRole("button", { name: "Show" }).click();
+    const send = page.getByRole("button", { name: /^Send [1-9]\d* again$/ });
+    await send.waitFor();
+    await send.click();
+    await page
+      .getByRole("status")
+      .filter({ hasText: /^[1-9]\d* events will be sent again\.$/ })
+      .waitFor();
+    const db = world.client.db(`${world.env.DB_PREFIX}_iam`);
+    const outbox = db.collection("outbox");
+    expect(await outbox.countDocuments({ "republish.by": admin.id })).toBeGreaterThan(0);
+    await waitFor(async () => (await unpublished(db)).length === 0, {
+      message: "all sent again",
+    });
+    expect(faults).toEqual([]);
+  });
+
+  it("an operator sends many dead letters again, sees why some are refused, and discards the rest", async () => {
+    for (const n of [1, 2, 3])
+      await poison(broker, world, `01980000-0000-7000-8000-00000000000${n}`);
+    const page = await logIn(ADMIN.email, ADMIN.password);
+    const asked: string[] = [];
+    page.on("dialog", (dialog) => {
+      asked.push(dialog.message());
+      void dialog.accept("of a test");
+    });
+    await page.getByRole("link", { name: "CONTRACT_VIOLATED" }).first().click();
+    await page.getByRole("button", { name: "Preview a replay of all open ones" }).click();
+    await page.getByRole("heading", { level: 1, name: "Replay, dry run done" }).waitFor();
+    await page.getByText("0 would be sent again, 3 refused, 0 left, of 3").waitFor();
+    await page.goBack();
+    await page.getByRole("button", { name: "Replay all open ones" }).click();
+    await page.getByRole("heading", { level: 1, name: "Replay done" }).waitFor();
+    await page.getByRole("cell", { name: "DEAD_LETTER_NOT_REPLAYABLE" }).waitFor();
+    expect(await page.locator("td id-ref a").count()).toBe(3);
+    await page.goBack();
+    await page.getByRole("button", { name: "Discard all open ones" }).click();
+    await page.getByText("3 discarded, 0 refused, 0 left, of 3").waitFor();
+    expect(asked).toEqual([
+      "Replay 3 dead letters (search 3)?\n\nOne is replayed first, the others after it was handled. The operation pauses after 10 failures.",
+      "Discard 3 dead letters (search 3)? Why?",
+    ]);
+    await page.getByRole("link", { name: "Bulk operations" }).click();
+    await page.getByRole("link", { name: "Discard" }).waitFor();
+    expect(faults).toEqual([]);
+  });
+
+  it("an operator finds a dead letter, mends it, sends it again and reads the event's way", async () => {
+    await poison(broker, world);
+    const page = await logIn(ADMIN.email, ADMIN.password);
+    await page.getByRole("heading", { name: "Dead letters by cause" }).waitFor();
+    await page.getByRole("link", { name: "CONTRACT_VIOLATED" }).first().click();
+    await page.getByRole("link", { name: "user.deleted" }).first().click();
+    const payload = page.getByLabel("Payload");
+    await payload.waitFor();
+    const broken = JSON.parse(await payload.inputValue());
+    await payload.fill("{ no JSON");
+    await page.getByRole("button", { name: "Save the change" }).click();
+    await page.getByText("This is not JSON").waitFor();
+    await payload.fill(JSON.stringify({ ...broken, version: 1 }));
+    await page.getByRole("button", { name: "Save the change" }).click();
+    await page.getByText("edited").first().waitFor();
+    await page.getByRole("button", { name: "Replay", exact: true }).click();
+    await waitFor(
+      async () => {
+        await page.reload();
+        if (await page.getByLabel("E-mail").isVisible()) {
+          await page.getByLabel("E-mail").fill(ADMIN.email);
+          await page.getByLabel("Password").fill(ADMIN.password);
+          await page.getByRole("button", { name: "Log in" }).click();
+        }
+        await page.getByRole("heading", { level: 1, name: "user.deleted" }).waitFor();
+        return page.getByRole("heading", { level: 1, name: "resolved" }).isVisible();
+      },
+      { message: "the letter to be resolved" },
+    );
+    await page.getByRole("link", { name: "…0000abcd" }).first().click();
+    await page.getByText("edited by Administrator").waitFor();
+    expect(faults).toEqual([]);
+  });
+});

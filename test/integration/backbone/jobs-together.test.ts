@@ -1,0 +1,94 @@
+/** Jobs that end at the same moment share one transaction. */
+
+import { beforeEach, describe, expect, it } from "@jest/globals";
+import type { JobKind } from "../../../mixins/jobs/job.ts";
+import { newId } from "../../../mixins/kit/ids.ts";
+import type { JobDoc } from "../../../mixins/outbox/job-row.ts";
+import type { LooseTx } from "../../../proof/world/probe-domain.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { type Data, setUpJobs } from "../../support/fixtures/jobs.ts";
+
+const { jobs, effects, store, runner } = await setUpJobs();
+
+describe("jobs whose ends are written together", () => {
+  /** Each transaction that reaches `endTogether` records its jobs' numbers and correlation ids here. */
+  const written: { ns: number[]; causes: string[] }[] = [];
+  const together = (
+    end: (job: JobDoc<Data>) => Promise<number>,
+  ): JobKind<"tickets", Data, number> => ({
+    kind: "probe",
+    run: end,
+    retryAfter: () => null,
+    giveUp: ({ data }) => -data.n,
+    endTogether: async (ends) => {
+      written.push({
+        ns: ends.map(({ end }) => end),
+        causes: ends.map(({ tx }) => String(tx.cause.correlationId)),
+      });
+      if (ends.some(({ end }) => end === 666)) throw new Error("one of them is bad");
+      const [{ tx }] = ends as [(typeof ends)[number]];
+      const docs = ends.map(({ end }) => ({ _id: newId(), n: end }));
+      await (tx as unknown as LooseTx)
+        .collection<{ _id: string; n: number }>("effects")
+        .insertMany(docs);
+    },
+  });
+  const settledNs = async () =>
+    (await effects().find({}).toArray())
+      .map(({ n }) => n)
+      .sort((a, b) => Number(a) - Number(b));
+  /** Runs the jobs so that they end together: none ends before all have begun. */
+  const begin = async (end: (job: JobDoc<Data>) => Promise<number>, ...ns: number[]) => {
+    let begun = 0;
+    const allBegun = Promise.withResolvers<void>();
+    const kindOf = together(async (job) => {
+      const ended = await end(job);
+      if (++begun === ns.length) allBegun.resolve();
+      await allBegun.promise;
+      return ended;
+    });
+    const on = runner(kindOf);
+    const scheduled = ns.map((n) => ({
+      kind: "probe",
+      key: String(n),
+      data: { n },
+      cause: { correlationId: `request-${n}` },
+    }));
+    await store().inTransaction((tx) => tx.schedule(...scheduled));
+    await on.start();
+    await waitFor(
+      async () =>
+        (await jobs().countDocuments({ token: { $ne: "somebody else's" } })) === 0,
+      {
+        message: "the end of all",
+      },
+    );
+  };
+  beforeEach(() => {
+    written.length = 0;
+  });
+
+  it("runs that come to an end together are one transaction, and each has its own cause", async () => {
+    await begin(async (job) => job.data.n, 21, 22, 23, 24);
+    expect(await settledNs()).toEqual([21, 22, 23, 24]);
+    expect(written[0]?.ns).toHaveLength(4);
+    for (const { ns, causes } of written)
+      expect(causes).toEqual(ns.map((n) => `request-${n}`));
+  });
+
+  it("a job that another runner has taken over settles nothing; its neighbours do", async () => {
+    const run = async ({ _id, data }: JobDoc<Data>) => {
+      if (data.n === 32)
+        await jobs().updateOne({ _id }, { $set: { token: "somebody else's" } });
+      return data.n;
+    };
+    await begin(run, 31, 32, 33);
+    expect(await settledNs()).toEqual([31, 33]);
+    expect(await jobs().countDocuments({ _id: "probe/32" })).toBe(1);
+  });
+
+  it("a job whose end fails is given up; its neighbours are not", async () => {
+    await begin(async ({ data }) => (data.n === 42 ? 666 : data.n), 41, 42, 43);
+    expect(await settledNs()).toEqual([-42, 41, 43]);
+  });
+});

@@ -1,0 +1,188 @@
+/** The archiver loses no letter through restarts, outages, delivery limits and erasures. */
+
+import { setTimeout as delay } from "node:timers/promises";
+import { describe, expect, it } from "@jest/globals";
+import { RENEW_AFTER } from "../../../mixins/dead-letters/archiver.ts";
+import { erasePerson } from "../../../mixins/erasure/erase-person.ts";
+import { newId } from "../../../mixins/kit/ids.ts";
+import {
+  ERASED,
+  type ErasedDoc,
+  isErased,
+  wasErased,
+} from "../../../mixins/privacy/erased-people.ts";
+import { withFailCommand } from "../../../proof/world/fail-point.ts";
+import { management } from "../../../proof/world/servers.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { setUpArchive } from "../../support/fixtures/archive.ts";
+import { envelope, type Shown } from "./lab.ts";
+
+const { lab, refused } = await setUpArchive();
+
+describe("the archiver", () => {
+  it("keeps a body of 20 MB, which no document could hold", async () => {
+    const huge = Buffer.alloc(20 * 1024 * 1024, 0xfe);
+    const letter = await refused("lab.dlq", huge)();
+    expect(letter).toMatchObject({
+      code: "TOO_LARGE",
+      bodyEncoding: "chunks",
+      bytes: huge.length,
+    });
+    const shown = await lab.ask<Shown>("ops.showDeadLetter", {
+      id: letter._id,
+    });
+    expect(shown).toMatchObject({ bodyTruncated: true, bytes: huge.length });
+    const run = await lab.ask<{ allowed: boolean }>("ops.replayDeadLetter", {
+      id: letter._id,
+      dryRun: true,
+    });
+    expect(run.allowed).toBe(false);
+  });
+
+  it("starts and stops any number of times and loses nothing meanwhile", async () => {
+    for (let i = 0; i < 3; i++) {
+      await Promise.all([lab.archiver.stop(), lab.archiver.stop()]);
+      const body = envelope({ size: 8 });
+      await lab.put("lab.dlq", body);
+      await Promise.all([lab.archiver.start(), lab.archiver.start()]);
+      await lab.letter(`lab:${body.eventId}`);
+    }
+  });
+
+  it("waits while MongoDB fails, without turning in a requeue loop, and archives afterwards", async () => {
+    const body = envelope({ size: 9 });
+    const outages = (lab.archiver.counts.outages ?? 0) as number;
+    const failCommands = ["find", "insert", "ping", "commitTransaction"];
+    const failing = { failCommands, appName: lab.broker.nodeID, errorCode: 10107 };
+    await withFailCommand(lab.world.client, "alwaysOn", failing, async () => {
+      await lab.put("lab.dlq", body);
+      await waitFor(() => ((lab.archiver.counts.outages ?? 0) as number) > outages, {
+        message: "the outage to be noticed",
+      });
+      // Let it last for some probes.
+      await delay(1_500);
+    });
+    const { properties } = await lab.letter(`lab:${body.eventId}`);
+    // Each give-back counts as a delivery: an outage costs one.
+    expect(
+      (properties.headers as Record<string, number>)["x-delivery-count"] ?? 0,
+    ).toBeLessThanOrEqual(1);
+    expect(lab.archiver.counts.outages ?? 0).toBe(outages + 1);
+  }, 120_000);
+
+  it("subscribes again when its queue was deleted or its channel closed", async () => {
+    const channel = await lab.broker.backbone.connection.createChannel();
+    await channel.deleteQueue("lab.dlq");
+    await waitFor(async () => (await consumers("lab.dlq")) === 1, {
+      message: "the queue and its consumer to be back",
+    });
+    const body = envelope({ size: 10 });
+    await lab.put("lab.dlq", body);
+    await lab.letter(`lab:${body.eventId}`);
+    await channel.close();
+  });
+});
+
+async function consumers(name: string): Promise<number | null | undefined> {
+  const { items } = await lab.ask<{
+    items: { name: string; consumers: number | null }[];
+  }>("ops.queues");
+  return items.find((queue) => queue.name === name)?.consumers;
+}
+
+describe("on a broker that drops what it has delivered too often", () => {
+  /** Sets a delivery limit, as RabbitMQ 4 does by default (20). */
+  const limitDeliveries = async (limit: number | null): Promise<void> => {
+    const vhost = new URL(lab.world.env.AMQP_URL).pathname.slice(1);
+    const path = `/api/policies/${vhost}/impatient`;
+    if (limit === null) return void (await management("DELETE", path));
+    await management("PUT", path, {
+      pattern: "^lab\\.dlq$",
+      definition: { "delivery-limit": limit },
+      "apply-to": "queues",
+    });
+  };
+
+  it("no letter is lost while MongoDB refuses writes and answers pings", async () => {
+    await limitDeliveries(3);
+    const bodies = Array.from({ length: 5 }, (_, size) =>
+      envelope({ size: "big", n: size }),
+    );
+    const failing = {
+      failCommands: ["insert", "update"],
+      errorCode: 371,
+      appName: lab.broker.nodeID,
+    };
+    const { tries = 0 } = lab.archiver.counts;
+    await withFailCommand(lab.world.client, "alwaysOn", failing, async () => {
+      for (const body of bodies) await lab.put("lab.dlq", body);
+      await waitFor(() => (lab.archiver.counts.tries ?? 0) >= tries + 5, {
+        message: "five tries",
+      });
+    });
+    for (const body of bodies) await lab.letter(`lab:${body.eventId}`);
+    await limitDeliveries(null);
+  });
+
+  it("a letter that was delivered in vain again and again begins anew, long before the broker's limit", async () => {
+    await lab.archiver.stop();
+    const body = envelope({ size: 11 });
+    await lab.put("lab.dlq", body);
+    const channel = await lab.broker.backbone.consuming.createChannel();
+    let returned = 0;
+    await channel.consume("lab.dlq", (message) => {
+      if (message && returned++ < RENEW_AFTER) channel.nack(message);
+    });
+    await waitFor(() => returned > RENEW_AFTER, { message: "its deliveries in vain" });
+    // Closing the channel returns the unacknowledged message too.
+    await channel.close();
+    const { renewed = 0 } = lab.archiver.counts;
+    await lab.archiver.start();
+    const { properties } = await lab.letter(`lab:${body.eventId}`);
+    expect(lab.archiver.counts.renewed).toBe(renewed + 1);
+    expect(
+      (properties.headers as Record<string, number>)["x-delivery-count"],
+    ).toBeUndefined();
+  });
+});
+
+describe("a letter that is archived while its person is erased", () => {
+  it("makes the erasure start again, so that it sees the letter", async () => {
+    const { backbone } = lab.broker;
+    const personId = newId();
+    const meeting = () =>
+      lab.db.collection<ErasedDoc>(ERASED).findOne({ _id: `meeting:${personId}` });
+    const archive = lab.world.client.startSession();
+    archive.startTransaction({ readConcern: { level: "snapshot" } });
+    expect(await wasErased(lab.db, archive, personId, new Date())).toBe(false);
+    let tries = 0;
+    const erased = backbone.store("lab" as never, {}).inTransaction(async (tx) => {
+      tries++;
+      await erasePerson(tx as never, backbone.registry, personId);
+    });
+    await waitFor(() => tries > 1, { message: "the erasure to begin anew" });
+    await archive.commitTransaction();
+    await archive.endSession();
+    await erased;
+    expect((await meeting())?.met).toBe(2);
+    expect(await isErased(lab.db, personId)).toBe(true);
+  });
+});
+
+describe("a letter that MongoDB does not take as it is", () => {
+  it("is kept without its properties, and says why: it holds up nobody and is tried again by nobody", async () => {
+    const body = envelope({ size: 12 });
+    // Code 2 (BadValue) blames the data, so it is not treated as an outage.
+    const failing = {
+      failCommands: ["insert"],
+      errorCode: 2,
+      appName: lab.broker.nodeID,
+    };
+    await withFailCommand(lab.world.client, { times: 1 }, failing, async () => {
+      await lab.put("lab.dlq", body, { type: "thing.made" });
+      const { properties, message } = await lab.letter(`lab:${body.eventId}`);
+      expect(properties).toEqual({});
+      expect(message).toMatch(/Kept without its properties/);
+    });
+  });
+});
