@@ -5,6 +5,7 @@
 import type { Db } from "mongodb";
 import type { Actor } from "../kit/actor.ts";
 import type { Call } from "../kit/tools.ts";
+import { byId } from "../mongo/by-id.ts";
 import { NAMES, type NameDoc, putNewest } from "./name.ts";
 
 type Ids = readonly (string | null | undefined)[];
@@ -73,12 +74,8 @@ const namesIn = (known: ReadonlyMap<string, string | null>, locale?: string): Na
 const idsIn = (ids: Ids = []): string[] => [...new Set(ids.flatMap((id) => id ?? []))];
 
 async function read(db: Db, ids: readonly string[]): Promise<Map<string, string | null>> {
-  if (ids.length === 0) return new Map();
-  const found = await db
-    .collection<NameDoc>(NAMES)
-    .find({ _id: { $in: [...ids] } })
-    .toArray();
-  return new Map(found.map(({ _id, name }) => [_id, name]));
+  const found = await Promise.all(ids.map(byId(db.collection<NameDoc>(NAMES))));
+  return new Map(found.filter((doc) => doc !== null).map(({ _id, name }) => [_id, name]));
 }
 
 /** Maximum number of names per request to their owner. */

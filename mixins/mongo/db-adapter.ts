@@ -6,6 +6,7 @@ import type { Service, ServiceBroker } from "moleculer";
 import BaseAdapter from "moleculer-db-adapter-mongo";
 import type { Collection, Document, Filter, FindOptions } from "mongodb";
 import { partOf } from "../kit/part-of.ts";
+import { byId } from "./by-id.ts";
 import type { Doc } from "./session-collection.ts";
 
 type Stored = Doc & Document;
@@ -35,7 +36,7 @@ export class MongoAdapter extends BaseAdapter {
   }
 
   override findById(id: string | number) {
-    return this.#stored.findOne({ _id: String(id) }) as Promise<never>;
+    return byId(this.#stored)(String(id)) as Promise<never>;
   }
 
   /** Used by `findPage`. */

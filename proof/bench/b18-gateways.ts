@@ -4,7 +4,7 @@ import { TcpProxy } from "../world/proxy.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
 import { CostMeter, processorMs } from "./lib/cost.ts";
 import { startMeasuredNode } from "./lib/node.ts";
-import { readAtFullSpeed, reportTicket } from "./lib/read-ticket.ts";
+import { readAtFullSpeed, reportTickets } from "./lib/read-ticket.ts";
 import { figure } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
 
@@ -41,7 +41,7 @@ export const b18: Bench = {
     const first = await start("gateway-1", ["gateway"]);
     const second = await start("gateway-2", ["gateway"]);
     await Promise.all([first.ready(), second.ready()]);
-    const { path, headers } = await reportTicket(first.rest);
+    const reading = await reportTickets(first.rest);
 
     async function through(gateways: readonly (typeof first)[]): Promise<Figures> {
       const balancer = await TcpProxy.to(
@@ -55,7 +55,7 @@ export const b18: Bench = {
       const before = gatewayMs();
       const { result, cost } = await new CostMeter(world.client, node.pid)
         .of(
-          () => readAtFullSpeed(balancer.through(first.rest.url + path), headers),
+          () => readAtFullSpeed(balancer.through(first.rest.url), reading),
           ({ requests }) => requests.total,
         )
         .finally(() => balancer.close());

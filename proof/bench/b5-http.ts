@@ -5,7 +5,7 @@ import ApiGateway from "moleculer-web";
 import type { Env } from "../../mixins/kit/env.ts";
 import { startProduct } from "../world/product.ts";
 import type { Bench, Figures, Variant } from "./lib/bench.ts";
-import { readAtFullSpeed, reportTicket } from "./lib/read-ticket.ts";
+import { type Reading, readAtFullSpeed, reportTickets } from "./lib/read-ticket.ts";
 import { figure } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
 
@@ -33,11 +33,11 @@ export const b5: Bench = {
     const traced = await startWithTicket({ OTEL_EXPORTER_OTLP_ENDPOINT: sink.url });
     const bare = await startBare(plain.tickets);
     const variants: Variant[] = [
-      { name: "product", measure: () => load(plain.url, plain.headers) },
-      { name: "product, traced", measure: () => load(traced.url, traced.headers) },
+      { name: "product", measure: () => load(plain.url, plain.reading) },
+      { name: "product, traced", measure: () => load(traced.url, traced.reading) },
       {
         name: "bare moleculer-web",
-        measure: () => load(bare.url + plain.path, {}),
+        measure: () => load(bare.url, { ...plain.reading, headers: {} }),
       },
     ];
     const close = async (): Promise<void> => {
@@ -53,11 +53,9 @@ export const b5: Bench = {
 async function startWithTicket(settings: Partial<Env>) {
   const world = await openWorld(settings);
   const { rest } = await startProduct(world);
-  const { path, headers } = await reportTicket(rest);
   return {
-    path,
-    url: rest.url + path,
-    headers,
+    url: rest.url,
+    reading: await reportTickets(rest),
     tickets: world.client.db(`${world.env.DB_PREFIX}_tickets`).collection("tickets"),
     dispose: world.dispose,
   };
@@ -77,9 +75,9 @@ async function startSink(): Promise<{ url: string; stop: () => Promise<void> }> 
   return { url: `http://127.0.0.1:${port}`, stop };
 }
 
-async function load(url: string, headers: Record<string, string>): Promise<Figures> {
+async function load(url: string, reading: Reading): Promise<Figures> {
   const before = process.cpuUsage();
-  const { requests, latency } = await readAtFullSpeed(url, headers);
+  const { requests, latency } = await readAtFullSpeed(url, reading);
   const { user, system } = process.cpuUsage(before);
   /** Processor time of this process for a request, sending it included. */
   const processor = (user + system) / 1000 / requests.total;
