@@ -73,9 +73,7 @@ export function takeNext<W extends Candidate>(
   if (running.some(({ kind }) => kind === "suspect")) return undefined;
   if (buffer.every(isSuspect))
     return running.length === 0 ? takeSuspect(buffer, random) : undefined;
-  const busy = new Set(running.flatMap(({ chunk }) => chunk.map(aggregateOf)));
-  busy.delete(undefined);
-  const isFree = (work: W): boolean => !isSuspect(work) && !busy.has(aggregateOf(work));
+  const isFree = (work: W): boolean => !isSuspect(work) && !isBusy(work, running);
   const head = buffer.find(isFree);
   if (!head) return undefined;
   if (!isBatchable(head)) {
@@ -95,6 +93,13 @@ export function takeNext<W extends Candidate>(
     : undefined;
 }
 
+/** Whether a running transaction has a message of the same aggregate. */
+function isBusy(work: Candidate, running: readonly Plan[]): boolean {
+  const id = aggregateOf(work);
+  const isSame = (other: Candidate): boolean => aggregateOf(other) === id;
+  return id !== undefined && running.some(({ chunk }) => chunk.some(isSame));
+}
+
 /** The first items, up to `limit`, until one does not fit. */
 function firstOf<T>(items: Iterable<T>, limit: number, fits: (item: T) => boolean): T[] {
   const found: T[] = [];
@@ -110,8 +115,7 @@ function take<W extends Candidate>(
   chunk: readonly W[],
   kind: Plan["kind"],
 ): Plan<W> {
-  const taken = new Set(chunk);
-  buffer.splice(0, buffer.length, ...buffer.filter((work) => !taken.has(work)));
+  for (const work of chunk) buffer.splice(buffer.indexOf(work), 1);
   return { chunk, kind };
 }
 
