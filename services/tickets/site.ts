@@ -20,24 +20,29 @@ export async function siteOf(
   unitId: string,
   reporterId: string,
 ): Promise<Site> {
-  const [area, unit] = await Promise.all([
-    areas(db).findOne({ _id: unitId, retired: false }),
-    call("residency.membership", { userId: reporterId, unitId }),
-  ]);
-  if (area) {
-    const { buildingId } = area;
-    const [hours, { unitIds }] = await Promise.all([
-      call("residency.hoursOf", { buildingId }),
-      call("residency.homes", { userId: reporterId, buildingId }),
-    ]);
-    return { buildingId, ...hours, isResident: unitIds.length > 0 };
-  }
+  const unit = await call("residency.membership", { userId: reporterId, unitId });
   const { buildingId, timeZone, businessHours, verified } = unit;
-  if (!buildingId) throw new NotFoundError("The unit");
+  if (!buildingId) return siteOfArea(db, call, unitId, reporterId);
   return {
     buildingId,
     timeZone: timeZone ?? "UTC",
     businessHours: businessHours ?? DEFAULT_HOURS,
     isResident: verified,
   };
+}
+
+async function siteOfArea(
+  db: Db,
+  call: Call,
+  areaId: string,
+  reporterId: string,
+): Promise<Site> {
+  const area = await areas(db).findOne({ _id: areaId, retired: false });
+  if (!area) throw new NotFoundError("The unit");
+  const { buildingId } = area;
+  const [hours, { unitIds }] = await Promise.all([
+    call("residency.hoursOf", { buildingId }),
+    call("residency.homes", { userId: reporterId, buildingId }),
+  ]);
+  return { buildingId, ...hours, isResident: unitIds.length > 0 };
 }
