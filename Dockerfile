@@ -7,6 +7,8 @@ RUN npm ci --omit=dev --ignore-scripts && npm cache clean --force
 
 FROM node:24-bookworm-slim
 ENV NODE_ENV=production HOST=0.0.0.0
+# These save a node 100 MB (scripts/lib/nodes.ts says why).
+ENV NODE_OPTIONS=--max-semi-space-size=4 MALLOC_ARENA_MAX=1
 WORKDIR /app
 COPY --from=build /app/node_modules node_modules
 COPY package.json moleculer.config.ts ./
@@ -24,4 +26,4 @@ RUN ["node", "--disable-warning=ExperimentalWarning", "deploy/warm.mjs"]
 EXPOSE 3000
 HEALTHCHECK --interval=10s --timeout=3s --start-period=30s CMD ["node", "deploy/node.mjs", "--health"]
 # SIGTERM stops in order within 15 s.
-CMD ["node", "--disable-warning=ExperimentalWarning", "deploy/node.mjs"]
+CMD ["node", "--disable-warning=ExperimentalWarning", "--heap-growing-percent=50", "deploy/node.mjs"]

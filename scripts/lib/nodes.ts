@@ -25,14 +25,18 @@ export interface NodesOptions {
 const GATEWAY = "gateway";
 
 /**
- * Node options for processes with many services. By default V8 keeps the heap small, and at 50 tickets/s it ran a full
- * garbage collection every 1.5 to 8 s, which delayed a dozen requests by 170 ms. With this setting the heap may grow to
- * four times the live data, which halves the number of collections. An idle node needs the same memory as before.
+ * Node options for processes with many services. V8 sizes its heap by the machine's memory: on a large one, an idle node
+ * kept 105 MB for young objects (B8). A heap that may grow to four times the live data took 100 MB more under load (B19).
+ * These limits cost a few percent of processor time (B14).
  */
 export const NODE_FLAGS = [
   "--disable-warning=ExperimentalWarning",
-  "--heap-growing-percent=300",
+  "--heap-growing-percent=50",
+  "--max-semi-space-size=4",
 ] as const;
+
+/** glibc gives each thread its own memory arena, and hardly ever returns it. One arena saves an idle node 10 MB. */
+export const NODE_MALLOC = { MALLOC_ARENA_MAX: "1" } as const;
 
 /** NODE_COMPILE_CACHE for all nodes of this folder. Later starts take half the time and need 25 MB less. */
 export const compileCacheOf = (root: string): string =>
@@ -134,7 +138,7 @@ export class Nodes {
     // The node detects through the IPC channel that its supervisor was killed, and stops.
     const child = spawn(process.execPath, [...NODE_FLAGS, runner, ...args], {
       cwd: root,
-      env: { ...spec.env, ...holds(logDir) },
+      env: { ...NODE_MALLOC, ...spec.env, ...holds(logDir) },
       stdio: ["ignore", "pipe", "pipe", "ipc"],
       detached: true,
     });

@@ -1,7 +1,7 @@
 /** Prints codes, one page per unit, for the letter boxes. */
 import { DateTime } from "luxon";
-import QRCode from "qrcode";
 import { drawPdf, type Pdf } from "../../mixins/documents/pdf.ts";
+import { requirePackage } from "../../mixins/kit/lazy.ts";
 import { typedCode } from "../../mixins/kit/typed-code.ts";
 import { SHEET_WORDS, type SheetLanguage } from "./sheet-words.ts";
 
@@ -76,6 +76,7 @@ function drawPage(
 
 /** Drawn as vector areas, so it is sharp at every size. Adjacent squares of a row are merged. */
 function drawQr(pdf: Pdf, text: string, left: number, top: number): void {
+  const QRCode = requirePackage<typeof import("qrcode")>("qrcode");
   const { modules } = QRCode.create(text, { errorCorrectionLevel: "M" });
   const unit = QR_SIZE / modules.size;
   for (let row = 0; row < modules.size; row++)

@@ -1,4 +1,4 @@
-import { NODE_FLAGS } from "../../../scripts/lib/nodes.ts";
+import { NODE_FLAGS, NODE_MALLOC } from "../../../scripts/lib/nodes.ts";
 import type { World } from "../../world/cluster.ts";
 import { startNode } from "../../world/node-process.ts";
 import { child } from "./children.ts";
@@ -20,7 +20,7 @@ export async function startMeasuredNode(
 ) {
   const node = await startNode(
     world,
-    { ...SETTINGS, ...settings },
+    { ...NODE_MALLOC, ...SETTINGS, ...settings },
     { flags: NODE_FLAGS },
   );
   return { ...node, pid: Number(node.child.pid), stop: child(node.stop) };

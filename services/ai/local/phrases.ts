@@ -25,12 +25,15 @@ export function clausesOf(raw: string): Clauses {
   return { text, written };
 }
 
+/** Clauses contain nothing else than these and letters. Hundreds of `\p{L}` took 0.1 s to compile at every start. */
+const LETTERS = "[^ ,·0-9]*";
+
 /** Matches any phrase of a list with alternatives separated by `|`; `*` stands for any letters. */
 export const phrase = (list: string): string =>
   `(?:${list
     .split(/\s*[|\n]\s*/)
     .filter((one) => one !== "")
-    .map((one) => fold(one).replaceAll("'", "").replaceAll("*", "[\\p{L}\\p{M}]*"))
+    .map((one) => fold(one).replaceAll("'", "").replaceAll("*", LETTERS))
     .join("|")})`;
 
 /** Matches whole words. */

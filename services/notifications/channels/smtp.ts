@@ -1,6 +1,7 @@
 /** Sends e-mails by SMTP (nodemailer). */
-import { createTransport } from "nodemailer";
+
 import { canonicalEmail } from "../../../mixins/kit/email.ts";
+import { requirePackage } from "../../../mixins/kit/lazy.ts";
 import {
   AddressDeadError,
   ChannelAwayError,
@@ -21,6 +22,7 @@ export interface SmtpSettings {
 }
 
 export function smtpSender({ url, from, perSecond }: SmtpSettings): Sender {
+  const { createTransport } = requirePackage<typeof import("nodemailer")>("nodemailer");
   const transport = createTransport(
     {
       url,

@@ -1,8 +1,8 @@
 /** Sends push messages to browsers: RFC 8030, encrypted (RFC 8291) and signed (RFC 8292) with `web-push`. */
 import { createHash } from "node:crypto";
-import webPush from "web-push";
 import type { Clock } from "../../../mixins/kit/clock.ts";
 import { excerpt } from "../../../mixins/kit/excerpt.ts";
+import { requirePackage } from "../../../mixins/kit/lazy.ts";
 import {
   AddressDeadError,
   ChannelAwayError,
@@ -47,6 +47,7 @@ export function webPushSender({
         throw new RefusedError(
           "The endpoint does not belong to a permitted push service.",
         );
+      const webPush = requirePackage<typeof import("web-push")>("web-push");
       const request = webPush.generateRequestDetails(
         { endpoint, keys },
         payloadOf(message),
