@@ -31,6 +31,7 @@ import { onUser } from "./handlers/on-user.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { hideAgain } from "./hidden.ts";
 import { mailInvitation } from "./invitation-mail.ts";
+import { notifying } from "./notifying.ts";
 import { ensureIndexes, NOTIFICATIONS } from "./repository.ts";
 
 export default domain(notifications, {
@@ -69,9 +70,7 @@ export default domain(notifications, {
     ...onProvider,
     ...onQuote,
     ...onJob,
-    ...onBooking,
-    ...onInvoice,
     ...onFees,
-    ...onPayment,
+    ...notifying({ ...onBooking, ...onInvoice, ...onPayment }),
   },
 });

@@ -44,73 +44,83 @@ async function whyNot(tx: MarketTx, { subject }: Paid): Promise<string> {
 }
 
 export const onPayment = {
-  "payment.initiated": async ({ payload }, tx) => {
-    if (!isOurs(payload)) return;
-    const job = await waitingFor(tx, payload);
-    if (!job || job.paymentId !== null) return;
-    await save(tx, JOB, {
-      ...job,
-      paymentId: payload.paymentId,
-      version: job.version + 1,
-      updatedAt: tx.now,
-    });
-  },
-  "payment.succeeded": async ({ payload }, tx) => {
-    if (!isOurs(payload)) return;
-    const job = await waitingFor(tx, payload);
-    if (!job || job.amount !== payload.amount || job.currency !== payload.currency)
-      return publishRefused(tx, payload, await whyNot(tx, payload));
-    const provider = await tx
-      .collection<ProviderDoc>(PROVIDERS)
-      .findOne({ _id: job.providerId });
-    if (provider?.status !== "verified") {
-      const reason = "The provider no longer accepts work.";
-      await stepJob(tx, job, cancel(job, "provider", reason, tx.now), SYSTEM);
-      return publishRefused(tx, payload, reason);
-    }
-    await stepJob(tx, job, book(job, payload.paymentId, tx.now), SYSTEM);
-    const quote = await tx.collection<QuoteDoc>(QUOTES).findOne({ _id: job.quoteId });
-    if (quote)
-      await save(tx, QUOTE, {
-        ...quote,
-        booked: true,
-        version: quote.version + 1,
-        updatedAt: tx.now,
-      });
-  },
-  "payment.failed": async ({ payload }, tx) => {
-    if (!isOurs(payload)) return;
-    const job = await waitingFor(tx, payload);
-    if (job)
-      await stepJob(tx, job, cancel(job, "customer", payload.reason, tx.now), SYSTEM);
-  },
-  "payment.disputed": async ({ payload }, tx) => {
-    const { subject, paymentId, status: chargeback } = payload;
-    if (!isOurs(payload)) return;
-    const job = await tx
-      .collection<JobDoc>(JOBS)
-      .findOne({ quoteId: subject.id, paymentId });
-    if (job)
+  "payment.initiated": {
+    when: isOurs,
+    handle: async ({ payload }, tx) => {
+      const job = await waitingFor(tx, payload);
+      if (!job || job.paymentId !== null) return;
       await save(tx, JOB, {
         ...job,
-        chargeback,
+        paymentId: payload.paymentId,
         version: job.version + 1,
         updatedAt: tx.now,
       });
+    },
   },
-  "refund.issued": async ({ payload }, tx) => {
-    const { subject, paymentId, amount } = payload;
-    if (!isOurs(payload)) return;
-    const job = await tx
-      .collection<JobDoc>(JOBS)
-      .findOne({ quoteId: subject.id, paymentId });
-    if (!job) return;
-    const refundedAmount = job.refundedAmount + amount;
-    await save(tx, JOB, {
-      ...job,
-      refundedAmount,
-      version: job.version + 1,
-      updatedAt: tx.now,
-    });
+  "payment.succeeded": {
+    when: isOurs,
+    handle: async ({ payload }, tx) => {
+      const job = await waitingFor(tx, payload);
+      if (!job || job.amount !== payload.amount || job.currency !== payload.currency)
+        return publishRefused(tx, payload, await whyNot(tx, payload));
+      const provider = await tx
+        .collection<ProviderDoc>(PROVIDERS)
+        .findOne({ _id: job.providerId });
+      if (provider?.status !== "verified") {
+        const reason = "The provider no longer accepts work.";
+        await stepJob(tx, job, cancel(job, "provider", reason, tx.now), SYSTEM);
+        return publishRefused(tx, payload, reason);
+      }
+      await stepJob(tx, job, book(job, payload.paymentId, tx.now), SYSTEM);
+      const quote = await tx.collection<QuoteDoc>(QUOTES).findOne({ _id: job.quoteId });
+      if (quote)
+        await save(tx, QUOTE, {
+          ...quote,
+          booked: true,
+          version: quote.version + 1,
+          updatedAt: tx.now,
+        });
+    },
+  },
+  "payment.failed": {
+    when: isOurs,
+    handle: async ({ payload }, tx) => {
+      const job = await waitingFor(tx, payload);
+      if (job)
+        await stepJob(tx, job, cancel(job, "customer", payload.reason, tx.now), SYSTEM);
+    },
+  },
+  "payment.disputed": {
+    when: isOurs,
+    handle: async ({ payload }, tx) => {
+      const { subject, paymentId, status: chargeback } = payload;
+      const job = await tx
+        .collection<JobDoc>(JOBS)
+        .findOne({ quoteId: subject.id, paymentId });
+      if (job)
+        await save(tx, JOB, {
+          ...job,
+          chargeback,
+          version: job.version + 1,
+          updatedAt: tx.now,
+        });
+    },
+  },
+  "refund.issued": {
+    when: isOurs,
+    handle: async ({ payload }, tx) => {
+      const { subject, paymentId, amount } = payload;
+      const job = await tx
+        .collection<JobDoc>(JOBS)
+        .findOne({ quoteId: subject.id, paymentId });
+      if (!job) return;
+      const refundedAmount = job.refundedAmount + amount;
+      await save(tx, JOB, {
+        ...job,
+        refundedAmount,
+        version: job.version + 1,
+        updatedAt: tx.now,
+      });
+    },
   },
 } satisfies HandlersOf<"marketplace">;

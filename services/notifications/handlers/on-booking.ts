@@ -1,12 +1,13 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { findBuilding, managersOf } from "../directory.ts";
-import { notify } from "../notify.ts";
+import type { Subject } from "../model.ts";
+import type { Told } from "../notify.ts";
+import type { Rules } from "../notifying.ts";
 import type { Slot } from "../templates/templates.ts";
 
 const about = (bookingId: string) => ({ type: "booking", id: bookingId });
 
-/** In the building's time zone. */
+/** Times are shown in the building's time zone. */
 async function slotOf(
   tx: Tx<"notifications">,
   { buildingId, resourceName }: { buildingId: string; resourceName: string },
@@ -22,74 +23,70 @@ async function slotOf(
   };
 }
 
+async function toApprove(
+  tx: Tx<"notifications">,
+  { buildingId, userId }: { buildingId: string; userId: string | null },
+  variables: Slot,
+  subject: Subject,
+): Promise<Told[]> {
+  const to = await managersOf(tx, buildingId);
+  return [{ to, except: userId, template: "booking_to_approve", variables, subject }];
+}
+
 /** No notification for changes that the person makes or observes; cancellations have their own event. */
 const SILENT = new Set(["cancelled", "checked_in", "completed"]);
 
 export const onBooking = {
   "booking.created": async (event, tx) => {
-    const { bookingId, buildingId, userId, from, to, status, seriesId } = event.payload;
+    const { bookingId, userId, from, to, status, seriesId } = event.payload;
     // A series has a single notification for all dates.
-    if (seriesId !== undefined) return;
+    if (seriesId !== undefined) return [];
     const slot = await slotOf(tx, event.payload, from, to);
     const subject = about(bookingId);
-    await notify(tx, event, {
-      to: [userId],
-      template: "booking_created",
-      variables: { ...slot, status },
-      subject,
-    });
-    if (status !== "pending_approval") return;
-    await notify(tx, event, {
-      to: await managersOf(tx, buildingId),
-      except: userId,
-      template: "booking_to_approve",
-      variables: slot,
-      subject,
-    });
+    return [
+      {
+        to: [userId],
+        template: "booking_created",
+        variables: { ...slot, status },
+        subject,
+      },
+      ...(status === "pending_approval"
+        ? await toApprove(tx, event.payload, slot, subject)
+        : []),
+    ];
   },
   "booking_series.created": async (event, tx) => {
-    const {
-      seriesId,
-      buildingId,
-      userId,
-      from,
-      to,
-      lastFrom: lastAt,
-      count,
-      status,
-    } = event.payload;
+    const { seriesId, userId, from, to, lastFrom: lastAt, count, status } = event.payload;
     const slot = await slotOf(tx, event.payload, from, to);
     const subject = { type: "booking_series", id: seriesId };
     const variables = { ...slot, status, count, lastAt };
-    await notify(tx, event, {
-      to: [userId],
-      template: "booking_series_created",
-      variables,
-      subject,
-    });
-    if (status !== "pending_approval") return;
-    await notify(tx, event, {
-      to: await managersOf(tx, buildingId),
-      except: userId,
-      template: "booking_to_approve",
-      variables: slot,
-      subject,
-    });
+    return [
+      {
+        to: [userId],
+        template: "booking_series_created",
+        variables,
+        subject,
+      },
+      ...(status === "pending_approval"
+        ? await toApprove(tx, event.payload, slot, subject)
+        : []),
+    ];
   },
   "booking.offered": async (event, tx) => {
     const { waitingId, userId, from, to, offeredUntil: until } = event.payload;
     const variables = { ...(await slotOf(tx, event.payload, from, to)), until };
-    await notify(tx, event, {
-      to: [userId],
-      template: "booking_offered",
-      variables,
-      subject: { type: "waiting", id: waitingId },
-    });
+    return [
+      {
+        to: [userId],
+        template: "booking_offered",
+        variables,
+        subject: { type: "waiting", id: waitingId },
+      },
+    ];
   },
   "booking.status_changed": async (event, tx) => {
     const {
       bookingId,
-      buildingId,
       userId,
       actorId,
       startsAt,
@@ -98,40 +95,33 @@ export const onBooking = {
       to: status,
       reason,
     } = event.payload;
-    // Paid bookings then wait for approval.
-    if (from === "pending_payment" && status === "pending_approval") {
-      const slot = await slotOf(tx, event.payload, startsAt, endsAt);
-      await notify(tx, event, {
-        to: await managersOf(tx, buildingId),
-        except: userId,
-        template: "booking_to_approve",
-        variables: slot,
-        subject: about(bookingId),
-      });
-    }
-    if (userId === null || userId === actorId || SILENT.has(status)) return;
-    const variables = {
-      ...(await slotOf(tx, event.payload, startsAt, endsAt)),
-      status,
-      reason,
-    };
-    await notify(tx, event, {
-      to: [userId],
-      template: "booking_status_changed",
-      variables,
-      subject: about(bookingId),
-    });
+    if (SILENT.has(status)) return [];
+    const slot = await slotOf(tx, event.payload, startsAt, endsAt);
+    const subject = about(bookingId);
+    const isPaidAndWaits = from === "pending_payment" && status === "pending_approval";
+    return [
+      ...(isPaidAndWaits ? await toApprove(tx, event.payload, slot, subject) : []),
+      {
+        to: [userId],
+        except: actorId,
+        template: "booking_status_changed",
+        variables: { ...slot, status, reason },
+        subject,
+      },
+    ];
   },
   "booking.moved": async (event, tx) => {
     const { bookingId, userId, actorId, from, to } = event.payload;
-    if (userId === null || userId === actorId) return;
+    if (userId === null || userId === actorId) return [];
     const variables = await slotOf(tx, event.payload, from, to);
-    await notify(tx, event, {
-      to: [userId],
-      template: "booking_moved",
-      variables,
-      subject: about(bookingId),
-    });
+    return [
+      {
+        to: [userId],
+        template: "booking_moved",
+        variables,
+        subject: about(bookingId),
+      },
+    ];
   },
   /** If money is refunded, the person who cancelled is notified too. */
   "booking.cancelled": async (event, tx) => {
@@ -145,18 +135,20 @@ export const onBooking = {
       refundAmount,
       currency,
     } = event.payload;
-    if (userId === null || (userId === actorId && refundAmount === 0)) return;
+    if (userId === null || (userId === actorId && refundAmount === 0)) return [];
     const refund = refundAmount > 0 ? { amount: refundAmount, currency } : null;
     const variables = {
       ...(await slotOf(tx, event.payload, startsAt, endsAt)),
       reason,
       refund,
     };
-    await notify(tx, event, {
-      to: [userId],
-      template: "booking_cancelled",
-      variables,
-      subject: about(bookingId),
-    });
+    return [
+      {
+        to: [userId],
+        template: "booking_cancelled",
+        variables,
+        subject: about(bookingId),
+      },
+    ];
   },
-} satisfies HandlersOf<"notifications">;
+} satisfies Partial<Rules>;

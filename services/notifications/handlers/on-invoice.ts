@@ -1,6 +1,5 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
 import { findBuilding } from "../directory.ts";
-import { notify } from "../notify.ts";
+import type { Rules } from "../notifying.ts";
 
 export const onInvoice = {
   "invoice.created": async (event, tx) => {
@@ -15,22 +14,24 @@ export const onInvoice = {
       isPaid,
       dueAt,
     } = event.payload;
-    if (payerId === null) return;
+    if (payerId === null) return [];
     const timeZone = (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
     const status = kind === "credit_note" ? kind : isPaid ? "paid" : "due";
-    await notify(tx, event, {
-      to: [payerId],
-      template: "invoice_issued",
-      variables: {
-        number,
-        total: { amount, currency },
-        status,
-        dueAt,
-        timeZone,
-        link: null,
+    return [
+      {
+        to: [payerId],
+        template: "invoice_issued",
+        variables: {
+          number,
+          total: { amount, currency },
+          status,
+          dueAt,
+          timeZone,
+          link: null,
+        },
+        subject: { type: "invoice", id: invoiceId },
       },
-      subject: { type: "invoice", id: invoiceId },
-    });
+    ];
   },
   "invoice.overdue": async (event, tx) => {
     const {
@@ -43,20 +44,22 @@ export const onInvoice = {
       dueAt,
       fee = 0,
     } = event.payload;
-    if (payerId === null) return;
+    if (payerId === null) return [];
     const timeZone = (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
-    await notify(tx, event, {
-      to: [payerId],
-      template: "invoice_overdue",
-      variables: {
-        number,
-        rest: { amount, currency },
-        fee: fee > 0 ? { amount: fee, currency } : null,
-        dueAt,
-        timeZone,
-        link: null,
+    return [
+      {
+        to: [payerId],
+        template: "invoice_overdue",
+        variables: {
+          number,
+          rest: { amount, currency },
+          fee: fee > 0 ? { amount: fee, currency } : null,
+          dueAt,
+          timeZone,
+          link: null,
+        },
+        subject: { type: "invoice", id: invoiceId },
       },
-      subject: { type: "invoice", id: invoiceId },
-    });
+    ];
   },
-} satisfies HandlersOf<"notifications">;
+} satisfies Partial<Rules>;
