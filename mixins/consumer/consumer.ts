@@ -188,7 +188,10 @@ export class Consumer {
     while (this.state === "running" && this.#buffer.length > 0) {
       const lingerMs = lingerOf(this.#buffer, full, performance.now());
       if (lingerMs > 0) return this.#pumpAfter(lingerMs);
-      const taken = slots.taken && !outOfTurn;
+      const taken =
+        slots.taken &&
+        !outOfTurn &&
+        !this.#buffer.some(({ handler }) => handler?.interactive);
       const plan = takeNext(this.#buffer, this.#running, LIMITS, { taken });
       if (!plan) {
         // Work that waits for one of our own transactions is reconsidered when that ends.

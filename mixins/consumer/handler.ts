@@ -14,6 +14,8 @@ interface HandlerOptions {
    * Nobody waits for the effect, so a message may wait this long for others to share its transaction, in milliseconds.
    */
   readonly lingerMs?: number;
+  /** Somebody is watching for the effect, so it does not wait for the transactions of the node's other services. */
+  readonly interactive?: boolean;
 }
 
 /** A delay that nobody notices, but that allows several events to be handled together at little extra cost. */
@@ -81,7 +83,7 @@ export type HandlersOf<O extends string> = {
  */
 export function onTogether<K extends EventName, O extends string>(
   handleAll: HandleAll<K, O>,
-  options: Pick<HandlerOptions, "lingerMs"> = {},
+  options: Pick<HandlerOptions, "lingerMs" | "interactive"> = {},
 ): EventHandler<K, O> {
   const handle: Handle<K, O> = (event, tx, tools) => handleAll([{ event, tx }], tools);
   return { handle, handleAll, ...options };

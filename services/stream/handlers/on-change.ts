@@ -1,12 +1,9 @@
-import { type HandlersOf, onTogether } from "../../../mixins/consumer/handler.ts";
+import { BRIEF, type HandlersOf, onTogether } from "../../../mixins/consumer/handler.ts";
 import { forgetOnceMore } from "../../../mixins/erasure/once-more.ts";
 import { tableOf } from "../../../mixins/kit/tables.ts";
 import { CHANGES } from "../contract.ts";
 import { entryOf, type Streamed } from "../model.ts";
 import { addEntries, forgetPerson } from "../repository.ts";
-
-/** A delay that users do not notice. */
-const LINGER_MS = 10;
 
 /** A single handler, so that events that arrive together get their positions in one step. */
 const add = onTogether<Streamed, "stream">(
@@ -17,7 +14,7 @@ const add = onTogether<Streamed, "stream">(
     await addEntries(tx, added);
     tx.afterCommit(deps.tellGateways);
   },
-  { lingerMs: LINGER_MS },
+  { ...BRIEF, interactive: true },
 );
 
 export const onChange = {
