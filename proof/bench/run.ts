@@ -31,6 +31,7 @@ import { b15 } from "./b15-money.ts";
 import { b16 } from "./b16-books.ts";
 import { b17 } from "./b17-scale.ts";
 import { b18 } from "./b18-gateways.ts";
+import { b19 } from "./b19-streams.ts";
 import type { Bench } from "./lib/bench.ts";
 import { busyRemark, serverVersions } from "./lib/machine.ts";
 import { readArguments } from "./lib/options.ts";
@@ -56,6 +57,7 @@ const benches: readonly Bench[] = [
   b16,
   b17,
   b18,
+  b19,
 ];
 
 run(async () => {

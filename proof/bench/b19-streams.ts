@@ -1,0 +1,66 @@
+import { setTimeout as delay } from "node:timers/promises";
+import pLimit from "p-limit";
+import { MOST_PER_PERSON } from "../../services/gateway/streams/limits.ts";
+import type { World } from "../world/cluster.ts";
+import { rssOf } from "../world/figures.ts";
+import { Listener } from "../world/listener.ts";
+import type { Bench, Figures } from "./lib/bench.ts";
+import { startMeasuredNode } from "./lib/node.ts";
+import { figure } from "./lib/summary.ts";
+import { openWorld } from "./lib/world.ts";
+
+const STREAMS = 5_000;
+const OPEN_MS = 15_000;
+
+export const b19: Bench = {
+  id: "B19",
+  title: `${STREAMS.toLocaleString("en")} open event streams on one node with every service`,
+  units: { rss: "MB", "rss before": "MB" },
+  maxRounds: 3,
+  warmUp: false,
+  goals: [
+    {
+      name: "RSS of the node, MB",
+      value: (r) => figure(r, "streams", "rss"),
+      atMost: 300,
+    },
+  ],
+  async open() {
+    const world = await openWorld();
+    const tokens = await signUp(world, STREAMS / MOST_PER_PERSON);
+    return {
+      variants: [{ name: "streams", measure: () => listen(world, tokens) }],
+      close: world.dispose,
+    };
+  },
+};
+
+/** @returns the access tokens of new people */
+async function signUp(world: World, count: number): Promise<string[]> {
+  const { rest, ready, stop } = await startMeasuredNode(world);
+  await ready();
+  const admin = await rest.admin();
+  const people = await pLimit(10).map(Array(count).keys(), (n) =>
+    rest.newPerson(admin, `Lisa${n}`),
+  );
+  await stop();
+  return people.map(({ token }) => token);
+}
+
+/** Each round has a new node, because a process keeps the memory of earlier rounds. */
+async function listen(world: World, tokens: readonly string[]): Promise<Figures> {
+  const { rest, ready, stop, pid } = await startMeasuredNode(world);
+  await ready();
+  const before = rssOf(pid);
+  const listeners: Listener[] = [];
+  for (const token of tokens) {
+    const own = Array.from({ length: MOST_PER_PERSON }, () => Listener.open(rest, token));
+    listeners.push(...(await Promise.all(own)));
+  }
+  await delay(OPEN_MS);
+  const rss = rssOf(pid);
+  if (listeners.some(({ isEnded }) => isEnded)) throw new Error("A stream has ended.");
+  for (const listener of listeners) listener.close();
+  await stop();
+  return { rss, "rss before": before };
+}
