@@ -19,7 +19,7 @@ import { figure, type Round } from "./lib/summary.ts";
 const ROWS = 50_000;
 const WINDOW = 1_000;
 const FOREIGN = { isForeign: true } as const;
-/** Measured once on this kind of machine: 10.9k/s where a raw publish reached 28.9k/s. */
+/** Debezium was measured once on this kind of machine: 10.9k/s, where a raw publish reached 28.9k/s. */
 const DEBEZIUM_SHARE = 0.377;
 
 const ofDebezium = (r: Round): number => {
@@ -95,7 +95,7 @@ async function drainByRelay(lab: Lab, relay: Relay): Promise<Figures> {
     const { tenure } = await relay.status();
     return tenure !== null && tenure.published >= rows && tenure.pending === 0;
   };
-  // What the others have left in the oplog meanwhile is no part of its work.
+  // The relay first catches up with the oplog of the other variants, so that this is not timed.
   await outbox.insertMany(outboxRows(1));
   await waitFor(() => isDone(1), {
     deadlineMs: 60_000,
@@ -178,7 +178,7 @@ async function drainByPolling(lab: Lab, intervalMs: number): Promise<Figures> {
   return { rate: result };
 }
 
-/** It publishes what it reads to a queue of its own; it marks nothing. */
+/** Debezium publishes the rows to its own queue and does not mark them as sent. */
 async function drainByDebezium(lab: Lab): Promise<Figures> {
   const db = lab.database(DEBEZIUM);
   const { inserted } = await insertRows(

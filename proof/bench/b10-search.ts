@@ -12,7 +12,7 @@ import { openWorld } from "./lib/world.ts";
 
 const DOCUMENTS = 100_000;
 const WORDS = 5_000;
-/** Each: a title of 5 words and a body of 45. */
+/** A document has a title of 5 words and a body of 45. */
 const LENGTH = 50;
 const BUILDINGS = 20;
 const QUERIES = 300;
@@ -65,7 +65,7 @@ const SYLLABLES = [
   "wint",
 ];
 
-/** The n-th word of a language of our own. */
+/** Returns the n-th word of an invented language. */
 function word(n: number): string {
   const base = SYLLABLES.length;
   const digits = [
@@ -77,11 +77,11 @@ function word(n: number): string {
   return digits.map((digit) => SYLLABLES[digit]).join("");
 }
 
-/** Repeatable. The first words are the commonest, as in every language. */
+/** Picks a word's index deterministically. Low indexes are the most frequent, as in a natural language. */
 const common = (n: number): number =>
   Math.floor(WORDS ** ((Math.imul(n, 2_654_435_761) >>> 0) / 2 ** 32)) - 1;
 
-/** As the consumer writes them. A quarter of them in the one building. */
+/** Inserts documents as the consumer would. A quarter of them belong to the building `homeId`. */
 async function fill({ client, env }: World, homeId: string): Promise<void> {
   const db = client.db(`${env.DB_PREFIX}_search`);
   for (let from = 0; from < DOCUMENTS; from += BATCH) {
@@ -91,7 +91,7 @@ async function fill({ client, env }: World, homeId: string): Promise<void> {
     await documentsOf(db, 1).insertMany(docs);
   }
   const all = [...new Set(Array.from({ length: WORDS }, (_, n) => word(n)))];
-  // Where the askers search.
+  // The vocabulary is needed only for the scopes that are searched.
   for (const building of [homeId, EVERYWHERE])
     await vocabularyOf(db, 1).insertMany(
       all.map((one) => wordDoc(building, one, env.SEARCH_LANGUAGES)),
@@ -114,7 +114,7 @@ function document(n: number, homeId: string): SearchDoc {
   return made;
 }
 
-/** Common and rare ones, beginnings, typing errors, several words: in turn. */
+/** Queries rotate through common words, rare words, prefixes, typing errors and several words. */
 const KINDS: ((n: number) => string)[] = [
   (n) => word(n % 10),
   (n) => word(WORDS - 1 - n),

@@ -15,7 +15,7 @@ const SECONDS = 5;
 const BOOKINGS = 500;
 const HOUR_MS = 3_600_000;
 const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
-/** 28 half-hours a day for two at a time: 500 of an hour and a half fill 30 days well. */
+/** The room has 28 half-hours a day and two places, so 500 bookings of 90 minutes nearly fill 30 days. */
 const ROOM = {
   name: "Room",
   kind: "room",
@@ -70,7 +70,7 @@ export const b11: Bench = {
 const day = (ahead: number): string =>
   new Date(Date.now() + ahead * 24 * HOUR_MS).toISOString().slice(0, 10);
 
-/** Claims as those of bookings, spread over the 30 days. */
+/** Returns the claims that bookings would make, spread over the 30 days. */
 function booked({ id, ...rules }: { id: string } & BookableDoc): ClaimDoc[] {
   const made: ClaimDoc[] = [];
   for (let n = 0; made.length < BOOKINGS; n++) {

@@ -49,7 +49,7 @@ export const b12: Bench = {
     const measure = async (): Promise<Figures> => {
       await notes.deleteMany({});
       const since = performance.now();
-      /** Milliseconds. */
+      /** Waits for `count` notifications, and returns the milliseconds since the start. */
       const until = async (filter: object, count: number): Promise<number> => {
         const areThere = async () => (await notes.countDocuments(filter)) >= count;
         await waitFor(areThere, {

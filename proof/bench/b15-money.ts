@@ -112,7 +112,7 @@ export const b15: Bench = {
         }
         return times.length === BOOKINGS_A_SECOND * SECONDS;
       };
-      // More looks would take the processor from what they measure.
+      // Polling more often would take processor time from the measured work.
       await waitFor(areDone, {
         deadlineMs: 120_000,
         message: "the last invoice",

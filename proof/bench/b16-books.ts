@@ -97,7 +97,7 @@ export const b16: Bench = {
       return { total, each: total / count };
     }
 
-    /** Payments that have come and gone to the bank, of a year, by the code that posts them. */
+    /** Posts a year of payments and payouts with the product's own code. */
     async function fill(): Promise<void> {
       const houses = Array.from({ length: BUILDINGS }, () => newId());
       for (let posted = 0, day = 1; posted < POSTINGS; day++) {

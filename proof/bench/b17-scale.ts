@@ -1,11 +1,11 @@
-/** `npm run scale`; docs/scaling.md tells how to read it. */
+/** `npm run scale` runs this benchmark; docs/scaling.md explains its results. */
 import type { Bench } from "./lib/bench.ts";
 import { openConsumers } from "./lib/consumers.ts";
 import { figure, type Round } from "./lib/summary.ts";
 
 const NODES = [1, 2, 4];
 const nameOf = (nodes: number): string => `${nodes} ${nodes === 1 ? "node" : "nodes"}`;
-/** With so many nodes, of the same with one. */
+/** Returns the metric with `nodes` nodes, divided by the metric with one node. */
 const ofOne = (round: Round, nodes: number, metric: string): number =>
   figure(round, nameOf(nodes), metric) / figure(round, nameOf(1), metric);
 

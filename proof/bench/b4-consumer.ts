@@ -49,7 +49,7 @@ export const b4: Bench = {
   },
 };
 
-/** Stopped: `drain` starts it. */
+/** Returns a stopped consumer, because `drain` starts it. */
 async function startConsumer(lab: Lab, batch: boolean): Promise<Consumer> {
   const write = handler(
     async (event, tx) =>
@@ -91,7 +91,7 @@ async function drain(lab: Lab, consumer: Consumer): Promise<Figures> {
   return { rate: result };
 }
 
-/** The least that has the same effect: claim and write in a transaction, then ack. Without the claim: a peer. */
+/** Consumes with the bare drivers: claims and writes in a transaction, then acks. Without `inbox` it only writes. */
 async function drainByHand(lab: Lab, inbox: boolean): Promise<Figures> {
   await fill(lab);
   const db = lab.database("search");

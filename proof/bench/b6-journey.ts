@@ -16,19 +16,19 @@ import { figure, median } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
 
 const STEADY = { perSecond: 50, seconds: 30 };
-/** Until its code is compiled: after 5 s the p99 of an answer was 94 ms, after 20 s 74 ms. */
+/** The JIT needs this long: the p99 of an answer was 94 ms after 5 s, and 74 ms after 20 s. */
 const WARM_UP_S = 20;
-/** The search for the highest rate: so long at each, so much more each time. */
+/** The search for the highest rate holds each rate for STEP_S, then multiplies it by STEP_UP. */
 const STEP_S = 8;
 const STEP_UP = 1.25;
-/** The share of the highest rate that held a step: a step forgives what minutes do not. */
+/** The long run uses this share of the best step's rate, because a short step hides a slowly growing backlog. */
 const MARGIN = 0.9;
 const BUILDINGS = 4;
-/** Tickets that are under way at a rate that holds, and messages to send: a second's worth. */
+/** A rate holds only if unfinished tickets and unsent messages amount to at most this many seconds of load. */
 const MOST_OUTSTANDING_S = 1;
 const MOST_GROWTH = 1.5;
 const LOOK_EVERY_MS = 200;
-/** What is written once more by hand. With fewer tickets, compiling the driver makes the ceiling look expensive. */
+/** This load is replayed by hand. With fewer tickets, compiling the driver makes the ceiling look expensive. */
 const BY_HAND = { perSecond: 50, seconds: 30 };
 const PROFILED = { perSecond: 25, seconds: 10 };
 const IDLE_MS = 10_000;
@@ -169,7 +169,7 @@ class Journeys {
     }
     const watch = await EffectsWatch.open(world.client, world.env.DB_PREFIX);
     let count = 0;
-    /** @returns undefined when the service said that it can't */
+    /** @returns undefined if the service refused the ticket */
     const send = async (): Promise<Journey | undefined> => {
       const { person, unitId } = reporters[
         count++ % reporters.length
@@ -212,7 +212,7 @@ class Journeys {
     return { ...result.figures, ...cost };
   }
 
-  /** What the same writes and messages cost without the product. */
+  /** Measures what the same writes and messages cost without the product. */
   async byHand(): Promise<Figures> {
     const { client, env } = this.#world;
     const since = await operationTime(client);
@@ -229,19 +229,19 @@ class Journeys {
     }
   }
 
-  /** A separate run, because MongoDB's profiler slows it down. */
+  /** The cost by service needs a separate run, because MongoDB's profiler slows the product down. */
   byService(): Promise<Record<string, Figures>> {
     const work = async () =>
       (await this.#run(PROFILED.perSecond, PROFILED.seconds)).accepted;
     return costByService(this.#world, SERVICES, work);
   }
 
-  /** Call it after `highest`. */
+  /** Runs at half the rate that `highest` found, so `highest` must run first. */
   async atHalf(): Promise<Figures> {
     return (await this.#run(this.#highestRate / 2, STEADY.seconds)).figures;
   }
 
-  /** Up in steps until one does not hold, then below that for the whole time. */
+  /** Raises the rate in steps until one fails, then lowers it until it holds for `seconds`. */
   async highest(seconds: number): Promise<Figures> {
     let rate = STEADY.perSecond;
     for (let next = rate; (await this.#run(next, STEP_S)).holds; next *= STEP_UP)
@@ -268,7 +268,7 @@ class Journeys {
     await atSteadyRate(perSecond, seconds, one);
     const until = now();
     const messages = await this.#messagesToSend();
-    // The next one begins with an empty house.
+    // The next run must begin without a backlog.
     const isEmpty = async () =>
       this.#watch.outstanding === 0 && (await this.#messagesToSend()) === 0;
     await waitFor(isEmpty, { deadlineMs: 120_000, message: "the last effects" });
@@ -305,7 +305,7 @@ class Journeys {
   }
 }
 
-/** Tickets that were answered and not everywhere yet, as one looks so often. */
+/** Counts, every LOOK_EVERY_MS, the tickets that were answered but still lacked an effect. */
 function outstandingOf(
   accepted: readonly Journey[],
   since: number,
@@ -322,7 +322,7 @@ function outstandingOf(
   );
 }
 
-/** Tickets under way in the last third, of those in the first third; a handful more or less is none. */
+/** Divides the backlog of the last third by that of the first. Both are padded, so that a few tickets are no growth. */
 function growthOf(outstanding: readonly number[]): number {
   const third = Math.ceil(outstanding.length / 3);
   const some = 10;

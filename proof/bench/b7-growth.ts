@@ -23,13 +23,13 @@ import { openWorld } from "./lib/world.ts";
 
 const POLL_MS = 250;
 const HOUR_MS = 3_600_000;
-/** As in the image; the first, unmeasured start fills it. */
+/** The compile cache is used as in the image. The first, unmeasured start fills it. */
 const COMPILE_CACHE = compileCacheOf(ROOT);
-/** In one queue only: nobody but the event log wants it. */
+/** This event reaches one queue only, because only the event log consumes it. */
 const EVENT = "ticket.closed";
-/** Drained before the clock starts: a fresh process is still being compiled for its first seconds. */
+/** These rows are drained before timing starts, because the JIT still compiles during a process's first seconds. */
 const WARM_UP = 30_000;
-/** What is drained in two seconds is drained several times, and the median counts: one pause of a server halves it. */
+/** Smaller backlogs are drained several times and the median counts, because one server pause can halve their rate. */
 const LEAST_ROWS = 50_000;
 
 const drains = (round: Round): string[] =>
@@ -56,7 +56,7 @@ export const b7: Bench = {
       atLeast: 0.9,
     },
     {
-      // The same minutes and the same process: nothing but what still waits differs.
+      // Both quarters come from the same run and process, so only the size of the backlog differs.
       name: "last quarter of the largest backlog, of its first quarter",
       value: (r) =>
         (over(r, "last quarter").at(-2) ?? Number.NaN) /
@@ -81,7 +81,7 @@ export const b7: Bench = {
   async open({ backlog, published }) {
     const world = await openWorld();
     const sizes = [...backlog].sort((a, b) => a - b);
-    // Once, so that it has a checkpoint: what comes then is a backlog and not a sweep.
+    // The relay runs once to get a checkpoint. Later rows are then read as a backlog, not by a sweep.
     await withRelay(world, async () => {});
     const drain = (rows: number, beside: number) => () =>
       drainBacklog(world, rows, beside);
@@ -100,7 +100,7 @@ export const b7: Bench = {
   },
 };
 
-/** A process with the relay only, that has the lease or waits for it. */
+/** A process that runs only the relay, and holds the lease or waits for it. */
 interface RelayProcess {
   pid: number;
   /** Takes the lease away, as another replica would. */
@@ -137,7 +137,7 @@ async function withRelay<R>(
       pid: node.child.pid as number,
       standBy: async () => {
         await grant(new Date(Date.now() + HOUR_MS));
-        // By then it has asked, and knows.
+        // The relay notices the loss within one lease period.
         await delay(world.env.RELAY_LEASE_MS);
       },
       goOn: () => grant(new Date()),
@@ -147,7 +147,7 @@ async function withRelay<R>(
   }
 }
 
-/** Inserted while the relay stands by, any number of times; the rate is that of the receipts, as MongoDB has dated them. */
+/** Inserts a backlog while the relay stands by, then drains it. The rate comes from the dates of the receipts. */
 async function drainBacklog(
   world: World,
   rows: number,
@@ -179,13 +179,13 @@ async function drainBacklog(
     });
   } finally {
     await queues.close();
-    // Faster than deleting a million rows, and the relay's stream has no part in it.
+    // Dropping is faster than deleting a million rows, and does not load the relay's change stream.
     await Promise.all([OUTBOX, RECEIPTS].map((name) => db.collection(name).drop()));
     await ensureBackboneIndexes(db, world.env);
   }
 }
 
-/** As if the relay had published every row that is there. */
+/** Writes receipts as if the relay had published every row. */
 async function receiveAll(db: Db): Promise<void> {
   const receipts = db.collection<Receipt>(RECEIPTS);
   const rows = await unpublished(db);
@@ -196,7 +196,7 @@ async function receiveAll(db: Db): Promise<void> {
   }
 }
 
-/** Rates by the receipts from `since` on, as MongoDB has dated them. A batch has one date: the clock begins with the first. */
+/** Computes rates from the receipts after `since`. A batch has one date, so timing begins at the first batch. */
 async function ratesOf(db: Db, since: Date): Promise<Figures & { rate: number }> {
   const receipts = await db
     .collection<Receipt>(RECEIPTS)
@@ -231,7 +231,7 @@ async function ratesOf(db: Db, since: Date): Promise<Figures & { rate: number }>
   };
 }
 
-/** Megabytes. */
+/** Waits until the outbox is drained, and returns the relay's memory in megabytes. */
 async function watchDrain(
   db: Db,
   pid: number,
@@ -242,7 +242,7 @@ async function watchDrain(
   for (let turn = 1; ; turn++) {
     most = Math.max(most, rssOf(pid));
     if ((await countWaiting(db, 1)) === 0) break;
-    // It is the relay that is measured: the broker keeps nothing.
+    // The queues are purged so that a full broker does not slow the relay down.
     if (turn % 4 === 0) await purge();
     await delay(POLL_MS);
   }

@@ -13,7 +13,7 @@ export const b8: Bench = {
   id: "B8",
   title: "a warm start with every service, and what the node takes when idle",
   units: { start: "s", rss: "MB" },
-  // The first one, not counted, makes databases and queues: no warm start.
+  // The first round is not counted, because it creates the databases and queues.
   maxRounds: 3,
   goals: [
     {

@@ -9,7 +9,7 @@ import { figure, median } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
 
 const LOG_INS = 120;
-/** People who log in one after the other: more than hashes are made at a time. */
+/** This many people log in concurrently, which is more than the number of hashes computed at a time. */
 const AT_ONCE = 6;
 const SESSIONS = 1_000;
 

@@ -11,7 +11,7 @@ import { isoCBOR } from "@simplewebauthn/server/helpers";
 const sha256 = (data: string | Buffer): Buffer =>
   createHash("sha256").update(data).digest();
 const text = (bytes: Buffer): string => bytes.toString("base64url");
-/** Present, verified by PIN or finger; and with a new key in it. */
+/** These flags say that the user is present and verified, and that the data contains a new key. */
 const [PRESENT_AND_VERIFIED, WITH_KEY] = [0x05, 0x40];
 
 export class Authenticator {

@@ -8,7 +8,7 @@ import {
 export const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
 export const ALWAYS_OPEN = [{ days: EVERY_DAY, from: "00:00", to: "24:00" }];
 
-/** Open from 8 to 20, by the hour, in Berlin. */
+/** The default resource is in Berlin, opens from 8 to 20 and is booked by the hour. */
 export function bookable(
   rules: Partial<AskedRules> = {},
   timeZone = "Europe/Berlin",

@@ -1,4 +1,4 @@
-/** A bank's statement in CAMT.053, as the tests want it. */
+/** Builds bank statements in CAMT.053. */
 export interface Entry {
   amount: string;
   day?: string;

@@ -5,10 +5,10 @@ import type { AddressInfo } from "node:net";
 export interface ChatRequest {
   authorization: string | undefined;
   model: string;
-  /** By the role. */
+  /** `system` and `user` hold the messages with these roles. */
   system: string;
   user: string;
-  /** What the whole request said. */
+  /** The text covers the whole request. */
   text: string;
 }
 export interface Reply {
@@ -121,7 +121,7 @@ export class ChatServer {
             typeof reply.body === "string" ? reply.body : JSON.stringify(reply.body),
           );
         }, reply.delayMs ?? 0);
-        // Who has left waits for no answer, and nobody waits for its timer.
+        // The timer must not keep the process alive after the client has left.
         response.once("close", () => clearTimeout(answering));
       });
     });
@@ -136,7 +136,7 @@ export class ChatServer {
   get url(): string {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}/v1`;
   }
-  /** Everything that it was ever told. */
+  /** Returns the text of all requests so far. */
   get heard(): string {
     return this.requests.map(({ text }) => text).join("\n");
   }
@@ -170,7 +170,7 @@ export class ChatServer {
       typeof user !== "string"
     )
       return fault(400, "Missing required parameter.");
-    // As OpenAI has it: JSON mode needs the word in the messages.
+    // OpenAI refuses JSON mode unless the messages contain the word "json".
     if (body.response_format?.type === "json_object" && !/json/i.test(system))
       return fault(400, "'messages' must contain 'json'.");
     const request: ChatRequest = { authorization, model, system, user, text };

@@ -1,4 +1,4 @@
-/** The TypeScript compiler as a judge, for what must compile and what must not. */
+/** Runs the TypeScript compiler, for tests of what must and must not compile. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync } from "node:fs";
 import { join } from "node:path";

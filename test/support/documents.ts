@@ -9,7 +9,7 @@ export interface Download {
   bytes: Buffer;
 }
 
-/** @param url whole @param token of who asks; none: nobody is logged in */
+/** Downloads from an absolute URL, anonymously if there is no token. */
 export async function download(url: string, token?: string): Promise<Download> {
   const response = await fetch(
     url,
@@ -25,7 +25,7 @@ export async function download(url: string, token?: string): Promise<Download> {
   };
 }
 
-/** All that can be read on a PDF, blanks as single ones. */
+/** Returns the text of a PDF with its whitespace collapsed. */
 export async function textOfPdf(pdf: Buffer): Promise<string> {
   const { text } = await extractText(new Uint8Array(pdf), { mergePages: true });
   return text.replaceAll(/\s+/g, " ");

@@ -1,7 +1,7 @@
 import { EventEmitter } from "node:events";
 import type { Line } from "../../services/gateway/streams/line.ts";
 
-/** It keeps what is written to it. */
+/** A fake line records what is written to it. */
 export class FakeLine extends EventEmitter implements Line {
   text = "";
   isFull = false;

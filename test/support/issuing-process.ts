@@ -18,7 +18,7 @@ import { findSettings } from "../../services/billing/invoicing/repository.ts";
 import { contracts } from "../../services/contracts.ts";
 
 const [name = "", buildingId = "", mode = "", ...ids] = process.argv.slice(2);
-// What a node of the same name has left open is ended by the next one: this is another.
+// The name is unique, because a node ends the open transactions of an earlier node with the same name.
 const client = createMongoClient(testServers().mongoUrl, newId());
 const options: TransactionOptions = {
   client,
@@ -30,7 +30,7 @@ const options: TransactionOptions = {
 };
 const groups = new GroupCommit(new BackgroundSlots());
 
-/** Where the others have had the counter for too long, it is asked again, as a client does after a 503. */
+/** Retries when other processes hold the counter for too long, as a client does after a 503. */
 async function inTurn<R>(work: (tx: Tx<"billing">) => Promise<R>): Promise<R> {
   try {
     return await groups.run(buildingId, options, work);

@@ -87,7 +87,7 @@ interface Template {
 }
 
 export const WORKLOADS = ["Deployment", "Job", "CronJob"];
-/** What a workload runs. */
+/** Returns the pod template of a workload. */
 export const templateOf = ({ kind, spec }: Manifest): Template =>
   (kind === "CronJob" ? spec.jobTemplate.spec : spec).template;
 export const containersOf = (one: Manifest): Container[] =>

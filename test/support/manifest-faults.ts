@@ -1,4 +1,4 @@
-/** What a schema can't see: do the manifests of one installation fit each other? Pure; each fault is a sentence. */
+/** Checks that the manifests of an installation fit each other, which no schema can. Each fault is a sentence. */
 import {
   type Container,
   containersOf,
@@ -26,7 +26,7 @@ const matches =
         values.includes(labels[key] ?? "") === (operator === "In"),
     );
 
-/** Labels and ports of what runs, that of the operators too (as they name it). */
+/** The labels and ports of pods, including those that operators create. */
 interface Pods {
   owner: string;
   labels: Labels;
@@ -56,7 +56,7 @@ const podsOf = (all: readonly Manifest[]): Pods[] => [
   })),
 ];
 
-/** Whoever selects pods, and the ports of theirs that it names. */
+/** Returns a manifest's pod selectors, each with the ports that it names. */
 function selections(one: Manifest): { selector: Selector; ports: (string | number)[] }[] {
   const { spec } = one;
   if (one.kind === "Service")
@@ -156,7 +156,7 @@ export function environmentOf(
   return Object.assign({}, ...shared, Object.fromEntries(own));
 }
 
-/** `secret/key` of everything that a manifest takes out of a secret. A whole secret for an operator: `secret/*`. */
+/** Lists the secrets that manifests use as `secret/key`, or as `secret/*` where an operator takes a whole one. */
 export function secretsUsed(all: readonly Manifest[]): string[] {
   const files = of(all, ...WORKLOADS).flatMap((one) => {
     const volumes: {

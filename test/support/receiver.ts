@@ -1,4 +1,4 @@
-/** A server of somebody else, which webhooks are sent to. */
+/** A third party's server that receives webhooks. */
 import { createServer, type IncomingHttpHeaders, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 
@@ -9,7 +9,7 @@ export interface Received {
 
 export class Receiver {
   readonly received: Received[] = [];
-  /** What it answers. */
+  /** The receiver answers with this status. */
   status = 204;
   headers: Record<string, string> = {};
   readonly #server: Server = createServer((req, res) => {

@@ -1,4 +1,4 @@
-/** TLS that ends in this process, before a test server that speaks none: as the server's own would. */
+/** Terminates TLS in this process, in front of a test server that has no TLS. */
 import { readFileSync } from "node:fs";
 import { type AddressInfo, connect, type Socket } from "node:net";
 import { join } from "node:path";
@@ -49,12 +49,12 @@ export class TlsEnd {
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** Somebody has connected; after `restart`: with what the files hold now. */
+  /** Tells whether a client is connected. After `restart`, this proves that it accepts the new certificates. */
   get isUsed(): boolean {
     return this.#sockets.size > 0;
   }
 
-  /** Begins anew with what the files hold now: every connection is lost. */
+  /** Reloads the certificates and cuts every connection. */
   restart(): void {
     this.#server.setSecureContext(this.#files());
     this.#cut();

@@ -1,4 +1,4 @@
-/** What a job runner of the tests is given. */
+/** The tools that tests pass to a job runner. */
 import type { ServiceBroker } from "moleculer";
 import { callOf } from "../../mixins/kit/call.ts";
 import type { Logger, Tools } from "../../mixins/kit/tools.ts";

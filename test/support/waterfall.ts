@@ -1,4 +1,4 @@
-/** The spans of one trace as a picture (SVG): a line each, below what has caused it. Pure. */
+/** Draws a trace as an SVG, with each span on a line below its parent. */
 import type { TakenSpan } from "./peers/collector.ts";
 
 const LINE = 18;
@@ -12,7 +12,7 @@ interface Line {
   depth: number;
 }
 
-/** Parents before their children, and those by their beginning. */
+/** Orders parents before their children, and siblings by their start. */
 function linesOf(spans: readonly TakenSpan[], parentId = "", depth = 0): Line[] {
   return spans
     .filter((span) => span.parentId === parentId)
@@ -23,7 +23,7 @@ function linesOf(spans: readonly TakenSpan[], parentId = "", depth = 0): Line[] 
 const escaped = (text: string): string =>
   text.replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
 
-/** @param spans with the one that the trace begins with */
+/** @param spans must include the root span */
 export function waterfall(spans: readonly TakenSpan[]): string {
   const lines = linesOf(spans);
   const from = Math.min(...spans.map((span) => span.from));

@@ -1,4 +1,4 @@
-/** What MongoDB deletes by itself, tried by MongoDB itself: a document of long ago lies in every collection. */
+/** Finds out what MongoDB's TTL indexes delete, by putting a very old document into every collection. */
 import type { Collection, Db, MongoClient } from "mongodb";
 import { databasesOf } from "../../proof/world/databases.ts";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -11,8 +11,8 @@ interface Aged {
 }
 
 /**
- * @param waiting by `service/collection`: what has no end yet, however old it is
- * @returns what is gone, as `service/collection`; of what waits with ` that waits`
+ * Returns the `service/collection` of each deleted document. `waiting` adds unfinished documents by the same key;
+ * these are reported with the suffix ` that waits`.
  */
 export async function goneWithYears(
   client: MongoClient,
@@ -41,7 +41,7 @@ export async function goneWithYears(
   return (await Promise.all(gone)).flat().sort();
 }
 
-/** All that its indexes with a time to live ask for. */
+/** Returns the fields that make a document expire under the collection's TTL indexes. */
 async function agedFor(collection: Collection<Aged>): Promise<Omit<Aged, "_id">> {
   const aged: Omit<Aged, "_id"> = {};
   for (const index of await collection.indexes()) {
@@ -53,7 +53,7 @@ async function agedFor(collection: Collection<Aged>): Promise<Omit<Aged, "_id">>
   return aged;
 }
 
-/** Two whole rounds: the first may have begun before. */
+/** Waits for two passes of the TTL monitor, because the first may have begun before the inserts. */
 async function deletions(client: MongoClient): Promise<void> {
   const admin = client.db("admin");
   const rounds = async (): Promise<number> =>

@@ -1,4 +1,4 @@
-/** What a benchmark is: variants measured in alternation, and goals over the figures of one round. */
+/** A benchmark has variants, which are measured in turn, and goals for the figures of a round. */
 import type { BenchOptions } from "./options.ts";
 import { type BenchResult, type Round, summary } from "./summary.ts";
 
@@ -12,7 +12,7 @@ export interface Variant {
 
 export interface Goal {
   readonly name: string;
-  /** The figure of one round; the median over all rounds is compared. NaN: not measured in this round. */
+  /** Returns the figure of one round, or NaN if it was not measured. The goal applies to the median of all rounds. */
   value(round: Round): number;
   readonly atLeast?: number;
   readonly atMost?: number;
@@ -20,7 +20,7 @@ export interface Goal {
 
 export interface Opened {
   variants: readonly Variant[];
-  /** Said below the table: peers that were left out, and why. */
+  /** Notes appear below the table, and say which peers were left out and why. */
   notes?: readonly string[];
   close(): Promise<void>;
 }
@@ -28,19 +28,19 @@ export interface Opened {
 export interface Bench {
   readonly id: string;
   readonly title: string;
-  /** Unit of each metric; the first one is drawn. */
+  /** Each metric has a unit. The first metric is plotted. */
   readonly units: Readonly<Record<string, string>>;
   readonly goals: readonly Goal[];
-  /** What holds it back, as far as profiles have shown; for docs/performance.md. */
+  /** The bottleneck that profiles have shown is printed in docs/performance.md. */
   readonly limit?: string;
-  /** Fewer rounds than asked for where one takes long. */
+  /** Slow benchmarks limit their number of rounds. */
   readonly maxRounds?: number;
-  /** false: no round before the first one. */
+  /** `false` skips the warm-up round. */
   readonly warmUp?: boolean;
   open(options: BenchOptions): Promise<Opened>;
 }
 
-/** A benchmark under way: what it has measured so far can be had at any time. */
+/** A running benchmark, whose partial result can be read at any time. */
 export class Running {
   readonly #bench: Bench;
   readonly #rounds: Round[] = [];
@@ -51,7 +51,7 @@ export class Running {
     this.#bench = bench;
   }
 
-  /** undefined before the first round is complete. */
+  /** The result is undefined until the first round is complete. */
   get result(): BenchResult | undefined {
     return this.#rounds.length === 0
       ? undefined
@@ -59,8 +59,8 @@ export class Running {
   }
 
   /**
-   * Every round measures all variants, each round beginning with another one: drift of the machine hits all alike. A
-   * round before the first one warms caches, connections and the JIT, and is not counted.
+   * Every round measures all variants and begins with a different one, so that drift of the machine affects all alike.
+   * An uncounted first round warms caches, connections and the JIT.
    */
   async run(
     options: BenchOptions,
@@ -83,7 +83,7 @@ export class Running {
     return summary(this.#bench, this.#rounds, this.#notes);
   }
 
-  /** Any number of times. */
+  /** Closing twice is safe. */
   async close(): Promise<void> {
     const opened = this.#opened;
     this.#opened = undefined;

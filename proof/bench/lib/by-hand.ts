@@ -1,7 +1,7 @@
 /**
- * The ceiling of a journey: what it has written, written once more by the bare driver, one transaction for each of its
- * transactions; its outbox rows read by a bare change stream, published with confirms, and acknowledged by a bare
- * consumer of each queue. Nothing is decided, checked, read or retried.
+ * The ceiling of a journey replays its writes with the bare driver, transaction by transaction. A bare change stream
+ * reads the outbox rows and publishes them with confirms, and a bare consumer of each queue acknowledges them. Nothing
+ * is decided, checked, read or retried.
  */
 import amqp from "amqplib";
 import type {
@@ -20,7 +20,7 @@ import { contracts } from "../../../services/contracts.ts";
 import type { World } from "../../world/cluster.ts";
 import { RawPublisher } from "./raw-publish.ts";
 
-/** An entry of the oplog, or of the list that a transaction is there. */
+/** An oplog entry, or one operation within a transaction's entry. */
 interface Entry {
   op: "i" | "u" | "d" | "c" | "n";
   ns: string;
@@ -40,7 +40,7 @@ const WINDOW = 1_000;
 export const operationTime = async (client: MongoClient): Promise<Timestamp> =>
   (await client.db("admin").command({ ping: 1 })).operationTime as Timestamp;
 
-/** What was written to databases of the prefix after that time, in the order of the commits. */
+/** Returns the writes to the prefix's databases after that time, in commit order. */
 export async function writtenSince(
   client: MongoClient,
   prefix: string,
@@ -64,7 +64,7 @@ export async function writtenSince(
   return steps;
 }
 
-/** The same change as an update of the driver; MongoDB logs what has changed, field by field. Pure. */
+/** Turns the field-by-field diff that MongoDB logs into an update for the driver. */
 function updateOf({ o }: Pick<Entry, "o">): Document {
   const { diff } = o as { diff?: Document };
   if (!diff) return { $set: withoutId(o) };
@@ -75,7 +75,7 @@ function updateOf({ o }: Pick<Entry, "o">): Document {
   );
 }
 
-/** `u`, `i`: fields that are set; `d`: removed; `s<field>`: changed within; in an array `u<index>`. */
+/** A diff lists set fields in `u` and `i`, removed ones in `d`, nested diffs in `s<field>`, array items in `u<index>`. */
 function collect(
   diff: Document,
   path: string,
@@ -101,7 +101,7 @@ export class ByHand {
     this.#world = world;
   }
 
-  /** Databases and queues of its own, with the indexes and bindings of the product. @returns what does the steps */
+  /** Creates separate databases and queues with the product's indexes and bindings. `run` replays the steps. */
   async open(steps: readonly Step[]): Promise<{
     run: () => Promise<void>;
     close: () => Promise<void>;
@@ -142,7 +142,7 @@ export class ByHand {
       }
       await queues.drained();
     };
-    // Opened by the first read: what is written from now on will be read.
+    // The first read opens the stream, so it must come before the writes.
     await stream.tryNext();
     return {
       run: async () => {
@@ -192,7 +192,7 @@ function operationOf(entry: Entry): AnyBulkWriteOperation<Document> {
   };
 }
 
-/** Each service's queue once more, on an exchange of its own, and a consumer that only acknowledges. */
+/** Copies each service's queue to a separate exchange, with a consumer that only acknowledges. */
 async function openQueues(url: string) {
   const connection = await amqp.connect(url, { noDelay: true });
   const channel = await connection.createConfirmChannel();

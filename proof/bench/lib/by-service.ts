@@ -1,11 +1,11 @@
-/** What a piece of work costs MongoDB in each service's database, according to its oplog and its profiler. */
+/** Measures what work costs MongoDB in each service's database, using the oplog and the profiler. */
 import type { Db } from "mongodb";
 import { OUTBOX } from "../../../mixins/outbox/row.ts";
 import type { World } from "../../world/cluster.ts";
 import type { Figures } from "./bench.ts";
 import { operationTime, type Step, writtenSince } from "./by-hand.ts";
 
-/** In addition to COST_UNITS. Commits and the journal belong to no database, so their time is not included. */
+/** These units add to COST_UNITS. Commits and the journal belong to no database, so their time is not included. */
 export const SERVICE_UNITS = { "index keys": "", "mongod ms in commands": "" };
 
 const PROFILE = "system.profile";

@@ -1,8 +1,8 @@
-/** Processes, databases and the like that a measurement has made: gone with it, also when it is interrupted. */
+/** Tracks the processes and databases of a measurement, so that they are removed even after an interruption. */
 type Stop = () => Promise<void>;
 const running = new Set<Stop>();
 
-/** @returns how to stop it, which may be called any number of times */
+/** @returns a stop function that is safe to call twice */
 export function child(stop: Stop): Stop {
   let stopping: Promise<void> | undefined;
   const once: Stop = () => {
@@ -14,7 +14,7 @@ export function child(stop: Stop): Stop {
   return once;
 }
 
-/** The last one first: a process before the database that it uses. */
+/** Stops in reverse order, so that a process ends before its database is dropped. */
 export async function stopChildren(): Promise<void> {
   for (const stop of [...running].reverse()) await stop().catch(() => {});
 }

@@ -1,4 +1,4 @@
-/** Any number of processes with the search service, and what they consume from their one queue together. */
+/** Measures several processes of the search service that consume one queue together. */
 import amqp from "amqplib";
 import { messageOf } from "../../../mixins/amqp/message.ts";
 import { queueOf } from "../../../mixins/amqp/names.ts";
@@ -14,7 +14,7 @@ import { outboxRows } from "./rows.ts";
 import { openWorld } from "./world.ts";
 
 const MESSAGES = 10_000;
-/** For each process: a fresh one is still being compiled for its first seconds. */
+/** Each process warms up with this many events, because the JIT still compiles during its first seconds. */
 const WARM_UP = 3_000;
 const STEADY = { perSecond: 200, seconds: 4 };
 
@@ -23,7 +23,7 @@ export interface ConsumerLab {
   close: () => Promise<void>;
 }
 
-/** What search makes a document of. */
+/** Search turns this payload into a document. */
 const payload = (n: number): object => ({
   ticketId: newId(),
   number: n + 1,
@@ -49,7 +49,7 @@ export async function openConsumers(): Promise<ConsumerLab> {
     outboxRows(count, { version: "v2", payload }).map((row) =>
       messageOf({ ...row, target: { queue, headers: {} } }),
     );
-  /** From publishing an event to the commit of its effect, at a rate that one node holds easily. */
+  /** Measures the time from publishing an event to the commit of its effect, at a rate that one node holds easily. */
   const latency = async (): Promise<Figures> => {
     const publisher = new RawPublisher(channel, 1_000);
     const sentAt = new Map<unknown, number>();
@@ -70,7 +70,7 @@ export async function openConsumers(): Promise<ConsumerLab> {
     }
     return { p50: percentile(times, 0.5), p99: percentile(times, 0.99) };
   };
-  /** @returns how many a second */
+  /** @returns events per second */
   const consume = async (count: number): Promise<number> => {
     const messages = messagesOf(count);
     const before = await inbox.countDocuments({});

@@ -1,6 +1,6 @@
 /**
- * What a piece of work costs the servers, by what they count themselves and by the processor time of their processes;
- * what the idle product costs in the same time is taken off.
+ * Measures what work costs the servers, using their own counters and their processor time. The cost of the idle
+ * product over the same time is subtracted.
  */
 import { readFileSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
@@ -8,7 +8,6 @@ import type { MongoClient } from "mongodb";
 import { namesOf } from "../../../mixins/kit/tables.ts";
 import { management } from "../../world/servers.ts";
 
-/** What is counted, and of what. */
 export const COST_UNITS = {
   inserted: "documents",
   updated: "documents",
@@ -22,7 +21,7 @@ export const COST_UNITS = {
   "processor ms": "",
 } as const;
 
-/** For one unit of work (a ticket); processor time in milliseconds. */
+/** The cost of one unit of work (a ticket). Processor time is in milliseconds. */
 export type Cost = Readonly<Record<keyof typeof COST_UNITS, number>>;
 
 /** Linux counts processor time in hundredths of a second, whatever the kernel's own clock (`man 5 proc`, USER_HZ). */
@@ -30,7 +29,7 @@ const TICK_MS = 10;
 /** RabbitMQ collects its counts every 5 s. */
 const COUNTED_AFTER_MS = 6_000;
 
-/** User and system time of a process with all its threads, milliseconds. */
+/** Returns the user and system time of a process, including all its threads. */
 export function processorMs(pid: number): number {
   const text = readFileSync(`/proc/${pid}/stat`, "utf8");
   // The name may hold spaces and parentheses: the third field follows the last one.
@@ -48,7 +47,7 @@ export class CostMeter {
     this.#nodePids = nodePids;
   }
 
-  /** To be called while nothing is done: what is counted then is taken off later. */
+  /** Measures the idle cost, which is subtracted later. No work may run meanwhile. */
   async idle(ms: number): Promise<void> {
     this.#idlePerMs = undefined;
     // The messages of earlier work must not count as idle ones.

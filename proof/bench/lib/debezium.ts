@@ -1,7 +1,7 @@
 /**
- * A peer: Debezium Server with its MongoDB connector, outbox router and RabbitMQ sink, tuned for low latency. Left out,
- * with a word why, where Java or Maven is missing. It sleeps (SIGSTOP) while others are measured: its open change stream
- * would cost them.
+ * Debezium Server is a peer, with its MongoDB connector, outbox router and RabbitMQ sink tuned for low latency. It is
+ * skipped with a note where Java or Maven is missing. It sleeps (SIGSTOP) while other variants are measured, because
+ * its open change stream would slow them down.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -31,14 +31,14 @@ const VERSION = "2.7.3.Final";
 const ARTIFACT = `io.debezium:debezium-server-dist:${VERSION}:tar.gz`;
 const BIN = fileURLToPath(new URL("../../../.data/bin", import.meta.url));
 
-/** Database whose outbox it reads, and name of its exchange. */
+/** This names both the database that Debezium reads and its exchange. */
 export const DEBEZIUM = "debezium";
 export const DEBEZIUM_QUEUE = `${DEBEZIUM}.q`;
 
 export interface DebeziumPeer {
   runs: boolean;
   notes: readonly string[];
-  /** Measures while it is awake and has caught up. */
+  /** Wakes Debezium, lets it catch up, and measures. */
   awake<T>(measure: () => Promise<T>): Promise<T>;
   close(): Promise<void>;
 }
@@ -61,7 +61,7 @@ export async function debeziumPeer(
   }
 }
 
-/** Fetched by Maven and kept. @returns its folder */
+/** Fetches Debezium with Maven unless it is cached, and returns its folder. */
 async function unpacked(): Promise<string> {
   const home = join(BIN, `debezium-server-${VERSION}`);
   const folder = join(home, "debezium-server");
@@ -131,7 +131,7 @@ async function start(lab: Lab, home: string): Promise<DebeziumPeer> {
   };
 }
 
-/** A row has come through: it is up, and has read all that came before. Rows from before its start are not its matter. */
+/** Waits until a new row comes through, which proves that Debezium has caught up. It ignores rows older than its start. */
 async function caughtUp({ channel }: Lab, db: Db, server: ChildProcess): Promise<void> {
   const outbox = db.collection<OutboxRow>("outbox");
   const deadline = performance.now() + 60_000;

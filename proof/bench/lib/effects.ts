@@ -1,6 +1,6 @@
 /**
- * When everything that a new ticket causes is there: its notification, its search document and its AI result, by the
- * time that MongoDB gave their commits (`wallTime` of its change stream).
+ * Finds out when a new ticket's notification, search document and AI result exist. The times are those of MongoDB's
+ * commits (`wallTime` in the change stream).
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ChangeStreamInsertDocument, MongoClient } from "mongodb";
@@ -18,23 +18,24 @@ const PLACES: Readonly<Record<string, string>> = {
   search: documentsName(1),
 };
 
-/** Not as they come: every write wakes a stream that waits, MongoDB and this process share the processor with the node. */
+/**
+ * The stream is read at intervals, because every write would wake a waiting stream and take processor time from the
+ * node.
+ */
 const READ_EVERY_MS = 500;
 
-/** Milliseconds since 1970, and parts of them; monotonic. */
+/** Returns monotonic, fractional milliseconds since 1970. */
 export const now = (): number => performance.timeOrigin + performance.now();
 
-/** Times by `now`. */
+/** All times come from `now`. */
 export interface Journey {
-  /** The request was sent. */
   readonly sentAt: number;
-  /** It was answered. */
   readonly answeredAt: number;
-  /** The last effect was committed. */
+  /** A journey is done when its last effect is committed. */
   doneAt?: number;
 }
 
-/** What is looked at of the four kinds of documents. */
+/** The fields that are read from the four kinds of documents. */
 interface Seen {
   _id: string;
   eventType?: string;
@@ -48,16 +49,16 @@ export class EffectsWatch {
   readonly #stream;
   readonly #reading: Promise<void>;
   #closing = false;
-  /** By ticket. */
+  /** The key is the ticket's id. */
   readonly #journeys = new Map<string, Journey>();
-  /** The first effect of each kind (a second AI task and the manager's notification come later), even before the POST is answered. */
+  /** Only the first effect of each kind counts, not a second AI task or notification. It may precede the POST's answer. */
   readonly #effects = new Map<string, Map<Effect, number>>();
   readonly #ticketOf = new Map<string, string>();
   #outstanding = 0;
 
   private constructor(client: MongoClient, prefix: string) {
     this.#prefix = prefix;
-    // By their fields: a condition on `ns` costs MongoDB several times as much for every entry of the oplog.
+    // Documents are matched by their fields, because a condition on `ns` costs several times as much per oplog entry.
     const looks = [
       {
         "fullDocument.eventType": "ticket.created",
@@ -69,13 +70,13 @@ export class EffectsWatch {
     ];
     const pipeline = [{ $match: { operationType: "insert", $or: looks } }];
     this.#stream = client.watch<Seen>(pipeline, { batchSize: 1_000, maxAwaitTimeMS: 1 });
-    // What has no end then is waited for in vain, and the servers are stopped in order.
+    // A failed read shows as a timeout of the unfinished journeys, so the servers still stop in order.
     this.#reading = this.#read().catch(() => {});
   }
 
   static async open(client: MongoClient, prefix: string): Promise<EffectsWatch> {
     const watch = new EffectsWatch(client, prefix);
-    // Begun once the server has answered.
+    // The stream is open once the server has answered.
     await new Promise((resolve) => watch.#stream.once("resumeTokenChanged", resolve));
     return watch;
   }
@@ -86,12 +87,12 @@ export class EffectsWatch {
     await this.#stream.close();
   }
 
-  /** Answered, and not known to be everywhere yet. */
+  /** Counts the answered tickets that still lack an effect. */
   get outstanding(): number {
     return this.#outstanding;
   }
 
-  /** A ticket's POST was answered just now. @returns its journey; its end is filled in later */
+  /** Records that a ticket's POST was just answered. The journey's `doneAt` is filled in later. */
   accepted(ticketId: string, sentAt: number): Journey {
     const journey = { sentAt, answeredAt: now() };
     this.#journeys.set(ticketId, journey);

@@ -1,4 +1,4 @@
-/** A worker thread that inserts outbox rows, so that whoever relays them has its own event loop. */
+/** A worker thread inserts the outbox rows, so that inserting does not block the relay's event loop. */
 import { once } from "node:events";
 import { parentPort, Worker, workerData } from "node:worker_threads";
 import { MongoClient } from "mongodb";
@@ -17,7 +17,7 @@ export interface Inserting {
   inserted: Promise<void>;
 }
 
-/** Resolves when it is connected and its first row is about to be inserted: from then on time counts. */
+/** Resolves just before the worker's first insert, so that connecting is not timed. */
 export async function insertRows(
   mongoUrl: string,
   database: string,

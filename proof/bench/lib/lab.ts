@@ -1,4 +1,4 @@
-/** The two probe domains of the tests on a world of their own, with a bare channel and client beside them. */
+/** The lab runs the tests' two probe domains in a separate world, with a bare channel and client. */
 import amqp, { type ChannelModel, type ConfirmChannel } from "amqplib";
 import type { Db } from "mongodb";
 import { ensureBackboneIndexes } from "../../../mixins/domain/backbone-indexes.ts";
@@ -54,6 +54,6 @@ export async function openLab(overrides: Partial<Env> = {}): Promise<Lab> {
   };
 }
 
-/** Per second. */
+/** Returns the count per second. */
 export const rate = (count: number, since: number): number =>
   (count * 1000) / (performance.now() - since);

@@ -1,4 +1,4 @@
-/** Requests at a steady rate, open loop: what is late does not slow down what comes after it. */
+/** Sends requests at a steady rate in an open loop, so that a late answer does not delay later requests. */
 import { Agent, request } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
 
@@ -10,7 +10,7 @@ export interface Reply {
 
 const agent = new Agent({ keepAlive: true, maxSockets: 512 });
 
-/** A POST with as little of our own as can be: the load must not be what is slow. */
+/** Posts with minimal overhead, so that the load generator is not the bottleneck. */
 export function post(url: string, token: string, payload: object): Promise<Reply> {
   const body = JSON.stringify(payload);
   const headers = {
@@ -43,8 +43,8 @@ export function post(url: string, token: string, payload: object): Promise<Reply
 }
 
 /**
- * Calls `one` so often per second for so long; resolves when all have ended.
- * @throws what the first one to fail throws, at once
+ * Calls `one` at the given rate for the given time, and resolves when all calls have ended. The first failure is
+ * thrown at once.
  */
 export async function atSteadyRate(
   perSecond: number,

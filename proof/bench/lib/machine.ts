@@ -1,12 +1,12 @@
-/** Where it was measured. */
+/** Describes the machine for the report. */
 import { cpus, loadavg } from "node:os";
 import { MongoClient } from "mongodb";
 import { management, testServers } from "../../world/servers.ts";
 
-/** More than our own servers at rest: others use the machine too. */
+/** A higher load per core than our idle servers cause means that other programs use the machine. */
 const BUSY_LOAD = 0.5;
 
-/** undefined on a quiet machine. Of the last minute, per core. */
+/** Returns a warning if the load of the last minute was high. */
 export function busyRemark(): string | undefined {
   const load = (loadavg()[0] ?? 0) / cpus().length;
   return load > BUSY_LOAD
@@ -14,7 +14,7 @@ export function busyRemark(): string | undefined {
     : undefined;
 }
 
-/** For the report. @throws Error when they do not answer */
+/** @throws Error if a server does not answer */
 export async function serverVersions(): Promise<Record<string, string>> {
   const client = new MongoClient(testServers().mongoUrl);
   const { version: mongodb } = await client.db("admin").command({ buildInfo: 1 });

@@ -1,4 +1,4 @@
-/** Three digits or so. */
+/** Formats a number with about three significant digits. */
 export const number = (value: number): string => {
   if (Number.isNaN(value)) return "-";
   return value >= 1_000

@@ -1,21 +1,21 @@
-/** What `npm run bench` is asked for. Pure. */
+/** Parses the arguments of `npm run bench`. */
 import { parseArgs } from "node:util";
 import { StartError } from "../../../scripts/lib/say.ts";
 
 export interface BenchOptions {
   readonly rounds: number;
-  /** B6: how long the highest rate has to hold. */
+  /** B6 must hold its highest rate for this long. */
   readonly minutes: number;
-  /** B7: rows that wait when the relay starts. */
+  /** B7 starts the relay with these numbers of waiting rows. */
   readonly backlog: readonly number[];
-  /** B7: rows in the outbox that were published long ago. */
+  /** B7 keeps this many published rows in the outbox. */
   readonly published: number;
-  /** Peers that need more than Node. */
+  /** Debezium is optional, because it needs Java. */
   readonly debezium: boolean;
 }
 
 export interface Arguments extends BenchOptions {
-  /** Empty: all. */
+  /** An empty list selects all benchmarks. */
   readonly ids: readonly string[];
   readonly save: boolean;
 }
@@ -26,10 +26,10 @@ const FULL = {
   backlog: "10000,100000,1000000",
   published: "1000000",
 };
-/** To see that everything runs; its figures mean little. */
+/** A quick run only shows that everything works; its figures mean little. */
 const QUICK = { rounds: "1", minutes: "0.25", backlog: "1000,10000", published: "20000" };
 
-/** @throws StartError that names what would be right */
+/** @throws StartError that names the valid values */
 export function readArguments(
   args: readonly string[],
   known: readonly string[],

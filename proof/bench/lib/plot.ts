@@ -1,4 +1,4 @@
-/** A result as an SVG: a bar for the median of each variant, a mark for every round. Pure. */
+/** Draws a result as an SVG, with a bar for each variant's median and a mark for each round. */
 import { number } from "./number.ts";
 import { type BenchResult, figure } from "./summary.ts";
 
@@ -16,7 +16,7 @@ const escaped = (text: string): string =>
     .replaceAll(">", "&gt;")
     .replaceAll('"', "&quot;");
 
-/** The first metric. Legible on light and on dark pages. */
+/** Plots the first metric, in colours that are legible on light and dark pages. */
 export function plot({ id, units, medians, rounds }: BenchResult): string {
   const [metric = ""] = Object.keys(units);
   const rows = Object.entries(medians).flatMap(([variant, metrics]) => {

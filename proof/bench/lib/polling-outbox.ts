@@ -1,4 +1,4 @@
-/** A peer: the outbox as most of its kind do it: look every so often, publish a batch, mark it, look again. */
+/** This peer is the usual polling outbox: it reads a batch at intervals, publishes it and marks its rows. */
 import type { Db } from "mongodb";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import type { RawPublisher } from "./raw-publish.ts";
@@ -6,7 +6,7 @@ import { foreignMessage } from "./rows.ts";
 
 const BATCH = 500;
 
-/** It marks each row that it has published, and has an index for the others. */
+/** The poller marks published rows, and finds the others by an index. */
 type MarkedRow = OutboxRow & { sentAt?: Date | null };
 
 export interface PollingOutbox {
@@ -14,7 +14,7 @@ export interface PollingOutbox {
   stop: () => Promise<void>;
 }
 
-/** A full batch is followed by the next one at once; otherwise it waits. `exchange`: instead of the row's own. */
+/** Polls again at once after a full batch, and otherwise waits. `exchange` overrides the row's exchange. */
 export function pollOutbox(
   db: Db,
   publisher: RawPublisher,

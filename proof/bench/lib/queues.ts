@@ -10,7 +10,7 @@ export interface Queues {
   close: () => Promise<void>;
 }
 
-/** They exist once a node has started. */
+/** The queues exist only after a node has started. */
 export async function openQueues({ env }: World): Promise<Queues> {
   const names = topologyOf(createRegistry(contracts)).queues.map(({ name }) => name);
   const connection = await amqp.connect(env.AMQP_URL, { noDelay: true });

@@ -14,7 +14,7 @@ export class RawPublisher {
     this.#window = window;
   }
 
-  /** Resolves when there is room for the next one. */
+  /** Resolves when the window has room for the next message. */
   async publish({
     exchange,
     routingKey,

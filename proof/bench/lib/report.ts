@@ -2,7 +2,7 @@
 import { number } from "./number.ts";
 import type { BenchResult, Verdict } from "./summary.ts";
 
-/** When, of which code, where and how something was measured. */
+/** A run records the time, code, machine and options of a measurement. */
 export interface Run {
   at: string;
   commit: string;
@@ -10,7 +10,7 @@ export interface Run {
   /** The command line. */
   asked: string;
   rounds: number;
-  /** The machine did something else meanwhile, or the run is shorter than the full one: said with the figures. */
+  /** Remarks appear with the figures, and warn of a busy machine or a shortened run. */
   remarks: string[];
 }
 export interface Report extends Run {
@@ -21,7 +21,7 @@ export interface Kept extends BenchResult {
   run: Run;
 }
 
-/** What a run has measured replaces what is kept of the same benchmarks; the others stay as they were measured. */
+/** Replaces the kept results of the benchmarks that this run measured, and leaves the others. */
 export function renewed(kept: readonly Kept[], { results, ...run }: Report): Kept[] {
   const fresh = new Set(results.map(({ id }) => id));
   const all = [
@@ -31,7 +31,7 @@ export function renewed(kept: readonly Kept[], { results, ...run }: Report): Kep
   return all.sort((a, b) => a.id.localeCompare(b.id, "en", { numeric: true }));
 }
 
-/** Below docs/. */
+/** The path is relative to docs/. */
 export const plotName = ({ id }: Pick<BenchResult, "id">): string =>
   `performance/${id.toLowerCase()}.svg`;
 

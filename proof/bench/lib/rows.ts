@@ -6,7 +6,7 @@ import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
 
 export interface RowOptions {
   eventType?: string;
-  /** Absent: our relay reads the rows. Otherwise they lack a field by which its change stream recognises them. */
+  /** Foreign rows lack a field that our relay's change stream filters on, so the relay does not see them. */
   isForeign?: boolean;
   version?: Version;
   payload?: (n: number) => object;

@@ -1,4 +1,4 @@
-/** One run: measures, tells, keeps; can be interrupted at any time. */
+/** A session measures, prints and saves one run. It can be interrupted at any time. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -50,7 +50,7 @@ export class Session {
     );
   }
 
-  /** One that fails costs the others nothing; what it had measured counts. */
+  /** A failing benchmark does not stop the others, and its completed rounds count. */
   async #result(bench: Bench, report: Report): Promise<BenchResult | undefined> {
     const running = new Running(bench);
     this.#running = running;
@@ -59,7 +59,7 @@ export class Session {
         say(`${bench.id}: round ${done} of ${total}`),
       );
     } catch (error) {
-      // An interruption has torn it down.
+      // The failure may come from an interruption that tore the benchmark down.
       return this.unlessInterrupted(async () => {
         const remark = `${bench.id} was not measured to its end: ${(error as Error).message.split("\n", 1)[0]}`;
         fail(remark);
@@ -70,7 +70,7 @@ export class Session {
     }
   }
 
-  /** Says and keeps what there is; leaves no process and no data. */
+  /** Prints and saves the results so far, and removes all processes and data. */
   async interrupt(): Promise<void> {
     this.#interrupted = true;
     const half = this.#running?.result;
@@ -86,7 +86,7 @@ export class Session {
         `interrupted; measured ${report.results.map(({ id }) => id).join(", ")}, kept in .data/bench`,
       );
     } else say("interrupted; nothing was measured yet");
-    // What is being torn down in the middle of its work may complain, and must not hold up the end.
+    // Work that is torn down midway may fail or hang, and must not delay the exit.
     const torn = (async () => {
       await this.#running?.close();
       await stopChildren();
@@ -94,7 +94,7 @@ export class Session {
     await Promise.race([torn, delay(TEAR_DOWN_MS)]);
   }
 
-  /** After an interruption the end is the interruption's business. */
+  /** Never resolves after an interruption, because the interrupt handler ends the run. */
   unlessInterrupted<T>(work: () => Promise<T>): Promise<T> {
     return this.#interrupted ? new Promise<never>(() => {}) : work();
   }
@@ -102,7 +102,7 @@ export class Session {
 
 const JSON_NAME = "performance.json";
 
-/** The last run is always in .data/bench; the reference only when asked for, and only of what was measured. */
+/** Saves a report. Every run goes to .data/bench; the reference is updated only on request. */
 function keep(report: Report, place: string, before: readonly Kept[] = []): void {
   const folder = join(ROOT, place);
   mkdirSync(join(folder, "performance"), { recursive: true });

@@ -1,10 +1,10 @@
 /**
- * Somebody who stays signed in: a benchmark may take longer than an access token lives. Renewed ahead of its end, because
- * a 401 and a log-in (argon2) would be among what is measured.
+ * Keeps a person signed in, because a benchmark may outlast an access token. The token is renewed early, so that no
+ * 401 and no log-in (argon2) is measured.
  */
 import type { Person, Rest } from "../../world/product.ts";
 
-/** A third of the life of a token, milliseconds. */
+/** A token is renewed after a third of its lifetime. */
 const RENEW_MS = 300_000;
 
 export class SignedIn {
@@ -19,7 +19,7 @@ export class SignedIn {
     this.#token = Promise.resolve(token);
   }
 
-  /** An access token that lives for minutes. */
+  /** Returns an access token that stays valid for several minutes. */
   token(): Promise<string> {
     if (performance.now() - this.#since > RENEW_MS) {
       this.#since = performance.now();

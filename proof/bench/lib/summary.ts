@@ -1,4 +1,4 @@
-/** Rounds -> medians and verdicts. Pure. */
+/** Reduces rounds to medians and verdicts. */
 import type { Bench, Figures } from "./bench.ts";
 
 /** Figures of one round, by variant. */
@@ -7,7 +7,7 @@ export type Round = Readonly<Record<string, Figures>>;
 export interface Verdict {
   goal: string;
   median: number;
-  /** One for every round. */
+  /** Each round contributes one value. */
   values: number[];
   atLeast?: number;
   atMost?: number;
@@ -19,7 +19,7 @@ export interface BenchResult {
   title: string;
   units: Readonly<Record<string, string>>;
   rounds: Round[];
-  /** By variant and metric. */
+  /** Medians are keyed by variant, then by metric. */
   medians: Record<string, Record<string, number>>;
   verdicts: Verdict[];
   notes: readonly string[];
@@ -30,7 +30,6 @@ export interface BenchResult {
 export const figure = (round: Round, variant: string, metric: string): number =>
   round[variant]?.[metric] ?? Number.NaN;
 
-/** The middle one; of an even count the mean of the middle two. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   const middle = sorted.length / 2;

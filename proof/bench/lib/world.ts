@@ -1,9 +1,9 @@
-/** A vhost and a database prefix of a benchmark's own: gone with it, also when it breaks or is interrupted. */
+/** Each benchmark gets its own vhost and database prefix, which are removed even after a failure or interruption. */
 import type { Env } from "../../../mixins/kit/env.ts";
 import { createWorld, type World } from "../../world/cluster.ts";
 import { child } from "./children.ts";
 
-/** Limits are counted, as they are in production. */
+/** Rate limits stay on, so that counting costs what it does in production. */
 const NEVER_REACHED = {
   RATE_LIMIT_PER_MINUTE: 10_000_000,
   RATE_LIMIT_AUTH_PER_MINUTE: 10_000_000,

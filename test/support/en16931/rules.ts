@@ -5,7 +5,7 @@ import { createRequire } from "node:module";
 interface Schema {
   validateString(xml: string): { message: string }[];
 }
-/** By require: its types would bring those of browsers into every file of ours. */
+/** The library is loaded by require, because its types would add the DOM's types to all our files. */
 const schematron = createRequire(import.meta.url)("node-schematron") as {
   Schema: { fromString(xml: string): Schema };
 };

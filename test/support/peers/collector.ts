@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { gunzipSync } from "node:zlib";
 import protobuf from "protobufjs";
 
-/** What is looked at of opentelemetry-proto 1.7: names and numbers as published there. */
+/** This subset of opentelemetry-proto 1.7 keeps the published names and field numbers. */
 const OTLP = `
 syntax = "proto3";
 message ExportTraceServiceRequest { repeated ResourceSpans resource_spans = 1; }
@@ -30,7 +30,7 @@ message Status { string message = 2; int32 code = 3; }
 `;
 const Request = protobuf.parse(OTLP).root.lookupType("ExportTraceServiceRequest");
 const KINDS = ["unspecified", "internal", "server", "client", "producer", "consumer"];
-/** STATUS_CODE_ERROR */
+/** OTLP calls this STATUS_CODE_ERROR. */
 const ERROR = 2;
 
 export type Values = Readonly<Record<string, string | number | boolean>>;
@@ -41,16 +41,16 @@ export interface TakenSpan {
   kind: string;
   traceId: string;
   id: string;
-  /** Empty: the trace begins with it. */
+  /** The parent id of a root span is empty. */
   parentId: string;
-  /** Milliseconds since 1970, with fractions. */
+  /** Times are fractional milliseconds since 1970. */
   from: number;
   to: number;
   attributes: Values;
   events: readonly { name: string; attributes: Values }[];
-  /** Span ids. */
+  /** Links are span ids. */
   links: readonly string[];
-  /** What it says of its failure; undefined: there was none. */
+  /** The error message is undefined if the span succeeded. */
   error: string | undefined;
 }
 

@@ -25,9 +25,9 @@ export class Browser {
   readonly endpoint: string;
   readonly keys: { p256dh: string; auth: string };
   readonly received: Pushed[] = [];
-  /** Status of the next answers; 201 when there is none left. */
+  /** The next answers use these statuses, and 201 after them. */
   readonly statuses: number[] = [];
-  /** It answers only then. */
+  /** The answer waits for this promise. */
   hold: () => Promise<void> = async () => {};
   readonly #own: ECDH;
   readonly #auth = randomBytes(16);
@@ -42,7 +42,7 @@ export class Browser {
     };
   }
 
-  /** RFC 8291 section 3.4. */
+  /** Decrypts as in RFC 8291, section 3.4. */
   decrypt(body: Buffer): string {
     const salt = body.subarray(0, 16);
     const recordSize = body.readUInt32BE(16);
@@ -88,7 +88,7 @@ export class PushPeer {
     this.#publicKey = publicKey;
   }
 
-  /** @param publicKey the application server's, that its subscriptions are bound to */
+  /** @param publicKey the application server's key, to which subscriptions are bound */
   static async start(publicKey: string): Promise<PushPeer> {
     const peer = new PushPeer(publicKey);
     peer.#peer = await HttpPeer.start((received) => peer.#answer(received));
@@ -133,7 +133,7 @@ export class PushPeer {
     return { status: 201, headers: { location: `${this.#peer?.url}/message/1` } };
   }
 
-  /** @returns who sends, as the token says @throws Error of a token that is not by the right key, for us, or now */
+  /** @returns the sender that the token names @throws Error if its key, audience or time is wrong */
   async #identify(authorization: string): Promise<string | undefined> {
     const [, token = "", key = ""] =
       /^vapid t=([^,]+), ?k=(.+)$/.exec(authorization) ?? [];

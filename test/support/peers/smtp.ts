@@ -16,11 +16,11 @@ export interface SmtpAnswer {
 export class SmtpPeer {
   readonly url: string;
   readonly mails: Mail[] = [];
-  /** Recipients that were asked for, taken or not. */
+  /** The list includes refused recipients. */
   readonly asked: string[] = [];
-  /** Decides on a recipient; undefined: taken. */
+  /** Returning undefined accepts the recipient. */
   onRecipient: (to: string) => SmtpAnswer | undefined = () => undefined;
-  /** Decides on a message once it has come; undefined: taken. */
+  /** Returning undefined accepts the message. */
   onMessage: (mail: Mail) => SmtpAnswer | undefined = () => undefined;
   readonly #server: SMTPServer;
 

@@ -1,6 +1,6 @@
 /**
- * Stripe as its API documents it (https://docs.stripe.com/api), as far as billing uses it, with state: what stripe-mock
- * has not. Payers act by `pay`, `decline`, `dispute`; webhooks are signed as Stripe signs, and sent by the test.
+ * This peer implements the part of https://docs.stripe.com/api that billing uses. Unlike stripe-mock it keeps state.
+ * Payers act by `pay`, `decline` and `dispute`. Tests send the webhooks, which are signed as Stripe signs them.
  */
 import { randomUUID } from "node:crypto";
 import Stripe from "stripe";
@@ -59,9 +59,9 @@ export class StripePeer {
     string,
     { id: string; object: "dispute"; amount: number; status: string }
   >();
-  /** What was answered to an idempotency key, and to what body. */
+  /** Each idempotency key keeps its request body and its reply. */
   readonly #answers = new Map<string, { body: string; reply: Reply }>();
-  /** The next answers: an error of theirs, or none at all after the work is done. */
+  /** The next requests fail in these ways. `cut` does the work and then drops the connection. */
   readonly fates: ("down" | "busy" | "cut")[] = [];
   #peer: HttpPeer | undefined;
 

@@ -20,7 +20,7 @@ export interface Sms {
   date_created: string;
 }
 
-/** Per number: what happens to the next message to it. */
+/** A fate decides what happens to the next message to a number. */
 export type Fate =
   | "invalid"
   | "stopped"
@@ -48,7 +48,7 @@ const error = (
 
 export class TwilioPeer {
   readonly taken: Sms[] = [];
-  /** POSTs, whatever came of them. */
+  /** The count includes failed POSTs. */
   posts = 0;
   lists = 0;
   readonly fates = new Map<string, Fate[]>();

@@ -22,7 +22,7 @@ const SOON = {
   from: new Date(inTwoHours).toISOString(),
   to: new Date(inTwoHours + 3_600_000).toISOString(),
 };
-/** By a resident, in a sauna of its own. */
+/** A resident makes the booking in a new sauna, so that bookings do not collide. */
 export const booked =
   (rules: object = {}) =>
   async (house: House) => {
@@ -30,10 +30,10 @@ export const booked =
     return (await house.as("residentA").post("/bookings", { resourceId, ...SOON })).body;
   };
 
-/** Who lives or works in building A; providers book nothing. */
+/** People who live or work in building A are allowed; providers book nothing. */
 const HOUSE = "401 ok 404 ok ok 404 404 ok";
 const OWN = "401 ok 404 404 404 404 404 404";
-/** By a resident. */
+/** A resident makes the series. */
 const series =
   (rules: object = {}) =>
   async (house: House): Promise<{ id: string }> => {
@@ -127,7 +127,7 @@ export const bookingRows: Record<string, Row> = {
     gets: OWN,
     asks: async (house) => ({ id: (await place(house)).id }),
   },
-  // Nothing is held for them yet.
+  // No caller has an offer to accept yet.
   "booking.acceptOffer": {
     gets: OWN.replace("ok", "409"),
     asks: async (house) => ({ id: (await place(house)).id }),

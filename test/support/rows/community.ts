@@ -55,7 +55,7 @@ const announcement = async ({ as, buildingId }: House): Promise<{ id: string }> 
 
 const TOMORROW = new Date(Date.now() + 24 * 3_600_000).toISOString();
 let known: Promise<string> | undefined;
-/** Somebody whom nobody else needs, made once. */
+/** The neighbour is created once, and is none of the callers. */
 const neighbour = (house: House): Promise<string> => {
   known ??= house.another("residentA").then(({ id }) => id);
   return known;

@@ -26,7 +26,7 @@ export const houseRows: Record<string, Row> = {
     gets: MANAGER,
     asks: (house) => ({ ...building(house), timeZone: "Europe/Kyiv" }),
   },
-  // It is the current one, so nothing has to be confirmed.
+  // The time zone does not change, so nothing has to be confirmed.
   "residency.changeTimeZone": {
     gets: MANAGER,
     asks: (house) => ({ ...building(house), timeZone: "Europe/Berlin" }),

@@ -50,7 +50,7 @@ export const iamRows: Record<string, Row> = {
   },
   "iam.getSecondFactor": { gets: SELF },
   "iam.beginSecondFactor": { gets: SELF, ends: true },
-  // Nobody has begun with one.
+  // No caller has begun to set up a second factor.
   "iam.confirmSecondFactor": {
     gets: SELF.replaceAll("ok", "401"),
     ends: true,
@@ -63,7 +63,7 @@ export const iamRows: Record<string, Row> = {
     asks: async ({ another }) => ({ id: (await another("residentB")).id }),
   },
   "iam.passkeyOptions": { gets: SELF, ends: true },
-  // Nobody's device has signed anything here.
+  // The request has no valid signature of a device.
   "iam.createPasskey": {
     gets: SELF.replaceAll("ok", "401"),
     asks: () => ({ name: "Phone", credential: CREATED }),

@@ -11,7 +11,7 @@ const newInvoice = ({ buildingId, residentId }: House) => ({
   lines: [{ text: "Key", unitPrice: 100 }],
 });
 const billing = new Map<string, Promise<unknown>>();
-/** Building A can bill; set up once. */
+/** Sets up billing for building A, once. */
 const canBill = ({ as, buildingId }: House): Promise<unknown> => {
   const settings = { currency: "EUR", iban: IBAN, country: "DE" };
   const set =
@@ -20,7 +20,7 @@ const canBill = ({ as, buildingId }: House): Promise<unknown> => {
   billing.set(buildingId, set);
   return set;
 };
-/** To residentA. */
+/** The invoice is addressed to residentA. */
 const invoice = async (house: House) => {
   await canBill(house);
   return (await house.as("managerA").post("/invoices", newInvoice(house))).body;
@@ -66,7 +66,7 @@ const imported = async (house: House) => {
   return { statement, transfer };
 };
 
-/** Paid by hand. */
+/** The payment is recorded by hand. */
 const received = async (house: House) =>
   (
     await house

@@ -13,7 +13,7 @@ interface Firm {
 }
 const firms = new Map<string, Promise<Firm>>();
 
-/** A provider of building A with a listing; by name one for all who ask, in the state that is wanted. */
+/** Creates a provider of building A once per name. All but "applicant" are verified and have a listing. */
 async function firmOf(house: House, name: string): Promise<Firm> {
   const { rest, admin, buildingId } = house;
   const found = async (): Promise<Firm> => {
@@ -39,7 +39,7 @@ const provider = async (house: House) => ({
   id: (await firmOf(house, "firm")).providerId,
 });
 const listing = async (house: House) => ({ id: (await firmOf(house, "firm")).listingId });
-/** One who is suspended, verified or waiting, whatever the caller before has made of it. */
+/** These three helpers restore the provider's state, because the previous caller may have changed it. */
 const suspended = async (house: House) => {
   const { providerId: id } = await firmOf(house, "other");
   await house.rest.as(house.admin).post(`/providers/${id}/suspend`, { reason: "So." });
@@ -56,7 +56,7 @@ const waiting = async (house: House) => {
   return { id, reason: "So." };
 };
 
-/** By residentA. */
+/** residentA asks for the quote. */
 async function quote(house: House): Promise<Body> {
   const { listingId } = await firmOf(house, "firm");
   const asked = house.as("residentA").post("/quotes", { listingId, description: "Six." });
@@ -72,7 +72,7 @@ const offered = async (house: House) => {
   await house.rest.ok(200, house.rest.as(person).post(`/quotes/${id}/offers`, offer));
   return { id };
 };
-/** Not paid yet. */
+/** The job is not paid yet. */
 const job = async (house: House) => {
   const { id } = await offered(house);
   return {
@@ -80,7 +80,7 @@ const job = async (house: House) => {
       .body.jobId,
   };
 };
-/** Only for its provider and for those who decide. */
+/** A document is visible only to its provider and to those who decide on the provider. */
 const document = async (house: House) => {
   const { person, providerId: id } = await firmOf(house, "firm");
   const path = `/providers/${id}/documents?kind=insurance`;
@@ -98,9 +98,9 @@ const photo = async (house: House) => {
 };
 const inBuilding = ({ buildingId }: House) => ({ buildingId });
 
-/** Residents and staff of the building. */
+/** Residents and staff of the building are allowed. */
 const NEIGHBOUR = "401 ok 404 ok ok 404 404 ok";
-/** They see it, and it is somebody else's. */
+/** No caller is the owner, so those who can see the object get 403. */
 const OWNER = "401 403 404 403 403 404 404 403";
 /** residentA is the quote's customer. */
 const CUSTOMER = "401 ok 404 404 404 404 404 404";
@@ -164,7 +164,7 @@ export const marketRows = {
     gets: MANAGER,
     asks: (house: House) => ({ ...building(house), commissionRate: 900 }),
   },
-  // Nobody of them is a provider.
+  // No caller has a provider's profile.
   "marketplace.createListing": {
     gets: SELF.replaceAll("ok", "409"),
     asks: () => WINDOWS,
@@ -227,7 +227,7 @@ export const marketRows = {
     gets: "401 ok 404 404 409 404 404 409",
     asks: async (house: House) => ({ ...(await job(house)), to: "cancelled" }),
   },
-  // It is not paid yet.
+  // The job is not paid yet.
   "marketplace.moveJob": {
     gets: "401 409 404 404 409 404 404 409",
     asks: async (house: House) => ({ ...(await job(house)), ...workTime(new Date()) }),

@@ -4,7 +4,7 @@ import { newId } from "../../../mixins/kit/ids.ts";
 import { PNG } from "../../../proof/world/product.ts";
 import { ADMIN, building, MANAGER, PUBLIC, type Row, SELF } from "./row.ts";
 
-/** As a browser's Push API gives it; the keys are the example of RFC 8291. */
+/** The subscription has the shape of the browser's Push API, and the example keys of RFC 8291. */
 const subscription = () => ({
   endpoint: `https://fcm.googleapis.com/fcm/send/${newId()}`,
   keys: {
@@ -27,7 +27,7 @@ export const notificationRows: Record<string, Row> = {
   "notifications.listBuildingDeliveries": { gets: MANAGER, asks: building },
   "notifications.getPreferences": { gets: SELF },
   "notifications.putPreferences": { gets: SELF },
-  // Nobody's address is dead here.
+  // No caller has an undeliverable address.
   "notifications.restoreAddress": {
     gets: SELF.replaceAll("ok", "409"),
     asks: () => ({ channel: "email" }),

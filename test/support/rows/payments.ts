@@ -10,7 +10,7 @@ import { ADMIN, idOf, MANAGER, PAYER_OR_MANAGER, PUBLIC, type Row } from "./row.
 export type Till = Awaited<ReturnType<typeof startTill>>;
 
 export function paymentRows(till: Till): Record<string, Row> {
-  /** residentA's, for a booking with a price; made once, for nobody takes it from the next. */
+  /** These payments are for bookings of residentA. They are made once, because no caller uses them up. */
   const payments = new Map<boolean, Promise<{ id: string }>>();
   const payment =
     (isPaid = false) =>

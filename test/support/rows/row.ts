@@ -2,15 +2,15 @@
 import type { House } from "../../../proof/world/matrix.ts";
 
 export interface Asked {
-  /** For the path, the query and the body, each field where the route has it. */
+  /** Each field goes into the path, the query or the body, as the route defines. */
   [field: string]: unknown;
 }
 export interface Row {
-  /** In the order of ACTORS; `public`: nobody is refused for who they are. */
+  /** Outcomes are listed in the order of ACTORS. `public` means that no caller is refused. */
   gets: string;
-  /** Made anew for every caller, so that one does not take it from the next. */
+  /** The request is made anew for each caller, because a caller may use up its object. */
   asks?: (house: House) => Asked | Promise<Asked>;
-  /** Changes who the caller is: somebody new each time. */
+  /** The action changes the caller's account or session, so each call needs a new person. */
   ends?: true;
 }
 
@@ -23,7 +23,7 @@ export const MANAGER = "401 403 403 403 ok 404 403 ok";
 export const PAYER_OR_MANAGER = "401 ok 404 404 ok 404 404 ok";
 
 export const building = ({ buildingId }: House) => ({ id: buildingId });
-/** Asks for something by its id; `more`: what else is sent. */
+/** Builds a request from an object's id and the fields in `more`. */
 export const idOf =
   (
     make: (house: House) => Promise<{ id: string }>,

@@ -6,7 +6,7 @@ import { PNG } from "../../../proof/world/product.ts";
 import { building, idOf, MANAGER, MEMBER, type Row } from "./row.ts";
 
 const STAFF = "401 403 403 ok ok 404 403 ok";
-/** What is not theirs is refused in the answer. */
+/** Staff of any building get 2xx, because foreign tickets are refused inside the answer. */
 const STAFF_ANYWHERE = "401 403 403 ok ok ok 403 ok";
 const SEES_TICKETS = "401 ok 404 ok ok 404 404 ok";
 const ticket = async ({ as, unitId }: House) =>
