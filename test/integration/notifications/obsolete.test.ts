@@ -1,4 +1,4 @@
-/** Notifications that become needless before they are sent: their text was hidden, or their reader has moved out. */
+/** Notifications that become obsolete before they are sent: their text was hidden, or their reader has moved out. */
 
 import { expect, it } from "@jest/globals";
 import { newId } from "../../../mixins/kit/ids.ts";
@@ -19,7 +19,7 @@ import {
   defaultPreferences,
   type PreferencesDoc,
 } from "../../../services/notifications/preferences.ts";
-import { setUpNeedless } from "../../support/fixtures/needless.ts";
+import { setUpObsolete } from "../../support/fixtures/obsolete.ts";
 
 const {
   broker,
@@ -36,7 +36,7 @@ const {
   comment,
   postBecomes,
   commentBecomes,
-} = await setUpNeedless();
+} = await setUpObsolete();
 
 it("a hidden post loses its e-mails and its text in the inboxes, and its author is told", async () => {
   const { postId, event } = await post();
