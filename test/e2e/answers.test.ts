@@ -1,30 +1,19 @@
-/** Answers that shrink, answers that are known already, and routes that cost much. */
+/** Compressed answers, conditional requests, and the limits of expensive routes. */
 import { request } from "node:http";
 import { gunzipSync } from "node:zlib";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import { describe, expect, it } from "@jest/globals";
+import { openProduct } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { rest, admin } = await setUp((defer) =>
+  openProduct(defer, {
+    RATE_LIMIT_PER_MINUTE: 10_000,
+    RATE_LIMIT_AUTH_PER_MINUTE: 1_000,
+  }),
+);
 
 describe("answers", () => {
-  let world: World;
-  let rest: Rest;
-  let admin: Person;
-  beforeAll(async () => {
-    world = await createProductWorld({
-      RATE_LIMIT_PER_MINUTE: 10_000,
-      RATE_LIMIT_AUTH_PER_MINUTE: 1_000,
-    });
-    ({ rest } = await startProduct(world));
-    admin = await rest.admin();
-  });
-  afterAll(() => world.dispose());
-
-  /** As it comes over the wire. */
+  /** Returns the answer without decompressing it. */
   const raw = (path: string, headers: Record<string, string>) =>
     new Promise<{ headers: NodeJS.Dict<string | string[]>; body: Buffer }>(
       (resolve, reject) => {
@@ -71,7 +60,7 @@ describe("answers", () => {
   it("of costly routes have a limit of their own, for each account", async () => {
     const other = await rest.newPerson(admin, "Ann");
     const statuses: number[] = [];
-    // Six a minute, and a minute may end in between.
+    // The limit is six a minute, and a new minute may begin during the loop.
     for (let n = 0; n < 13; n++)
       statuses.push((await rest.as(other).get("/users/me/export")).status);
     expect(statuses.filter((status) => status === 429).length).toBeGreaterThan(0);

@@ -1,16 +1,10 @@
 /** Files of tickets, by REST. */
 import { createHash, randomBytes } from "node:crypto";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { newId } from "../../mixins/kit/ids.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Answer,
-  createProductWorld,
-  type Person,
-  PNG,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import { type Answer, type Person, PNG } from "../../proof/world/product.ts";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const MB = 1024 * 1024;
 const JPEG_HEAD = Buffer.from("ffd8ffe000104a46494600010100000100010000", "hex");
@@ -20,14 +14,26 @@ const SVG = Buffer.from(
   '<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>',
 );
 
+const { world, rest, admin, resident, manager, ticket, ticketId } = await setUp(
+  async (defer) => {
+    const { world, rest, admin, unitId, manager } = await openHouse(defer);
+    const resident = await rest.newPerson(admin, "Ann");
+    await rest.moveIn(resident, manager, unitId);
+    const ticket = async (): Promise<string> => {
+      const sent = {
+        unitId,
+        category: "other",
+        title: "A tap",
+        description: "It drips.",
+      };
+      return (await rest.ok(201, rest.as(resident).post("/tickets", sent))).body.id;
+    };
+    const ticketId = await ticket();
+    return { world, rest, admin, resident, manager, ticket, ticketId };
+  },
+);
+
 describe("attachments", () => {
-  let world: World;
-  let rest: Rest;
-  let admin: Person;
-  let resident: Person;
-  let manager: Person;
-  let unitId = "";
-  let ticketId = "";
   const database = () => world.client.db(`${world.env.DB_PREFIX}_tickets`);
   const upload = (
     content: Buffer,
@@ -50,21 +56,6 @@ describe("attachments", () => {
     fetch(`${rest.url}/api/v1/tickets/${ticketId}/attachments/${id}`, {
       headers: { authorization: `Bearer ${person.token}` },
     });
-  const ticket = async (): Promise<string> => {
-    const sent = { unitId, category: "other", title: "A tap", description: "It drips." };
-    return (await rest.ok(201, rest.as(resident).post("/tickets", sent))).body.id;
-  };
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ rest } = await startProduct(world));
-    admin = await rest.admin();
-    ({ unitId, manager } = await rest.newBuilding(admin, "Lime"));
-    resident = await rest.newPerson(admin, "Ann");
-    await rest.moveIn(resident, manager, unitId);
-    ticketId = await ticket();
-  });
-  afterAll(() => world.dispose());
 
   it("a file of 10 MB comes back byte by byte, as what its bytes say, and is no page of ours", async () => {
     const content = Buffer.concat([JPEG_HEAD, randomBytes(10 * MB - JPEG_HEAD.length)]);
@@ -145,7 +136,7 @@ describe("attachments", () => {
       key,
     );
     expect(other.body.code).toBe("IDEMPOTENCY_KEY_REUSED");
-    // Pictures have a small one beside them.
+    // Thumbnails are stored beside the pictures, and must not be counted.
     const originals = { _id: { $not: /\.small$/ } } as object;
     const files = await database().collection("files.files").countDocuments(originals);
     expect(files).toBe(await database().collection("attachments").countDocuments({}));

@@ -18,7 +18,7 @@ import { type Asked, PUBLIC, type Row } from "../support/rows/row.ts";
 const RENEW_AFTER_MS = 5 * 60_000;
 const routes = routesOf(contracts);
 
-/** What the platform does, to be looked at; but no messages to people, for they hold tokens. */
+/** Selects the routes that only show what the platform does. Messages to people are excluded, because they hold tokens. */
 const watches = ({ method, path, action }: Route): boolean =>
   method === "GET" &&
   path.startsWith("/ops/") &&
@@ -32,7 +32,7 @@ const { rows, house, expired, revoked } = await setUp(async (defer) => {
   defer(() => till.close());
   const { rest } = till;
   const admin = await rest.admin();
-  // Two administrators' tokens that are none any more.
+  // Two administrators' tokens are made invalid: one expires, one is revoked.
   clock.ahead = -3_600_000;
   const expired = (await rest.admin()).token;
   clock.ahead = 0;
@@ -44,7 +44,7 @@ const { rows, house, expired, revoked } = await setUp(async (defer) => {
 });
 
 describe("the authorization matrix", () => {
-  let signedInAt = Date.now();
+  const signedIn = { at: Date.now() };
 
   it("has a row for every route, and no row without one", () => {
     expect(Object.keys(rows).sort()).toEqual(routes.map(({ action }) => action).sort());
@@ -88,17 +88,17 @@ describe("the authorization matrix", () => {
     (_, route) => {
       const row = rows[route.action] as Row;
       if (!row) return;
-      /** Who is refused changes nothing: all of them ask for the same thing, made once. */
-      let once: Promise<Asked> | undefined;
+      /** Refused callers change nothing, so they share one request. */
+      const once: { asked?: Promise<Asked> } = {};
       const askedByRefused = () => {
-        once ??= askedOf(row, undefined);
-        return once;
+        once.asked ??= askedOf(row, undefined);
+        return once.asked;
       };
       // A token lives for 15 minutes, and on a busy machine this file takes longer.
       beforeAll(async () => {
-        if (Date.now() - signedInAt < RENEW_AFTER_MS) return;
+        if (Date.now() - signedIn.at < RENEW_AFTER_MS) return;
         await house.renew();
-        signedInAt = Date.now();
+        signedIn.at = Date.now();
       });
       const wanted = row.gets === PUBLIC ? ACTORS.map(() => PUBLIC) : row.gets.split(" ");
 
@@ -133,14 +133,14 @@ describe("the authorization matrix", () => {
           const { status } = await send(route, await askedByRefused(), house.observer);
           expect(status).toBe(403);
         });
-      // What is left to them is what anybody may do who lives elsewhere: their own account.
+      // These callers keep only what a resident of another building may do: manage their own account.
       else if (/^4/.test(outcomeOf("residentB")))
         it("observer: refused, as who lives elsewhere", async () => {
           const { status } = await send(route, await askedByRefused(), house.observer);
           expect(Math.floor(status / 100)).toBe(4);
         });
 
-      // As somebody who may: what is offered in the OpenAPI document has to hold.
+      // An allowed caller checks that the route keeps the promises of the OpenAPI document.
       const allowed = ACTORS[wanted.indexOf("ok")];
       if (allowed && honoursIfMatch(route))
         it(`If-Match with another version, ${allowed}: 412`, async () => {

@@ -1,24 +1,29 @@
 /** A manager keeps the books of a house: money that comes by hand, wrong decisions taken back, who owes, what the accountant gets. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
 import { DateTime } from "luxon";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { camt } from "../support/camt.ts";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { rest, manager, ann, buildingId } = await setUp(async (defer) => {
+  const { rest, admin, home } = await openHouse(defer);
+  const buildingId = home.buildingId;
+  const manager = rest.as(home.manager);
+  const ann = await rest.newPerson(admin, "Ann");
+  await rest.moveIn(ann, home.manager, home.unitId);
+  const settings = { prefix: "LIME", currency: "EUR", iban: "DE89370400440532013000" };
+  await waitFor(
+    async () =>
+      (await manager.patch(`/buildings/${buildingId}/billing`, settings)).status === 200,
+    { message: "the billing settings" },
+  );
+  return { rest, manager, ann, buildingId };
+});
 
 describe("the books of a building", () => {
-  let world: World;
-  let rest: Rest;
-  let manager: Rest;
-  let ann: Person;
-  let buildingId = "";
   const today = DateTime.now().setZone("Europe/Berlin").toISODate() as string;
 
   const owe = async (unitPrice: number): Promise<Body> => {
@@ -36,25 +41,6 @@ describe("the books of a building", () => {
       lines.find((line: Body) => line.account.startsWith(`${account}`))?.balance ?? 0
     );
   };
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ rest } = await startProduct(world));
-    const admin = await rest.admin();
-    const home = await rest.newBuilding(admin, "Lime");
-    buildingId = home.buildingId;
-    manager = rest.as(home.manager);
-    ann = await rest.newPerson(admin, "Ann");
-    await rest.moveIn(ann, home.manager, home.unitId);
-    const settings = { prefix: "LIME", currency: "EUR", iban: "DE89370400440532013000" };
-    await waitFor(
-      async () =>
-        (await manager.patch(`/buildings/${buildingId}/billing`, settings)).status ===
-        200,
-      { message: "the billing settings" },
-    );
-  });
-  afterAll(() => world.dispose());
 
   it("take what was paid in cash, a part or all of it, and take it back", async () => {
     const invoice = await owe(5_000);

@@ -1,14 +1,9 @@
 /** The TypeScript client, made from the OpenAPI document of this code: what the document promises, a program gets. */
 import { spawnSync } from "node:child_process";
-import { afterAll, beforeAll, expect, it } from "@jest/globals";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import { expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const EXAMPLE = new URL(
   "../../clients/typescript/dist/example/report.js",
@@ -21,28 +16,19 @@ type Report = (
   onReported: (ticket: { id: string; number: number }) => void,
 ) => Promise<{ id: string; status: string }>;
 
-let world: World;
-let rest: Rest;
-let manager: Person;
-let ann: Person;
-let unitId: string;
-
-beforeAll(() => {
-  const { status, stderr } = spawnSync(process.execPath, ["scripts/build-client.ts"], {
-    cwd: ROOT,
-    encoding: "utf8",
-  });
-  expect([status, stderr.includes("✗")]).toEqual([0, false]);
-}, 300_000);
-beforeAll(async () => {
-  world = await createProductWorld();
-  ({ rest } = await startProduct(world));
-  const admin = await rest.admin();
-  ({ manager, unitId } = await rest.newBuilding(admin, "Lime"));
-  ann = await rest.newPerson(admin, "Ann");
-  await rest.moveIn(ann, manager, unitId);
+// The build blocks the event loop, so it runs before the product starts.
+const { status, stderr } = spawnSync(process.execPath, ["scripts/build-client.ts"], {
+  cwd: ROOT,
+  encoding: "utf8",
 });
-afterAll(() => world.dispose());
+expect([status, stderr.includes("✗")]).toEqual([0, false]);
+
+const { rest, manager, ann, unitId } = await setUp(async (defer) => {
+  const { rest, admin, manager, unitId } = await openHouse(defer);
+  const ann = await rest.newPerson(admin, "Ann");
+  await rest.moveIn(ann, manager, unitId);
+  return { rest, manager, ann, unitId };
+});
 
 it("a program that is typed by the document logs in, reports a ticket, and hears when work begins", async () => {
   const { reportAndWait } = (await import(EXAMPLE)) as { reportAndWait: Report };

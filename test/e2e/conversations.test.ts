@@ -1,24 +1,20 @@
 /** Direct messages inside a building, by REST: who may write to whom, what is unread, blocks in both directions. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { newId } from "../../mixins/kit/ids.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import { type Neighbours, neighbours } from "../../proof/world/neighbours.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-} from "../../proof/world/product.ts";
+import { neighbours } from "../../proof/world/neighbours.ts";
+import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { all, rest, ann, bob, cleo, manager } = await setUp(async (defer) => {
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  const all = await neighbours(world);
+  const { rest, ann, bob, manager } = all;
+  const cleo = await all.moveIn("Cleo");
+  return { all, rest, ann, bob, cleo, manager };
+});
 
 describe("conversations", () => {
-  let world: World;
-  let all: Neighbours;
-  let rest: Rest;
-  let ann: Person;
-  let bob: Person;
-  let cleo: Person;
-  let manager: Person;
-
   const begin = (person: Person, others: Person[], more: object = {}) =>
     rest
       .as(person)
@@ -40,14 +36,6 @@ describe("conversations", () => {
     rest.as(person).call("PUT", `/blocks/${other.id}`);
   const unblock = (person: Person, other: { id: string }) =>
     rest.as(person).delete(`/blocks/${other.id}`);
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    all = await neighbours(world);
-    ({ rest, ann, bob, manager } = all);
-    cleo = await all.moveIn("Cleo");
-  });
-  afterAll(() => world.dispose());
 
   it("of two there is one, whoever begins, also at the same moment; larger ones are as many as are begun", async () => {
     const [a, b] = await Promise.all([talk(ann, [bob]), talk(bob, [ann])]);

@@ -1,23 +1,18 @@
-/** The demo building of `npm start`: made by the same calls as a user's, once. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  ADMIN,
-  createProductWorld,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+/** The demo building of `npm start` is made once, by the calls that a user would make. */
+import { describe, expect, it } from "@jest/globals";
+import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
 import { demoAccounts, seedDemo } from "../../scripts/lib/demo.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const rest = await setUp(async (defer) => {
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  const { rest } = await startProduct(world);
+  return rest;
+});
 
 describe("the demo building", () => {
-  let world: World;
-  let rest: Rest;
   const password = "a password of the demo";
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ rest } = await startProduct(world));
-  });
-  afterAll(() => world.dispose());
 
   it("is made once, and each of its accounts can log in and sees what is theirs", async () => {
     const seed = () => seedDemo({ url: rest.url, admin: ADMIN, password });

@@ -1,29 +1,36 @@
 /** Many tickets at once: the same step for all, duplicates, one fault behind many, and saved views. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { newId } from "../../mixins/kit/ids.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+/** Ann also lives in the first of these units, and Bob in the second. */
+const upstairs: string[] = [];
+
+const { rest, manager, elsewhere, ann, bob, cleo, buildingId, unitId } = await setUp(
+  async (defer) => {
+    const { rest, admin, buildingId, unitId, manager } = await openHouse(defer);
+    const elsewhere = (await rest.newBuilding(admin, "Oak")).manager;
+    const [ann, bob, cleo] = [
+      await rest.newPerson(admin, "Ann"),
+      await rest.newPerson(admin, "Bob"),
+      await rest.newPerson(admin, "Cleo"),
+    ];
+    for (const person of [ann, bob, cleo]) await rest.moveIn(person, manager, unitId);
+    for (const person of [ann, bob]) {
+      const unit = { name: `B${upstairs.length + 1}` };
+      const path = `/buildings/${buildingId}/units`;
+      const { body } = await rest.ok(201, rest.as(manager).post(path, unit));
+      await rest.moveIn(person, manager, body.id);
+      upstairs.push(body.id);
+    }
+    return { rest, manager, elsewhere, ann, bob, cleo, buildingId, unitId };
+  },
+);
 
 describe("tickets together", () => {
-  let world: World;
-  let rest: Rest;
-  let manager: Person;
-  let elsewhere: Person;
-  let ann: Person;
-  let bob: Person;
-  let cleo: Person;
-  /** Ann has the first of them too, Bob the second. */
-  const upstairs: string[] = [];
-  let buildingId = "";
-  let unitId = "";
-
   const report = async (title: string, person = ann): Promise<Body> => {
     const sent = { unitId, category: "other", title, description: "It drips." };
     return (await rest.ok(201, rest.as(person).post("/tickets", sent))).body;
@@ -40,28 +47,6 @@ describe("tickets together", () => {
       },
       { message: `${person.email} to hear: ${title}` },
     );
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ rest } = await startProduct(world));
-    const admin = await rest.admin();
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime"));
-    elsewhere = (await rest.newBuilding(admin, "Oak")).manager;
-    [ann, bob, cleo] = [
-      await rest.newPerson(admin, "Ann"),
-      await rest.newPerson(admin, "Bob"),
-      await rest.newPerson(admin, "Cleo"),
-    ];
-    for (const person of [ann, bob, cleo]) await rest.moveIn(person, manager, unitId);
-    for (const person of [ann, bob]) {
-      const unit = { name: `B${upstairs.length + 1}` };
-      const path = `/buildings/${buildingId}/units`;
-      const { body } = await rest.ok(201, rest.as(manager).post(path, unit));
-      await rest.moveIn(person, manager, body.id);
-      upstairs.push(body.id);
-    }
-  });
-  afterAll(() => world.dispose());
 
   it("take one step, each as by itself: one that can't keeps no other, and says why", async () => {
     const [one, two, done] = [
@@ -136,7 +121,7 @@ describe("tickets together", () => {
           resolution: "A new seal.",
         });
       await told(bob, `Ticket ${twin.number} is resolved`);
-      // Not so for Bob: his goes on alone.
+      // Bob's ticket continues on its own.
       await order(
         `/tickets/${twin.id}/transitions`,
         { to: "open", reason: "Mine drips." },

@@ -1,31 +1,38 @@
 /** Documents of a building by REST: who reads them, how they are found, what a new file changes. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { drawPdf } from "../../mixins/documents/pdf.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  PNG,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import { type Body, type Person, PNG } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const pdf = (...pages: string[]): Promise<Buffer> =>
   drawPdf({ title: "Rules", language: "en" }, (sheet) => {
     for (const page of pages) sheet.addPage().font("regular").text(page);
   });
 
-describe("documents of a building", () => {
-  let world: World;
-  let rest: Rest;
-  let manager: Person;
-  let owner: Person;
-  let tenant: Person;
-  let stranger: Person;
-  let buildingId = "";
+const { world, rest, manager, owner, tenant, stranger, buildingId } = await setUp(
+  async (defer) => {
+    const { world, rest, admin, buildingId, unitId, manager } = await openHouse(defer);
+    const [owner, tenant, stranger] = await Promise.all(
+      ["Olga", "Tom", "Sam"].map((name) => rest.newPerson(admin, name)) as [
+        Promise<Person>,
+        Promise<Person>,
+        Promise<Person>,
+      ],
+    );
+    await rest.moveIn(tenant, manager, unitId);
+    await rest.moveIn(owner, manager, unitId);
+    const [lived] = (await rest.as(owner).get("/residencies")).body.items;
+    await rest.ok(
+      200,
+      rest.as(manager).patch(`/residencies/${lived.id}`, { relation: "owner" }),
+    );
+    return { world, rest, manager, owner, tenant, stranger, buildingId };
+  },
+);
 
+describe("documents of a building", () => {
   const send = (by: Person, query: string, content: Buffer) =>
     rest.as(by).call("POST", `/buildings/${buildingId}/documents?${query}`, content);
   const found = async (by: Person, q: string): Promise<string[]> =>
@@ -48,29 +55,6 @@ describe("documents of a building", () => {
     (await rest.as(by).get("/notifications?limit=100")).body.items
       .filter(({ subject }: Body) => subject?.id === id)
       .map(({ title }: Body) => title);
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ rest } = await startProduct(world));
-    const admin = await rest.admin();
-    let unitId = "";
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime"));
-    [owner, tenant, stranger] = await Promise.all(
-      ["Olga", "Tom", "Sam"].map((name) => rest.newPerson(admin, name)) as [
-        Promise<Person>,
-        Promise<Person>,
-        Promise<Person>,
-      ],
-    );
-    await rest.moveIn(tenant, manager, unitId);
-    await rest.moveIn(owner, manager, unitId);
-    const [lived] = (await rest.as(owner).get("/residencies")).body.items;
-    await rest.ok(
-      200,
-      rest.as(manager).patch(`/residencies/${lived.id}`, { relation: "owner" }),
-    );
-  });
-  afterAll(() => world.dispose());
 
   it("are found by what stands on their last page, told to residents, and opened by a link", async () => {
     const rules = await pdf(

@@ -1,8 +1,8 @@
 /** The data of an earlier version (test/support/earlier-version) under this code: upgraded at the start, and read by all. */
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { type Operation, operationsOf } from "../../proof/fuzz/operations.ts";
-import { createWorld, type World } from "../../proof/world/cluster.ts";
+import { createWorld } from "../../proof/world/cluster.ts";
 import { operate } from "../../proof/world/operate.ts";
 import {
   ADMIN,
@@ -14,6 +14,7 @@ import {
 import { ROOT } from "../../proof/world/root.ts";
 import { testServers } from "../../proof/world/servers.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const BACKUPS = join(ROOT, "test/support/earlier-version");
 const PASSWORD = "a password of the demo";
@@ -26,18 +27,17 @@ const people = [
   })),
 ];
 
-describe("the data of an earlier version", () => {
-  let world: World;
-  let rest: Rest;
-  beforeAll(async () => {
-    world = await createWorld();
-    const { DB_PREFIX } = world.env;
-    const settings = { MONGO_URL: testServers().mongoUrl, DB_PREFIX };
-    await operate(settings, "restore", "--from", BACKUPS);
-    ({ rest } = await startProduct(world));
-  }, 120_000);
-  afterAll(() => world.dispose());
+const rest = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const { DB_PREFIX } = world.env;
+  const settings = { MONGO_URL: testServers().mongoUrl, DB_PREFIX };
+  await operate(settings, "restore", "--from", BACKUPS);
+  const { rest } = await startProduct(world);
+  return rest;
+});
 
+describe("the data of an earlier version", () => {
   it("is answered as the API promises, to each of its people", async () => {
     const operations = operationsOf((await rest.get("/openapi.json")).body);
     const reads = operations.filter(
@@ -105,7 +105,7 @@ describe("the data of an earlier version", () => {
   });
 });
 
-/** 403 and 404 are answers as well: not everything is for everybody. */
+/** 403 and 404 are no faults, because not every caller may read everything. */
 function faultOf(operation: Operation, { status, body }: Answer): string | undefined {
   const content = operation.responses.get(status);
   if (status >= 500 || !content) return `${status} ${JSON.stringify(body)}`;

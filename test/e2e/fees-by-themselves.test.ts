@@ -1,38 +1,38 @@
-/** House fees that nobody has to think of: charged on the first morning of each period, or said why not. */
-import { afterAll, beforeAll, expect, it } from "@jest/globals";
+/** House fees are charged automatically on the first morning of each period, or the manager is told why not. */
+import { expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { testClock } from "../../proof/world/clock.ts";
-import type { World } from "../../proof/world/cluster.ts";
 import {
   type Body,
   createProductWorld,
-  type Person,
   type Rest,
   startProduct,
 } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const utc = DateTime.utc();
-/** Noon of days to come: the morning is over, wherever the building is. */
+/** The tests travel to noon, when the building's morning is over. */
 const FIRST = utc.startOf("month").plus({ months: 1, hours: 12 });
 
-let world: World;
-let rest: Rest;
-let home: { buildingId: string; unitId: string; manager: Person };
 const clock = testClock();
 
-beforeAll(async () => {
-  world = await createProductWorld();
-  ({ rest } = await startProduct(world, { clock }));
+const { rest, home } = await setUp(async (defer) => {
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  const { rest } = await startProduct(world, { clock });
   const admin = await rest.admin();
-  home = await rest.newBuilding(admin, "Lime");
+  const home = await rest.newBuilding(admin, "Lime");
   await rest.moveIn(await rest.newPerson(admin, "Ann"), home.manager, home.unitId);
   const bills = async () =>
-    (await manager().patch(`/buildings/${home.buildingId}/billing`, { currency: "EUR" }))
-      .status === 200;
+    (
+      await rest
+        .as(home.manager)
+        .patch(`/buildings/${home.buildingId}/billing`, { currency: "EUR" })
+    ).status === 200;
   await waitFor(bills, { message: "the billing settings" });
+  return { rest, home };
 });
-afterAll(() => world.dispose());
 
 const manager = (): Rest => rest.as(home.manager);
 async function travelTo(time: DateTime): Promise<void> {
@@ -79,7 +79,7 @@ it("charges what its manager wants charged, and tells once what stands in the wa
   expect(await runsOf(heat.id)).toMatchObject([{ period, status: "draft", drafts: 1 }]);
   for (const { id } of [lift, garden, byHand]) expect(await runsOf(id)).toEqual([]);
 
-  // What stood in the way is gone the next morning.
+  // The obstacle is removed before the next morning's run.
   await rest.ok(200, manager().patch(`/units/${home.unitId}`, { share: 100 }));
   await travelTo(FIRST.plus({ days: 1 }));
   await told("Lift", `Lift ${period}: drafts wait for you`);

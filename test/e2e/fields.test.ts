@@ -1,18 +1,12 @@
 /** Every field of every route, wrong in every way that its schema knows: generated from the route table. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import type { TSchema } from "typebox";
 import { newId } from "../../mixins/kit/ids.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Answer,
-  createProductWorld,
-  type Person,
-  PNG,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import { type Answer, PNG } from "../../proof/world/product.ts";
 import { contracts } from "../../services/contracts.ts";
 import { type Route, routesOf } from "../../services/gateway/routes.ts";
+import { openProduct } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 interface Field {
   type?: string;
@@ -46,7 +40,7 @@ const isAnything = (field: Field): boolean =>
 const main = (field: Field): Field =>
   choices(field).find(({ type }) => type !== "null") ?? field;
 
-/** What is wrong in a format that takes most texts; undefined: it takes them all. */
+/** Lenient formats need a special invalid value. Undefined means that the format accepts any text. */
 const MISFITS: Record<string, string | undefined> = {
   line: "a\u2028b",
   text: "\u200b\u3164",
@@ -162,17 +156,9 @@ const cases = routes.flatMap((route) => [
   ...queryCases(route),
 ]);
 
-describe("every field of every route", () => {
-  let world: World;
-  let rest: Rest;
-  let admin: Person;
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ rest } = await startProduct(world));
-    admin = await rest.admin();
-  });
-  afterAll(() => world.dispose());
+const { rest, admin } = await setUp(openProduct);
 
+describe("every field of every route", () => {
   /** A path whose parameters are well-formed. */
   const pathOf = ({ path, def }: Route): string =>
     path.replace(/\{(\w+)\}/g, (_, name: string) => {

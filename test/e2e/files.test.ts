@@ -1,45 +1,21 @@
 /** Files of posts, comments, messages and tickets, by REST: who sees them, links, parts, deletion. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
-describe("files", () => {
-  let world: World;
-  let rest: Rest;
-  let manager: Person;
-  let ann: Person;
-  let bob: Person;
-  let buildingId = "";
-  let unitId = "";
-  let photo: Buffer;
-  const send = async (by: Person, content = photo): Promise<Body> =>
-    (await rest.ok(201, rest.as(by).call("POST", "/files?name=yard.jpg", content))).body;
-  const linksFor = async (by: Person, ...ids: string[]): Promise<Body[]> =>
-    (await rest.ok(200, rest.as(by).post("/file-links", { ids }))).body.items;
-  /** As an `<img>` does it. */
-  const open = (path: string, headers: Record<string, string> = {}) =>
-    fetch(`${rest.url}${path}`, { headers });
-
-  beforeAll(async () => {
-    photo = await sharp({
+const { world, rest, manager, ann, bob, buildingId, unitId, photo } = await setUp(
+  async (defer) => {
+    const photo = await sharp({
       create: { width: 900, height: 600, channels: 3, background: "green" },
     })
       .withExif({ IFD0: { Make: "Camera" } })
       .jpeg()
       .toBuffer();
-    world = await createProductWorld();
-    ({ rest } = await startProduct(world));
-    const admin = await rest.admin();
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime"));
-    [ann, bob] = await Promise.all([
+    const { world, rest, admin, buildingId, unitId, manager } = await openHouse(defer);
+    const [ann, bob] = await Promise.all([
       rest.newPerson(admin, "Ann"),
       rest.newPerson(admin, "Bob"),
     ]);
@@ -47,8 +23,18 @@ describe("files", () => {
       rest.moveIn(ann, manager, unitId),
       rest.moveIn(bob, manager, unitId),
     ]);
-  });
-  afterAll(() => world.dispose());
+    return { world, rest, manager, ann, bob, buildingId, unitId, photo };
+  },
+);
+
+describe("files", () => {
+  const send = async (by: Person, content = photo): Promise<Body> =>
+    (await rest.ok(201, rest.as(by).call("POST", "/files?name=yard.jpg", content))).body;
+  const linksFor = async (by: Person, ...ids: string[]): Promise<Body[]> =>
+    (await rest.ok(200, rest.as(by).post("/file-links", { ids }))).body.items;
+  /** Fetches without a token, as an `<img>` does. */
+  const open = (path: string, headers: Record<string, string> = {}) =>
+    fetch(`${rest.url}${path}`, { headers });
 
   it("go with a post, are seen by who sees it, and are gone with a deletion", async () => {
     const file = await send(ann);

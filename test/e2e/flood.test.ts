@@ -1,38 +1,24 @@
 /** Floods, copies and silenced members, by REST. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Answer,
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import { describe, expect, it } from "@jest/globals";
+import type { Answer, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { rest, manager, ann, buildingId } = await setUp(async (defer) => {
+  // Limits are off in other tests.
+  const { rest, admin, buildingId, unitId, manager } = await openHouse(defer, {
+    RATE_LIMIT_PER_MINUTE: 100_000,
+    RATE_LIMIT_AUTH_PER_MINUTE: 100_000,
+  });
+  const ann = await rest.newPerson(admin, "Ann");
+  await rest.moveIn(ann, manager, unitId);
+  return { rest, manager, ann, buildingId };
+});
 
 describe("writing", () => {
-  let world: World;
-  let rest: Rest;
-  let manager: Person;
-  let ann: Person;
-  let buildingId = "";
   const post = (by: Person, title: string): Promise<Answer> =>
     rest.as(by).post("/posts", { buildingId, title, body: "In the yard, on Saturday." });
-
-  beforeAll(async () => {
-    // Limits are off in other tests.
-    world = await createProductWorld({
-      RATE_LIMIT_PER_MINUTE: 100_000,
-      RATE_LIMIT_AUTH_PER_MINUTE: 100_000,
-    });
-    ({ rest } = await startProduct(world));
-    const admin = await rest.admin();
-    let unitId = "";
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime"));
-    ann = await rest.newPerson(admin, "Ann");
-    await rest.moveIn(ann, manager, unitId);
-  });
-  afterAll(() => world.dispose());
 
   it("of a newcomer is limited, also when all comes at once; staff are not", async () => {
     const answers = await Promise.all(

@@ -1,30 +1,37 @@
 /** When a building's tickets are due: hours by weekday, public holidays, own targets, and who hears of what is late. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { testClock } from "../../proof/world/clock.ts";
-import type { World } from "../../proof/world/cluster.ts";
 import {
   type Body,
   createProductWorld,
   type Person,
-  type Rest,
   startProduct,
 } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const HOUR_MS = 3_600_000;
-/** The day before Good Friday, 15:00 in Berlin: three hours are left of it. */
+/** The tests begin on the day before Good Friday at 15:00 in Berlin, three hours before closing. */
 const BEGIN = Date.parse("2027-03-25T14:00:00Z");
 
-describe("the hours of a building", () => {
-  let world: World;
-  let rest: Rest;
-  let admin: Person;
-  let manager: Person;
-  let resident: Person;
-  let buildingId = "";
-  let unitId = "";
-  const clock = testClock();
+const clock = testClock();
 
+const { rest, admin, manager, resident, buildingId, unitId } = await setUp(
+  async (defer) => {
+    const world = await createProductWorld();
+    defer(() => world.dispose());
+    clock.ahead = BEGIN - Date.now();
+    const { rest } = await startProduct(world, { clock });
+    const admin = await rest.admin();
+    const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime");
+    const resident = await rest.newPerson(admin, "Ann");
+    await rest.moveIn(resident, manager, unitId);
+    clock.ahead = BEGIN - Date.now();
+    return { rest, admin, manager, resident, buildingId, unitId };
+  },
+);
+
+describe("the hours of a building", () => {
   const report = async (): Promise<Body> => {
     const sent = { unitId, category: "other", title: "A tap", description: "It drips." };
     const { body } = await rest.ok(201, rest.as(resident).post("/tickets", sent));
@@ -37,7 +44,7 @@ describe("the hours of a building", () => {
   };
   const set = (changes: object) =>
     rest.as(manager).patch(`/buildings/${buildingId}/service`, changes);
-  /** To the hour: some minutes have passed since the beginning. */
+  /** Compares only the hour, because some minutes have passed since BEGIN. */
   const becomesDue = (id: string, hour: string) =>
     waitFor(
       async () =>
@@ -50,18 +57,6 @@ describe("the hours of a building", () => {
   const login = async () => {
     await rest.renew(admin, resident, manager);
   };
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    clock.ahead = BEGIN - Date.now();
-    ({ rest } = await startProduct(world, { clock }));
-    admin = await rest.admin();
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime"));
-    resident = await rest.newPerson(admin, "Ann");
-    await rest.moveIn(resident, manager, unitId);
-    clock.ahead = BEGIN - Date.now();
-  });
-  afterAll(() => world.dispose());
 
   it("may be others on Saturdays and none on holidays, and open tickets follow every change", async () => {
     const { id, dueAt } = await report();

@@ -1,22 +1,21 @@
 /** `Idempotency-Key`, by REST: a command is done once, whoever repeats it and whenever. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import type { AnswerDoc } from "../../mixins/idempotency/answer.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import type { Person } from "../../proof/world/product.ts";
+import { openProduct } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { world, rest, admin, manager, resident, buildingId, unitId } = await setUp(
+  async (defer) => {
+    const { world, rest, admin } = await openProduct(defer);
+    const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Oak");
+    const resident = await rest.newPerson(admin, "Rita");
+    await rest.moveIn(resident, manager, unitId);
+    return { world, rest, admin, manager, resident, buildingId, unitId };
+  },
+);
 
 describe("a POST with an Idempotency-Key", () => {
-  let world: World;
-  let rest: Rest;
-  let admin: Person;
-  let manager: Person;
-  let resident: Person;
-  let buildingId = "";
-  let unitId = "";
   const database = (name: string) => world.client.db(`${world.env.DB_PREFIX}_${name}`);
   const ticket = (title = "Leaking tap") => ({
     unitId,
@@ -34,16 +33,6 @@ describe("a POST with an Idempotency-Key", () => {
       },
       body: JSON.stringify(body),
     });
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ rest } = await startProduct(world));
-    admin = await rest.admin();
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Oak"));
-    resident = await rest.newPerson(admin, "Rita");
-    await rest.moveIn(resident, manager, unitId);
-  });
-  afterAll(() => world.dispose());
 
   it("gets the same bytes again, says so, and does nothing twice", async () => {
     const first = await raw(resident, "/tickets", "k-same", ticket());

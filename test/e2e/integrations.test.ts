@@ -1,35 +1,28 @@
 /** API keys and webhooks over REST: what other programs may do, what they are told, and what ends that. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { Webhook } from "standardwebhooks";
 import { newId } from "../../mixins/kit/ids.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import { furnish, type House } from "../../proof/world/matrix.ts";
+import { furnish } from "../../proof/world/matrix.ts";
 import {
   type Body,
   createProductWorld,
-  type Rest,
   startProduct,
 } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 import { type Received, Receiver } from "../support/receiver.ts";
 
+const { house, rest, receiver } = await setUp(async (defer) => {
+  const receiver = await Receiver.start();
+  defer(() => receiver.stop());
+  const world = await createProductWorld({ WEBHOOKS_TO_PRIVATE_NETWORKS: true });
+  defer(() => world.dispose());
+  const { rest } = await startProduct(world);
+  const house = await furnish(rest, await rest.admin());
+  return { house, rest, receiver };
+});
+
 describe("other programs", () => {
-  let world: World;
-  let house: House;
-  let rest: Rest;
-  let receiver: Receiver;
-
-  beforeAll(async () => {
-    receiver = await Receiver.start();
-    world = await createProductWorld({ WEBHOOKS_TO_PRIVATE_NETWORKS: true });
-    ({ rest } = await startProduct(world));
-    house = await furnish(rest, await rest.admin());
-  });
-  afterAll(async () => {
-    await world.dispose();
-    receiver.stop();
-  });
-
   const report = async (title = newId()): Promise<Body> => {
     const ticket = {
       unitId: house.unitId,

@@ -1,39 +1,25 @@
 /** The guide's example, by REST only: from the registration to the whole way of the event. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
+import { describe, expect, it } from "@jest/globals";
 import { BACKBONE_EXPIRES } from "../../mixins/domain/retention.ts";
 import { hasOutbox } from "../../mixins/kit/registry.ts";
 import type { Retained } from "../../mixins/kit/retention.ts";
 import { OUTBOX } from "../../mixins/outbox/row.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
-import { type TicketJourney, ticketJourney } from "../../proof/world/ticket-journey.ts";
+import { ticketJourney } from "../../proof/world/ticket-journey.ts";
 import { contracts } from "../../services/contracts.ts";
+import { openProduct } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 import { goneWithYears } from "../support/years-later.ts";
 
-describe("one ticket on its way through the house", () => {
-  let world: World;
-  let broker: ServiceBroker;
-  let rest: Rest;
-  let admin: Person;
-  let journey: TicketJourney;
-
-  beforeAll(async () => {
-    world = await createProductWorld({
-      DEAD_LETTER_RETENTION_DAYS: 1,
-      NOTIFICATION_RETENTION_DAYS: 365,
-    });
-    ({ broker, rest } = await startProduct(world));
-    admin = await rest.admin();
-    journey = ticketJourney(rest, admin);
+const { world, broker, rest, admin, journey } = await setUp(async (defer) => {
+  const { world, broker, rest, admin } = await openProduct(defer, {
+    DEAD_LETTER_RETENTION_DAYS: 1,
+    NOTIFICATION_RETENTION_DAYS: 365,
   });
-  afterAll(() => world.dispose());
+  const journey = ticketJourney(rest, admin);
+  return { world, broker, rest, admin, journey };
+});
 
+describe("one ticket on its way through the house", () => {
   it("a person registers, verifies the e-mail address with the mailed token, and logs in", () =>
     journey.register());
 

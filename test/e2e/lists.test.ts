@@ -1,32 +1,18 @@
 /** Lists by cursor while things arrive, and two who decide the same thing at once. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import { describe, expect, it } from "@jest/globals";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { rest, admin, manager, resident, unitId, buildingId } = await setUp(
+  async (defer) => {
+    const { rest, admin, buildingId, unitId, manager } = await openHouse(defer);
+    const resident = await rest.newPerson(admin, "Ann");
+    await rest.moveIn(resident, manager, unitId);
+    return { rest, admin, manager, resident, unitId, buildingId };
+  },
+);
 
 describe("many at once", () => {
-  let world: World;
-  let rest: Rest;
-  let admin: Person;
-  let manager: Person;
-  let resident: Person;
-  let unitId = "";
-  let buildingId = "";
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    rest = (await startProduct(world)).rest;
-    admin = await rest.admin();
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime"));
-    resident = await rest.newPerson(admin, "Ann");
-    await rest.moveIn(resident, manager, unitId);
-  });
-  afterAll(() => world.dispose());
-
   const report = async (title: string): Promise<string> => {
     const sent = { unitId, category: "other", title, description: "It drips." };
     return (await rest.ok(201, rest.as(resident).post("/tickets", sent))).body.id;
@@ -165,7 +151,7 @@ describe("many at once", () => {
     expect(statuses).toEqual([200, 409]);
     const { body: now } = await rest.as(person).get(`/residencies/${claim.id}`);
     expect(now.status).toBe(answers[0]?.status === 200 ? "verified" : "rejected");
-    // With the version that both have read, the loser hears that it is not that one any more.
+    // Both have read the same version, so the loser is told that it is stale.
     const stale = await rest
       .as(manager)
       .post(`/residencies/${claim.id}/verify`, {}, { "if-match": `"${claim.version}"` });

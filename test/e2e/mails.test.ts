@@ -1,45 +1,33 @@
 /** E-mails in a building's own name, and the page that shows all messages. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  ADMIN,
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 import { headerOf, type Mail, SmtpPeer } from "../support/peers/smtp.ts";
 
+const { rest, peer, manager, buildingId } = await setUp(async (defer) => {
+  const peer = await SmtpPeer.start();
+  defer(() => peer.close());
+  const world = await createProductWorld({
+    SMTP_URL: peer.url,
+    SMTP_FROM: "Residents <no-reply@example.com>",
+    APP_URL: "https://app.example.com",
+  });
+  defer(() => world.dispose());
+  const { rest } = await startProduct(world);
+  const manager = await rest.login(ADMIN.email, ADMIN.password);
+  const house = {
+    name: "Rose House",
+    address: "3 Rose Street",
+    timeZone: "Europe/Berlin",
+  };
+  const buildingId = (await rest.ok(201, rest.as(manager).post("/buildings", house))).body
+    .id;
+  return { rest, peer, manager, buildingId };
+});
+
 describe("e-mails", () => {
-  let world: World;
-  let rest: Rest;
-  let peer: SmtpPeer;
-  let manager: Person;
-  let buildingId = "";
-
-  beforeAll(async () => {
-    peer = await SmtpPeer.start();
-    world = await createProductWorld({
-      SMTP_URL: peer.url,
-      SMTP_FROM: "Residents <no-reply@example.com>",
-      APP_URL: "https://app.example.com",
-    });
-    ({ rest } = await startProduct(world));
-    manager = await rest.login(ADMIN.email, ADMIN.password);
-    const house = {
-      name: "Rose House",
-      address: "3 Rose Street",
-      timeZone: "Europe/Berlin",
-    };
-    buildingId = (await rest.ok(201, rest.as(manager).post("/buildings", house))).body.id;
-  });
-  afterAll(async () => {
-    await world.dispose();
-    await peer.close();
-  });
-
   const mailed = (subject: string): Promise<Mail> =>
     waitFor(() => peer.mails.find(({ raw }) => raw.includes(`Subject: ${subject}`)), {
       message: `the mail ${subject}`,

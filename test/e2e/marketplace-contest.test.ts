@@ -1,9 +1,8 @@
 /** Many at once over the same hours and quotes, on three nodes: money, jobs and hours agree whatever comes first. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import type { Db } from "mongodb";
 import { readDeals } from "../../proof/faults/lib/deals.ts";
 import { testClock } from "../../proof/world/clock.ts";
-import type { World } from "../../proof/world/cluster.ts";
 import { line, Market, workTime } from "../../proof/world/market.ts";
 import { startTill } from "../../proof/world/paying.ts";
 import {
@@ -15,48 +14,42 @@ import {
   startProduct,
 } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const MINUTE = 60_000;
 
+const clock = testClock();
+
+const { world, till, market, nodes, olga, pat, listing } = await setUp(async (defer) => {
+  // The timeout is long, because the tests check who wins, not how fast a busy machine is.
+  const world = await createProductWorld({ REQUEST_TIMEOUT_MS: 60_000 });
+  defer(() => world.dispose());
+  const till = await startTill(world, { clock });
+  defer(() => till.close());
+  const { env } = till;
+  const others = [
+    await startProduct(world, { clock, env }),
+    await startProduct(world, { clock, env }),
+  ];
+  const nodes: Rest[] = [till.rest, ...others.map(({ rest }) => rest)];
+  const market = new Market(till);
+  const admin = await till.rest.admin();
+  const { buildingId, manager, unitId } = await till.rest.newBuilding(admin, "Lime");
+  const [olga, pat] = [
+    await till.rest.newPerson(admin, "Olga"),
+    await till.rest.newPerson(admin, "Pat"),
+  ];
+  await till.rest.moveIn(olga, manager, unitId);
+  const { listing } = await market.provider(pat, manager, buildingId);
+  return { world, till, market, nodes, olga, pat, listing };
+});
+
 describe("many at once", () => {
-  let world: World;
-  let till: Awaited<ReturnType<typeof startTill>>;
-  let market: Market;
-  let nodes: Rest[] = [];
-  let olga: Person;
-  let pat: Person;
-  let listing: Body;
-  const clock = testClock();
   const collection = (service: string, name: string) =>
     world.client.db(`${world.env.DB_PREFIX}_${service}`).collection<Body>(name);
-  /** Each on another node than the one before. */
+  /** Consecutive indexes use different nodes. */
   const on = (index: number, person: Person): Rest =>
     (nodes[index % nodes.length] as Rest).as(person);
-
-  beforeAll(async () => {
-    // A machine that is busy with other things makes nobody time out here: this is about who wins.
-    world = await createProductWorld({ REQUEST_TIMEOUT_MS: 60_000 });
-    till = await startTill(world, { clock });
-    const { env } = till;
-    const others = [
-      await startProduct(world, { clock, env }),
-      await startProduct(world, { clock, env }),
-    ];
-    nodes = [till.rest, ...others.map(({ rest }) => rest)];
-    market = new Market(till);
-    const admin = await till.rest.admin();
-    const { buildingId, manager, unitId } = await till.rest.newBuilding(admin, "Lime");
-    [olga, pat] = [
-      await till.rest.newPerson(admin, "Olga"),
-      await till.rest.newPerson(admin, "Pat"),
-    ];
-    await till.rest.moveIn(olga, manager, unitId);
-    ({ listing } = await market.provider(pat, manager, buildingId));
-  }, 300_000);
-  afterAll(async () => {
-    await till?.close();
-    await world.dispose();
-  });
 
   it("200 accepts over the same hours of one provider give one job; nobody else is charged", async () => {
     const { id } = await market.offered(olga, pat, listing, workTime(clock(), 48));
@@ -90,7 +83,7 @@ describe("many at once", () => {
     const { id } = await market.offered(olga, pat, listing, hours[0] ?? {});
     const ids = await market.copies(world, id, 12);
     let seed = 7;
-    /** The same numbers in each run. */
+    /** The generator is seeded, so that runs are repeatable. */
     const random = (below: number): number => {
       seed = (seed * 48_271) % 2_147_483_647;
       return seed % below;

@@ -1,18 +1,13 @@
 /** Deals in every state when one of the two sides goes, and tickets that providers work on. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { World } from "../../proof/world/cluster.ts";
+import { describe, expect, it } from "@jest/globals";
 import { line, Market, workTime } from "../../proof/world/market.ts";
 import { startTill } from "../../proof/world/paying.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-} from "../../proof/world/product.ts";
+import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const STATES = ["requested", "offered", "countered", "payment_pending", "booked"];
-/** What the two do once a job is booked, until it is in that state. */
+/** These steps take a booked job to each state. */
 const WORK: Readonly<Record<string, readonly ["provider" | "customer", string][]>> = {
   in_progress: [["provider", "in_progress"]],
   delivered: [["provider", "delivered"]],
@@ -31,22 +26,28 @@ const WORK: Readonly<Record<string, readonly ["provider" | "customer", string][]
 };
 const ALL = [...STATES, ...Object.keys(WORK)];
 
+const { world, rest, market, admin, manager, buildingId, unitId } = await setUp(
+  async (defer) => {
+    const world = await createProductWorld();
+    defer(() => world.dispose());
+    const till = await startTill(world);
+    defer(() => till.close());
+    const { rest } = till;
+    const market = new Market(till);
+    const admin = await rest.admin();
+    const { buildingId, manager, unitId } = await rest.newBuilding(admin, "Lime");
+    return { world, rest, market, admin, manager, buildingId, unitId };
+  },
+);
+
 describe("who leaves", () => {
-  let world: World;
-  let till: Awaited<ReturnType<typeof startTill>>;
-  let rest: Rest;
-  let market: Market;
-  let admin: Person;
-  let manager: Person;
-  let buildingId = "";
-  let unitId = "";
-  let taken = 24;
+  const taken = { hours: 24 };
   const time = () => {
-    taken += 24;
-    return workTime(new Date(), taken);
+    taken.hours += 24;
+    return workTime(new Date(), taken.hours);
   };
 
-  /** A deal in each state between the two. @returns by state: the quote, and the job where there is one */
+  /** Makes a deal in each state. @returns the quote and any job, by state */
   async function deals(
     customer: Person,
     provider: Person,
@@ -89,7 +90,7 @@ describe("who leaves", () => {
     return made;
   }
 
-  /** What has become of them, as the database has it: nobody else sees a quote. */
+  /** Reads the deals' states from the database, because only the two parties can see a quote. */
   async function outcome(made: Record<string, Body>): Promise<Record<string, string>> {
     const db = world.client.db(`${world.env.DB_PREFIX}_marketplace`);
     const states = Object.entries(made).map(async ([state, { quoteId, jobId }]) => {
@@ -113,20 +114,7 @@ describe("who leaves", () => {
     );
   };
 
-  beforeAll(async () => {
-    world = await createProductWorld();
-    till = await startTill(world);
-    ({ rest } = till);
-    market = new Market(till);
-    admin = await rest.admin();
-    ({ buildingId, manager, unitId } = await rest.newBuilding(admin, "Lime"));
-  }, 300_000);
-  afterAll(async () => {
-    await till?.close();
-    await world.dispose();
-  });
-
-  /** What has not begun ends; what has goes on, and its money is decided as ever. */
+  /** Deals that have not begun end. The others continue, and are settled as usual. */
   const CUSTOMER_GONE = {
     requested: "withdrawn",
     offered: "withdrawn",

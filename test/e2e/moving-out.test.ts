@@ -1,32 +1,22 @@
 /** Moving out, and leaving for good, across the domains, by REST: what ends within a second, what stays readable. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { World } from "../../proof/world/cluster.ts";
+import { describe, expect, it } from "@jest/globals";
 import { comeAndGo, type Departure, live } from "../../proof/world/leaving.ts";
-import { type Neighbours, neighbours } from "../../proof/world/neighbours.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-} from "../../proof/world/product.ts";
+import { neighbours } from "../../proof/world/neighbours.ts";
+import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
 import { bestOf, waitFor } from "../../proof/world/waits.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const LEFT_WITHIN_MS = 1_000;
 
+const { world, all, rest, bob, manager } = await setUp(async (defer) => {
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  const all = await neighbours(world);
+  const { rest, bob, manager } = all;
+  return { world, all, rest, bob, manager };
+});
+
 describe("leaving", () => {
-  let world: World;
-  let all: Neighbours;
-  let rest: Rest;
-  let bob: Person;
-  let manager: Person;
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    all = await neighbours(world);
-    ({ rest, bob, manager } = all);
-  });
-  afterAll(() => world.dispose());
-
   const statusOf = async (person: Person, path: string): Promise<number> =>
     (await rest.as(person).get(path)).status;
 
@@ -51,7 +41,7 @@ describe("leaving", () => {
       expect([path, (await rest.as(ann).post(path, body)).status]).toEqual([path, 404]);
     expect((await rest.as(ann).get("/posts")).body.items).toEqual([]);
     expect((await rest.as(ann).get("/conversations")).body.items).toEqual([]);
-    // Their own stays theirs to read.
+    // Ann can still read her own ticket.
     expect((await rest.as(ann).get(`/tickets/${ticket.id}`)).body).toMatchObject({
       id: ticket.id,
       title: "A tap",
@@ -236,7 +226,7 @@ describe("leaving", () => {
     expect(
       (await rest.as(bob).get(`/conversations/${talk.id}/messages`)).body.items,
     ).toMatchObject([{ senderId: null, body: "Hi Bob." }]);
-    // In the database itself: the tombstone of the directory is all that has the id.
+    // Only the directory's tombstone may still hold the id in the database.
     const db = world.client.db(`${world.env.DB_PREFIX}_community`);
     const found: string[] = [];
     for (const collection of await db.collections()) {

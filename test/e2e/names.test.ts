@@ -1,53 +1,22 @@
-/** Names instead of ids: of people, units and buildings, as they are now, also of who has left. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
+/** Answers carry the current names of people, units and buildings, also of people who have left. */
+import { describe, expect, it } from "@jest/globals";
 import { NAMES, type NameDoc } from "../../mixins/directory/name.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import {
-  type Body,
-  createProductWorld,
-  type Person,
-  type Rest,
-  startProduct,
-} from "../../proof/world/product.ts";
+import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
-/** A change of a name is seen everywhere within so long. */
+/** A changed name must be visible everywhere within this time. */
 const SEEN_MS = 2_000;
 
-describe("names", () => {
-  let world: World;
-  let broker: ServiceBroker;
-  let rest: Rest;
-  let admin: Person;
-  let manager: Person;
-  let resident: Person;
-  let buildingId = "";
-  let unitId = "";
-  let ticketId = "";
-  let booking: Body;
-  let post: Body;
-
-  const ticket = async (person = manager): Promise<Body> =>
-    (await rest.ok(200, rest.as(person).get(`/tickets/${ticketId}`))).body;
-  const becomes = (expected: object, path = `/tickets/${ticketId}`): Promise<unknown> =>
-    waitFor(
-      async () => {
-        const found = (await rest.ok(200, rest.as(manager).get(path))).body;
-        return Object.entries(expected).every(([field, value]) => found[field] === value);
-      },
-      { deadlineMs: SEEN_MS, message: `${path} to have ${JSON.stringify(expected)}` },
-    );
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ broker, rest } = await startProduct(world));
-    admin = await rest.admin();
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime"));
-    resident = await rest.newPerson(admin, "Ann");
+const { broker, rest, manager, resident, buildingId, unitId, ticketId, booking, post } =
+  await setUp(async (defer) => {
+    const { broker, rest, admin, buildingId, unitId, manager } = await openHouse(defer);
+    const resident = await rest.newPerson(admin, "Ann");
     await rest.moveIn(resident, manager, unitId);
     const sent = { unitId, category: "other", title: "A tap", description: "It drips." };
-    ticketId = (await rest.ok(201, rest.as(resident).post("/tickets", sent))).body.id;
+    const ticketId = (await rest.ok(201, rest.as(resident).post("/tickets", sent))).body
+      .id;
     await rest.ok(
       200,
       rest.as(manager).post(`/tickets/${ticketId}/assign`, { assigneeId: manager.id }),
@@ -67,11 +36,33 @@ describe("names", () => {
       new Date(at).toISOString(),
     );
     const slot = { resourceId: resource.id, from, to };
-    booking = (await rest.ok(201, rest.as(resident).post("/bookings", slot))).body;
+    const booking = (await rest.ok(201, rest.as(resident).post("/bookings", slot))).body;
     const hello = { title: "Hello", body: "I am new here." };
-    post = (await rest.ok(201, rest.as(resident).post("/posts", hello))).body;
+    const post = (await rest.ok(201, rest.as(resident).post("/posts", hello))).body;
+    return {
+      broker,
+      rest,
+      manager,
+      resident,
+      buildingId,
+      unitId,
+      ticketId,
+      booking,
+      post,
+    };
   });
-  afterAll(() => world.dispose());
+
+describe("names", () => {
+  const ticket = async (person = manager): Promise<Body> =>
+    (await rest.ok(200, rest.as(person).get(`/tickets/${ticketId}`))).body;
+  const becomes = (expected: object, path = `/tickets/${ticketId}`): Promise<unknown> =>
+    waitFor(
+      async () => {
+        const found = (await rest.ok(200, rest.as(manager).get(path))).body;
+        return Object.entries(expected).every(([field, value]) => found[field] === value);
+      },
+      { deadlineMs: SEEN_MS, message: `${path} to have ${JSON.stringify(expected)}` },
+    );
 
   it("stand in every answer about a ticket, for its reporter as for the staff", async () => {
     const expected = {

@@ -1,29 +1,44 @@
 /** Announcements of a building over their whole life: scheduled, pinned, read, expired, taken back. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { testClock } from "../../proof/world/clock.ts";
-import type { World } from "../../proof/world/cluster.ts";
 import {
   type Body,
   createProductWorld,
   type Person,
   PNG,
-  type Rest,
   startProduct,
 } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const HOUR = 3_600_000;
 
+const clock = testClock();
+
+const { rest, admin, manager, ann, bob, buildingId } = await setUp(async (defer) => {
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  const { rest } = await startProduct(world, { clock });
+  const admin = await rest.admin();
+  const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime");
+  const upstairs = { name: "B 2.01", floor: 2 };
+  const unit = await rest.ok(
+    201,
+    rest.as(manager).post(`/buildings/${buildingId}/units`, upstairs),
+  );
+  // Ann lives on the first floor, Bob on the second in section B.
+  const [ann, bob] = await Promise.all([
+    rest.newPerson(admin, "Ann"),
+    rest.newPerson(admin, "Bob"),
+  ]);
+  await Promise.all([
+    rest.moveIn(ann, manager, unitId),
+    rest.moveIn(bob, manager, unit.body.id),
+  ]);
+  return { rest, admin, manager, ann, bob, buildingId };
+});
+
 describe("announcements", () => {
-  let world: World;
-  let rest: Rest;
-  let admin: Person;
-  let manager: Person;
-  /** Ann lives on the first floor, Bob on the second in section B. */
-  let ann: Person;
-  let bob: Person;
-  let buildingId = "";
-  const clock = testClock();
   const inMs = (ms: number): string => new Date(clock().getTime() + ms).toISOString();
   const wait = async (ms: number): Promise<void> => {
     clock.ahead += ms;
@@ -59,28 +74,6 @@ describe("announcements", () => {
     waitFor(async () => (await mails(person, subject)).length > 0, {
       message: `the e-mail ${subject}`,
     });
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ rest } = await startProduct(world, { clock }));
-    admin = await rest.admin();
-    let unitId = "";
-    ({ buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime"));
-    const upstairs = { name: "B 2.01", floor: 2 };
-    const unit = await rest.ok(
-      201,
-      rest.as(manager).post(`/buildings/${buildingId}/units`, upstairs),
-    );
-    [ann, bob] = await Promise.all([
-      rest.newPerson(admin, "Ann"),
-      rest.newPerson(admin, "Bob"),
-    ]);
-    await Promise.all([
-      rest.moveIn(ann, manager, unitId),
-      rest.moveIn(bob, manager, unit.body.id),
-    ]);
-  });
-  afterAll(() => world.dispose());
 
   it("wait for their time: nobody sees them, or is told, before", async () => {
     const post = await announce("Chimney sweep", { publishAt: inMs(2 * HOUR) });

@@ -1,34 +1,29 @@
 /** GET /ops/overview: who may watch, what they get, and when it ends. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
+import { describe, expect, it } from "@jest/globals";
 import { testClock } from "../../proof/world/clock.ts";
-import type { World } from "../../proof/world/cluster.ts";
 import { Listener } from "../../proof/world/listener.ts";
 import {
   createProductWorld,
   type Person,
-  type Rest,
   startProduct,
 } from "../../proof/world/product.ts";
 import { OVERVIEW_PARTS } from "../../services/ops/contract.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const path = "/ops/overview";
 const TOKEN_LIFE_MS = 15 * 60_000;
 
+const clock = testClock();
+
+const { world, broker, rest, admin } = await setUp(async (defer) => {
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  const { broker, rest } = await startProduct(world, { clock });
+  const admin = await rest.admin();
+  return { world, broker, rest, admin };
+});
+
 describe("the Overview's stream", () => {
-  let world: World;
-  let broker: ServiceBroker;
-  let rest: Rest;
-  let admin: Person;
-  const clock = testClock();
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    ({ broker, rest } = await startProduct(world, { clock }));
-    admin = await rest.admin();
-  });
-  afterAll(() => world.dispose());
-
   const watch = ({ token }: Person, query = "") =>
     Listener.open(rest, token, { path, query });
   const dataOf = async (listener: Listener, name: string) =>

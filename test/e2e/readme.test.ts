@@ -2,10 +2,10 @@
 import { execFile } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { World } from "../../proof/world/cluster.ts";
+import { describe, expect, it } from "@jest/globals";
 import { startTill } from "../../proof/world/paying.ts";
 import { ADMIN, createProductWorld } from "../../proof/world/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
 const packageJson = JSON.parse(
@@ -15,18 +15,15 @@ const blocks = [...readme.matchAll(/^```bash tour\n([\s\S]*?)^```$/gm)].map(
   (match) => match[1] as string,
 );
 
-describe("README", () => {
-  let world: World;
-  let till: Awaited<ReturnType<typeof startTill>>;
-  beforeAll(async () => {
-    world = await createProductWorld();
-    till = await startTill(world);
-  });
-  afterAll(async () => {
-    await till.close();
-    await world.dispose();
-  });
+const till = await setUp(async (defer) => {
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  const till = await startTill(world);
+  defer(() => till.close());
+  return till;
+});
 
+describe("README", () => {
   it("its tour does what it says", async () => {
     expect(blocks.length).toBeGreaterThanOrEqual(6);
     const script = `set -euo pipefail\n${blocks.map((block) => `${block}\nprintf '\\n--\\n'`).join("\n")}`;

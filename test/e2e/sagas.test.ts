@@ -1,41 +1,50 @@
 /** Bookings and jobs that have got stuck, and operators who step in: over REST and in the console. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { chromium } from "playwright-core";
 import { newId } from "../../mixins/kit/ids.ts";
 import { testClock } from "../../proof/world/clock.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import { type Court, openCourt } from "../../proof/world/court.ts";
+import { openCourt } from "../../proof/world/court.ts";
 import { Market, workTime } from "../../proof/world/market.ts";
-import { CARD, type OpenTill, startTill } from "../../proof/world/paying.ts";
+import { CARD, startTill } from "../../proof/world/paying.ts";
 import {
   ADMIN,
   type Answer,
   type Body,
   createProductWorld,
-  type Person,
-  type Rest,
 } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { chromiumPath } from "../../scripts/lib/chromium.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const MINUTE = 60_000;
 const CHROMIUM = chromiumPath();
 
+const clock = testClock();
+
+const { world, till, rest, house, market, ann, pat, listing } = await setUp(
+  async (defer) => {
+    const world = await createProductWorld();
+    defer(() => world.dispose());
+    const till = await startTill(world, { clock });
+    defer(() => till.close());
+    const { rest } = till;
+    const house = await openCourt(till, clock);
+    const market = new Market(till);
+    const [ann, pat] = await Promise.all([
+      house.moveIn("Ann"),
+      rest.newPerson(house.admin, "Pat"),
+    ]);
+    const { listing } = await market.provider(pat, house.manager, house.buildingId);
+    return { world, till, rest, house, market, ann, pat, listing };
+  },
+);
+
 describe("a saga that is stuck", () => {
-  let world: World;
-  let till: OpenTill;
-  let rest: Rest;
-  let house: Court;
-  let market: Market;
-  let ann: Person;
-  let pat: Person;
-  let listing: Body;
-  const clock = testClock();
   const wait = async (ms: number): Promise<void> => {
     clock.ahead += ms;
     await rest.renew(house.admin, house.manager, ann, pat);
   };
-  /** Nobody comes back to it by itself any more. */
+  /** Removes the timers, so that the sagas cannot continue by themselves. */
   const loseTimers = async (...ids: string[]): Promise<void> => {
     const theirs = { _id: { $in: ids.map((id) => new RegExp(`/${id}$`)) } };
     for (const name of ["booking", "billing", "marketplace"])
@@ -60,23 +69,6 @@ describe("a saga that is stuck", () => {
     );
   const stepsOf = ({ story }: Body): string[] =>
     story.steps.map(({ eventType }: Body) => eventType);
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    till = await startTill(world, { clock });
-    ({ rest } = till);
-    house = await openCourt(till, clock);
-    market = new Market(till);
-    [ann, pat] = await Promise.all([
-      house.moveIn("Ann"),
-      rest.newPerson(house.admin, "Pat"),
-    ]);
-    ({ listing } = await market.provider(pat, house.manager, house.buildingId));
-  }, 300_000);
-  afterAll(async () => {
-    await till?.close();
-    await world.dispose();
-  });
 
   it("takes the step that is overdue once an operator resumes it; a second operator hears that it was done", async () => {
     const booking = await house.book(ann, await house.newCourt(), 60);

@@ -1,20 +1,31 @@
 /** GET /stream: who hears what, and that nothing is missed or heard twice, whatever happens to connections and nodes. */
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
+import { afterEach, describe, expect, it } from "@jest/globals";
 import type { BrokerOptions } from "moleculer";
 import { brokerOptions } from "../../mixins/broker-options.ts";
-import type { World } from "../../proof/world/cluster.ts";
 import { Listener } from "../../proof/world/listener.ts";
-import { type Neighbours, neighbours } from "../../proof/world/neighbours.ts";
+import { neighbours } from "../../proof/world/neighbours.ts";
 import { startNode } from "../../proof/world/node-process.ts";
-import { createProductWorld, type Person, type Rest } from "../../proof/world/product.ts";
+import { createProductWorld, type Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const stops: (() => void)[] = [];
+
+const { world, all, rest } = await setUp(async (defer) => {
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  defer(() => {
+    for (const stop of stops) stop();
+  });
+  // The transporter lets a second node call the services of this one.
+  const { transporter } = brokerOptions(world.env, []);
+  const all = await neighbours(world, { broker: { transporter } as BrokerOptions });
+  const { rest } = all;
+  return { world, all, rest };
+});
 
 describe("the stream", () => {
-  let world: World;
-  let all: Neighbours;
-  let rest: Rest;
   const open: Listener[] = [];
-  const stops: (() => void)[] = [];
 
   const listen = async (
     person: Person,
@@ -31,19 +42,8 @@ describe("the stream", () => {
     return (await rest.ok(201, rest.as(person).post("/tickets", ticket))).body.id;
   };
 
-  beforeAll(async () => {
-    world = await createProductWorld();
-    // With a second node that can ask the services of this one.
-    const { transporter } = brokerOptions(world.env, []);
-    all = await neighbours(world, { broker: { transporter } as BrokerOptions });
-    ({ rest } = all);
-  });
   afterEach(() => {
     for (const listener of open.splice(0)) listener.close();
-  });
-  afterAll(async () => {
-    for (const stop of stops) stop();
-    await world.dispose();
   });
 
   it("tells the reporter and the staff of the building of a ticket, and nobody else; no word of its text", async () => {
@@ -66,7 +66,7 @@ describe("the stream", () => {
       },
     });
     expect(JSON.stringify(ann?.heard)).not.toContain("private");
-    // Bob would have heard of it before his own.
+    // Events arrive in order, so a leaked one would reach Bob before his own.
     const own = await report(all.bob);
     await bob?.hears(({ data }) => data.subject?.id === own);
     expect(bob?.events).not.toContainEqual(["ticket.created", id]);

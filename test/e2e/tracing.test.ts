@@ -1,17 +1,16 @@
 /** One ticket on its way through the whole product, as a collector of OpenTelemetry gets it. */
 import { writeFileSync } from "node:fs";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { afterAll, describe, expect, it } from "@jest/globals";
 import { matches } from "../../mixins/consumer/handler.ts";
-import type { World } from "../../proof/world/cluster.ts";
-import { furnish, type House } from "../../proof/world/matrix.ts";
+import { furnish } from "../../proof/world/matrix.ts";
 import {
   type Answer,
   createProductWorld,
-  type Rest,
   startProduct,
 } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { contracts } from "../../services/contracts.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 import { Collector, type TakenSpan } from "../support/peers/collector.ts";
 import { Receiver } from "../support/receiver.ts";
 import { waterfall } from "../support/waterfall.ts";
@@ -19,81 +18,74 @@ import { waterfall } from "../support/waterfall.ts";
 const CALLER = "4bf92f3577b34da6a3ce929d0e0e4736";
 /** The client's own span. */
 const BEFORE_US = "00f067aa0ba902b7";
-/** Everybody who is told of a new ticket. */
+/** These services consume `ticket.created`. */
 const consumers = contracts
   .filter(({ consumes }) => consumes.some((key) => matches(key, "ticket.created")))
   .map(({ service }) => service);
 
-describe("the trace of a ticket", () => {
-  let world: World;
-  let collector: Collector;
-  let receiver: Receiver;
-  let rest: Rest;
-  let house: House;
-
-  const report = (headers: Record<string, string> = {}): Promise<Answer> => {
-    const ticket = {
-      unitId: house.unitId,
-      category: "plumbing",
-      title: "Olga's tap",
-      description: "It drips.",
-    };
-    return rest.ok(201, house.as("residentA").post("/tickets", ticket, headers));
-  };
-  const handled = (spans: readonly TakenSpan[]): TakenSpan[] =>
-    spans.filter(({ name }) => name.startsWith("process app.events:ticket.created:"));
-  /** Their causes have not come to the collector. */
-  const orphansIn = (spans: readonly TakenSpan[]): TakenSpan[] => {
-    const ids = new Set([BEFORE_US, "", ...spans.map(({ id }) => id)]);
-    return spans.filter(({ parentId }) => !ids.has(parentId));
-  };
-  /**
-   * Once every consumer has handled it, whoever asked for a webhook has it, tickets know what the moderation says, and
-   * every span has its cause.
-   */
-  const traceOf = (traceId: string): Promise<TakenSpan[]> =>
-    waitFor(
-      async () => {
-        const spans = collector.of(traceId);
-        const isWhole =
-          handled(spans).length >= consumers.length &&
-          ["POST 127.0.0.1", "process app.events:ai.moderation_result:tickets.q"].every(
-            (wanted) => spans.some(({ name }) => name === wanted),
-          ) &&
-          orphansIn(spans).length === 0;
-        return isWhole && spans;
-      },
-      { deadlineMs: 30_000, message: `the whole trace ${traceId}` },
-    ) as Promise<TakenSpan[]>;
-  const rootOf = (spans: readonly TakenSpan[]): TakenSpan | undefined =>
-    spans.find(({ kind }) => kind === "server");
-  const traceIdOf = ({ headers }: Answer): string =>
-    String(headers.get("x-request-id")).replaceAll("-", "");
-
-  beforeAll(async () => {
-    [collector, receiver] = await Promise.all([Collector.start(), Receiver.start()]);
-    world = await createProductWorld({
-      OTEL_EXPORTER_OTLP_ENDPOINT: collector.url,
-      WEBHOOKS_TO_PRIVATE_NETWORKS: true,
-    });
-    ({ rest } = await startProduct(world));
-    house = await furnish(rest, await rest.admin());
-    const hook = {
-      url: `${receiver.url}/a-secret-path?key=secret`,
-      buildingIds: [house.buildingId],
-      eventTypes: ["ticket.created"],
-    };
-    await rest.ok(201, house.as("managerA").post("/webhook-endpoints", hook));
+const { collector, rest, house } = await setUp(async (defer) => {
+  const [collector, receiver] = await Promise.all([Collector.start(), Receiver.start()]);
+  defer(() => receiver.stop());
+  defer(() => collector.stop());
+  const world = await createProductWorld({
+    OTEL_EXPORTER_OTLP_ENDPOINT: collector.url,
+    WEBHOOKS_TO_PRIVATE_NETWORKS: true,
   });
-  /** `TRACE_PICTURE=docs/ticket-trace.svg` draws one more ticket, by nodes that are warm. */
+  defer(() => world.dispose());
+  const { rest } = await startProduct(world);
+  const house = await furnish(rest, await rest.admin());
+  const hook = {
+    url: `${receiver.url}/a-secret-path?key=secret`,
+    buildingIds: [house.buildingId],
+    eventTypes: ["ticket.created"],
+  };
+  await rest.ok(201, house.as("managerA").post("/webhook-endpoints", hook));
+  return { collector, rest, house };
+});
+
+const report = (headers: Record<string, string> = {}): Promise<Answer> => {
+  const ticket = {
+    unitId: house.unitId,
+    category: "plumbing",
+    title: "Olga's tap",
+    description: "It drips.",
+  };
+  return rest.ok(201, house.as("residentA").post("/tickets", ticket, headers));
+};
+const handled = (spans: readonly TakenSpan[]): TakenSpan[] =>
+  spans.filter(({ name }) => name.startsWith("process app.events:ticket.created:"));
+/** Returns the spans whose parents have not reached the collector. */
+const orphansIn = (spans: readonly TakenSpan[]): TakenSpan[] => {
+  const ids = new Set([BEFORE_US, "", ...spans.map(({ id }) => id)]);
+  return spans.filter(({ parentId }) => !ids.has(parentId));
+};
+/** Waits until the trace has every consumer, the webhook call, the moderation result and the parent of every span. */
+const traceOf = (traceId: string): Promise<TakenSpan[]> =>
+  waitFor(
+    async () => {
+      const spans = collector.of(traceId);
+      const isWhole =
+        handled(spans).length >= consumers.length &&
+        ["POST 127.0.0.1", "process app.events:ai.moderation_result:tickets.q"].every(
+          (wanted) => spans.some(({ name }) => name === wanted),
+        ) &&
+        orphansIn(spans).length === 0;
+      return isWhole && spans;
+    },
+    { deadlineMs: 30_000, message: `the whole trace ${traceId}` },
+  ) as Promise<TakenSpan[]>;
+const traceIdOf = ({ headers }: Answer): string =>
+  String(headers.get("x-request-id")).replaceAll("-", "");
+
+describe("the trace of a ticket", () => {
   afterAll(async () => {
     const { TRACE_PICTURE } = process.env;
     if (TRACE_PICTURE)
       writeFileSync(TRACE_PICTURE, waterfall(await traceOf(traceIdOf(await report()))));
-    await world.dispose();
-    await collector.stop();
-    receiver.stop();
   });
+
+  const rootOf = (spans: readonly TakenSpan[]): TakenSpan | undefined =>
+    spans.find(({ kind }) => kind === "server");
 
   it("leads from the request to every consumer, and on to other people's servers", async () => {
     const spans = await traceOf(traceIdOf(await report()));

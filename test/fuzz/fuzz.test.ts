@@ -1,5 +1,5 @@
 /** The short form of the fuzz; the full size is `npm run fuzz`. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { createRegistry } from "../../mixins/kit/registry.ts";
 import { fuzzConsumer } from "../../proof/fuzz/consumer.ts";
 import { fuzzDecoder } from "../../proof/fuzz/decoder.ts";
@@ -8,6 +8,7 @@ import { operationsOf } from "../../proof/fuzz/operations.ts";
 import { openProduct } from "../../proof/fuzz/product.ts";
 import { fuzzRest } from "../../proof/fuzz/rest.ts";
 import { contracts } from "../../services/contracts.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const registry = createRegistry(contracts);
 const SEED = 11;
@@ -83,13 +84,13 @@ describe("the judge", () => {
   });
 });
 
-describe("the product under fuzz", () => {
-  let product: Awaited<ReturnType<typeof openProduct>>;
-  beforeAll(async () => {
-    product = await openProduct();
-  }, TIMEOUT_MS);
-  afterAll(() => product?.world.dispose());
+const product = await setUp(async (defer) => {
+  const product = await openProduct();
+  defer(() => product.world.dispose());
+  return product;
+});
 
+describe("the product under fuzz", () => {
   it(
     "answers 400 random requests as its document says, and never by 5xx",
     async () => {

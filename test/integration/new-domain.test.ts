@@ -12,14 +12,15 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { newId } from "../../mixins/kit/ids.ts";
-import { createWorld, type World } from "../../proof/world/cluster.ts";
-import { type NodeProcess, startNode } from "../../proof/world/node-process.ts";
+import { createWorld } from "../../proof/world/cluster.ts";
+import { startNode } from "../../proof/world/node-process.ts";
 import { allServices } from "../../proof/world/product.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { renamed, withContainer, withContract } from "../../scripts/lib/new-domain.ts";
+import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 
 const COPIED = ["mixins", "services", "scripts", "deploy", "repl", "docs"];
 const FILES = [
@@ -31,7 +32,7 @@ const FILES = [
 ];
 const names = { plural: "parcels", singular: "parcel" };
 
-/** Standard output; a failure's is thrown. */
+/** Returns the command's output, or throws it if the command fails. */
 function sh(cwd: string, command: string, ...args: string[]): string {
   try {
     return execFileSync(command, args, { cwd, encoding: "utf8", stdio: "pipe" });
@@ -43,17 +44,19 @@ function sh(cwd: string, command: string, ...args: string[]): string {
 const node = (cwd: string, script: string, ...args: string[]) =>
   sh(cwd, process.execPath, script, ...args);
 
-describe("npm run new:domain", () => {
+const { copy, said } = await setUp(async (defer) => {
   const copy = mkdtempSync(join(tmpdir(), "new-domain-"));
-  let said = "";
-  beforeAll(() => {
-    for (const name of [...COPIED, ...FILES])
-      cpSync(join(ROOT, name), join(copy, name), { recursive: true });
-    symlinkSync(join(ROOT, "node_modules"), join(copy, "node_modules"));
-    said = node(copy, "scripts/new-domain.ts", "parcels");
-  });
-  afterAll(() => rmSync(copy, { recursive: true }));
+  defer(() => rmSync(copy, { recursive: true }));
+  for (const name of [...COPIED, ...FILES])
+    cpSync(join(ROOT, name), join(copy, name), { recursive: true });
+  symlinkSync(join(ROOT, "node_modules"), join(copy, "node_modules"));
+  const said = node(copy, "scripts/new-domain.ts", "parcels");
+  return { copy, said };
+});
 
+const afterTest = deferPerTest();
+
+describe("npm run new:domain", () => {
   it("writes contract, states, model, actions, handler and service under the new name, and says what is left", () => {
     for (const name of [
       "contract.ts",
@@ -122,23 +125,16 @@ describe("npm run new:domain", () => {
   });
 
   describe("started", () => {
-    let world: World;
-    let process: NodeProcess;
-    beforeAll(async () => {
-      world = await createWorld();
-      process = await startNode(
+    it("answers over REST, publishes its events and handles those of others", async () => {
+      const world = await createWorld();
+      afterTest(() => world.dispose());
+      const process = await startNode(
         world,
         { SERVICES: [...allServices, "parcels"].join(",") },
         { root: copy },
       );
+      afterTest(() => process.stop());
       await process.ready();
-    });
-    afterAll(async () => {
-      await process.stop();
-      await world.dispose();
-    });
-
-    it("answers over REST, publishes its events and handles those of others", async () => {
       const { rest } = process;
       const admin = await rest.admin();
       const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime");

@@ -1,17 +1,17 @@
 /** A real Prometheus reads a real node: metrics as it wants them, alert rules and the dashboard of this code. */
-import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { prometheusName } from "../../mixins/metrics/metrics.ts";
 import { METRICS } from "../../mixins/metrics/table.ts";
-import type { World } from "../../proof/world/cluster.ts";
 import { createProductWorld, startProduct } from "../../proof/world/product.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { freePort } from "../../scripts/lib/ports.ts";
 import { prometheusBinary } from "../../scripts/lib/prometheus.ts";
+import { type Defer, setUp } from "../support/fixtures/set-up.ts";
 
 const DEPLOY = join(ROOT, "deploy");
 const binary = (name: "prometheus" | "promtool") =>
@@ -53,50 +53,48 @@ describe("the alerts", () => {
   });
 });
 
-(binary("prometheus") ? describe : describe.skip)("a real Prometheus", () => {
-  let world: World;
-  let server: ChildProcess;
-  let page = "";
-  let api = "";
+async function startPrometheus(defer: Defer) {
   const data = mkdtempSync(join(tmpdir(), "residents-prometheus-"));
+  defer(() => rmSync(data, { recursive: true, force: true }));
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  const [metrics, own] = [await freePort(23_100), await freePort(23_200)];
+  const { broker, rest } = await startProduct(world, {
+    metricsAt: { host: "127.0.0.1", port: metrics },
+  });
+  await rest.admin();
+  await broker.backbone.metrics.sampleNow();
+  const page = await (await fetch(`http://127.0.0.1:${metrics}/metrics`)).text();
+  const config = readFileSync(join(DEPLOY, "prometheus/prometheus.yml"), "utf8")
+    .replace("scrape_interval: 15s", "scrape_interval: 1s")
+    .replace("alerts.yml", join(DEPLOY, "prometheus/alerts.yml"))
+    .replace("127.0.0.1:3030", `127.0.0.1:${metrics}`);
+  writeFileSync(join(data, "prometheus.yml"), config);
+  const args = [
+    `--config.file=${join(data, "prometheus.yml")}`,
+    `--storage.tsdb.path=${join(data, "db")}`,
+  ];
+  const server = spawn(
+    binary("prometheus") ?? "",
+    [...args, `--web.listen-address=127.0.0.1:${own}`],
+    { stdio: "ignore" },
+  );
+  defer(() => server.kill("SIGKILL"));
+  const api = `http://127.0.0.1:${own}/api/v1`;
+  return { page, api };
+}
 
+const { page, api } = binary("prometheus")
+  ? await setUp(startPrometheus)
+  : { page: "", api: "" };
+
+(binary("prometheus") ? describe : describe.skip)("a real Prometheus", () => {
   const query = async (
     expr: string,
   ): Promise<{ status: string; error?: string; data: { result: object[] } }> =>
     (await (
       await fetch(`${api}/query?query=${encodeURIComponent(expr)}`)
     ).json()) as never;
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    const [metrics, own] = [await freePort(23_100), await freePort(23_200)];
-    const { broker, rest } = await startProduct(world, {
-      metricsAt: { host: "127.0.0.1", port: metrics },
-    });
-    await rest.admin();
-    await broker.backbone.metrics.sampleNow();
-    page = await (await fetch(`http://127.0.0.1:${metrics}/metrics`)).text();
-    const config = readFileSync(join(DEPLOY, "prometheus/prometheus.yml"), "utf8")
-      .replace("scrape_interval: 15s", "scrape_interval: 1s")
-      .replace("alerts.yml", join(DEPLOY, "prometheus/alerts.yml"))
-      .replace("127.0.0.1:3030", `127.0.0.1:${metrics}`);
-    writeFileSync(join(data, "prometheus.yml"), config);
-    const args = [
-      `--config.file=${join(data, "prometheus.yml")}`,
-      `--storage.tsdb.path=${join(data, "db")}`,
-    ];
-    server = spawn(
-      binary("prometheus") ?? "",
-      [...args, `--web.listen-address=127.0.0.1:${own}`],
-      { stdio: "ignore" },
-    );
-    api = `http://127.0.0.1:${own}/api/v1`;
-  });
-  afterAll(async () => {
-    server?.kill("SIGKILL");
-    await world.dispose();
-    rmSync(data, { recursive: true, force: true });
-  });
 
   it("finds nothing to complain of in the names and units of the page", () => {
     expect(promtool(["check", "metrics"], page)).toBe("");

@@ -1,5 +1,5 @@
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { type Db, MongoClient } from "mongodb";
+import { describe, expect, it } from "@jest/globals";
+import { MongoClient } from "mongodb";
 import { deleteOrphanedChunks } from "../../mixins/dead-letters/body.ts";
 import {
   DEAD_LETTER_CHUNKS,
@@ -12,6 +12,7 @@ import type { RetentionQuestion } from "../../mixins/kit/retention.ts";
 import { expirePublished } from "../../mixins/outbox/expire.ts";
 import { RECEIPTS } from "../../mixins/outbox/receipts.ts";
 import { testServers, uniquePrefix } from "../../proof/world/servers.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const DAY_MS = 24 * 3_600_000;
 const now = new Date();
@@ -22,33 +23,30 @@ interface Doc {
   [field: string]: unknown;
 }
 
-describe("what goes by itself", () => {
-  let client: MongoClient;
-  let db: Db;
+const { db, of } = await setUp(async (defer) => {
+  const client = new MongoClient(testServers().mongoUrl);
+  defer(() => client.close());
+  const db = client.db(`${uniquePrefix()}_things`);
+  defer(() => db.dropDatabase());
   const of = (name: string) => db.collection<Doc>(name);
+  await ensureBackboneIndexes(db, readEnv({}));
+  const published = [ago(0), ago(2), ago(4), ago(6.5)];
+  const receipts = published.map((at, n) => ({ _id: `r${n}`, at, rows: [`${n}`] }));
+  await of(RECEIPTS).insertMany(receipts);
+  await of("outbox").insertMany(["0", "1", "2", "3", "new"].map((_id) => ({ _id })));
+  const letters = ["open", "replaying", "resolved", "discarded"];
+  await of(DEAD_LETTERS).insertMany(
+    letters.map((status) => ({ _id: status, status, updatedAt: ago(20) })),
+  );
+  return { db, of };
+});
+
+describe("what goes by itself", () => {
   const ask = async (question: RetentionQuestion) =>
     (await readRetention(owner(), question, now)).map(
       ({ collection, keptDays, goes }) => [collection, keptDays, goes],
     );
   const owner = () => ({ db, service: "things", expires: {}, outboxDays: 7 });
-
-  beforeAll(async () => {
-    client = new MongoClient(testServers().mongoUrl);
-    db = client.db(`${uniquePrefix()}_things`);
-    await ensureBackboneIndexes(db, readEnv({}));
-    const published = [ago(0), ago(2), ago(4), ago(6.5)];
-    const receipts = published.map((at, n) => ({ _id: `r${n}`, at, rows: [`${n}`] }));
-    await of(RECEIPTS).insertMany(receipts);
-    await of("outbox").insertMany(["0", "1", "2", "3", "new"].map((_id) => ({ _id })));
-    const letters = ["open", "replaying", "resolved", "discarded"];
-    await of(DEAD_LETTERS).insertMany(
-      letters.map((status) => ({ _id: status, status, updatedAt: ago(20) })),
-    );
-  });
-  afterAll(async () => {
-    await db.dropDatabase();
-    await client.close();
-  });
 
   it("is counted for the next day, by the setting that is in force", async () => {
     expect(await ask({ setting: "OUTBOX_RETENTION_DAYS" })).toEqual([["outbox", 7, 1]]);

@@ -2,7 +2,8 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { afterEach, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const MODULE = new URL("../../scripts/lib/interrupt.ts", import.meta.url);
 const program = `
@@ -16,10 +17,9 @@ const program = `
   console.log("ready");
 `;
 
-let stop = (): void => {};
-afterEach(() => stop());
+const afterTest = deferPerTest();
 
-/** A command that clears away for so long, sent SIGINT at these milliseconds after it was ready. */
+/** Runs a command whose clean-up takes `clearMs`, and sends it SIGINT at the given times after it is ready. */
 async function interrupted(
   clearMs: number,
   ...at: number[]
@@ -34,7 +34,7 @@ async function interrupted(
     env: { ...process.env, CLEAR_MS: String(clearMs) },
     stdio: ["ignore", "pipe", "inherit"],
   });
-  stop = () => child.kill("SIGKILL");
+  afterTest(() => child.kill("SIGKILL"));
   let text = "";
   child.stdout.on("data", (chunk: Buffer) => {
     text += chunk.toString();

@@ -4,18 +4,16 @@ import { afterEach, describe, expect, it } from "@jest/globals";
 import { waitFor } from "../../proof/world/waits.ts";
 import { Kept, pauseBeforeStart } from "../../scripts/lib/kept.ts";
 import { isAlive } from "../../scripts/lib/processes.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const script = (program: string): ChildProcess =>
   spawn(process.execPath, ["--eval", program], { stdio: "ignore" });
 const lasting = (): ChildProcess => script("setInterval(() => {}, 1_000)");
 
-describe("a process that is kept alive", () => {
-  let kept: Kept;
-  afterEach(async () => {
-    await kept.stop(1_000);
-    mock.restoreAll();
-  });
+const afterTest = deferPerTest();
+afterEach(() => mock.restoreAll());
 
+describe("a process that is kept alive", () => {
   it("is started again after its end, and after a start that fails", async () => {
     const said: string[] = [];
     mock.method(console, "log", (line: unknown) => void said.push(String(line)));
@@ -27,12 +25,13 @@ describe("a process that is kept alive", () => {
       lasting,
     ];
     const pids: (number | undefined)[] = [];
-    kept = new Kept({
+    const kept: Kept = new Kept({
       name: "it",
       launch: () => (launches.shift() as () => ChildProcess)(),
       log: "/nowhere",
       onChange: () => pids.push(kept.pid),
     });
+    afterTest(() => kept.stop(1_000));
     kept.start();
     kept.keep();
     await waitFor(() => launches.length === 0 && kept.pid, { message: "the third" });
@@ -43,7 +42,8 @@ describe("a process that is kept alive", () => {
   });
 
   it("stays away when it is told to stop", async () => {
-    kept = new Kept({ name: "it", launch: lasting, log: "/nowhere" });
+    const kept: Kept = new Kept({ name: "it", launch: lasting, log: "/nowhere" });
+    afterTest(() => kept.stop(1_000));
     const pid = kept.start() as number;
     kept.keep();
     expect(await kept.stop(1_000)).toBe(true);

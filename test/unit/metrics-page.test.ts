@@ -1,20 +1,16 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { afterEach, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { Metrics } from "../../mixins/metrics/metrics.ts";
 import { type MetricsAddress, MetricsServer } from "../../mixins/metrics/server.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { freePort, freePorts } from "../../scripts/lib/ports.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
+
+const afterTest = deferPerTest();
 
 describe("the page of metrics", () => {
-  let page: MetricsServer | undefined;
-  let cleanUp = async (): Promise<void> => {};
-  afterEach(async () => {
-    await page?.stop();
-    await cleanUp();
-  });
-
   const open = (
     address: MetricsAddress,
     warn: (text: unknown) => void = () => {},
@@ -24,12 +20,13 @@ describe("the page of metrics", () => {
     const onFatal = (message: string): never => {
       throw new Error(message);
     };
-    page = new MetricsServer({
+    const page = new MetricsServer({
       ...address,
       registry,
       logger: { info: () => {}, warn },
       onFatal,
     });
+    afterTest(() => page.stop());
     page.start();
     return page;
   };
@@ -40,7 +37,7 @@ describe("the page of metrics", () => {
     const other = createServer().listen(0, "127.0.0.1");
     await once(other, "listening");
     const { port } = other.address() as AddressInfo;
-    cleanUp = async () => void other.close();
+    afterTest(() => other.close());
     const said: string[] = [];
     open(
       { host: "127.0.0.1", port, retryMs: 20 },
@@ -67,7 +64,7 @@ describe("the page of metrics", () => {
     const wanted = await freePort(23_500 + Math.floor(Math.random() * 5_000));
     const other = createServer().listen(wanted + 1, "127.0.0.1");
     await once(other, "listening");
-    cleanUp = async () => void other.close();
+    afterTest(() => other.close());
     const ports = await freePorts(3, wanted, [wanted + 2]);
     expect(new Set([...ports, wanted + 1, wanted + 2]).size).toBe(5);
     expect(ports[0]).toBe(wanted);

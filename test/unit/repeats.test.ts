@@ -7,23 +7,21 @@ import { keyOf } from "../../mixins/kit/repeats.ts";
 const MINUTE_MS = 60_000;
 
 describe("what comes again and again in the log", () => {
-  let lines: string[];
-  let say: (mod: string, text: string, level?: "warn" | "error" | "info") => void;
+  const lines: string[] = [];
 
-  const open = (level: string): void => {
+  const open = (level: string) => {
     const logger = new CalmLogger({ level, formatter: readableLine, colors: false });
     const put = (line: unknown): void =>
       void lines.push(String(line).replace(/^\[[^\]]*\] /, ""));
     for (const name of ["log", "warn", "error"] as const) mock.method(console, name, put);
     Object.assign(logger, { loggerFactory: { getBindingsIdentifier: () => "" } });
-    say = (mod, text, kind = "warn") =>
+    return (mod: string, text: string, kind: "warn" | "error" | "info" = "warn") =>
       logger.getLogHandler({ nodeID: "n", ns: "app", mod })?.(kind, [text]);
   };
   beforeEach(() => {
     mock.timers.enable();
     mock.method(performance, "now", () => Date.now());
-    lines = [];
-    open("info");
+    lines.length = 0;
   });
   afterEach(() => {
     mock.timers.reset();
@@ -31,6 +29,7 @@ describe("what comes again and again in the log", () => {
   });
 
   it("is said once, and then once a minute with the count, as long as it comes", () => {
+    const say = open("info");
     for (let second = 0; second < 150; second++) {
       say("mongo", "MongoDB is not ready (connect ECONNREFUSED); trying again.");
       mock.timers.tick(1_000);
@@ -43,6 +42,7 @@ describe("what comes again and again in the log", () => {
   });
 
   it("is said at once when it comes anew after a quiet minute", () => {
+    const say = open("info");
     say("mongo", "MongoDB is not ready.");
     mock.timers.tick(2 * MINUTE_MS);
     say("mongo", "MongoDB is not ready.");
@@ -50,6 +50,7 @@ describe("what comes again and again in the log", () => {
   });
 
   it("is one thing when every service says it, in its own name and with its own numbers", () => {
+    const say = open("info");
     for (const [at, service] of ["tickets", "booking", "iam"].entries()) {
       say(service, "jobs: can't be read (MongoServerSelectionError); trying again");
       say(service, `${service}.q: can't consume yet (Channel closed).`);
@@ -62,6 +63,7 @@ describe("what comes again and again in the log", () => {
   });
 
   it("never swallows what is about another event, request or job, nor what is no warning", () => {
+    const say = open("info");
     const [one, other] = [
       "01a231fb-1e93-76f7-a751-2847a6c64058",
       "01a231fb-1e93-76f7-a751-2847a6c64059",
@@ -76,7 +78,7 @@ describe("what comes again and again in the log", () => {
   });
 
   it("is said each time to whoever debugs", () => {
-    open("debug");
+    const say = open("debug");
     for (let times = 0; times < 3; times++) say("mongo", "MongoDB is not ready.");
     expect(lines).toHaveLength(3);
   });

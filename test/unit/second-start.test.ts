@@ -1,33 +1,33 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { refuseSecondStart } from "../../scripts/lib/run-file.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
+
+const afterTest = deferPerTest();
+
+function newDir(): string {
+  const dir = mkdtempSync(join(tmpdir(), "residents-second-"));
+  afterTest(() => rmSync(dir, { recursive: true, force: true }));
+  return dir;
+}
 
 describe("a start on a data directory", () => {
-  let dir: string;
-  let child: ChildProcess | undefined;
-  beforeEach(() => {
-    dir = mkdtempSync(join(tmpdir(), "residents-second-"));
-  });
-  afterEach(() => {
-    child?.kill("SIGKILL");
-    child = undefined;
-    rmSync(dir, { recursive: true, force: true });
-  });
-
-  /** Lives, with these words on its command line. */
+  /** Starts an idle process with these words on its command line. */
   const living = (...words: string[]): number => {
-    child = spawn(
+    const child = spawn(
       process.execPath,
       ["--eval", "setInterval(() => {}, 1_000)", ...words],
       { stdio: "ignore" },
     );
+    afterTest(() => child.kill("SIGKILL"));
     return child.pid as number;
   };
 
   it("is refused while another supervisor has not even got its servers", () => {
+    const dir = newDir();
     writeFileSync(join(dir, "supervisor.pid"), String(living("scripts/start.ts")));
     expect(() => refuseSecondStart(dir)).toThrow(
       /It is already running: pid \d+, still starting; remedy/,
@@ -35,6 +35,7 @@ describe("a start on a data directory", () => {
   });
 
   it("goes on where the pid of a killed one is another program's, or our own by now", () => {
+    const dir = newDir();
     const pids = {
       supervisor: living("something else"),
       mongod: null,

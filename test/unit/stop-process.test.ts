@@ -1,19 +1,19 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { afterEach, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { holds, stopLeftOver } from "../../scripts/lib/left-over.ts";
 import { isAlive, stopProcess } from "../../scripts/lib/processes.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
 
-let kill = (): void => {};
-afterEach(() => kill());
+const afterTest = deferPerTest();
 
-/** A process that does this when it is told to stop. @returns did it end by itself, and how it ended */
+/** Stops a process that runs `onTerm` on SIGTERM. @returns whether it ended by itself, and how */
 async function stopped(onTerm: string, deadlineMs: number): Promise<unknown[]> {
   const program = `process.on("SIGTERM", () => { ${onTerm} }); setInterval(() => {}, 1_000); console.log("ready");`;
   const child = spawn(process.execPath, ["--eval", program], {
     stdio: ["ignore", "pipe", "inherit"],
   });
-  kill = () => child.kill("SIGKILL");
+  afterTest(() => child.kill("SIGKILL"));
   const exited = once(child, "exit");
   await once(child.stdout, "data");
   const byItself = await stopProcess(child.pid as number, deadlineMs);
@@ -36,7 +36,7 @@ describe("a process that is told to stop", () => {
 
 describe("what an earlier start has left of a folder", () => {
   const FOLDER = "/tmp/of-nobody-else";
-  /** Does nothing, for ever. */
+  /** Starts an idle process. */
   const start = async (env: Record<string, string>): Promise<number> => {
     const program = `setInterval(() => {}, 1_000); console.log("ready");`;
     const child = spawn(process.execPath, ["--eval", program], {
@@ -51,7 +51,7 @@ describe("what an earlier start has left of a folder", () => {
     const mine = await start(holds(FOLDER));
     const hung = await start(holds(FOLDER));
     const others = await start(holds(`${FOLDER}/deeper`));
-    kill = () => process.kill(others, "SIGKILL");
+    afterTest(() => process.kill(others, "SIGKILL"));
     process.kill(hung, "SIGSTOP");
     await stopLeftOver(FOLDER, 300);
     expect([mine, hung, others].map(isAlive)).toEqual([false, false, true]);

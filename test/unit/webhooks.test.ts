@@ -1,5 +1,5 @@
 /** What goes out to others' servers: signed as the standard says, and to no address of the own network. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { Webhook } from "standardwebhooks";
 import {
   type DeliveryDoc,
@@ -10,6 +10,7 @@ import {
   signedMessage,
 } from "../../services/integrations/model.ts";
 import { post } from "../../services/integrations/post.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 import { Receiver } from "../support/receiver.ts";
 
 const secret = `whsec_${Buffer.alloc(32, 7).toString("base64")}`;
@@ -90,13 +91,14 @@ describe("an endpoint that has not taken a message for a day", () => {
   );
 });
 
+const receiver = await setUp(async (defer) => {
+  const receiver = await Receiver.start();
+  defer(() => receiver.stop());
+  return receiver;
+});
+
 describe("a call to somebody's server", () => {
-  let receiver: Receiver;
   const message = { headers: {}, body: "{}" };
-  beforeAll(async () => {
-    receiver = await Receiver.start();
-  });
-  afterAll(() => receiver.stop());
 
   it.each([
     "127.0.0.1",

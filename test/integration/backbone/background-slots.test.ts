@@ -1,8 +1,7 @@
 /** Services of a node share slots for their small transactions. */
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
+import { beforeEach, describe, expect, it } from "@jest/globals";
 import { MOST_MS } from "../../../mixins/kit/background-slots.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,
   consumerService,
@@ -13,45 +12,44 @@ import {
 import { waitFor } from "../../../proof/world/waits.ts";
 import { relay as relayContract } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const handledAt = new Map<number, number>();
+const { promise: hanging, resolve: release } = Promise.withResolvers<void>();
+
+const broker = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const note = handler(
+    async ({ payload }) => void handledAt.set(payload.n, performance.now()),
+  );
+  const hang = handler(async ({ payload }) =>
+    payload.mode === "hang" ? hanging : undefined,
+  );
+  const broker = await world.startBroker({
+    contracts: [
+      producer,
+      relayContract,
+      consumerContract("search"),
+      consumerContract("analytics"),
+    ],
+    services: [
+      producerService(),
+      relayService,
+      consumerService("search", [note]),
+      consumerService("analytics", [hang]),
+    ],
+  });
+  return broker;
+});
 
 describe("slots of a node's consumers", () => {
-  let world: World;
-  let broker: ServiceBroker;
-  let handledAt: Map<number, number>;
-  let release: () => void;
-  const hanging = new Promise<void>((resolve) => {
-    release = resolve;
-  });
   const create = (n: number, mode = "note") => broker.call("tickets.create", { n, mode });
   const handled = (n: number) =>
     waitFor(() => handledAt.has(n), { message: `event ${n} to be handled` });
 
-  beforeAll(async () => {
-    world = await createWorld();
-    const note = handler(
-      async ({ payload }) => void handledAt.set(payload.n, performance.now()),
-    );
-    const hang = handler(async ({ payload }) =>
-      payload.mode === "hang" ? hanging : undefined,
-    );
-    broker = await world.startBroker({
-      contracts: [
-        producer,
-        relayContract,
-        consumerContract("search"),
-        consumerContract("analytics"),
-      ],
-      services: [
-        producerService(),
-        relayService,
-        consumerService("search", [note]),
-        consumerService("analytics", [hang]),
-      ],
-    });
-  });
-  afterAll(() => world.dispose());
   beforeEach(() => {
-    handledAt = new Map();
+    handledAt.clear();
   });
 
   it("a small one waits while they are taken, and no longer than it may", async () => {

@@ -1,30 +1,28 @@
-/** amqplib ignores a heartbeat that its URL does not name: what the broker has agreed to is asked here. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
-import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
+/** amqplib ignores a heartbeat that its URL does not name, so this test asks the broker what was negotiated. */
+import { describe, expect, it } from "@jest/globals";
+import { createWorld } from "../../../proof/world/cluster.ts";
+import { startNode } from "../../../proof/world/node-process.ts";
 import { management } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 interface Connection {
   vhost: string;
-  /** Seconds. */
+  /** The timeout is in seconds. */
   timeout: number;
   client_properties: { connection_name?: string };
 }
 
-describe("connections to RabbitMQ", () => {
-  let world: World;
-  let node: NodeProcess;
-  beforeAll(async () => {
-    world = await createWorld();
-    node = await startNode(world);
-    await node.ready();
-  });
-  afterAll(async () => {
-    await node.stop();
-    await world.dispose();
-  });
+const world = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const node = await startNode(world);
+  defer(() => node.stop());
+  await node.ready();
+  return world;
+});
 
+describe("connections to RabbitMQ", () => {
   it("notice within seconds, not minutes, that the other side is gone: events, consumers, transporter", async () => {
     const vhost = new URL(world.env.AMQP_URL).pathname.slice(1);
     const ours = await waitFor(

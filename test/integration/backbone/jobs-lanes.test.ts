@@ -1,19 +1,19 @@
 /** Lanes and the gate: a long queue keeps nobody else waiting, and all runners together keep to the provider's rate. */
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
+import { afterEach, describe, expect, it } from "@jest/globals";
 import { RateGate } from "../../../mixins/jobs/gate.ts";
 import type { JobKind } from "../../../mixins/jobs/job.ts";
 import type { PoolOptions } from "../../../mixins/jobs/pool.ts";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,
   producer,
   producerService,
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 import { toolsFor } from "../../support/tools.ts";
 
 interface Data {
@@ -21,9 +21,17 @@ interface Data {
 }
 const LANES = { urgent: 4, bulk: 1 };
 
+const broker = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const broker = await world.startBroker({
+    contracts: [producer, consumerContract("search")],
+    services: [producerService()],
+  });
+  return broker;
+});
+
 describe("jobs in lanes", () => {
-  let world: World;
-  let broker: ServiceBroker;
   const runners: JobRunner<"tickets">[] = [];
   const db = () => broker.backbone.database("tickets");
   const jobs = () => db().collection<JobDoc<Data>>(JOBS);
@@ -66,18 +74,10 @@ describe("jobs in lanes", () => {
   const names = (of: string, count: number) =>
     Array.from({ length: count }, (_, n) => `${of} ${n}`);
 
-  beforeAll(async () => {
-    world = await createWorld();
-    broker = await world.startBroker({
-      contracts: [producer, consumerContract("search")],
-      services: [producerService()],
-    });
-  });
   afterEach(async () => {
     await Promise.all(runners.splice(0).map((one) => one.stop()));
     await jobs().deleteMany({});
   });
-  afterAll(() => world.dispose());
 
   it("an urgent job goes before the rest of a long queue in another lane of its pool", async () => {
     const ran: string[] = [];
@@ -147,7 +147,7 @@ describe("jobs in lanes", () => {
     await waitFor(() => at.length === 60, { message: "all of them" });
     const seconds = (Math.max(...at) - since) / 1000;
     expect(60 / seconds).toBeLessThan(perSecond * 1.1);
-    // The last one has run; its end may still be on its way.
+    // The last job has run, but may not be deleted yet.
     await waitFor(async () => (await jobs().countDocuments({})) === 0, {
       message: "no job left",
     });

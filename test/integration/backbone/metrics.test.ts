@@ -1,23 +1,31 @@
 /** What a node tells Prometheus: every metric of the table, and what happened. */
 import { hostname, networkInterfaces, userInfo } from "node:os";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { prometheusName } from "../../../mixins/metrics/metrics.ts";
 import { METRICS } from "../../../mixins/metrics/table.ts";
-import type { World } from "../../../proof/world/cluster.ts";
-import {
-  createProductWorld,
-  type Rest,
-  startProduct,
-} from "../../../proof/world/product.ts";
+import { createProductWorld, startProduct } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { freePort } from "../../../scripts/lib/ports.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const { port, sampleNow } = await setUp(async (defer) => {
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  const port = await freePort(3_800);
+  const product = await startProduct(world, { metricsAt: { host: "127.0.0.1", port } });
+  const rest = product.rest;
+  const { metrics } = product.broker.backbone;
+  const sampleNow = () => metrics.sampleNow();
+  const admin = await rest.admin();
+  const { unitId, manager } = await rest.newBuilding(admin, "Lime");
+  const ann = await rest.newPerson(admin, "Ann");
+  await rest.moveIn(ann, manager, unitId);
+  const about = { unitId, category: "other", title: "A tap", description: "It drips." };
+  await rest.ok(201, rest.as(ann).post("/tickets", about));
+  return { port, sampleNow };
+});
 
 describe("metrics", () => {
-  let world: World;
-  let rest: Rest;
-  let port = 0;
-  let sampleNow: () => Promise<void>;
-
   /** The page, as lines by name. */
   const scrape = async (): Promise<Map<string, string[]>> => {
     await sampleNow();
@@ -39,22 +47,6 @@ describe("metrics", () => {
     const line = lines.find((one) => labels.every((label) => one.includes(label)));
     return Number(line?.split(" ").at(-1) ?? Number.NaN);
   };
-
-  beforeAll(async () => {
-    world = await createProductWorld();
-    port = await freePort(3_800);
-    const product = await startProduct(world, { metricsAt: { host: "127.0.0.1", port } });
-    rest = product.rest;
-    const { metrics } = product.broker.backbone;
-    sampleNow = () => metrics.sampleNow();
-    const admin = await rest.admin();
-    const { unitId, manager } = await rest.newBuilding(admin, "Lime");
-    const ann = await rest.newPerson(admin, "Ann");
-    await rest.moveIn(ann, manager, unitId);
-    const about = { unitId, category: "other", title: "A tap", description: "It drips." };
-    await rest.ok(201, rest.as(ann).post("/tickets", about));
-  });
-  afterAll(() => world.dispose());
 
   it("has every metric of the table, except those of failures and payments, which did not happen", async () => {
     const page = await waitFor(
@@ -106,7 +98,7 @@ describe("metrics", () => {
           'consumer="search"',
           'result="handled"',
         );
-        // The lease of a test lasts 1 s: where the machine stands still for so long, it is taken anew.
+        // A test's lease lasts 1 s, so the relay may have to take it again after a pause of the machine.
         return handled >= 1 && value(found, "residents.relay.holder") === 1
           ? found
           : undefined;

@@ -1,6 +1,5 @@
 /** Versioned migrations under a lease, on a real MongoDB. */
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
-import type { Db } from "mongodb";
+import { afterEach, describe, expect, it } from "@jest/globals";
 import { brokerOptions } from "../../../mixins/broker-options.ts";
 import { domainOf, fewestMigrations } from "../../../mixins/domain/domain.ts";
 import {
@@ -9,26 +8,27 @@ import {
   type MigrationState,
   Migrations,
 } from "../../../mixins/mongo/migrations.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { consumerContract } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
-let world: World;
-let db: Db;
 const nodes: Migrations[] = [];
 const ran: string[] = [];
 const states = () => db.collection<MigrationState>(MIGRATIONS);
 
-beforeAll(async () => {
-  world = await createWorld();
-  db = world.client.db(`${world.env.DB_PREFIX}_things`);
+const { world, db } = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const db = world.client.db(`${world.env.DB_PREFIX}_things`);
+  return { world, db };
 });
+
 afterEach(async () => {
   await Promise.all(nodes.splice(0).map((node) => node.stop()));
   await states().deleteMany({});
   ran.length = 0;
 });
-afterAll(() => world.dispose());
 
 const a: Migration = async () => void ran.push("a");
 const b: Migration = async () => void ran.push("b");

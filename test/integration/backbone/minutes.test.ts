@@ -1,4 +1,4 @@
-/** The minutes that the console draws: nodes add to them, and what is the same for all is there once. */
+/** The console draws figures per minute. Nodes add their own counts, and shared figures are stored once. */
 import { afterAll, beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { Metrics } from "../../../mixins/metrics/metrics.ts";
@@ -15,10 +15,10 @@ const at = (time: string): Date => new Date(`2026-03-01T12:${time}.000Z`);
 describe("the minutes of a cluster", () => {
   const client = new MongoClient(testServers().mongoUrl);
   const db = client.db(uniquePrefix());
-  let now = at("00:05");
+  const time = { now: at("00:05") };
   const nodeOf = (name: string) => {
     const metrics = new Metrics(name);
-    return { metrics, keeper: new MinuteKeeper(metrics, db, () => now) };
+    return { metrics, keeper: new MinuteKeeper(metrics, db, () => time.now) };
   };
   const asked = (
     metrics: Metrics,
@@ -34,7 +34,7 @@ describe("the minutes of a cluster", () => {
     (await minutesIn(db).find().sort({ _id: 1 }).toArray()).map(viewMinute);
 
   beforeEach(async () => {
-    now = at("00:05");
+    time.now = at("00:05");
     await minutesIn(db).deleteMany({});
   });
   afterAll(async () => {
@@ -63,7 +63,7 @@ describe("the minutes of a cluster", () => {
       result: "dead_lettered",
     });
     await Promise.all([one.keeper.keep(), two.keeper.keep()]);
-    now = at("00:10");
+    time.now = at("00:10");
     await Promise.all([one.keeper.keep(), two.keeper.keep()]);
     expect(await shown()).toEqual([
       {
@@ -85,10 +85,10 @@ describe("the minutes of a cluster", () => {
     const { metrics, keeper } = nodeOf("one");
     metrics.set("residents.relay.published", 100, {});
     await keeper.keep();
-    now = at("01:00");
+    time.now = at("01:00");
     metrics.set("residents.relay.published", 160, {});
     await keeper.keep();
-    now = at("01:05");
+    time.now = at("01:05");
     metrics.set("residents.relay.published", 5, {});
     await keeper.keep();
     expect(

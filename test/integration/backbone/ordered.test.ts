@@ -1,11 +1,11 @@
 /** A service on two nodes that handles the events of an aggregate in the order in which they came. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import amqp, { type ChannelModel } from "amqplib";
+import { describe, expect, it } from "@jest/globals";
+import amqp from "amqplib";
 import type { ServiceBroker } from "moleculer";
 import { HEADER } from "../../../mixins/amqp/names.ts";
 import { UnavailableError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,
   consumerService,
@@ -13,8 +13,9 @@ import {
   producer,
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
-/** An odd number: two nodes that take turns both get events of each. */
+/** The number of aggregates is odd, so that two alternating nodes both get events of each. */
 const AGGREGATES = ["a", "b", "c"];
 const EVENTS = 60;
 
@@ -24,45 +25,43 @@ interface Seen {
   order: number[];
 }
 
-describe("a service in order, on two nodes", () => {
-  let world: World;
-  let connection: ChannelModel;
-  const nodes: ServiceBroker[] = [];
-  /** Which node has handled each event last, by its place. */
-  const handledBy: number[] = [];
+const nodes: ServiceBroker[] = [];
+/** The list maps an event's number to the node that handled it last. */
+const handledBy: number[] = [];
+
+const { world, connection } = await setUp(async (defer) => {
+  const world = await createWorld({ ORDERED_SERVICES: ["search"] });
+  defer(() => world.dispose());
   let questions = 0;
+  for (const node of [0, 1]) {
+    const search = handler(async ({ payload: { n }, meta }, tx) => {
+      handledBy[n] = node;
+      // The delay gives another node time to overtake this event.
+      if (n % 10 === 0) await new Promise((resolve) => setTimeout(resolve, 50));
+      if (n === 15 && questions++ < 3) throw new UnavailableError("iam is away");
+      await tx
+        .collection<Seen>("seen")
+        .updateOne(
+          { _id: meta.aggregateId ?? "" },
+          { $push: { order: n } },
+          { upsert: true },
+        );
+    });
+    nodes.push(
+      await world.startBroker({
+        contracts: [producer, consumerContract("search")],
+        services: [consumerService("search", [search])],
+      }),
+    );
+  }
+  const connection = await amqp.connect(world.env.AMQP_URL);
+  defer(() => connection.close());
+  return { world, connection };
+});
+
+describe("a service in order, on two nodes", () => {
   const seen = () =>
     world.client.db(`${world.env.DB_PREFIX}_search`).collection<Seen>("seen");
-
-  beforeAll(async () => {
-    world = await createWorld({ ORDERED_SERVICES: ["search"] });
-    for (const node of [0, 1]) {
-      const search = handler(async ({ payload: { n }, meta }, tx) => {
-        handledBy[n] = node;
-        // Time for another node to overtake it.
-        if (n % 10 === 0) await new Promise((resolve) => setTimeout(resolve, 50));
-        if (n === 15 && questions++ < 3) throw new UnavailableError("iam is away");
-        await tx
-          .collection<Seen>("seen")
-          .updateOne(
-            { _id: meta.aggregateId ?? "" },
-            { $push: { order: n } },
-            { upsert: true },
-          );
-      });
-      nodes.push(
-        await world.startBroker({
-          contracts: [producer, consumerContract("search")],
-          services: [consumerService("search", [search])],
-        }),
-      );
-    }
-    connection = await amqp.connect(world.env.AMQP_URL);
-  });
-  afterAll(async () => {
-    await connection?.close();
-    await world.dispose();
-  });
 
   it("keeps it while something is away for a moment, and when the other node takes over", async () => {
     const channel = await connection.createConfirmChannel();

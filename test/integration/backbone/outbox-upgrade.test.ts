@@ -1,10 +1,10 @@
 /** An outbox of an earlier build, whose rows were marked one by one when they were published. */
-import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { expect, it } from "@jest/globals";
 import { ensureBackboneIndexes } from "../../../mixins/domain/backbone-indexes.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
 import { countWaiting } from "../../../mixins/outbox/waiting-rows.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { arePublished } from "../../../proof/world/outbox.ts";
 import {
   consumerContract,
@@ -16,15 +16,16 @@ import {
 import { waitFor } from "../../../proof/world/waits.ts";
 import { relay } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const ROWS = 200;
 const OLD_INDEX = "publishedAt_1";
 
-let world: World;
-beforeAll(async () => {
-  world = await createWorld({ RELAY_SWEEP_MS: 1_000 });
+const world = await setUp(async (defer) => {
+  const world = await createWorld({ RELAY_SWEEP_MS: 1_000 });
+  defer(() => world.dispose());
+  return world;
 });
-afterAll(() => world.dispose());
 
 const rowOf = (n: number, publishedAt: Date | null): Omit<OutboxRow, "arrived"> => {
   const eventId = newId();

@@ -1,10 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
+import { describe, expect, it } from "@jest/globals";
 import { RECEIPTS, type Receipt } from "../../../mixins/outbox/receipts.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import type { Relay } from "../../../mixins/relay/relay.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { arePublished, unpublished } from "../../../proof/world/outbox.ts";
 import {
   consumerContract,
@@ -16,11 +15,27 @@ import {
 import { waitFor } from "../../../proof/world/waits.ts";
 import { relay as relayContract } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const contracts = [producer, relayContract, consumerContract("search")];
+
+const { world, broker } = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const writeEffect = handler(
+    async (event, tx) =>
+      void (await tx
+        .collection<{ _id: string; n: number }>("effects")
+        .insertOne({ _id: event.eventId, n: event.payload.n })),
+  );
+  const broker = await world.startBroker({
+    contracts,
+    services: [producerService(), relayService, consumerService("search", [writeEffect])],
+  });
+  return { world, broker };
+});
 
 describe("the outbox and its relay", () => {
-  let world: World;
-  let broker: ServiceBroker;
-  const contracts = [producer, relayContract, consumerContract("search")];
   const effects = () =>
     world.client
       .db(`${world.env.DB_PREFIX}_search`)
@@ -31,25 +46,6 @@ describe("the outbox and its relay", () => {
     arePublished(broker.backbone.database("tickets"), [id]);
   const things = () =>
     broker.backbone.database("tickets").collection<{ _id: string }>("things");
-
-  beforeAll(async () => {
-    world = await createWorld();
-    const writeEffect = handler(
-      async (event, tx) =>
-        void (await tx
-          .collection<{ _id: string; n: number }>("effects")
-          .insertOne({ _id: event.eventId, n: event.payload.n })),
-    );
-    broker = await world.startBroker({
-      contracts,
-      services: [
-        producerService(),
-        relayService,
-        consumerService("search", [writeEffect]),
-      ],
-    });
-  });
-  afterAll(() => world.dispose());
 
   it("delivers a committed fact to its consumer and writes a receipt", async () => {
     const { id } = (await broker.call("tickets.create", { n: 1 })) as { id: string };
@@ -107,7 +103,7 @@ describe("the outbox and its relay", () => {
     const { id } = (await broker.call("tickets.create", { n: 7 })) as { id: string };
     await waitFor(() => effects().findOne({ _id: id }), { message: "the first effect" });
     await waitFor(() => isPublished(id), { message: "the receipt" });
-    // As if an earlier relay had passed it and its place were lost: only the sweep can find it.
+    // Only the sweep can find the row, as if an earlier relay had passed it and lost its position.
     const { relay } = broker.getLocalService("relay") as unknown as { relay: Relay };
     await relay.stop();
     await broker.backbone
@@ -148,7 +144,7 @@ describe("the outbox and its relay", () => {
         );
       const results = await Promise.all(Array.from({ length: 50 }, (_, n) => one(n)));
       expect(results).toEqual(Array.from({ length: 50 }, (_, n) => [n, n + 1]));
-      // The first alone, 25, and the rest; some more where all is slow.
+      // Three transactions are expected (the first work, 25 more, the rest); a slow machine needs some more.
       expect(sessions.size).toBeLessThanOrEqual(10);
     });
 
@@ -162,7 +158,7 @@ describe("the outbox and its relay", () => {
           },
           { group: "slow" },
         );
-      // All of them in one transaction would take longer than one may.
+      // These works together would exceed the time limit of one transaction.
       const results = await Promise.all(Array.from({ length: 12 }, (_, n) => one(n)));
       expect(results).toEqual(Array.from({ length: 12 }, (_, n) => [n, n + 1]));
     });

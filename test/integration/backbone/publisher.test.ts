@@ -1,6 +1,6 @@
 /** The confirming publisher against real refusals of a real broker. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import amqp, { type Channel, type ChannelModel } from "amqplib";
+import { describe, expect, it } from "@jest/globals";
+import amqp from "amqplib";
 import { EventConnection } from "../../../mixins/amqp/connection.ts";
 import { ConfirmedPublisher, type Outcome } from "../../../mixins/amqp/publisher.ts";
 import {
@@ -13,38 +13,34 @@ import { consumerContract, producer } from "../../../proof/world/probe-domain.ts
 import { TcpProxy } from "../../../proof/world/proxy.ts";
 import { createVhost } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const silent = { info: () => {}, warn: () => {} };
 
+const { vhost, connection, bare, channel } = await setUp(async (defer) => {
+  const vhost = await createVhost();
+  defer(() => vhost.dispose());
+  const connection = new EventConnection({
+    url: vhost.amqpUrl,
+    name: "test",
+    logger: silent,
+    setup: async () => {},
+  });
+  defer(() => connection.stop());
+  await connection.start();
+  const bare = await amqp.connect(vhost.amqpUrl);
+  defer(() => bare.close());
+  const channel = await bare.createChannel();
+  return { vhost, connection, bare, channel };
+});
+
 describe("publishing with confirms", () => {
-  let vhost: Awaited<ReturnType<typeof createVhost>>;
-  let connection: EventConnection;
-  let bare: ChannelModel;
-  let channel: Channel;
   const warnings: string[] = [];
   const message = (routingKey: string, n = 0) => ({
     exchange: "",
     routingKey,
     content: Buffer.from(JSON.stringify({ n })),
     options: { messageId: `m-${n}`, mandatory: true, deliveryMode: 2 },
-  });
-
-  beforeAll(async () => {
-    vhost = await createVhost();
-    connection = new EventConnection({
-      url: vhost.amqpUrl,
-      name: "test",
-      logger: silent,
-      setup: async () => {},
-    });
-    await connection.start();
-    bare = await amqp.connect(vhost.amqpUrl);
-    channel = await bare.createChannel();
-  });
-  afterAll(async () => {
-    await bare.close();
-    await connection.stop();
-    await vhost.dispose();
   });
 
   const publisher = (options: object = {}): ConfirmedPublisher => {

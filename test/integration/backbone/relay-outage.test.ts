@@ -1,26 +1,24 @@
 /** The relay while RabbitMQ is unreachable. */
 
 import { setTimeout as delay } from "node:timers/promises";
-import { afterAll, beforeAll, describe, it } from "@jest/globals";
+import { describe, it } from "@jest/globals";
 import { unpublished } from "../../../proof/world/outbox.ts";
 import { TcpProxy } from "../../../proof/world/proxy.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { databaseOf, type Lab, many, openLab } from "../../support/fixtures/relay.ts";
+import { databaseOf, many, openLab } from "../../support/fixtures/relay.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const { lab, proxy } = await setUp(async (defer) => {
+  const { testServers } = await import("../../../proof/world/servers.ts");
+  const proxy = await TcpProxy.to(testServers().amqpUrl, 5672);
+  defer(() => proxy.close());
+  const lab = await openLab((world) => proxy.through(world.env.AMQP_URL));
+  defer(() => lab.dispose());
+  defer(() => proxy.restore());
+  return { lab, proxy };
+});
 
 describe("the relay and an outage of the broker", () => {
-  let lab: Lab;
-  let proxy: TcpProxy;
-  beforeAll(async () => {
-    const { testServers } = await import("../../../proof/world/servers.ts");
-    proxy = await TcpProxy.to(testServers().amqpUrl, 5672);
-    lab = await openLab((world) => proxy.through(world.env.AMQP_URL));
-  });
-  afterAll(async () => {
-    proxy.restore();
-    await lab.dispose();
-    await proxy.close();
-  });
-
   const noneLeft = async (): Promise<boolean> =>
     (await unpublished(databaseOf(lab.world))).length === 0;
 

@@ -1,44 +1,41 @@
-/** What several ask for at once costs one command: claims of jobs, reads by id. */
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
-import { type Collection, MongoClient } from "mongodb";
+/** Concurrent claims of jobs, and concurrent reads by id, are combined into one command. */
+import { beforeEach, describe, expect, it } from "@jest/globals";
+import { MongoClient } from "mongodb";
 import { claimJobs, releaseJob } from "../../../mixins/jobs/job.ts";
 import { byId } from "../../../mixins/mongo/by-id.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { testServers } from "../../../proof/world/servers.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 interface Thing {
   _id: string;
   n: number;
 }
 
-describe("in one command", () => {
-  let world: World;
-  let client: MongoClient;
-  let jobs: Collection<JobDoc>;
-  let things: Collection<Thing>;
-  let commands: string[] = [];
+const commands: string[] = [];
 
-  beforeAll(async () => {
-    world = await createWorld();
-    client = new MongoClient(testServers().mongoUrl, { monitorCommands: true });
-    client.on("commandStarted", ({ commandName }) => commands.push(commandName));
-    const db = client.db(`${world.env.DB_PREFIX}_tickets`);
-    jobs = db.collection<JobDoc>(JOBS);
-    things = db.collection<Thing>("things");
-    await things.insertMany([
-      { _id: "a", n: 1 },
-      { _id: "b", n: 2 },
-    ]);
-  });
+const { jobs, things } = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const client = new MongoClient(testServers().mongoUrl, { monitorCommands: true });
+  defer(() => client.close());
+  client.on("commandStarted", ({ commandName }) => commands.push(commandName));
+  const db = client.db(`${world.env.DB_PREFIX}_tickets`);
+  const jobs = db.collection<JobDoc>(JOBS);
+  const things = db.collection<Thing>("things");
+  await things.insertMany([
+    { _id: "a", n: 1 },
+    { _id: "b", n: 2 },
+  ]);
+  return { jobs, things };
+});
+
+describe("in one command", () => {
   beforeEach(async () => {
     await jobs.deleteMany({});
     await jobs.insertMany(Array.from({ length: 10 }, (_, n) => job(n)));
-    commands = [];
-  });
-  afterAll(async () => {
-    await client.close();
-    await world.dispose();
+    commands.length = 0;
   });
 
   const job = (n: number): JobDoc => ({

@@ -1,7 +1,6 @@
 /** A handler that takes what came together: one call, one transaction, each fact with its own cause. */
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
-import amqp, { type Channel, type ChannelModel } from "amqplib";
-import type { ServiceBroker } from "moleculer";
+import { beforeEach, describe, expect, it } from "@jest/globals";
+import amqp from "amqplib";
 import Type from "typebox";
 import { onTogether } from "../../../mixins/consumer/handler.ts";
 import { domainOf } from "../../../mixins/domain/domain.ts";
@@ -9,13 +8,14 @@ import type { EventName } from "../../../mixins/kit/contracts.ts";
 import { defineContract, event } from "../../../mixins/kit/contracts.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   type LooseTx,
   type ProbePayload,
   producer,
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const LINGER_MS = 300;
 
@@ -24,21 +24,50 @@ interface Arrival {
   tx: LooseTx;
 }
 
-describe("what comes together", () => {
-  let world: World;
-  let broker: ServiceBroker;
-  let connection: ChannelModel;
-  let channel: Channel;
-  /** One entry for each call that committed or failed: the numbers that it was given. */
-  let calls: number[][] = [];
-  let failing: number | undefined;
-  const contract = defineContract({
-    service: "search",
-    summary: "Keeps.",
-    events: { "ticket.kept": event({ n: Type.Integer() }) },
-    consumes: ["ticket.created"],
-    actions: {},
+/** One entry for each call that committed or failed: the numbers that it was given. */
+const calls: number[][] = [];
+const failing = new Set<number>();
+const contract = defineContract({
+  service: "search",
+  summary: "Keeps.",
+  events: { "ticket.kept": event({ n: Type.Integer() }) },
+  consumes: ["ticket.created"],
+  actions: {},
+});
+
+const { broker, channel } = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const handler = onTogether<EventName, string>(
+    async (arrivals) => {
+      const all = arrivals as unknown as [Arrival, ...Arrival[]];
+      calls.push(all.map((one) => one.event.payload.n));
+      if (all.some((one) => failing.has(one.event.payload.n)))
+        throw new Error("one of them is bad");
+      const docs = all.map((one) => ({
+        _id: one.event.eventId,
+        n: one.event.payload.n,
+      }));
+      const fresh = await all[0].tx
+        .collection<{ _id: string; n: number }>("kept")
+        .insertMissing(docs);
+      const isFresh = new Set(fresh.map(({ _id }) => _id));
+      for (const { event, tx } of all)
+        if (isFresh.has(event.eventId)) tx.publish("ticket.kept", { n: event.payload.n });
+    },
+    { lingerMs: LINGER_MS },
+  );
+  const broker = await world.startBroker({
+    contracts: [producer, contract],
+    services: [domainOf(contract, { handlers: { "ticket.created": handler } })],
   });
+  const connection = await amqp.connect(world.env.AMQP_URL);
+  defer(() => connection.close());
+  const channel = await connection.createChannel();
+  return { broker, channel };
+});
+
+describe("what comes together", () => {
   const db = () => broker.backbone.database("search");
   const kept = () => db().collection<{ _id: string; n: number }>("kept");
   const facts = () => db().collection<OutboxRow>(OUTBOX);
@@ -60,42 +89,9 @@ describe("what comes together", () => {
   const sendAll = (from: number, count: number): string[] =>
     Array.from({ length: count }, (_, index) => send(from + index));
 
-  beforeAll(async () => {
-    world = await createWorld();
-    const handler = onTogether<EventName, string>(
-      async (arrivals) => {
-        const all = arrivals as unknown as [Arrival, ...Arrival[]];
-        calls.push(all.map((one) => one.event.payload.n));
-        if (all.some((one) => one.event.payload.n === failing))
-          throw new Error("one of them is bad");
-        const docs = all.map((one) => ({
-          _id: one.event.eventId,
-          n: one.event.payload.n,
-        }));
-        const fresh = await all[0].tx
-          .collection<{ _id: string; n: number }>("kept")
-          .insertMissing(docs);
-        const isFresh = new Set(fresh.map(({ _id }) => _id));
-        for (const { event, tx } of all)
-          if (isFresh.has(event.eventId))
-            tx.publish("ticket.kept", { n: event.payload.n });
-      },
-      { lingerMs: LINGER_MS },
-    );
-    broker = await world.startBroker({
-      contracts: [producer, contract],
-      services: [domainOf(contract, { handlers: { "ticket.created": handler } })],
-    });
-    connection = await amqp.connect(world.env.AMQP_URL);
-    channel = await connection.createChannel();
-  });
-  afterAll(async () => {
-    await connection?.close();
-    await world.dispose();
-  });
   beforeEach(() => {
-    calls = [];
-    failing = undefined;
+    calls.length = 0;
+    failing.clear();
   });
 
   it("is handled by few calls, and what each has caused names it", async () => {
@@ -124,7 +120,7 @@ describe("what comes together", () => {
   });
 
   it("a bad one leaves the others alone", async () => {
-    failing = 305;
+    failing.add(305);
     sendAll(300, 10);
     await waitFor(
       async () => (await kept().countDocuments({ n: { $gte: 300, $lt: 310 } })) === 9,
@@ -133,7 +129,7 @@ describe("what comes together", () => {
       },
     );
     expect(await kept().findOne({ n: 305 })).toBeNull();
-    failing = undefined;
+    failing.clear();
     await waitFor(() => kept().findOne({ n: 305 }), { message: "its next try" });
   });
 

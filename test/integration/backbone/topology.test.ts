@@ -1,8 +1,8 @@
 /** What is declared at a real broker, what an earlier version has left there, and what others have. */
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import amqp, { type ChannelModel, type ConfirmChannel } from "amqplib";
+import { describe, expect, it } from "@jest/globals";
+import amqp from "amqplib";
 import { PARKED_QUEUE } from "../../../mixins/amqp/names.ts";
 import {
   assertTopology,
@@ -14,22 +14,19 @@ import { createRegistry } from "../../../mixins/kit/registry.ts";
 import { createVhost, management, testServers } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const { vhost, bare, channel } = await setUp(async (defer) => {
+  const vhost = await createVhost();
+  defer(() => vhost.dispose());
+  const bare = await amqp.connect(vhost.amqpUrl);
+  defer(() => bare.close());
+  const channel = await bare.createConfirmChannel();
+  return { vhost, bare, channel };
+});
 
 describe("the topology", () => {
-  let vhost: Awaited<ReturnType<typeof createVhost>>;
-  let bare: ChannelModel;
-  let channel: ConfirmChannel;
   const topology = topologyOf(createRegistry(contracts));
-
-  beforeAll(async () => {
-    vhost = await createVhost();
-    bare = await amqp.connect(vhost.amqpUrl);
-    channel = await bare.createConfirmChannel();
-  });
-  afterAll(async () => {
-    await bare.close();
-    await vhost.dispose();
-  });
 
   it("a dead-letter queue of an earlier version stays as it is, with what it holds, and the remedy is told", async () => {
     const earlier = { durable: true, arguments: { "x-queue-type": "quorum" } };
@@ -108,7 +105,7 @@ describe("the topology", () => {
     expect(new Set(ofEvents).size).toBeGreaterThan(8);
   });
 
-  /** What the script says. */
+  /** Runs the script and returns its output. */
   async function bindings(...args: string[]): Promise<string> {
     const { amqpUrl, managementUrl } = testServers();
     const { username, password } = new URL(amqpUrl);

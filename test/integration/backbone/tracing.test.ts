@@ -1,8 +1,7 @@
 /** The way of a fact through the backbone, as a collector of OpenTelemetry gets it. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
+import { describe, expect, it } from "@jest/globals";
 import { newId } from "../../../mixins/kit/ids.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,
   consumerService,
@@ -13,14 +12,33 @@ import {
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import relay from "../../../services/relay/relay.service.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 import { Collector, type TakenSpan } from "../../support/peers/collector.ts";
 
-describe("tracing", () => {
-  let world: World;
-  let collector: Collector;
-  let broker: ServiceBroker;
-  const seen = new Set<number>();
+const seen = new Set<number>();
 
+const { collector, broker } = await setUp(async (defer) => {
+  const collector = await Collector.start();
+  defer(() => collector.stop());
+  const world = await createWorld({ OTEL_EXPORTER_OTLP_ENDPOINT: collector.url });
+  defer(() => world.dispose());
+  const search = handler(
+    async ({ payload: { n, mode } }) => {
+      const isFirst = !seen.has(n);
+      seen.add(n);
+      if (mode === "fail" || (mode === "once" && isFirst))
+        throw new TypeError("Olga's tap does not work");
+    },
+    { lingerMs: 300 },
+  );
+  const broker = await world.startBroker({
+    contracts: [producer, consumerContract("search")],
+    services: [producerService(), consumerService("search", [search]), relay],
+  });
+  return { collector, broker };
+});
+
+describe("tracing", () => {
   /** The trace of a request that somebody else traces. */
   const caller = () => {
     const traceId = newId().replaceAll("-", "");
@@ -35,7 +53,7 @@ describe("tracing", () => {
       const loose = tx as unknown as LooseTx;
       for (const fact of facts) loose.publish("ticket.created", fact, { timestamp });
     });
-  /** Spans of a trace, once there are so many with this name. */
+  /** Waits until the trace has `count` spans with this name, and returns its spans. */
   const spansOf = (traceId: string, name: RegExp, count: number): Promise<TakenSpan[]> =>
     waitFor(
       async () => {
@@ -47,28 +65,6 @@ describe("tracing", () => {
         message: `${count} of ${name} in ${traceId}`,
       },
     ) as Promise<TakenSpan[]>;
-
-  beforeAll(async () => {
-    collector = await Collector.start();
-    world = await createWorld({ OTEL_EXPORTER_OTLP_ENDPOINT: collector.url });
-    const search = handler(
-      async ({ payload: { n, mode } }) => {
-        const isFirst = !seen.has(n);
-        seen.add(n);
-        if (mode === "fail" || (mode === "once" && isFirst))
-          throw new TypeError("Olga's tap does not work");
-      },
-      { lingerMs: 300 },
-    );
-    broker = await world.startBroker({
-      contracts: [producer, consumerContract("search")],
-      services: [producerService(), consumerService("search", [search]), relay],
-    });
-  });
-  afterAll(async () => {
-    await world.dispose();
-    await collector.stop();
-  });
 
   it("goes from the caller by the relay to the consumer", async () => {
     const { traceId, traceparent } = caller();

@@ -1,5 +1,5 @@
 /** A rolling upgrade: nodes with the old and the new contract of one event, side by side on one bus. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
 import Type from "typebox";
 import type { EventHandler } from "../../../mixins/consumer/handler.ts";
@@ -17,10 +17,11 @@ import {
   versionedEvent,
 } from "../../../mixins/kit/contracts.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { relay } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const V1 = { size: Type.Integer() };
 const V2 = { ...V1, colour: Type.String() };
@@ -53,20 +54,37 @@ interface Effect {
   payload: object;
 }
 
-describe("versions of one event side by side", () => {
-  let world: World;
-  let oldNode: ServiceBroker;
-  let newNode: ServiceBroker;
+const handler: EventHandler = {
+  batch: true,
+  handle: async ({ eventId, version, payload }, tx) =>
+    void (await tx
+      .collection<Effect>("effects")
+      .insertOne({ _id: eventId, version, payload: payload as object })),
+};
+const service = (name: string) =>
+  domainOf(consumer(name), { handlers: { "thing.made": handler } });
 
-  const handler: EventHandler = {
-    batch: true,
-    handle: async ({ eventId, version, payload }, tx) =>
-      void (await tx
-        .collection<Effect>("effects")
-        .insertOne({ _id: eventId, version, payload: payload as object })),
-  };
-  const service = (name: string) =>
-    domainOf(consumer(name), { handlers: { "thing.made": handler } });
+const { world, oldNode, newNode } = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const both = (made: EventDef) => [
+    things(made),
+    consumer("lab"),
+    consumer("annex"),
+    relay,
+  ];
+  const oldNode = await world.startBroker({
+    contracts: both(oldEvent),
+    services: [service("lab"), relayService],
+  });
+  const newNode = await world.startBroker({
+    contracts: both(newEvent),
+    services: [service("annex")],
+  });
+  return { world, oldNode, newNode };
+});
+
+describe("versions of one event side by side", () => {
   const db = (name: string) => world.client.db(`${world.env.DB_PREFIX}_${name}`);
   const effect = (consumerName: string, eventId: string) =>
     waitFor(
@@ -83,25 +101,6 @@ describe("versions of one event side by side", () => {
         }
       ).publish("thing.made", payload, { aggregateId: newId(), aggregateVersion: 1 }),
     );
-
-  beforeAll(async () => {
-    world = await createWorld();
-    const both = (made: EventDef) => [
-      things(made),
-      consumer("lab"),
-      consumer("annex"),
-      relay,
-    ];
-    oldNode = await world.startBroker({
-      contracts: both(oldEvent),
-      services: [service("lab"), relayService],
-    });
-    newNode = await world.startBroker({
-      contracts: both(newEvent),
-      services: [service("annex")],
-    });
-  });
-  afterAll(() => world.dispose());
 
   it("a fact of the old producer reaches the new consumer as the newest version, the old one as it is", async () => {
     const id = await publish(oldNode, { size: 3 });

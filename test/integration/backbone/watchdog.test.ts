@@ -1,38 +1,34 @@
-/** A process whose transporter has lost its broker, and one whose transporter stands and hears nothing. */
+/** The watchdog faces a transporter that has lost its broker, and one that is connected but receives nothing. */
 import { setTimeout as delay } from "node:timers/promises";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { WATCHDOG_EXIT } from "../../../mixins/watchdog.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
-import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
+import { startNode } from "../../../proof/world/node-process.ts";
 import { TcpProxy } from "../../../proof/world/proxy.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
-/** Longer than Moleculer waits before it connects again. */
+/** The limit is longer than Moleculer's delay before it reconnects. */
 const LIMIT_MS = 7_500;
 
+const { proxy, node } = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const proxy = await TcpProxy.to(world.env.AMQP_URL, 5672);
+  defer(() => proxy.close());
+  const transporter = proxy.through(world.env.AMQP_URL);
+  const node = await startNode(world, {
+    SERVICES: "ops",
+    TRANSPORTER_URL: transporter,
+    WATCHDOG_MS: String(LIMIT_MS),
+  });
+  defer(() => node.child.kill("SIGKILL"));
+  const started = /ServiceBroker with \d+ service/;
+  await waitFor(() => started.test(node.logs()), { message: "a started broker" });
+  return { proxy, node };
+});
+
 describe("the watchdog of the transporter", () => {
-  let world: World;
-  let proxy: TcpProxy;
-  let node: NodeProcess;
-
-  beforeAll(async () => {
-    world = await createWorld();
-    proxy = await TcpProxy.to(world.env.AMQP_URL, 5672);
-    const transporter = proxy.through(world.env.AMQP_URL);
-    node = await startNode(world, {
-      SERVICES: "ops",
-      TRANSPORTER_URL: transporter,
-      WATCHDOG_MS: String(LIMIT_MS),
-    });
-    const started = /ServiceBroker with \d+ service/;
-    await waitFor(() => started.test(node.logs()), { message: "a started broker" });
-  });
-  afterAll(async () => {
-    node.child.kill("SIGKILL");
-    await proxy.close();
-    await world.dispose();
-  });
-
   it("leaves a process alone whose broker is away: a new start would not bring it back", async () => {
     proxy.cut();
     await delay(LIMIT_MS + 2_000);

@@ -1,44 +1,39 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  afterAll,
-  afterEach,
-  beforeAll,
-  beforeEach,
-  describe,
-  expect,
-  it,
-} from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { type Db, GridFSBucket, MongoClient } from "mongodb";
 import { dropDatabases } from "../../../proof/world/databases.ts";
 import { operate } from "../../../proof/world/operate.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { isKept, lastPosition, placeOf } from "../../../services/stream/repository.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { everyType } from "../../support/rows/every-type.ts";
 
 const WINDOW = "minSnapshotHistoryWindowInSeconds";
 
-describe("a backup", () => {
-  let client: MongoClient;
-  let prefix: string;
-  let copy: string;
-  let to: string;
-  const db = (of: string, service: string): Db => client.db(`${of}_${service}`);
-  const settings = (of: string) => ({ MONGO_URL: testServers().mongoUrl, DB_PREFIX: of });
+const client = await setUp(async (defer) => {
+  const client = new MongoClient(testServers().mongoUrl);
+  defer(() => client.close());
+  return client;
+});
 
-  beforeAll(() => {
-    client = new MongoClient(testServers().mongoUrl);
-  });
-  afterAll(() => client.close());
-  beforeEach(() => {
-    [prefix, copy] = [uniquePrefix(), uniquePrefix()];
-    to = mkdtempSync(join(tmpdir(), "residents-backup-"));
-  });
-  afterEach(async () => {
+const afterTest = deferPerTest();
+
+/** Returns two unused database prefixes and an empty folder, which are removed after the test. */
+function newPlaces() {
+  const [prefix, copy] = [uniquePrefix(), uniquePrefix()];
+  const to = mkdtempSync(join(tmpdir(), "residents-backup-"));
+  afterTest(async () => {
     for (const name of [prefix, copy]) await dropDatabases(client, name);
     rmSync(to, { recursive: true, force: true });
   });
+  return { prefix, copy, to };
+}
+
+describe("a backup", () => {
+  const db = (of: string, service: string): Db => client.db(`${of}_${service}`);
+  const settings = (of: string) => ({ MONGO_URL: testServers().mongoUrl, DB_PREFIX: of });
 
   /** Raw documents of a collection, by their bytes. */
   const bytesOf = async (from: Db, name: string): Promise<string[]> => {
@@ -49,6 +44,7 @@ describe("a backup", () => {
   };
 
   it("brings back every byte, index and option, into another prefix too", async () => {
+    const { prefix, copy, to } = newPlaces();
     const tickets = db(prefix, "tickets");
     await tickets.createCollection("things", {
       validator: { text: { $type: "string" } },
@@ -58,7 +54,7 @@ describe("a backup", () => {
       .collection("things")
       .insertMany([everyType("a") as never, everyType("b") as never]);
     await tickets.collection("things").createIndexes([
-      // No date: MongoDB deletes nothing by it meanwhile.
+      // The field is no date, so this TTL index deletes nothing during the test.
       { key: { integer: 1 }, expireAfterSeconds: 1_000_000_000 },
       {
         key: { text: 1 },
@@ -92,6 +88,7 @@ describe("a backup", () => {
   });
 
   it("is of one moment, whatever is written meanwhile, and leaves MongoDB as it was", async () => {
+    const { prefix, copy, to } = newPlaces();
     const admin = client.db("admin");
     const window = async () =>
       (await admin.command({ getParameter: 1, [WINDOW]: 1 }))[WINDOW];
@@ -130,6 +127,7 @@ describe("a backup", () => {
   });
 
   it("lets nobody go on from a place in a history that is no more", async () => {
+    const { prefix, copy, to } = newPlaces();
     const counter = { _id: "entries" as never, last: 7 };
     await db(prefix, "stream").collection("counters").insertOne(counter);
     await operate(settings(prefix), "backup", "--to", to);
@@ -142,6 +140,7 @@ describe("a backup", () => {
   });
 
   it("is kept for as long as --keep says", async () => {
+    const { prefix, to } = newPlaces();
     await db(prefix, "ai").collection("things").insertOne({});
     for (const earlier of ["2020-01-01T00-00-00Z", "2021-01-01T00-00-00Z", "notes"])
       mkdirSync(join(to, earlier));

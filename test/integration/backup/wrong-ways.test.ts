@@ -11,15 +11,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  afterAll,
-  afterEach,
-  beforeAll,
-  beforeEach,
-  describe,
-  expect,
-  it,
-} from "@jest/globals";
+import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
 import { connect } from "amqplib";
 import { MongoClient } from "mongodb";
 import {
@@ -32,11 +24,12 @@ import { waitFor } from "../../../proof/world/waits.ts";
 import { chooseBackup } from "../../../scripts/lib/backup/choose.ts";
 import { readManifest, writeManifest } from "../../../scripts/lib/backup/manifest.ts";
 import { makeFolder } from "../../../scripts/lib/make-folder.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const SERVICES = ["ai", "booking", "tickets"];
 const DOCUMENTS = 3_000;
 
-/** One sentence with its remedy, and no stack trace. */
+/** Expects one sentence with its remedy, and no stack trace. */
 function expectClear({ code, output }: Done, sentence: RegExp): void {
   expect(output).toMatch(sentence);
   expect(output).toMatch(/; remedy: /);
@@ -44,39 +37,37 @@ function expectClear({ code, output }: Done, sentence: RegExp): void {
   expect(code).toBe(1);
 }
 
-describe("what can go wrong with a backup is told in a sentence, and harms nothing", () => {
-  let client: MongoClient;
-  let prefix: string;
-  /** Taken once; each test has a copy of it. */
-  let taken: string;
-  let to: string;
-  const settings = () => ({ MONGO_URL: testServers().mongoUrl, DB_PREFIX: prefix });
-  const restore = (...args: string[]) =>
-    begin(settings(), "restore", ["--from", to, ...args]).done;
-  const things = (service: string) =>
-    client.db(`${prefix}_${service}`).collection("things");
-  const folder = () => join(to, readdirSync(to)[0] ?? "");
-
-  beforeAll(async () => {
-    client = new MongoClient(testServers().mongoUrl);
-    prefix = uniquePrefix();
-    taken = mkdtempSync(join(tmpdir(), "residents-backup-"));
-    const text = () =>
-      Array.from({ length: 20 }, () => Math.random().toString(36)).join("");
-    for (const service of SERVICES)
-      await things(service).insertMany(
-        Array.from({ length: DOCUMENTS }, () => ({ text: text() })),
-      );
-    await operate(settings(), "backup", "--to", taken);
-  });
-  afterAll(async () => {
+const { client, prefix, taken, settings, things } = await setUp(async (defer) => {
+  const client = new MongoClient(testServers().mongoUrl);
+  defer(() => client.close());
+  const prefix = uniquePrefix();
+  defer(async () => {
     for (const service of [...SERVICES, "relay"])
       await client.db(`${prefix}_${service}`).dropDatabase();
-    await client.close();
-    rmSync(taken, { recursive: true, force: true });
   });
+  // The backup is taken once, and each test gets a copy.
+  const taken = mkdtempSync(join(tmpdir(), "residents-backup-"));
+  defer(() => rmSync(taken, { recursive: true, force: true }));
+  const settings = () => ({ MONGO_URL: testServers().mongoUrl, DB_PREFIX: prefix });
+  const things = (service: string) =>
+    client.db(`${prefix}_${service}`).collection("things");
+  const text = () =>
+    Array.from({ length: 20 }, () => Math.random().toString(36)).join("");
+  for (const service of SERVICES)
+    await things(service).insertMany(
+      Array.from({ length: DOCUMENTS }, () => ({ text: text() })),
+    );
+  await operate(settings(), "backup", "--to", taken);
+  return { client, prefix, taken, settings, things };
+});
+
+describe("what can go wrong with a backup is told in a sentence, and harms nothing", () => {
+  const to = `${taken}-copy`;
+  const restore = (...args: string[]) =>
+    begin(settings(), "restore", ["--from", to, ...args]).done;
+  const folder = () => join(to, readdirSync(to)[0] ?? "");
+
   beforeEach(() => {
-    to = mkdtempSync(join(tmpdir(), "residents-backup-"));
     cpSync(taken, to, { recursive: true });
   });
   afterEach(() => rmSync(to, { recursive: true, force: true }));

@@ -3,8 +3,8 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { buffer } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { type Db, MongoClient } from "mongodb";
+import { describe, expect, it } from "@jest/globals";
+import { MongoClient } from "mongodb";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { content, line } from "../../../proof/world/invoice.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
@@ -18,32 +18,30 @@ import {
 } from "../../../services/billing/invoicing/repository.ts";
 import { newSettings } from "../../../services/billing/invoicing/settings.ts";
 import { ensureLedgerIndexes } from "../../../services/billing/ledger.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const SCRIPT = fileURLToPath(
   new URL("../../support/issuing-process.ts", import.meta.url),
 );
 const NOW = new Date();
-/** Processes that start, and transactions that wait for each other: on a busy machine that takes its time, milliseconds. */
+/** Starting processes and contending transactions take long on a busy machine. */
 const PATIENCE_MS = 360_000;
 
+const name = `${uniquePrefix()}_billing`;
+
+const db = await setUp(async (defer) => {
+  const client = new MongoClient(testServers().mongoUrl, {
+    ignoreUndefined: true,
+    readConcernLevel: "majority",
+  });
+  defer(() => client.close());
+  const db = client.db(name);
+  defer(() => db.dropDatabase());
+  await Promise.all([ensureInvoiceIndexes(db), ensureLedgerIndexes(db)]);
+  return db;
+});
+
 describe("numbers of invoices", () => {
-  const name = `${uniquePrefix()}_billing`;
-  let client: MongoClient;
-  let db: Db;
-
-  beforeAll(async () => {
-    client = new MongoClient(testServers().mongoUrl, {
-      ignoreUndefined: true,
-      readConcernLevel: "majority",
-    });
-    db = client.db(name);
-    await Promise.all([ensureInvoiceIndexes(db), ensureLedgerIndexes(db)]);
-  });
-  afterAll(async () => {
-    await db.dropDatabase();
-    await client.close();
-  });
-
   /** A building with drafts, of one run. */
   const furnish = async (
     count: number,

@@ -2,17 +2,17 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { type Sandbox, startSandbox } from "../../../sandbox/server.ts";
+import { describe, expect, it } from "@jest/globals";
+import { startSandbox } from "../../../sandbox/server.ts";
 import { signatureOf } from "../../../sandbox/webhooks.ts";
 import { WebhookRefusedError } from "../../../services/billing/payments/errors.ts";
-import type { PaymentProvider } from "../../../services/billing/payments/provider.ts";
 import { sandboxProvider } from "../../../services/billing/payments/providers/sandbox.ts";
 import {
   fromStripe,
   stripeProvider,
   toStripe,
 } from "../../../services/billing/payments/providers/stripe.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 import { KEY, StripePeer, signed } from "../../support/peers/stripe.ts";
 
 const PAYMENT = "019b0000-0000-7000-8000-000000000001";
@@ -41,15 +41,14 @@ const whyOf = (work: () => unknown): unknown => {
   return undefined;
 };
 
-describe("the Stripe adapter", () => {
-  let peer: StripePeer;
-  let stripe: PaymentProvider;
-  beforeAll(async () => {
-    peer = await StripePeer.start();
-    stripe = stripeProvider({ secretKey: KEY, webhookSecrets: SECRETS, url: peer.url });
-  });
-  afterAll(() => peer.close());
+const { peer, stripe } = await setUp(async (defer) => {
+  const peer = await StripePeer.start();
+  defer(() => peer.close());
+  const options = { secretKey: KEY, webhookSecrets: SECRETS, url: peer.url };
+  return { peer, stripe: stripeProvider(options) };
+});
 
+describe("the Stripe adapter", () => {
   it("begins one payment for one key, also when the first answer was lost, and names its subject", async () => {
     peer.fates.push("cut");
     const [first, second] = [await stripe.start(asked()), await stripe.start(asked())];
@@ -182,19 +181,20 @@ describe("the Stripe adapter", () => {
   });
 });
 
-describe("the sandbox adapter", () => {
-  const SECRET = "a secret";
-  let server: Sandbox;
-  let sandbox: PaymentProvider;
-  beforeAll(async () => {
-    server = await startSandbox({ secret: SECRET });
-    sandbox = sandboxProvider({
-      url: server.url,
-      secret: SECRET,
-      returnUrlOf: () => null,
-    });
+const SECRET = "a secret";
+
+const { server, sandbox } = await setUp(async (defer) => {
+  const server = await startSandbox({ secret: SECRET });
+  defer(() => server.close());
+  const sandbox = sandboxProvider({
+    url: server.url,
+    secret: SECRET,
+    returnUrlOf: () => null,
   });
-  afterAll(() => server.close());
+  return { server, sandbox };
+});
+
+describe("the sandbox adapter", () => {
   const pay = (url: string | null, number: string) =>
     fetch(url ?? "", { method: "POST", body: new URLSearchParams({ number }) });
 

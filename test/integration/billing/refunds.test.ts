@@ -1,59 +1,54 @@
 /** Refunds that race for one payment, in billing alone: from two processes' worth of brokers, on real servers. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
 import type { Actor } from "../../../mixins/kit/actor.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { paidAt, SECRET } from "../../../proof/world/paying.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { type Sandbox, startSandbox } from "../../../sandbox/server.ts";
+import { startSandbox } from "../../../sandbox/server.ts";
 import billing from "../../../services/billing/billing.service.ts";
 import { newPayment, type PaymentDoc } from "../../../services/billing/payments/model.ts";
 import { payments, refunds } from "../../../services/billing/payments/repository.ts";
 import { contracts } from "../../../services/contracts.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const roles: Actor["roles"] = [{ role: "admin", buildingId: null }];
 const meta = { actor: { userId: newId(), sessionId: "s", roles, memberships: [] } };
 
+const { world, sandbox, brokers, payment } = await setUp(async (defer) => {
+  const [world, sandbox] = [await createWorld(), await startSandbox({ secret: SECRET })];
+  defer(() => world.dispose());
+  defer(() => sandbox.close());
+  const env = { ...paidAt(sandbox), REQUEST_TIMEOUT_MS: 120_000 };
+  const start = () => world.startBroker({ contracts, services: [billing], env });
+  const brokers: readonly [ServiceBroker, ServiceBroker] = [await start(), await start()];
+  const there = sandbox.book.create(
+    { amount: 1_200, currency: "EUR", reference: newId() },
+    "payment",
+  );
+  sandbox.book.succeed(there);
+  const subject = { type: "booking" as const, id: newId() };
+  const charge = {
+    subject,
+    payerId: newId(),
+    buildingId: newId(),
+    amount: 1_200,
+    currency: "EUR",
+    expiresAt: null,
+  };
+  const begun = newPayment(newId(), charge, null, new Date());
+  const payment: PaymentDoc = {
+    ...begun,
+    status: "succeeded",
+    provider: { name: "sandbox", ref: there.id },
+    paidAt: new Date(),
+  };
+  await payments(world.client.db(`${world.env.DB_PREFIX}_billing`)).insertOne(payment);
+  return { world, sandbox, brokers, payment };
+});
+
 describe("refunds of one payment", () => {
-  let world: World;
-  let sandbox: Sandbox;
-  let brokers: readonly [ServiceBroker, ServiceBroker];
-  let payment: PaymentDoc;
-
-  beforeAll(async () => {
-    [world, sandbox] = [await createWorld(), await startSandbox({ secret: SECRET })];
-    const env = { ...paidAt(sandbox), REQUEST_TIMEOUT_MS: 120_000 };
-    const start = () => world.startBroker({ contracts, services: [billing], env });
-    brokers = [await start(), await start()];
-    const there = sandbox.book.create(
-      { amount: 1_200, currency: "EUR", reference: newId() },
-      "payment",
-    );
-    sandbox.book.succeed(there);
-    const subject = { type: "booking" as const, id: newId() };
-    const charge = {
-      subject,
-      payerId: newId(),
-      buildingId: newId(),
-      amount: 1_200,
-      currency: "EUR",
-      expiresAt: null,
-    };
-    const begun = newPayment(newId(), charge, null, new Date());
-    payment = {
-      ...begun,
-      status: "succeeded",
-      provider: { name: "sandbox", ref: there.id },
-      paidAt: new Date(),
-    };
-    await payments(world.client.db(`${world.env.DB_PREFIX}_billing`)).insertOne(payment);
-  });
-  afterAll(async () => {
-    await sandbox.close();
-    await world.dispose();
-  });
-
   it("twenty at once, on two nodes, never pay back more than was paid", async () => {
     const ask = (index: number): Promise<string> =>
       (brokers[index % 2] as ServiceBroker)

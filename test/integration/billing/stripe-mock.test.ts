@@ -2,11 +2,12 @@
  * Optional: Stripe's own stripe-mock checks each request against Stripe's OpenAPI description. It keeps no state and sends
  * no webhooks; the protocol peer of providers.test.ts does. `go install github.com/stripe/stripe-mock@latest` brings it.
  */
-import { type ChildProcess, spawn, spawnSync } from "node:child_process";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { spawn, spawnSync } from "node:child_process";
+import { describe, expect, it } from "@jest/globals";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { freePort, isListening } from "../../../scripts/lib/ports.ts";
 import { stripeProvider } from "../../../services/billing/payments/providers/stripe.ts";
+import { type Defer, setUp } from "../../support/fixtures/set-up.ts";
 
 const BINARY = process.env.STRIPE_MOCK ?? "stripe-mock";
 const isThere = spawnSync(BINARY, ["-version"]).status === 0;
@@ -15,17 +16,17 @@ if (!isThere)
     `skipped: there is no ${BINARY} (go install github.com/stripe/stripe-mock@latest)`,
   );
 
-(isThere ? describe : describe.skip)("Stripe's own description takes", () => {
-  let mock: ChildProcess;
-  let url = "";
-  beforeAll(async () => {
-    const port = await freePort(20_000 + Math.floor(Math.random() * 10_000));
-    mock = spawn(BINARY, ["-http-port", String(port)], { stdio: "ignore" });
-    url = `http://127.0.0.1:${port}`;
-    await waitFor(() => isListening(port), { message: "stripe-mock to listen" });
-  });
-  afterAll(() => void mock.kill());
+async function startMock(defer: Defer): Promise<string> {
+  const port = await freePort(20_000 + Math.floor(Math.random() * 10_000));
+  const mock = spawn(BINARY, ["-http-port", String(port)], { stdio: "ignore" });
+  defer(() => mock.kill());
+  await waitFor(() => isListening(port), { message: "stripe-mock to listen" });
+  return `http://127.0.0.1:${port}`;
+}
 
+const url = isThere ? await setUp(startMock) : "";
+
+(isThere ? describe : describe.skip)("Stripe's own description takes", () => {
   it("every request of the adapter", async () => {
     const stripe = stripeProvider({
       secretKey: "sk_test_123",

@@ -1,6 +1,6 @@
 /** The same webhook, however often and at how many nodes at once: it is taken in once, and told once. */
-import { afterAll, beforeAll, expect, it } from "@jest/globals";
-import { type Db, MongoClient } from "mongodb";
+import { expect, it } from "@jest/globals";
+import { MongoClient } from "mongodb";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { createRegistry } from "../../../mixins/kit/registry.ts";
 import { OUTBOX } from "../../../mixins/outbox/row.ts";
@@ -12,21 +12,18 @@ import {
   WEBHOOKS,
 } from "../../../services/billing/payments/webhooks.ts";
 import { contracts } from "../../../services/contracts.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
-let client: MongoClient;
-let db: Db;
-
-beforeAll(async () => {
-  client = new MongoClient(testServers().mongoUrl, {
+const { client, db } = await setUp(async (defer) => {
+  const client = new MongoClient(testServers().mongoUrl, {
     ignoreUndefined: true,
     readConcernLevel: "majority",
   });
-  db = client.db(`${uniquePrefix()}_billing`);
+  defer(() => client.close());
+  const db = client.db(`${uniquePrefix()}_billing`);
+  defer(() => db.dropDatabase());
   await ensureWebhookIndexes(db);
-});
-afterAll(async () => {
-  await db.dropDatabase();
-  await client.close();
+  return { client, db };
 });
 
 it("a webhook that comes twenty times at once is kept and told once", async () => {

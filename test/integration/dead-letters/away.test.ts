@@ -1,13 +1,14 @@
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import type { Answer } from "../../../mixins/dead-letters/questions.ts";
-import { type Lab, startLab } from "./lab.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { startLab } from "./lab.ts";
 
-let lab: Lab;
-beforeAll(async () => {
+const lab = await setUp(async (defer) => {
   // The annex consumes, but does not run.
-  lab = await startLab({}, { without: ["annex"] });
+  const lab = await startLab({}, { without: ["annex"] });
+  defer(() => lab.dispose());
+  return lab;
 });
-afterAll(() => lab.dispose());
 
 describe("an owner that is away", () => {
   it.each(["listDeadLetters", "groupDeadLetters", "audit", "relays"])(

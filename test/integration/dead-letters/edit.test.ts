@@ -1,13 +1,14 @@
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { envelope, type Lab, type Shown, startLab } from "./lab.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { envelope, type Shown, startLab } from "./lab.ts";
 import { replay, resolved, steps } from "./steps.ts";
 
-let lab: Lab;
-beforeAll(async () => {
-  lab = await startLab();
+const lab = await setUp(async (defer) => {
+  const lab = await startLab();
+  defer(() => lab.dispose());
+  return lab;
 });
-afterAll(() => lab.dispose());
 
 describe("edit", () => {
   it("and replay end in one effect with the mended payload; the difference is in the audit", async () => {

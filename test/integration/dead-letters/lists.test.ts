@@ -1,12 +1,13 @@
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import type { Answer } from "../../../mixins/dead-letters/questions.ts";
-import { type Lab, startLab } from "./lab.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { startLab } from "./lab.ts";
 
-let lab: Lab;
-beforeAll(async () => {
-  lab = await startLab();
+const lab = await setUp(async (defer) => {
+  const lab = await startLab();
+  defer(() => lab.dispose());
+  return lab;
 });
-afterAll(() => lab.dispose());
 
 describe("lists", () => {
   it("page through all letters, newest first, each once", async () => {

@@ -1,14 +1,16 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
+import { beforeEach, describe, expect, it } from "@jest/globals";
 import type { Answer } from "../../../mixins/dead-letters/questions.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { envelope, type Lab, startLab } from "./lab.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { envelope, startLab } from "./lab.ts";
 import { replay, resolved, show, steps } from "./steps.ts";
 
-let lab: Lab;
-beforeAll(async () => {
-  lab = await startLab();
+const lab = await setUp(async (defer) => {
+  const lab = await startLab();
+  defer(() => lab.dispose());
+  return lab;
 });
-afterAll(() => lab.dispose());
+
 beforeEach(() => {
   lab.fail.code = null;
 });
@@ -144,7 +146,7 @@ describe("replay", () => {
     lab.fail.code = "BROKEN_FOR_NOW";
     const { replayedAs } = await replay(lab, id, { newEventId: true });
     const [newId] = replayedAs as [string];
-    // The dead letter of the new id, without waiting 15 s for its retries.
+    // The dead letter of the new id is made directly, to save the 15 s of retries.
     const sent = await lab.letter(id);
     const row = await lab.db.collection("outbox").findOne({ eventId: newId });
     const headers = { ...row?.target.headers, "x-error-code": "AGAIN", "x-attempt": 6 };

@@ -1,13 +1,14 @@
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import type { ServiceSchema } from "moleculer";
 import Type from "typebox";
 import { action, defineContract } from "../../../mixins/kit/contracts.ts";
 import { urlOf } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import gateway from "../../../services/gateway/gateway.service.ts";
-import { admin, envelope, type Lab, startLab } from "./lab.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { admin, envelope, startLab } from "./lab.ts";
 
-/** Every token is an admin's of that name, but `manager`. */
+/** Every token except `manager` signs in an administrator of that name. */
 const iam = defineContract({
   service: "iam",
   summary: "Knows everybody",
@@ -32,16 +33,15 @@ const iamService: ServiceSchema = {
   },
 };
 
-let lab: Lab;
-let base: string;
-beforeAll(async () => {
-  lab = await startLab(
+const { lab, base } = await setUp(async (defer) => {
+  const lab = await startLab(
     {},
     { and: { contracts: [iam], services: [iamService, gateway as ServiceSchema] } },
   );
-  base = `${urlOf(lab.broker)}/api/v1`;
+  defer(() => lab.dispose());
+  const base = `${urlOf(lab.broker)}/api/v1`;
+  return { lab, base };
 });
-afterAll(() => lab.dispose());
 
 interface Answer {
   status: number;

@@ -1,19 +1,21 @@
 /** Replays of many that go carefully: a canary first, a rate, a pause when failures return. */
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
+import { beforeEach, describe, expect, it } from "@jest/globals";
 import type { Static } from "typebox";
 import { DEAD_LETTER_AUDIT } from "../../../mixins/dead-letters/dead-letter.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import type { BulkDetail, BulkView } from "../../../services/ops/schemas.ts";
-import { type Lab, startLab } from "./lab.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { startLab } from "./lab.ts";
 import { crowd } from "./steps.ts";
 
 type Detail = Static<typeof BulkDetail>;
 
-let lab: Lab;
-beforeAll(async () => {
-  lab = await startLab();
+const lab = await setUp(async (defer) => {
+  const lab = await startLab();
+  defer(() => lab.dispose());
+  return lab;
 });
-afterAll(() => lab.dispose());
+
 beforeEach(() => {
   lab.fail.code = null;
 });
@@ -86,7 +88,7 @@ describe("a careful replay", () => {
     const since = performance.now();
     const { id } = await start("SLOWLY", { rate: 4 });
     expect(await is(id, "done")).toMatchObject({ done: 12, rate: 4 });
-    // Four at once, and the last four two seconds later.
+    // The rate lets four through at once, and the last four two seconds later.
     expect(performance.now() - since).toBeGreaterThan(2_000);
   });
 

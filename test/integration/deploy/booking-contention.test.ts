@@ -1,24 +1,25 @@
 /** Three processes that book the same things at the same moment: no time is given twice, and nobody gets a 5xx. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { describe, expect, it } from "@jest/globals";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
 import type { Answer, Person, Rest } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { blockOf, type ClaimDoc } from "../../../services/booking/claims.ts";
 import { type BookingDoc, RELEASED } from "../../../services/booking/model.ts";
 import type { BookableDoc } from "../../../services/booking/resource.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const HOUR = 3_600_000;
 const ATOM = 5 * 60_000;
 const OPEN = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }];
-/** The first process runs all; the others what decides about a booking. */
+/** The first process runs all services, the others only those that decide on a booking. */
 const PARTS: Record<string, string>[] = [
   {},
   { SERVICES: "gateway,booking" },
   { SERVICES: "gateway,booking" },
 ];
 
-/** Repeatable. */
+/** The generator is seeded, so that runs are repeatable. */
 function random(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {
@@ -27,13 +28,47 @@ function random(seed: number): (below: number) => number {
   };
 }
 
+const nodes: NodeProcess[] = [];
+const at = (index: number): Rest => (nodes[index % nodes.length] as NodeProcess).rest;
+
+const { world, manager, residents, buildingId } = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  defer(() => Promise.all(nodes.map((node) => node.stop())));
+  const launch = async (part: Record<string, string>, index: number): Promise<void> => {
+    // The timeout is long, because the tests check who wins, not how fast a busy machine is.
+    const env = {
+      NODE_ID: `${world.env.DB_PREFIX}-${index}`,
+      REQUEST_TIMEOUT_MS: "60000",
+      ...part,
+    };
+    const node = await startNode(world, env);
+    nodes.push(node);
+    await node.ready();
+  };
+  // The first node starts alone, because it creates the databases and queues.
+  const [first = {}, ...others] = PARTS;
+  await launch(first, 0);
+  await Promise.all(others.map((part, index) => launch(part, index + 1)));
+  const admin = await at(0).admin();
+  const home = await at(0).newBuilding(admin, "Lime");
+  const { buildingId, manager } = home;
+  const names = ["Ann", "Bob", "Eve", "Dan", "Liz"];
+  const residents = await Promise.all(names.map((name) => at(0).newPerson(admin, name)));
+  for (const person of residents) await at(0).moveIn(person, manager, home.unitId);
+  const known = async () =>
+    (
+      await Promise.all(
+        nodes.flatMap((_, n) =>
+          residents.map((one) => at(n).as(one).get(`/buildings/${buildingId}`)),
+        ),
+      )
+    ).every(({ status }) => status === 200);
+  await waitFor(known, { message: "every node to know the residents" });
+  return { world, manager, residents, buildingId };
+});
+
 describe("bookings from three processes", () => {
-  let world: World;
-  const nodes: NodeProcess[] = [];
-  let manager: Person;
-  let residents: Person[] = [];
-  let buildingId = "";
-  const at = (index: number): Rest => (nodes[index % nodes.length] as NodeProcess).rest;
   const as = (n: number): Rest => at(n).as(residents[n % residents.length] as Person);
   const start = (Math.floor(Date.now() / HOUR) + 24) * HOUR;
   const span = (hour: number, hours = 1) => ({
@@ -58,45 +93,7 @@ describe("bookings from three processes", () => {
   const collection = <D extends object>(name: string) =>
     world.client.db(`${world.env.DB_PREFIX}_booking`).collection<D>(name);
 
-  beforeAll(async () => {
-    world = await createWorld();
-    const launch = async (part: Record<string, string>, index: number): Promise<void> => {
-      // A machine that is busy with other things makes nobody time out here: this is about who wins.
-      const env = {
-        NODE_ID: `${world.env.DB_PREFIX}-${index}`,
-        REQUEST_TIMEOUT_MS: "60000",
-        ...part,
-      };
-      const node = await startNode(world, env);
-      nodes.push(node);
-      await node.ready();
-    };
-    // The first one makes databases and queues.
-    const [first = {}, ...others] = PARTS;
-    await launch(first, 0);
-    await Promise.all(others.map((part, index) => launch(part, index + 1)));
-    const admin = await at(0).admin();
-    const home = await at(0).newBuilding(admin, "Lime");
-    ({ buildingId, manager } = home);
-    const names = ["Ann", "Bob", "Eve", "Dan", "Liz"];
-    residents = await Promise.all(names.map((name) => at(0).newPerson(admin, name)));
-    for (const person of residents) await at(0).moveIn(person, manager, home.unitId);
-    const known = async () =>
-      (
-        await Promise.all(
-          nodes.flatMap((_, n) =>
-            residents.map((one) => at(n).as(one).get(`/buildings/${buildingId}`)),
-          ),
-        )
-      ).every(({ status }) => status === 200);
-    await waitFor(known, { message: "every node to know the residents" });
-  }, 200_000);
-  afterAll(async () => {
-    await Promise.all(nodes.map((node) => node.stop()));
-    await world.dispose();
-  });
-
-  /** What has to hold of everything that is booked, counted from the bookings themselves. */
+  /** Checks that the claims match the bookings, and that no resource is booked beyond its capacity. */
   async function check(resourceIds: readonly string[]): Promise<void> {
     const [resources, bookings, claims] = await Promise.all([
       collection<BookableDoc>("resources")
@@ -186,7 +183,7 @@ describe("bookings from three processes", () => {
       newResource({ capacity: 3, maxSlots: 8 }),
     ]);
     const below = random(20_270_301);
-    /** With who has made it. */
+    /** `n` identifies the resident who made the booking. */
     const made: { id: string; n: number }[] = [];
     const results: Record<string, Answer[]> = { create: [], move: [], cancel: [] };
     const one = async (n: number): Promise<void> => {
@@ -222,7 +219,7 @@ describe("bookings from three processes", () => {
       "409 ILLEGAL_BOOKING_STEP",
     ];
     expect(refusals.filter((key) => !expected.includes(key))).toEqual([]);
-    // It was worth the name: enough of each came through.
+    // The test proves something only if enough requests of each kind succeeded.
     expect(
       [counts.create?.["201"], counts.move?.["200"], counts.cancel?.["200"]].every(
         (count = 0) => count > 50,

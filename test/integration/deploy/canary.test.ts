@@ -1,112 +1,112 @@
 /** Secrets that are marked, sent the right way and the wrong way, and then looked for: in logs, answers and databases. */
 import { setTimeout as delay } from "node:timers/promises";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { describe, expect, it } from "@jest/globals";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { databasesOf } from "../../../proof/world/databases.ts";
-import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
+import { startNode } from "../../../proof/world/node-process.ts";
 import type { Answer, Rest } from "../../../proof/world/product.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const secrets: Record<string, string> = {
+  "the password": "canary sings of passwords",
+  "a wrong password": "canary who guesses in vain",
+  "the next password": "canary with a newer password",
+  "a weak password": "canarycanary",
+  "the administrator's password": "canary of the administrator",
+  "an internal comment": "canary of an internal comment",
+  "a broken body": "canary in a broken body",
+};
+const refusals: Answer[] = [];
+/** A day in the house, with every secret used rightly and wrongly. */
+async function live(rest: Rest): Promise<void> {
+  const email = "ann@example.com";
+  const [password, next] = [secrets["the password"], secrets["the next password"]] as [
+    string,
+    string,
+  ];
+  const refused = async (answer: Promise<Answer>): Promise<void> => {
+    const got = await answer;
+    expect(got.status).toBeGreaterThanOrEqual(400);
+    refusals.push(got);
+  };
+  const admin = await rest.login(
+    "admin@example.com",
+    secrets["the administrator's password"] as string,
+  );
+  const about = { email, displayName: "Ann" };
+  await refused(
+    rest.post("/auth/register", { ...about, password: secrets["a weak password"] }),
+  );
+  await refused(rest.post("/auth/register", { ...about, password, extra: password }));
+  await rest.ok(201, rest.post("/auth/register", { ...about, password }));
+  const verification = await rest.mailedToken(admin, email);
+  secrets["a verification token"] = verification;
+  await rest.ok(200, rest.post("/auth/verify-email", { token: verification }));
+  await refused(rest.post("/auth/verify-email", { token: `${verification}x` }));
+  await refused(
+    rest.post("/auth/login", { email, password: secrets["a wrong password"] }),
+  );
+  await refused(
+    rest.call(
+      "POST",
+      "/auth/login",
+      `{"email":"${email}","password":"${secrets["a broken body"]}`,
+    ),
+  );
+  const ann = await rest.login(email, password);
+  Object.assign(secrets, {
+    "an access token": ann.token,
+    "a refresh token": ann.refreshToken,
+  });
+  await refused(rest.as({ token: `${ann.token}x` }).get("/users/me"));
+  await refused(
+    rest.post("/auth/refresh", { refreshToken: ann.refreshToken, token: ann.token }),
+  );
+  const { unitId, manager } = await rest.newBuilding(admin, "Lime");
+  const code = await rest.ok(201, rest.as(manager).post(`/units/${unitId}/codes`, {}));
+  secrets["a unit's code"] = code.body.code;
+  await refused(
+    rest
+      .as(ann)
+      .post("/residencies", { unitId, relation: "tenant", code: `${code.body.code}9` }),
+  );
+  await rest.ok(
+    201,
+    rest
+      .as(ann)
+      .post("/residencies", { unitId, relation: "tenant", code: code.body.code }),
+  );
+  const sent = { unitId, category: "other", title: "A tap", description: "It drips." };
+  const ticket = await rest.ok(201, rest.as(ann).post("/tickets", sent));
+  const internal = { body: secrets["an internal comment"], visibility: "internal" };
+  await refused(rest.as(ann).post(`/tickets/${ticket.body.id}/comments`, internal));
+  await rest.ok(
+    201,
+    rest.as(manager).post(`/tickets/${ticket.body.id}/comments`, internal),
+  );
+  const change = { currentPassword: password, newPassword: next };
+  await refused(
+    rest.as(ann).post("/auth/change-password", { ...change, currentPassword: next }),
+  );
+  await rest.ok(204, rest.as(ann).post("/auth/change-password", change));
+  await delay(1_000);
+}
+
+const { world, node } = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const adminPassword = secrets["the administrator's password"] as string;
+  const node = await startNode(world, {
+    LOG_LEVEL: "debug",
+    ADMIN_PASSWORD: adminPassword,
+  });
+  defer(() => node.stop());
+  await node.ready();
+  await live(node.rest);
+  return { world, node };
+});
 
 describe("canaries", () => {
-  let world: World;
-  let node: NodeProcess;
-  const secrets: Record<string, string> = {
-    "the password": "canary sings of passwords",
-    "a wrong password": "canary who guesses in vain",
-    "the next password": "canary with a newer password",
-    "a weak password": "canarycanary",
-    "the administrator's password": "canary of the administrator",
-    "an internal comment": "canary of an internal comment",
-    "a broken body": "canary in a broken body",
-  };
-  const refusals: Answer[] = [];
-
-  beforeAll(async () => {
-    world = await createWorld();
-    const adminPassword = secrets["the administrator's password"] as string;
-    node = await startNode(world, { LOG_LEVEL: "debug", ADMIN_PASSWORD: adminPassword });
-    await node.ready();
-    await live(node.rest);
-  });
-  afterAll(async () => {
-    await node.stop();
-    await world.dispose();
-  });
-
-  /** A day in the house, with every secret used rightly and wrongly. */
-  async function live(rest: Rest): Promise<void> {
-    const email = "ann@example.com";
-    const [password, next] = [secrets["the password"], secrets["the next password"]] as [
-      string,
-      string,
-    ];
-    const refused = async (answer: Promise<Answer>): Promise<void> => {
-      const got = await answer;
-      expect(got.status).toBeGreaterThanOrEqual(400);
-      refusals.push(got);
-    };
-    const admin = await rest.login(
-      "admin@example.com",
-      secrets["the administrator's password"] as string,
-    );
-    const about = { email, displayName: "Ann" };
-    await refused(
-      rest.post("/auth/register", { ...about, password: secrets["a weak password"] }),
-    );
-    await refused(rest.post("/auth/register", { ...about, password, extra: password }));
-    await rest.ok(201, rest.post("/auth/register", { ...about, password }));
-    const verification = await rest.mailedToken(admin, email);
-    secrets["a verification token"] = verification;
-    await rest.ok(200, rest.post("/auth/verify-email", { token: verification }));
-    await refused(rest.post("/auth/verify-email", { token: `${verification}x` }));
-    await refused(
-      rest.post("/auth/login", { email, password: secrets["a wrong password"] }),
-    );
-    await refused(
-      rest.call(
-        "POST",
-        "/auth/login",
-        `{"email":"${email}","password":"${secrets["a broken body"]}`,
-      ),
-    );
-    const ann = await rest.login(email, password);
-    Object.assign(secrets, {
-      "an access token": ann.token,
-      "a refresh token": ann.refreshToken,
-    });
-    await refused(rest.as({ token: `${ann.token}x` }).get("/users/me"));
-    await refused(
-      rest.post("/auth/refresh", { refreshToken: ann.refreshToken, token: ann.token }),
-    );
-    const { unitId, manager } = await rest.newBuilding(admin, "Lime");
-    const code = await rest.ok(201, rest.as(manager).post(`/units/${unitId}/codes`, {}));
-    secrets["a unit's code"] = code.body.code;
-    await refused(
-      rest
-        .as(ann)
-        .post("/residencies", { unitId, relation: "tenant", code: `${code.body.code}9` }),
-    );
-    await rest.ok(
-      201,
-      rest
-        .as(ann)
-        .post("/residencies", { unitId, relation: "tenant", code: code.body.code }),
-    );
-    const sent = { unitId, category: "other", title: "A tap", description: "It drips." };
-    const ticket = await rest.ok(201, rest.as(ann).post("/tickets", sent));
-    const internal = { body: secrets["an internal comment"], visibility: "internal" };
-    await refused(rest.as(ann).post(`/tickets/${ticket.body.id}/comments`, internal));
-    await rest.ok(
-      201,
-      rest.as(manager).post(`/tickets/${ticket.body.id}/comments`, internal),
-    );
-    const change = { currentPassword: password, newPassword: next };
-    await refused(
-      rest.as(ann).post("/auth/change-password", { ...change, currentPassword: next }),
-    );
-    await rest.ok(204, rest.as(ann).post("/auth/change-password", change));
-    await delay(1_000);
-  }
-
   const seen = (text: string, but: readonly string[] = []): string[] =>
     Object.entries(secrets).flatMap(([name, secret]) =>
       !but.includes(name) && text.includes(secret) ? [name] : [],

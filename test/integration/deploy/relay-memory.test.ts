@@ -1,14 +1,15 @@
 /** The relay with the memory that `docker-compose.yml` leaves it: the largest events, more of them than fit at once. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { MAX_PAYLOAD_BYTES } from "../../../mixins/amqp/envelope.ts";
 import { ensureBackboneIndexes } from "../../../mixins/domain/backbone-indexes.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { ON_ARRIVAL, OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { memoryOf } from "../../../proof/world/deployed.ts";
 import { startNode } from "../../../proof/world/node-process.ts";
 import { countUnpublished } from "../../../proof/world/outbox.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const ROWS = 600;
 
@@ -33,13 +34,13 @@ const largeRow = (): OutboxRow => {
   };
 };
 
-describe("the deployed relay", () => {
-  let world: World;
-  beforeAll(async () => {
-    world = await createWorld();
-  });
-  afterAll(() => world.dispose());
+const world = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  return world;
+});
 
+describe("the deployed relay", () => {
   it("sweeps a backlog of the largest events, and takes as many from the change stream", async () => {
     const db = world.client.db(`${world.env.DB_PREFIX}_tickets`);
     await ensureBackboneIndexes(db, world.env);
@@ -49,7 +50,7 @@ describe("the deployed relay", () => {
         await outbox.insertMany(Array.from({ length: 50 }, largeRow));
     };
     await insert();
-    // It has no checkpoint: what is there is the sweep's.
+    // The relay has no checkpoint, so the sweep publishes the existing rows.
     const node = await startNode(world, {
       SERVICES: "relay",
       LOG_LEVEL: "warn",
@@ -67,7 +68,7 @@ describe("the deployed relay", () => {
     };
     try {
       await allMarked();
-      // These are the change stream's.
+      // The change stream delivers these rows.
       await insert();
       await allMarked();
     } finally {

@@ -1,34 +1,31 @@
 /** SIGKILL between the commit of a command and its answer: the repeat gets the stored answer, and nothing is done twice. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
-import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
-import type { Person } from "../../../proof/world/product.ts";
+import { describe, expect, it } from "@jest/globals";
+import { createWorld } from "../../../proof/world/cluster.ts";
+import { startNode } from "../../../proof/world/node-process.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
+
+const { world, first, resident, unitId } = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const first = await startNode(world);
+  defer(() => first.child.kill("SIGKILL"));
+  await first.ready();
+  const admin = await first.rest.admin();
+  const { unitId, manager } = await first.rest.newBuilding(admin, "Lime");
+  const resident = await first.rest.newPerson(admin, "Ann");
+  await first.rest.moveIn(resident, manager, unitId);
+  return { world, first, resident, unitId };
+});
+
+const afterTest = deferPerTest();
 
 describe("a process that is killed after the commit", () => {
-  let world: World;
-  let node: NodeProcess;
-  let resident: Person;
-  let manager: Person;
-  let unitId = "";
-
-  beforeAll(async () => {
-    world = await createWorld();
-    node = await startNode(world);
-    await node.ready();
-    const admin = await node.rest.admin();
-    ({ unitId, manager } = await node.rest.newBuilding(admin, "Lime"));
-    resident = await node.rest.newPerson(admin, "Ann");
-    await node.rest.moveIn(resident, manager, unitId);
-  });
-  afterAll(async () => {
-    await node.stop();
-    await world.dispose();
-  });
-
   it("answers the repeat of its command from the store of another process; one ticket, one fact, one notification", async () => {
     const database = world.client.db(`${world.env.DB_PREFIX}_tickets`);
     const answers = database.collection("idempotency");
+    let node = first;
+    afterTest(() => node.stop());
     for (const round of [1, 2, 3]) {
       const sent = {
         unitId,

@@ -1,43 +1,37 @@
 /** Three processes with every service each, on one cluster: what has to hold across them. */
 import { setTimeout as delay } from "node:timers/promises";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { describe, expect, it } from "@jest/globals";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
 import { unpublished } from "../../../proof/world/outbox.ts";
 import type { Person, Rest } from "../../../proof/world/product.ts";
 import { bestOf, waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const NAMES = ["a", "b", "c"];
 const LEASE_MS = 2_000;
 
-describe("three processes", () => {
-  let world: World;
-  let nodes: NodeProcess[] = [];
-  let admin: Person;
-  let resident: Person;
-  let unitId = "";
+const { world, nodes, at, admin, resident, unitId } = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const start = (name: string) =>
+    startNode(world, {
+      NODE_ID: `${world.env.DB_PREFIX}-${name}`,
+      RELAY_LEASE_MS: String(LEASE_MS),
+    });
+  const nodes = await Promise.all(NAMES.map(start));
+  defer(() => Promise.all(nodes.map((node) => node.stop())));
+  await Promise.all(nodes.map((node) => node.ready()));
   const at = (index: number): Rest => (nodes[index % nodes.length] as NodeProcess).rest;
+  const admin = await at(0).admin();
+  const home = await at(0).newBuilding(admin, "Lime");
+  const unitId = home.unitId;
+  const resident = await at(1).newPerson(admin, "Ann");
+  await at(2).moveIn(resident, home.manager, unitId);
+  return { world, nodes, at, admin, resident, unitId };
+});
 
-  beforeAll(async () => {
-    world = await createWorld();
-    const start = (name: string) =>
-      startNode(world, {
-        NODE_ID: `${world.env.DB_PREFIX}-${name}`,
-        RELAY_LEASE_MS: String(LEASE_MS),
-      });
-    nodes = await Promise.all(NAMES.map(start));
-    await Promise.all(nodes.map((node) => node.ready()));
-    admin = await at(0).admin();
-    const home = await at(0).newBuilding(admin, "Lime");
-    unitId = home.unitId;
-    resident = await at(1).newPerson(admin, "Ann");
-    await at(2).moveIn(resident, home.manager, unitId);
-  });
-  afterAll(async () => {
-    await Promise.all(nodes.map((node) => node.stop()));
-    await world.dispose();
-  });
-
+describe("three processes", () => {
   it("100 tickets at once through all three get the numbers 1 to 100, each once", async () => {
     const create = (n: number) =>
       at(n)

@@ -1,7 +1,6 @@
 /** The event log and the way of an event, over REST, through the real relay, broker and consumers. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
-import { createWorld, urlOf, type World } from "../../../proof/world/cluster.ts";
+import { describe, expect, it } from "@jest/globals";
+import { createWorld, urlOf } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,
   consumerService,
@@ -14,13 +13,12 @@ import analyticsService from "../../../services/analytics/analytics.service.ts";
 import { analytics } from "../../../services/analytics/contract.ts";
 import { relay as relayContract } from "../../../services/relay/contract.ts";
 import relay from "../../../services/relay/relay.service.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 import { gatewayContracts, gatewayServices } from "../../support/gateway-domain.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: answers of the API, checked by the assertions
 type Answer = any;
-let world: World;
-let broker: ServiceBroker;
-let failing = true;
+const billing = { fails: true };
 
 // `ai` is bound to the event, but nowhere running.
 const contracts = [
@@ -33,14 +31,15 @@ const contracts = [
   consumerContract("ai"),
 ];
 
-beforeAll(async () => {
-  world = await createWorld();
+const broker = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
   const done = handler(async () => {});
   const flaky = handler(async (event) => {
-    if (failing && event.payload.mode === "fail")
+    if (billing.fails && event.payload.mode === "fail")
       throw Object.assign(new Error("boom"), { code: "BOOM" });
   });
-  broker = await world.startBroker({
+  const broker = await world.startBroker({
     contracts,
     services: [
       ...gatewayServices(),
@@ -51,8 +50,8 @@ beforeAll(async () => {
       consumerService("billing", [flaky]),
     ],
   });
+  return broker;
 });
-afterAll(() => world.dispose());
 
 const ops = async (
   path: string,
@@ -120,7 +119,7 @@ describe("the event log", () => {
       "search",
     ]);
     expect(way.consumers[0].state).toBe("unknown");
-    failing = false;
+    billing.fails = false;
     const healed = await waitFor(
       async () =>
         (await biographyOf(id)).consumers.find(

@@ -1,6 +1,6 @@
 /** The adapters for Twilio and Web Push against peers on loopback: what they send, and what each answer means. */
 
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
+import { beforeEach, describe, expect, it } from "@jest/globals";
 import webPush from "web-push";
 import { newId } from "../../../mixins/kit/ids.ts";
 import type { Message } from "../../../services/notifications/channels/channel.ts";
@@ -16,13 +16,19 @@ import {
   ThrottledError,
 } from "../../../services/notifications/errors.ts";
 import { message } from "../../support/fixtures/channels.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 import { type Browser, PushPeer } from "../../support/peers/push.ts";
 import { ACCOUNT, TwilioPeer } from "../../support/peers/twilio.ts";
 
 const clock = () => new Date();
 
+const peer = await setUp(async (defer) => {
+  const peer = await TwilioPeer.start();
+  defer(() => peer.close());
+  return peer;
+});
+
 describe("text messages by Twilio", () => {
-  let peer: TwilioPeer;
   const settings = (more: Partial<TwilioSettings> = {}): TwilioSettings => ({
     url: peer.url,
     accountSid: ACCOUNT.sid,
@@ -32,13 +38,9 @@ describe("text messages by Twilio", () => {
     clock,
     ...more,
   });
-  beforeAll(async () => {
-    peer = await TwilioPeer.start();
-  });
   beforeEach(() => {
     peer.taken.length = 0;
   });
-  afterAll(() => peer.close());
 
   it("go out from the number, or by the messaging service", async () => {
     const sent = message("+4930100001");
@@ -106,9 +108,15 @@ describe("text messages by Twilio", () => {
   });
 });
 
+const vapid = webPush.generateVAPIDKeys();
+
+const pushPeer = await setUp(async (defer) => {
+  const pushPeer = await PushPeer.start(vapid.publicKey);
+  defer(() => pushPeer.close());
+  return pushPeer;
+});
+
 describe("push to browsers", () => {
-  const vapid = webPush.generateVAPIDKeys();
-  let peer: PushPeer;
   const sender = (more: object = {}) =>
     webPushSender({
       ...vapid,
@@ -120,13 +128,9 @@ describe("push to browsers", () => {
     });
   const to = ({ endpoint, keys }: Browser, more: Partial<Message> = {}) =>
     message(endpoint, { address: { to: endpoint, keys }, ...more });
-  beforeAll(async () => {
-    peer = await PushPeer.start(vapid.publicKey);
-  });
-  afterAll(() => peer.close());
 
   it("only the browser can read it; who sends, and how urgent it is, the service sees", async () => {
-    const browser = peer.subscribe();
+    const browser = pushPeer.subscribe();
     const subject = { type: "ticket", id: newId() };
     const sent = to(browser, {
       urgency: "critical",
@@ -151,7 +155,7 @@ describe("push to browsers", () => {
   });
 
   it("a repeat has the topic of the first, so that it takes its place; another message has another", async () => {
-    const browser = peer.subscribe();
+    const browser = pushPeer.subscribe();
     const sent = to(browser);
     for (const one of [sent, { ...sent, repeated: true }, to(browser)])
       await sender().send(one);
@@ -166,14 +170,14 @@ describe("push to browsers", () => {
     [413, RefusedError],
     [500, ChannelAwayError],
   ])("%s", async (status, verdict) => {
-    const browser = peer.subscribe();
+    const browser = pushPeer.subscribe();
     browser.statuses.push(status);
     await expect(sender().send(to(browser))).rejects.toBeInstanceOf(verdict);
     expect(browser.received).toEqual([]);
   });
 
   it("the keys of another server are refused by the service", async () => {
-    const browser = peer.subscribe();
+    const browser = pushPeer.subscribe();
     await expect(
       sender(webPush.generateVAPIDKeys()).send(to(browser)),
     ).rejects.toBeInstanceOf(ChannelAwayError);
@@ -181,7 +185,7 @@ describe("push to browsers", () => {
   });
 
   it("a host that is no longer trusted is not called", async () => {
-    const browser = peer.subscribe();
+    const browser = pushPeer.subscribe();
     await expect(
       sender({ hosts: ["fcm.googleapis.com"] }).send(to(browser)),
     ).rejects.toBeInstanceOf(RefusedError);
@@ -189,7 +193,7 @@ describe("push to browsers", () => {
   });
 
   it("the longest text fits", async () => {
-    const browser = peer.subscribe();
+    const browser = pushPeer.subscribe();
     await sender().send(to(browser, { subject: "Щ".repeat(500), text: "Щ".repeat(500) }));
     expect(browser.received[0]?.data.body).toBe("Щ".repeat(500));
   });

@@ -1,12 +1,9 @@
 /** The adapters that keep messages or send them by SMTP: what they send, and what each answer means. */
 
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
-import type {
-  Message,
-  Sender,
-} from "../../../services/notifications/channels/channel.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
+import type { Message } from "../../../services/notifications/channels/channel.ts";
 import { embeddedSender } from "../../../services/notifications/channels/embedded.ts";
 import { smtpSender } from "../../../services/notifications/channels/smtp.ts";
 import {
@@ -18,15 +15,16 @@ import {
 import { htmlOf } from "../../../services/notifications/html.ts";
 import { deliveries, ensureIndexes } from "../../../services/notifications/repository.ts";
 import { message } from "../../support/fixtures/channels.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 import { headerOf, type Mail, SmtpPeer, textOf } from "../../support/peers/smtp.ts";
 
-describe("what is only kept", () => {
-  let world: World;
-  beforeAll(async () => {
-    world = await createWorld();
-  });
-  afterAll(() => world.dispose());
+const world = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  return world;
+});
 
+describe("what is only kept", () => {
   it("is kept once, however often it is sent, and with it what came in the same moment", async () => {
     const db = world.client.db(`${world.env.DB_PREFIX}_notifications`);
     await ensureIndexes(db, 365);
@@ -53,22 +51,19 @@ describe("what is only kept", () => {
   });
 });
 
-describe("e-mail by SMTP", () => {
-  let peer: SmtpPeer;
-  let sender: Sender;
-  beforeAll(async () => {
-    peer = await SmtpPeer.start();
-    sender = smtpSender({
-      url: peer.url,
-      from: "Residents <no-reply@example.com>",
-      perSecond: 10,
-    });
+const { peer, sender } = await setUp(async (defer) => {
+  const peer = await SmtpPeer.start();
+  defer(() => peer.close());
+  const sender = smtpSender({
+    url: peer.url,
+    from: "Residents <no-reply@example.com>",
+    perSecond: 10,
   });
-  afterAll(async () => {
-    sender.close?.();
-    await peer.close();
-  });
+  defer(() => sender.close?.());
+  return { peer, sender };
+});
 
+describe("e-mail by SMTP", () => {
   it("arrives whole, in any script, as nobody's own writing", async () => {
     const sent = message("ann@example.com");
     await sender.send(sent);

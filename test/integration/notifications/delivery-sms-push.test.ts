@@ -13,16 +13,15 @@ const { twilio, push, broker, db, ask, someone, assign, told, ends, factsOf, inb
 describe("delivery", () => {
   describe("text messages", () => {
     const texts = { tickets: { email: false, push: false, sms: true } };
-    let phone = "";
     const withPhone = async () => {
-      phone = `+49301${String(Math.floor(Math.random() * 1e7)).padStart(7, "0")}`;
+      const phone = `+49301${String(Math.floor(Math.random() * 1e7)).padStart(7, "0")}`;
       const person = await someone({ phone });
       await ask(person, "putPreferences", { types: texts });
-      return person;
+      return { person, phone };
     };
 
     it("go to who wants them, short; an invalid number is taken out, and told of in the app", async () => {
-      const person = await withPhone();
+      const { person, phone } = await withPhone();
       await ends(await assign(person, 5), "sms");
       expect(
         twilio.taken.filter(({ to }) => to === phone).map(({ body }) => body),
@@ -54,7 +53,7 @@ describe("delivery", () => {
     });
 
     it("429 makes the channel wait, and costs no try", async () => {
-      const person = await withPhone();
+      const { person, phone } = await withPhone();
       twilio.plan(phone, "busy");
       const event = await assign(person);
       await waitFor(
@@ -71,7 +70,7 @@ describe("delivery", () => {
     });
 
     it("an answer that is lost makes no second message", async () => {
-      const person = await withPhone();
+      const { person, phone } = await withPhone();
       twilio.plan(phone, "cut");
       const { lists } = twilio;
       expect((await ends(await assign(person), "sms")).status).toBe("sent");

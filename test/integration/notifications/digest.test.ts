@@ -1,12 +1,11 @@
-/** News that come for a digest while it is being sent. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
+/** Notifications that arrive for a digest while it is being sent. */
+import { describe, expect, it } from "@jest/globals";
 import { RateGate } from "../../../mixins/jobs/gate.ts";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { callOf } from "../../../mixins/kit/call.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { JOBS } from "../../../mixins/outbox/job-row.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { embeddedSender } from "../../../services/notifications/channels/embedded.ts";
@@ -24,27 +23,29 @@ import {
   preferencesOf,
   readsOf,
 } from "../../../services/notifications/repository.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 
 const BEFORE = new Date("2030-03-01T17:59:00Z");
 const AFTER = new Date("2030-03-01T18:01:00Z");
 
-describe("the digest", () => {
-  let world: World;
-  let broker: ServiceBroker;
-  let jobs: JobRunner<"notifications"> | undefined;
-  let now = BEFORE;
+const time = { now: BEFORE };
+
+const { broker, db } = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const broker = await world.startBroker({
+    contracts,
+    services: [],
+    clock: () => time.now,
+  });
   const db = () => broker.backbone.database("notifications");
+  await ensureIndexes(db(), 365);
+  return { broker, db };
+});
 
-  beforeAll(async () => {
-    world = await createWorld();
-    broker = await world.startBroker({ contracts, services: [], clock: () => now });
-    await ensureIndexes(db(), 365);
-  });
-  afterAll(async () => {
-    await jobs?.stop();
-    await world.dispose();
-  });
+const afterTest = deferPerTest();
 
+describe("the digest", () => {
   it("waits for the end of quiet hours, and loses none: what was planned for it and commits while it is being sent goes out in one more", async () => {
     const { backbone } = broker;
     const logger = broker.getLogger("TEST");
@@ -56,14 +57,14 @@ describe("the digest", () => {
       deleted: false,
     });
     const tell = async (title: string) => {
-      now = BEFORE;
+      time.now = BEFORE;
       const news = { template: "post_created", variables: { title, text: "" } } as const;
       await backbone
         .store<"notifications">("notifications", {})
         .inTransaction((tx) =>
           notify(tx, { eventId: newId() }, { ...news, to: [userId] }),
         );
-      now = AFTER;
+      time.now = AFTER;
     };
     const email = embeddedSender(db(), "email");
     const late = ["A ladder"];
@@ -94,13 +95,13 @@ describe("the digest", () => {
       tools,
       pools,
     });
-    jobs = runner;
+    afterTest(() => runner.stop());
     runner.add(digest);
     await tell("A drill");
-    // Set after it was planned: it waits, and is sent once they are over, or set no more.
+    // Quiet hours set after planning still delay the digest, until they end or are removed.
     const quietHours = { from: "17:30", to: "18:30" };
     await preferencesOf(db()).insertOne({
-      ...defaultPreferences(userId, now),
+      ...defaultPreferences(userId, time.now),
       quietHours,
     });
     await runner.start();

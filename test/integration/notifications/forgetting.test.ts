@@ -1,9 +1,8 @@
 /** A person who is deleted while others' transactions still write to them: nothing of it stays. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
+import { describe, expect, it } from "@jest/globals";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { facts, type Neighbour, neighbours } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
@@ -14,20 +13,20 @@ import type {
 import notifications from "../../../services/notifications/notifications.service.ts";
 import { recordOutcome } from "../../../services/notifications/outcomes.ts";
 import relay from "../../../services/relay/relay.service.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const broker = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const broker = await world.startBroker({ contracts, services: [relay, notifications] });
+  return broker;
+});
 
 describe("forgetting a person", () => {
-  let world: World;
-  let broker: ServiceBroker;
   const db = () => broker.backbone.database("notifications");
   const told = () => db().collection<NotificationDoc>("notifications");
   const people = () => db().collection<{ _id: string; deleted: boolean }>("people");
   const jobs = () => db().collection<JobDoc>(JOBS);
-
-  beforeAll(async () => {
-    world = await createWorld();
-    broker = await world.startBroker({ contracts, services: [relay, notifications] });
-  });
-  afterAll(() => world.dispose());
 
   async function deleted(): Promise<Neighbour> {
     const [person] = (await neighbours(broker, 1)) as [Neighbour];

@@ -1,9 +1,8 @@
-/** A person who is deleted while a transaction still writes what they wrote: it becomes nobody's, too. */
-import { afterAll, beforeAll, expect, it } from "@jest/globals";
-import type { ServiceBroker } from "moleculer";
+/** A document loses its author even if the author is deleted while a transaction still writes it. */
+import { expect, it } from "@jest/globals";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { facts } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
@@ -11,15 +10,14 @@ import relay from "../../../services/relay/relay.service.ts";
 import { documentsOf } from "../../../services/search/generation.ts";
 import type { SearchDoc } from "../../../services/search/model.ts";
 import search from "../../../services/search/search.service.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
-let world: World;
-let broker: ServiceBroker;
-
-beforeAll(async () => {
-  world = await createWorld();
-  broker = await world.startBroker({ contracts, services: [relay, search] });
+const broker = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const broker = await world.startBroker({ contracts, services: [relay, search] });
+  return broker;
 });
-afterAll(() => world.dispose());
 
 it("search looks once more, when no transaction is left that knew the person", async () => {
   const userId = newId();

@@ -1,7 +1,6 @@
 /** How MongoDB carries out what is searched for: by an index, in the order of the hits, and beginning with the rarest word. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { Db } from "mongodb";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { describe, expect, it } from "@jest/globals";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { find } from "../../../services/search/find.ts";
 import {
   documentsOf,
@@ -10,10 +9,11 @@ import {
 } from "../../../services/search/generation.ts";
 import { type SearchDoc, withChange } from "../../../services/search/model.ts";
 import { wordDoc } from "../../../services/search/vocabulary.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const BUILDINGS = Array.from({ length: 30 }, (_, n) => `b${n}`);
 const LANGUAGES = ["english"];
-/** More than MongoDB reads side by side for all buildings. */
+/** These words share a prefix, and need more index ranges over all buildings than MongoDB merges. */
 const BEGUN = Array.from(
   { length: 90 },
   (_, n) => `heat${String.fromCharCode(97 + (n % 26))}${n}`,
@@ -28,49 +28,48 @@ interface Profile {
   nreturned: number;
 }
 
+function document(n: number): SearchDoc {
+  const buildingId = BUILDINGS[n % BUILDINGS.length] as string;
+  const title = `common usual ${BEGUN[n % BEGUN.length]}${n % RARE_EVERY === 0 ? " seldom" : ""}`;
+  const text = {
+    ownerId: null,
+    audience: "building",
+    title,
+    body: "",
+    status: "visible",
+    at: new Date(n * 60_000),
+  };
+  return withChange(null, {
+    type: "post",
+    refId: String(n),
+    buildingId,
+    version: 1,
+    text: { ...text, audience: "building" },
+  }) as SearchDoc;
+}
+
+const db = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const db = world.client.db(`${world.env.DB_PREFIX}_search`);
+  await ensureIndex(db);
+  await documentsOf(db, 1).insertMany(
+    Array.from({ length: DOCUMENTS }, (_, n) => document(n)),
+  );
+  const words = ["common", "usual", "seldom", ...BEGUN];
+  for (const building of ["*", ...BUILDINGS])
+    await vocabularyOf(db, 1).insertMany(
+      words.map((word) => wordDoc(building, word, LANGUAGES)),
+    );
+  return db;
+});
+
 describe("the plans of a search", () => {
-  let world: World;
-  let db: Db;
   const everywhere = { filters: [{ shelf: { $ne: null } }], vocabularies: ["*"] };
   const manyShelves = {
     filters: [{ shelf: { $in: BUILDINGS.map((id) => `home:${id}`) } }],
     vocabularies: BUILDINGS,
   };
-
-  beforeAll(async () => {
-    world = await createWorld();
-    db = world.client.db(`${world.env.DB_PREFIX}_search`);
-    await ensureIndex(db);
-    await documentsOf(db, 1).insertMany(
-      Array.from({ length: DOCUMENTS }, (_, n) => document(n)),
-    );
-    const words = ["common", "usual", "seldom", ...BEGUN];
-    for (const building of ["*", ...BUILDINGS])
-      await vocabularyOf(db, 1).insertMany(
-        words.map((word) => wordDoc(building, word, LANGUAGES)),
-      );
-  });
-  afterAll(() => world.dispose());
-
-  function document(n: number): SearchDoc {
-    const buildingId = BUILDINGS[n % BUILDINGS.length] as string;
-    const title = `common usual ${BEGUN[n % BEGUN.length]}${n % RARE_EVERY === 0 ? " seldom" : ""}`;
-    const text = {
-      ownerId: null,
-      audience: "building",
-      title,
-      body: "",
-      status: "visible",
-      at: new Date(n * 60_000),
-    };
-    return withChange(null, {
-      type: "post",
-      refId: String(n),
-      buildingId,
-      version: 1,
-      text: { ...text, audience: "building" },
-    }) as SearchDoc;
-  }
 
   /** What was found, and how the documents were read. */
   async function searched(
@@ -79,7 +78,7 @@ describe("the plans of a search", () => {
   ) {
     await db.command({ profile: 0 });
     await db.dropCollection("system.profile");
-    // One of a hundred ranges is a long entry.
+    // The profile needs room, because a query with a hundred ranges makes a long entry.
     await db.createCollection("system.profile", { capped: true, size: 64 * 1024 * 1024 });
     await db.command({ profile: 2 });
     const found = await find(

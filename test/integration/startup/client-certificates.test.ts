@@ -2,57 +2,50 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
-import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
-import type { Person } from "../../../proof/world/product.ts";
+import { describe, expect, it } from "@jest/globals";
+import { createWorld } from "../../../proof/world/cluster.ts";
+import { startNode } from "../../../proof/world/node-process.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { checkMongo } from "../../../scripts/lib/mongo-check.ts";
 import { checkRabbit } from "../../../scripts/lib/rabbit-check.ts";
 import { makeCertificates } from "../../support/certificates.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 import { TlsEnd } from "../../support/tls-end.ts";
 
-describe("servers that take TLS only, from clients with a certificate", () => {
-  const dir = mkdtempSync(join(tmpdir(), "residents-certificates-"));
-  const at = (file: string): string => join(dir, file);
-  let world: World;
-  let ends: TlsEnd[] = [];
-  let urls: { mongo: string; rabbit: string };
-  let node: NodeProcess;
-  let admin: Person;
+const dir = mkdtempSync(join(tmpdir(), "residents-certificates-"));
+const at = (file: string): string => join(dir, file);
 
-  beforeAll(async () => {
-    makeCertificates(dir, ["server", "node"]);
-    world = await createWorld();
-    const { MONGO_URL, AMQP_URL } = world.env;
-    const endBefore = (url: string): Promise<TlsEnd> =>
-      TlsEnd.open({ dir, target: Number(new URL(url).port), asksClients: true });
-    const [mongo, rabbit] = await Promise.all([
-      endBefore(MONGO_URL),
-      endBefore(AMQP_URL),
-    ]);
-    ends = [mongo, rabbit];
-    const amqps = new URL(AMQP_URL.replace("amqp:", "amqps:"));
-    amqps.port = String(rabbit.port);
-    urls = {
-      mongo: `mongodb://127.0.0.1:${mongo.port}/?directConnection=true&tls=true&tlsCAFile=${at("ca.pem")}&tlsCertificateKeyFile=${at("node-both.pem")}`,
-      rabbit: `${amqps}?cacertfile=${at("ca.pem")}&certfile=${at("node.pem")}&keyfile=${at("node.key")}`,
-    };
-    node = await startNode(world, {
-      MONGO_URL: urls.mongo,
-      AMQP_URL: urls.rabbit,
-      TRANSPORTER_URL: urls.rabbit,
-    });
-    await node.ready();
-    admin = await node.rest.admin();
-  }, 90_000);
-  afterAll(async () => {
-    await node?.stop();
+const { ends, urls, node, admin } = await setUp(async (defer) => {
+  defer(() => rmSync(dir, { recursive: true, force: true }));
+  makeCertificates(dir, ["server", "node"]);
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const { MONGO_URL, AMQP_URL } = world.env;
+  const endBefore = (url: string): Promise<TlsEnd> =>
+    TlsEnd.open({ dir, target: Number(new URL(url).port), asksClients: true });
+  const [mongo, rabbit] = await Promise.all([endBefore(MONGO_URL), endBefore(AMQP_URL)]);
+  const ends: TlsEnd[] = [mongo, rabbit];
+  defer(() => {
     for (const end of ends) end.close();
-    await world?.dispose();
-    rmSync(dir, { recursive: true, force: true });
   });
+  const amqps = new URL(AMQP_URL.replace("amqp:", "amqps:"));
+  amqps.port = String(rabbit.port);
+  const urls: { mongo: string; rabbit: string } = {
+    mongo: `mongodb://127.0.0.1:${mongo.port}/?directConnection=true&tls=true&tlsCAFile=${at("ca.pem")}&tlsCertificateKeyFile=${at("node-both.pem")}`,
+    rabbit: `${amqps}?cacertfile=${at("ca.pem")}&certfile=${at("node.pem")}&keyfile=${at("node.key")}`,
+  };
+  const node = await startNode(world, {
+    MONGO_URL: urls.mongo,
+    AMQP_URL: urls.rabbit,
+    TRANSPORTER_URL: urls.rabbit,
+  });
+  defer(() => node.stop());
+  await node.ready();
+  const admin = await node.rest.admin();
+  return { ends, urls, node, admin };
+});
 
+describe("servers that take TLS only, from clients with a certificate", () => {
   it("carry the product: requests, and facts on their way", async () => {
     // Its e-mail comes by an event that another service has published.
     expect((await node.rest.newPerson(admin, "Ann")).token).toMatch(/^ey/);

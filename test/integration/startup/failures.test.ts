@@ -3,36 +3,38 @@ import { mkdtempSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { afterEach, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { npmStart, type Started } from "../../../proof/world/npm-start.ts";
 import { testServers } from "../../../proof/world/servers.ts";
 import { mongoVerdict } from "../../../scripts/lib/mongo-check.ts";
 import { freePort } from "../../../scripts/lib/ports.ts";
 import { startServer, stopProcess } from "../../../scripts/lib/processes.ts";
 import { rabbitPlan } from "../../../scripts/lib/rabbitmq-binary.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
-/** One sentence with its remedy, exit code 1, and no stack trace. */
+/** Expects one sentence with its remedy, exit code 1, and no stack trace. */
 async function expectClearStop(started: Started, sentence: RegExp): Promise<void> {
   expect(await started.exited(40_000)).toBe(1);
   expect(started.output()).toMatch(sentence);
   expect(started.output()).not.toMatch(/\n\s+at .*\(|node:internal/);
 }
 
+const afterTest = deferPerTest();
+
+function start(...args: Parameters<typeof npmStart>): Started {
+  const started = npmStart(...args);
+  afterTest(() => started.dispose());
+  return started;
+}
+
 describe("a start that can't succeed says why in one sentence and stops", () => {
-  let started: Started;
-  let cleanUp: (() => Promise<unknown> | unknown) | undefined;
-  afterEach(async () => {
-    await started?.dispose();
-    await cleanUp?.();
-    cleanUp = undefined;
-  });
   const given = () => ({
     MONGO_URL: testServers().mongoUrl,
     AMQP_URL: testServers().amqpUrl,
   });
 
   it("names every invalid setting, and never its value", async () => {
-    started = npmStart({
+    const started = start({
       ...given(),
       PORT: "eighty",
       RELAY_LEASE_MS: "-5",
@@ -51,8 +53,8 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
   });
 
   it("says that an address to listen on is not of this machine", async () => {
-    // TEST-NET-1: nobody has it.
-    started = npmStart({ ...given(), METRICS_HOST: "192.0.2.254" });
+    // The address is in TEST-NET-1, so no machine has it.
+    const started = start({ ...given(), METRICS_HOST: "192.0.2.254" });
     await expectClearStop(
       started,
       /METRICS_HOST is not an address of this machine; remedy: set METRICS_HOST to one of its/,
@@ -60,12 +62,12 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
   });
 
   it("refuses production with default secrets", async () => {
-    started = npmStart({ ...given(), NODE_ENV: "production" });
+    const started = start({ ...given(), NODE_ENV: "production" });
     await expectClearStop(started, /ADMIN_PASSWORD must be set when NODE_ENV=production/);
   });
 
   it("names a service that does not exist", async () => {
-    started = npmStart({ ...given(), SERVICES: "relay,kitchen" });
+    const started = start({ ...given(), SERVICES: "relay,kitchen" });
     await expectClearStop(
       started,
       /SERVICES names kitchen, which does not exist; remedy: use some of/,
@@ -75,8 +77,8 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
   it("says that an asked port is busy", async () => {
     const port = await freePort(23_000);
     const server: Server = createServer().listen(port, "127.0.0.1");
-    cleanUp = () => new Promise((resolve) => server.close(resolve));
-    started = npmStart({ ...given(), PORT: String(port) });
+    afterTest(() => new Promise((resolve) => server.close(resolve)));
+    const started = start({ ...given(), PORT: String(port) });
     await expectClearStop(
       started,
       new RegExp(`Port ${port} is busy; remedy: stop what listens there`),
@@ -86,20 +88,20 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
   it("says that RabbitMQ refuses the login", async () => {
     const url = new URL(testServers().amqpUrl);
     url.password = "wrong";
-    started = npmStart({ ...given(), AMQP_URL: url.href });
+    const started = start({ ...given(), AMQP_URL: url.href });
     await expectClearStop(started, /RabbitMQ refuses the login of AMQP_URL; remedy/);
   });
 
   it("says that the vhost does not exist", async () => {
     const url = new URL(testServers().amqpUrl);
     url.pathname = "/nowhere";
-    started = npmStart({ ...given(), AMQP_URL: url.href });
+    const started = start({ ...given(), AMQP_URL: url.href });
     await expectClearStop(started, /no such vhost.*remedy: rabbitmqctl add_vhost/);
   });
 
   it("says that MongoDB refuses the login", async () => {
     const url = testServers().mongoUrl.replace("mongodb://", "mongodb://nobody:wrong@");
-    started = npmStart({ ...given(), MONGO_URL: url });
+    const started = start({ ...given(), MONGO_URL: url });
     await expectClearStop(started, /MongoDB refuses the login of MONGO_URL; remedy/);
   });
 
@@ -111,8 +113,8 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
       args: ["--bind_ip", "127.0.0.1", "--port", String(port), "--dbpath", dir],
       log: join(dir, "log"),
     });
-    cleanUp = () => stopProcess(mongod.pid as number);
-    started = npmStart({
+    afterTest(() => stopProcess(mongod.pid as number));
+    const started = start({
       ...given(),
       MONGO_URL: `mongodb://127.0.0.1:${port}/?replicaSet=rs0`,
     });
@@ -124,8 +126,8 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     const mounted = spawnSync("mount", ["-t", "tmpfs", "-o", "size=16m", "tmpfs", dir]);
     if (mounted.status !== 0)
       throw new Error(`This test needs a small tmpfs (root): ${mounted.stderr}`);
-    cleanUp = () => spawnSync("umount", [dir]);
-    started = npmStart(given(), dir);
+    afterTest(() => spawnSync("umount", [dir]));
+    const started = start(given(), dir);
     expect(await started.exited()).toBe(1);
     expect(started.output()).toMatch(
       /The disk is full: \d+ MB are free in .*, but 300 MB are needed; remedy: free some space/,

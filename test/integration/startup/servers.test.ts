@@ -4,21 +4,22 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { mock } from "node:test";
 import { fileURLToPath } from "node:url";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { MongoClient } from "mongodb";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { isAlive } from "../../../scripts/lib/processes.ts";
 import { type Servers, startServers } from "../../../scripts/lib/servers.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const binDir = fileURLToPath(new URL("../../../.data/bin", import.meta.url));
 const QUEUE = "kept";
 
-/** The program itself, not a shell around it. */
+/** Returns the program's name, to tell a server from a shell around it. */
 const programOf = (pid: number): string =>
   basename(readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0")[0] as string);
 
-/** Whoever has this folder in its environment or on its command line. */
+/** Lists the processes that have this folder in their environment or on their command line. */
 const workingOn = (folder: string): string[] =>
   readdirSync("/proc").filter((pid) => {
     try {
@@ -32,34 +33,51 @@ const workingOn = (folder: string): string[] =>
     }
   });
 
-describe("the servers of a start", () => {
-  let dataDir: string;
-  let servers: Servers;
-  let abandoned: { mongoUrl: string; amqpUrl: string; pids: number[] };
-  let said: string[];
+const write = async (servers: Servers): Promise<void> => {
+  const client = await MongoClient.connect(servers.mongoUrl);
+  await client
+    .db("app")
+    .collection<{ _id: string }>("kept")
+    .insertOne({ _id: "1" }, { writeConcern: { w: 1, j: true } });
+  await client.close();
+  const connection = await amqp.connect(servers.amqpUrl);
+  const channel = await connection.createConfirmChannel();
+  await channel.assertQueue(QUEUE, { arguments: { "x-queue-type": "quorum" } });
+  channel.sendToQueue(QUEUE, Buffer.from("1"), { persistent: true });
+  await channel.waitForConfirms();
+  await connection.close();
+};
+
+const { dataDir, servers, abandoned, said, seen } = await setUp(async (defer) => {
+  const said: string[] = [];
+  mock.method(console, "log", (line: unknown) => void said.push(String(line)));
+  defer(() => mock.restoreAll());
+  const dataDir = mkdtempSync(join(tmpdir(), "residents-servers-"));
+  defer(() => rmSync(dataDir, { recursive: true, force: true }));
   const seen: Servers["pids"][] = [];
-  const start = () =>
+  let servers: Servers | undefined;
+  defer(() => servers?.stop());
+  const start = (): Promise<Servers> =>
     startServers({
       dataDir,
       binDir,
       ports: { mongo: 29_017, amqp: 7_672 },
       onChange: () => servers && seen.push(servers.pids),
     });
-
-  const write = async (): Promise<void> => {
-    const client = await MongoClient.connect(servers.mongoUrl);
-    await client
-      .db("app")
-      .collection<{ _id: string }>("kept")
-      .insertOne({ _id: "1" }, { writeConcern: { w: 1, j: true } });
-    await client.close();
-    const connection = await amqp.connect(servers.amqpUrl);
-    const channel = await connection.createConfirmChannel();
-    await channel.assertQueue(QUEUE, { arguments: { "x-queue-type": "quorum" } });
-    channel.sendToQueue(QUEUE, Buffer.from("1"), { persistent: true });
-    await channel.waitForConfirms();
-    await connection.close();
+  // The first servers are abandoned, as after a SIGKILL of their supervisor.
+  servers = await start();
+  await write(servers);
+  const { mongoUrl, amqpUrl, pids } = servers;
+  const abandoned = {
+    mongoUrl,
+    amqpUrl,
+    pids: [pids.mongod as number, pids.rabbitmq as number],
   };
+  servers = await start();
+  return { dataDir, servers, abandoned, said, seen };
+});
+
+describe("the servers of a start", () => {
   /** @returns documents and messages that are still there */
   const read = async (): Promise<[number, number]> => {
     const client = new MongoClient(servers.mongoUrl, {
@@ -73,27 +91,6 @@ describe("the servers of a start", () => {
     });
     return [documents, messages];
   };
-
-  beforeAll(async () => {
-    said = [];
-    mock.method(console, "log", (line: unknown) => void said.push(String(line)));
-    dataDir = mkdtempSync(join(tmpdir(), "residents-servers-"));
-    // Never kept, never stopped: as after the SIGKILL of its supervisor.
-    servers = await start();
-    await write();
-    const { mongoUrl, amqpUrl, pids } = servers;
-    abandoned = {
-      mongoUrl,
-      amqpUrl,
-      pids: [pids.mongod as number, pids.rabbitmq as number],
-    };
-    servers = await start();
-  }, 120_000);
-  afterAll(async () => {
-    await servers?.stop();
-    mock.restoreAll();
-    rmSync(dataDir, { recursive: true, force: true });
-  });
 
   it("replace those that a killed supervisor has left, on the same ports and with their data", async () => {
     expect(abandoned.pids.filter(isAlive)).toEqual([]);

@@ -1,17 +1,18 @@
 /** The same databases, started again with another value of every number and list among the settings. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import type { Collection } from "mongodb";
 import type { Env } from "../../../mixins/kit/env.ts";
 import { makeIndexes } from "../../../mixins/mongo/make-indexes.ts";
 import { ERASED } from "../../../mixins/privacy/erased-people.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { startProduct } from "../../../proof/world/product.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const DAY_S = 24 * 3600;
-/** Where a node is, and not what it does. */
+/** These settings say where a node runs, not how it behaves. */
 const PLACE = ["PORT", "METRICS_PORT", "NODES"];
 
-/** Each number one more; text otherwise where another one makes sense on the same servers. */
+/** Adds one to each number, and changes the texts for which another value works on the same servers. */
 function changed(env: Env): Partial<Env> {
   const numbers = Object.entries(env).filter(
     ([name, value]) => typeof value === "number" && !PLACE.includes(name),
@@ -33,15 +34,15 @@ function changed(env: Env): Partial<Env> {
   return { ...more, ...texts };
 }
 
-describe("a start with other settings than the one before", () => {
-  let world: World;
-  beforeAll(async () => {
-    world = await createWorld();
-    const { broker } = await startProduct(world);
-    await broker.stop();
-  });
-  afterAll(() => world?.dispose());
+const world = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const { broker } = await startProduct(world);
+  await broker.stop();
+  return world;
+});
 
+describe("a start with other settings than the one before", () => {
   const life = async (database: string, collection: string): Promise<number[]> => {
     const indexes = await world.client
       .db(`${world.env.DB_PREFIX}_${database}`)

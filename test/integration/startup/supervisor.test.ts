@@ -1,43 +1,38 @@
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { request } from "node:http";
-import { type AddressInfo, createServer, type Server } from "node:net";
+import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { npmStart, type Started } from "../../../proof/world/npm-start.ts";
+import { describe, expect, it } from "@jest/globals";
+import { npmStart } from "../../../proof/world/npm-start.ts";
 import { createVhost, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { isAlive } from "../../../scripts/lib/processes.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const { started, env, taken } = await setUp(async (defer) => {
+  const vhost = await createVhost();
+  defer(() => vhost.dispose());
+  const env: Record<string, string> = {
+    MONGO_URL: testServers().mongoUrl,
+    AMQP_URL: vhost.amqpUrl,
+    DB_PREFIX: uniquePrefix(),
+    PORT: "0",
+  };
+  // Another program occupies the port for metrics.
+  const taken = createServer().listen(0, "127.0.0.1");
+  defer(() => taken.close());
+  await once(taken, "listening");
+  const started = npmStart({
+    ...env,
+    METRICS_PORT: String((taken.address() as AddressInfo).port),
+  });
+  defer(() => started.dispose());
+  await started.said(/^ready http:\/\/127\.0\.0\.1:\d+$/m);
+  return { started, env, taken };
+});
 
 describe("a running product", () => {
-  let vhost: Awaited<ReturnType<typeof createVhost>>;
-  let started: Started;
-  let env: Record<string, string>;
-  /** Another program, on the port that was meant for metrics. */
-  let taken: Server;
-
-  beforeAll(async () => {
-    vhost = await createVhost();
-    env = {
-      MONGO_URL: testServers().mongoUrl,
-      AMQP_URL: vhost.amqpUrl,
-      DB_PREFIX: uniquePrefix(),
-      PORT: "0",
-    };
-    taken = createServer().listen(0, "127.0.0.1");
-    await once(taken, "listening");
-    started = npmStart({
-      ...env,
-      METRICS_PORT: String((taken.address() as AddressInfo).port),
-    });
-    await started.said(/^ready http:\/\/127\.0\.0\.1:\d+$/m);
-  });
-  afterAll(async () => {
-    await started?.dispose();
-    await vhost?.dispose();
-    taken?.close();
-  });
-
   it("shows its metrics on the next free port, and says in run.json which one that is", async () => {
     const { metricsUrl } = started.run() as { metricsUrl: string };
     expect(metricsUrl).not.toContain(`:${(taken.address() as AddressInfo).port}/`);

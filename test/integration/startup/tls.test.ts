@@ -1,8 +1,8 @@
-/** Certificates made on the fly; TLS ends in this process, before the test servers, as the servers' own would. */
+/** TLS is terminated in this process, in front of the test servers, with certificates made on the fly. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { ServiceBroker } from "moleculer";
 import { EventConnection } from "../../../mixins/amqp/connection.ts";
 import { brokerOptions } from "../../../mixins/broker-options.ts";
@@ -16,33 +16,33 @@ import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { checkMongo } from "../../../scripts/lib/mongo-check.ts";
 import { checkRabbit } from "../../../scripts/lib/rabbit-check.ts";
 import { makeCertificates } from "../../support/certificates.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 import { TlsEnd } from "../../support/tls-end.ts";
 
 const silent = { info: () => {}, warn: () => {}, error: () => {}, debug: () => {} };
 
-describe("servers that speak TLS, with an authority of our own", () => {
-  let dir: string;
-  let rabbitPort = 0;
-  let mongoPort = 0;
-  const ends: TlsEnd[] = [];
-  const ca = (): string => join(dir, "ca.pem");
+const ends: TlsEnd[] = [];
 
-  beforeAll(async () => {
-    dir = mkdtempSync(join(tmpdir(), "residents-tls-"));
-    makeCertificates(dir, ["server"]);
-    const { amqpUrl, mongoUrl } = testServers();
-    const portBefore = async (url: string): Promise<number> => {
-      const end = await TlsEnd.open({ dir, target: Number(new URL(url).port) });
-      ends.push(end);
-      return end.port;
-    };
-    rabbitPort = await portBefore(amqpUrl);
-    mongoPort = await portBefore(mongoUrl);
-  });
-  afterAll(() => {
+const { dir, rabbitPort, mongoPort } = await setUp(async (defer) => {
+  const dir = mkdtempSync(join(tmpdir(), "residents-tls-"));
+  defer(() => rmSync(dir, { recursive: true, force: true }));
+  defer(() => {
     for (const end of ends) end.close();
-    rmSync(dir, { recursive: true, force: true });
   });
+  makeCertificates(dir, ["server"]);
+  const { amqpUrl, mongoUrl } = testServers();
+  const portBefore = async (url: string): Promise<number> => {
+    const end = await TlsEnd.open({ dir, target: Number(new URL(url).port) });
+    ends.push(end);
+    return end.port;
+  };
+  const rabbitPort = await portBefore(amqpUrl);
+  const mongoPort = await portBefore(mongoUrl);
+  return { dir, rabbitPort, mongoPort };
+});
+
+describe("servers that speak TLS, with an authority of our own", () => {
+  const ca = (): string => join(dir, "ca.pem");
 
   const amqps = (hosts: string, query = ""): string => {
     const { username, password } = new URL(testServers().amqpUrl);
@@ -151,6 +151,6 @@ describe("servers that speak TLS, with an authority of our own", () => {
   }, 60_000);
 });
 
-/** Databases that nobody makes, and this vhost. */
+/** Returns a stub world with this vhost and an unused database prefix. */
 const nowhere = (AMQP_URL: string): World =>
   ({ env: { DB_PREFIX: uniquePrefix(), AMQP_URL } }) as World;

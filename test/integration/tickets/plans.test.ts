@@ -1,10 +1,9 @@
 /** How MongoDB carries out what the desk asks: in the order of an index that knows every filter, reading what it shows. */
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import type { Db } from "mongodb";
+import { describe, expect, it } from "@jest/globals";
 import type { Actor } from "../../../mixins/kit/actor.ts";
 import { DEFAULT_HOURS } from "../../../mixins/kit/business-time.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
-import { createWorld, type World } from "../../../proof/world/cluster.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { questionOf } from "../../../services/tickets/desk/ask.ts";
 import { deskOf } from "../../../services/tickets/desk/desk.ts";
 import { pageOfTickets } from "../../../services/tickets/desk/page.ts";
@@ -14,6 +13,7 @@ import { newTicket } from "../../../services/tickets/model.ts";
 import { ensureIndexes, tickets } from "../../../services/tickets/repository.ts";
 import type { Category } from "../../../services/tickets/schemas.ts";
 import type { Priority } from "../../../services/tickets/sla.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const TICKETS = 3_000;
 const [HOUSE, OTHER] = [newId(), newId()];
@@ -98,18 +98,17 @@ const SORTS: Sort[] = [
   "-priority",
 ];
 
-describe("the plans of the desk", () => {
-  let world: World;
-  let db: Db;
-  const later = new Date(NOW.getTime() + 30 * 24 * 3_600_000);
+const db = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const db = world.client.db(`${world.env.DB_PREFIX}_tickets`);
+  await ensureIndexes(db);
+  await tickets(db).insertMany(Array.from({ length: TICKETS }, (_, n) => ticket(n)));
+  return db;
+});
 
-  beforeAll(async () => {
-    world = await createWorld();
-    db = world.client.db(`${world.env.DB_PREFIX}_tickets`);
-    await ensureIndexes(db);
-    await tickets(db).insertMany(Array.from({ length: TICKETS }, (_, n) => ticket(n)));
-  });
-  afterAll(() => world.dispose());
+describe("the plans of the desk", () => {
+  const later = new Date(NOW.getTime() + 30 * 24 * 3_600_000);
 
   async function profiled(ask: () => Promise<unknown>): Promise<Profile[]> {
     await db.command({ profile: 0 });
@@ -149,7 +148,7 @@ describe("the plans of the desk", () => {
               });
           }
         });
-        // What they have reported themselves elsewhere is looked up by its own index, and is little.
+        // The caller's own tickets elsewhere are left out, because they are few and have their own index.
         const desk = reads.filter(
           ({ planSummary }) => !planSummary.includes("reporterId"),
         );
@@ -192,7 +191,7 @@ describe("the plans of the desk", () => {
         );
         return desk.reduce((sum, { docsExamined }) => sum + docsExamined, 0);
       };
-      // To know how common they are costs a look at 500 tickets for each.
+      // Estimating how common a word is reads up to 500 tickets.
       expect(await examined("tap seldom")).toBeLessThanOrEqual(500 + (2 * TICKETS) / 100);
       expect(await examined("tap")).toBeLessThanOrEqual(500 + 10);
     });
