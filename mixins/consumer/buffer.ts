@@ -30,7 +30,7 @@ export interface Limits {
   readonly batch: number;
   /** Maximum number of simultaneous shared transactions. */
   readonly shared: number;
-  /** Minimum number of messages for a second transaction, or for one out of turn. */
+  /** Minimum number of messages for a second transaction, or for one without a free slot. */
   readonly beside: number;
   /** Maximum number of simultaneous transactions of handlers that run alone. */
   readonly singles: number;
@@ -57,7 +57,7 @@ export function lingerOf(
  * Removes the next chunk from `buffer`, or returns nothing if it must wait for `running` ones.
  * - Messages of one aggregate are never in two transactions at once: these would conflict, and could commit in any
  *   order.
- * - While a shared transaction is committing, or other services of the node have their turn (`taken`), another one
+ * - While a shared transaction is committing, or other services of the node hold all slots (`taken`), another one
  *   starts only if enough messages are waiting. For a few messages, one larger transaction is cheaper than two
  *   (measured by B2, B4 and B6).
  * - Handlers that take all events in one call write to the same documents, so their transactions never run in parallel.

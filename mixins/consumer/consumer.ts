@@ -59,7 +59,7 @@ export class Consumer {
   #running: readonly Plan<Work>[] = [];
   #arriving: NodeJS.Immediate | undefined;
   #lingering: NodeJS.Timeout | undefined;
-  readonly #pumpInTurn = (overdue: boolean): void => this.#pump(overdue);
+  readonly #pumpWithSlot = (overdue: boolean): void => this.#pump(overdue);
   readonly #probing: Probing<Work>;
   readonly #idle = new Pause();
   #endSamples: (() => void) | undefined;
@@ -99,7 +99,7 @@ export class Consumer {
     this.#probing = new Probing<Work>({
       subscription: this.#subscription,
       prefetch: () => this.#prefetch(),
-      tryAgain: async (probe) => !(await this.#settle(probe, true)),
+      tryAgain: async (probe) => !(await this.#attempt(probe, true)),
       toEnd: ({ delivery, state }, roundsOf) =>
         this.#failures.requeueAtEnd(delivery.message, roundsOf(state)),
       onFault: (error) => this.#fault(error),
@@ -180,8 +180,8 @@ export class Consumer {
     return handler && concerns(handler, event) ? handler : undefined;
   }
 
-  /** `outOfTurn`: the first transaction does not wait for other services of the node. */
-  #pump(outOfTurn = false): void {
+  /** `isOverdue`: the first transaction does not wait for other services of the node. */
+  #pump(isOverdue = false): void {
     const { slots } = this.#options.backbone;
     // The broker sends no more than the prefetch, so a larger batch would never fill.
     const full = Math.min(LIMITS.batch, this.#prefetch());
@@ -190,15 +190,15 @@ export class Consumer {
       if (lingerMs > 0) return this.#pumpAfter(lingerMs);
       const taken =
         slots.taken &&
-        !outOfTurn &&
+        !isOverdue &&
         !this.#buffer.some(({ handler }) => handler?.interactive);
       const plan = takeNext(this.#buffer, this.#running, LIMITS, { taken });
       if (!plan) {
         // Work that waits for one of our own transactions is reconsidered when that ends.
-        if (taken) slots.wait(this.#pumpInTurn);
+        if (taken) slots.wait(this.#pumpWithSlot);
         return;
       }
-      outOfTurn = false;
+      isOverdue = false;
       this.#running = [...this.#running, plan];
       void this.#track(() => this.#runPlan(plan));
     }
@@ -256,7 +256,7 @@ export class Consumer {
       )
         return;
       if (this.state === "paused") return this.#subscription.giveBack(work.delivery);
-      const away = await this.#settle(work, tries > 0);
+      const away = await this.#attempt(work, tries > 0);
       if (!away) return;
       if (!this.#isOrdered || performance.now() - since > PATIENCE_MS)
         return this.#pause([work], away);
@@ -266,7 +266,7 @@ export class Consumer {
   }
 
   /** @returns the error of an outage; undefined if the message is finished, or its failure could not be processed */
-  async #settle(work: Work, isAgain: boolean): Promise<unknown> {
+  async #attempt(work: Work, isAgain: boolean): Promise<unknown> {
     const { eventId, meta } = work.event;
     const { correlationId: requestId, traceparent } = meta;
     try {

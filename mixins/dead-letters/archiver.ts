@@ -17,7 +17,7 @@ import { concernsAll, messageOfError } from "../kit/failure.ts";
 import type { Logger } from "../kit/tools.ts";
 import { deleteOrphanedChunks } from "./body.ts";
 import { type Letter, LetterWriter } from "./letter-writer.ts";
-import { settle, settleReplays } from "./settle.ts";
+import { resolveHandled, resolveReplays } from "./resolve.ts";
 
 export interface ArchiverOptions {
   service: string;
@@ -37,8 +37,8 @@ export const RENEW_AFTER = 8;
 /** How long a stop waits for the current batch, in milliseconds. */
 const STOP_MS = 8_000;
 /** Interval for checking replays in the inbox, and how often all letters are checked, in milliseconds. */
-const SETTLE_MS = 30_000;
-const SETTLE_ALL_EVERY = 20;
+const RESOLVE_MS = 30_000;
+const RESOLVE_ALL_EVERY = 20;
 
 export class DeadLetterArchiver {
   readonly #options: ArchiverOptions;
@@ -51,7 +51,7 @@ export class DeadLetterArchiver {
   #waiting: Letter[] = [];
   #running = false;
   #working: Promise<void> | undefined;
-  #settling: NodeJS.Timeout | undefined;
+  #resolving: NodeJS.Timeout | undefined;
   #settled = 0;
   #probeRun: Promise<void> | undefined;
   /**
@@ -111,16 +111,16 @@ export class DeadLetterArchiver {
     this.#probing.start();
     this.#publisher.start();
     this.#subscription.resume(PREFETCH);
-    this.#settling = setInterval(() => void this.#settle(), SETTLE_MS);
-    this.#settling.unref();
-    void this.#settle();
+    this.#resolving = setInterval(() => void this.#resolveHandled(), RESOLVE_MS);
+    this.#resolving.unref();
+    void this.#resolveHandled();
   }
 
   /** Finishes the current batch and returns the rest. */
   async stop(): Promise<void> {
     if (!this.#running) return;
     this.#running = false;
-    clearInterval(this.#settling);
+    clearInterval(this.#resolving);
     this.#probing.stop();
     await this.#subscription.pause();
     this.#waiting = [];
@@ -221,17 +221,17 @@ export class DeadLetterArchiver {
     this.#probeRun = this.#probing.run();
   }
 
-  async #settle(): Promise<void> {
+  async #resolveHandled(): Promise<void> {
     const { backbone, service, logger } = this.#options;
     try {
       await blankAnswers(this.#db);
-      const isForAll = this.#settled++ % SETTLE_ALL_EVERY === 0;
-      const run = isForAll ? settle : settleReplays;
+      const isForAll = this.#settled++ % RESOLVE_ALL_EVERY === 0;
+      const run = isForAll ? resolveHandled : resolveReplays;
       this.counts.resolved += await run({ backbone, db: this.#db, service });
       if (isForAll) await deleteOrphanedChunks(this.#db);
     } catch (error) {
       logger.warn(
-        `${service}: replays could not be looked up in the inbox (${messageOfError(error)}); trying again in ${SETTLE_MS / 1000} s.`,
+        `${service}: replays could not be looked up in the inbox (${messageOfError(error)}); trying again in ${RESOLVE_MS / 1000} s.`,
       );
     }
   }

@@ -24,7 +24,7 @@ import {
 import { SentMeanwhileError } from "./errors.ts";
 import type { Answer, Asked } from "./questions.ts";
 import { find, matchOf } from "./read.ts";
-import { settleReplays, settleThese } from "./settle.ts";
+import { resolveReplays, resolveThese } from "./resolve.ts";
 import { discarded, replayed, restored } from "./steps.ts";
 
 /** Number of simultaneous transactions in a step. */
@@ -46,7 +46,7 @@ export async function count(
   archive: Archive,
   params: Asked<"count">,
 ): Promise<Answer<"count">> {
-  await settleReplays(archive);
+  await resolveReplays(archive);
   const letters = archive.db.collection<DeadLetter>(DEAD_LETTERS);
   return { count: await letters.countDocuments(untilOf(params)) };
 }
@@ -56,7 +56,7 @@ export async function select(
   archive: Archive,
   { after, limit = 1_000, ...params }: Asked<"select">,
 ): Promise<Answer<"select">> {
-  if (!after) await settleReplays(archive);
+  if (!after) await resolveReplays(archive);
   const place = after ? placeOf(after) : undefined;
   const beyond = place && {
     $or: [{ deadAt: { $gt: place.at } }, { deadAt: place.at, _id: { $gt: place.id } }],
@@ -110,7 +110,7 @@ export async function tally(
   archive: Archive,
   { operationId, resolvedUpTo }: Asked<"tally">,
 ): Promise<Answer<"tally">> {
-  await settleReplays(archive);
+  await resolveReplays(archive);
   const letters = archive.db.collection<DeadLetter>(DEAD_LETTERS);
   const countOf = (status: DeadLetter["status"], limit?: number) =>
     letters.countDocuments({ operationId, status }, limit ? { limit } : {});
@@ -133,7 +133,7 @@ export async function bulk(
   step: Step,
 ): Promise<Answer<"bulk">> {
   const ids = step.letters.map(({ id }) => id);
-  await settleThese(archive, ids);
+  await resolveThese(archive, ids);
   const done = await together(archive, operator, step).catch((error: unknown) => {
     if (isPassing(error)) throw error;
     return new Set<string>();

@@ -34,7 +34,7 @@ export interface AttemptsEntry {
  * discarded -> open (restored). `resolved` is final.
  *
  * A successful replay only writes the consumer's inbox entry and does not update the archive. Every read and every step
- * therefore checks the inbox first (settle.ts), and a sweep stores the result before the inbox entry expires. An event
+ * therefore checks the inbox first (resolve.ts), and a sweep stores the result before the inbox entry expires. An event
  * is always either handled, dead or discarded.
  */
 export type DeadLetterStatus = "open" | "replaying" | "resolved" | "discarded";

@@ -10,7 +10,7 @@ import { decideReplay, isWithinRetention } from "./model.ts";
 import type { Answer, Asked } from "./questions.ts";
 import { find } from "./read.ts";
 import type { ReplayOptions } from "./replay.ts";
-import { settleOne } from "./settle.ts";
+import { resolveOne } from "./resolve.ts";
 
 /** Limit for the shown body, in bytes. */
 const MAX_SHOWN_BYTES = 256 * 1024;
@@ -20,7 +20,7 @@ export async function dryRun(
   { id, ...options }: Asked<"dryRun">,
 ): Promise<Answer<"dryRun">> {
   const { db, backbone, service } = archive;
-  await settleOne(archive, id);
+  await resolveOne(archive, id);
   const letter = await find(archive, id);
   const content = await contentOf(db, letter);
   const keys = [letter.eventId, ...letter.replayedAs]

@@ -11,7 +11,7 @@ import { withoutPersonal } from "./json-diff.ts";
 import { next } from "./model.ts";
 import type { Asked } from "./questions.ts";
 import { audit, groups, list, show } from "./read.ts";
-import { settleOne } from "./settle.ts";
+import { resolveOne } from "./resolve.ts";
 import { discarded, replayed, restored } from "./steps.ts";
 import type { DetailView } from "./views.ts";
 
@@ -98,7 +98,7 @@ export class DeadLetterOperations {
   }
 
   async #step(id: string, decide: Decide): Promise<DetailView> {
-    await settleOne(this.#archive, id);
+    await resolveOne(this.#archive, id);
     await changeLetter(this.#archive, this.#operator, id, decide);
     return show(this.#archive, { id });
   }

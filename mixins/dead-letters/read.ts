@@ -16,7 +16,7 @@ import {
 import { contractVerdict } from "./edit.ts";
 import { DeadLetterNotFoundError } from "./errors.ts";
 import type { Answer, Asked } from "./questions.ts";
-import { settleOne, settleReplays } from "./settle.ts";
+import { resolveOne, resolveReplays } from "./resolve.ts";
 import { auditView, type DetailView, detailView, itemView } from "./views.ts";
 
 export const DEFAULT_LIMIT = 20;
@@ -45,7 +45,7 @@ export async function list(
   archive: Archive,
   { cursor, limit = DEFAULT_LIMIT, ...filter }: Asked<"list">,
 ): Promise<Answer<"list">> {
-  await settleReplays(archive);
+  await resolveReplays(archive);
   const after = cursor === undefined ? undefined : cursorOf(cursor);
   const match: Filter<DeadLetter> = {
     ...matchOf(filter),
@@ -94,7 +94,7 @@ export async function groups(
   archive: Archive,
   filter: Asked<"groups">,
 ): Promise<Answer<"groups">> {
-  await settleReplays(archive);
+  await resolveReplays(archive);
   type Row = Omit<Answer<"groups">["items"][number], "firstSeen" | "lastSeen"> & {
     firstSeen: Date;
     lastSeen: Date;
@@ -142,7 +142,7 @@ export async function find({ db }: Archive, id: string): Promise<DeadLetter> {
 
 /** Returns a letter with its error chain, its audit and the result of contract validation. */
 export async function show(archive: Archive, { id }: Asked<"show">): Promise<DetailView> {
-  await settleOne(archive, id);
+  await resolveOne(archive, id);
   const letter = await find(archive, id);
   const { db, service, backbone } = archive;
   const keys = [letter.eventId, ...letter.replayedAs]

@@ -10,7 +10,7 @@ import {
   DEAD_LETTERS,
   type DeadLetter,
 } from "../dead-letters/dead-letter.ts";
-import { settleOne } from "../dead-letters/settle.ts";
+import { resolveOne } from "../dead-letters/resolve.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 import { type JobsOfKind, jobsState } from "../jobs/state.ts";
 import type { Actor } from "../kit/actor.ts";
@@ -128,7 +128,7 @@ async function traceEvent(
     { $or: [{ eventId }, { replayedAs: eventId }] },
     { projection: { _id: 1 } },
   );
-  if (found) await settleOne({ backbone, db, service }, found._id);
+  if (found) await resolveOne({ backbone, db, service }, found._id);
   const [outbox, inbox, attempts, deadLetter, audit] = await Promise.all([
     traceRows(db, eventId),
     db.collection<InboxEntry>(INBOX).findOne({ _id: key }),

@@ -93,9 +93,9 @@ export class GroupCommit {
     });
   }
 
-  async #drain(key: string, queue: QueuedWork[], inTurn: boolean): Promise<void> {
+  async #drain(key: string, queue: QueuedWork[], needsSlot: boolean): Promise<void> {
     while (queue.length > 0) {
-      const free = inTurn ? await this.#slots.take() : undefined;
+      const free = needsSlot ? await this.#slots.take() : undefined;
       queue.unshift(...(await commitGroup(queue.splice(0, GROUP))));
       free?.();
     }

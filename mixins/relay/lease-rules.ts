@@ -3,7 +3,7 @@
  * based on its monotonic clock.
  */
 import type { ResumeToken } from "mongodb";
-import type { RelayReport } from "./waiting.ts";
+import type { RelayReport } from "./backlog-monitor.ts";
 
 export interface LeaseDoc {
   _id: string;

@@ -5,6 +5,7 @@
  */
 import type { Collection, MongoClient, ResumeToken } from "mongodb";
 import { isDuplicateKey } from "../kit/failure.ts";
+import type { RelayReport } from "./backlog-monitor.ts";
 import {
   FORGOTTEN_TOKEN,
   grantable,
@@ -17,7 +18,6 @@ import {
   renewed,
   Tenancy,
 } from "./lease-rules.ts";
-import type { RelayReport } from "./waiting.ts";
 
 export interface LeaseOptions {
   client: MongoClient;

@@ -9,6 +9,7 @@ import { messageOfError } from "../kit/failure.ts";
 import type { Logger } from "../kit/tools.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import { traceSend } from "../tracing/messages.ts";
+import { BacklogMonitor } from "./backlog-monitor.ts";
 import { EXPIRY_MS, Expiry } from "./expiry.ts";
 import { Fences, STALLED_MS } from "./fences.ts";
 import type { Lease } from "./lease.ts";
@@ -17,7 +18,6 @@ import { type MarkedRow, Marker } from "./marker.ts";
 import { type Command, Pipeline } from "./pipeline.ts";
 import { SweepRun } from "./sweep-run.ts";
 import { Horizon, Progress } from "./verified.ts";
-import { Waiting } from "./waiting.ts";
 
 export interface TenureOptions {
   backbone: Backbone;
@@ -67,7 +67,7 @@ export class Tenure {
   /** Rows whose result the sweep waits for. */
   readonly #probes = new Map<string, PromiseWithResolvers<Outcome>>();
   readonly #fences = new Fences(() => this.#live.stalledMs);
-  readonly #waiting: Waiting;
+  readonly #backlog: BacklogMonitor;
   /** Waiting until more rows are marked. */
   #markWaiters: (() => void)[] = [];
   readonly #live: LivePath;
@@ -121,7 +121,7 @@ export class Tenure {
       () => performance.now(),
       token !== undefined,
     );
-    this.#waiting = new Waiting({ client, databases, clock: backbone.clock });
+    this.#backlog = new BacklogMonitor({ client, databases, clock: backbone.clock });
     this.#expiry = new Expiry({ backbone, databases, logger, mayGoOn });
     this.#sweep = new SweepRun({
       client,
@@ -145,7 +145,7 @@ export class Tenure {
       setInterval(() => void this.#save(), SAVE_MS),
       setInterval(() => void this.#runSweep(), backbone.env.RELAY_SWEEP_MS),
       setInterval(() => void this.#sweepWhereStalled(), STALLED_MS / 2),
-      setInterval(() => void this.#waiting.look(), WAITING_MS),
+      setInterval(() => void this.#backlog.look(), WAITING_MS),
       setInterval(() => void this.#expiry.run(), EXPIRY_MS),
     ];
     if (this.#options.token === undefined) this.#pipeline.beginAnew();
@@ -183,8 +183,8 @@ export class Tenure {
       ...this.#counts,
       lostPlaces: this.#live.lostPlaces,
       streamStalledSeconds: Math.round(this.#live.stalledMs / 1000),
-      oldestWaitingSeconds: this.#waiting.oldestSeconds,
-      stalled: this.#waiting.isStalled,
+      oldestWaitingSeconds: this.#backlog.oldestSeconds,
+      stalled: this.#backlog.isStalled,
       blocked: this.#options.backbone.connection.blocked,
     };
   }
@@ -303,7 +303,7 @@ export class Tenure {
     { eventType, eventId }: Pick<OutboxRow, "eventType" | "eventId">,
     outcome: Outcome,
   ): void {
-    this.#waiting.progressed();
+    this.#backlog.progressed();
     if (outcome.kind === "routed") this.#counts.published++;
     else if (outcome.kind === "unroutable") this.#counts.returned++;
     else this.#counts.failed++;
@@ -357,7 +357,7 @@ export class Tenure {
     const { lease, logger } = this.#options;
     const token = this.#pipeline.safeToken(this.#live.idleToken);
     try {
-      if (await lease.renew(token, this.#waiting.report)) return;
+      if (await lease.renew(token, this.#backlog.report)) return;
       logger.warn("Relay: another replica holds the lease now.");
     } catch (error) {
       if (lease.valid) return;

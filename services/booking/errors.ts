@@ -5,7 +5,7 @@ import type { BookingStatus } from "./model.ts";
 import type { BookableDoc } from "./resource.ts";
 import type { Conflict } from "./series.ts";
 import { bookingStates } from "./states.ts";
-import type { WaitingStatus } from "./waiting.ts";
+import type { WaitingStatus } from "./waitlist-entry.ts";
 
 export const OpeningEmptyError = invalid(
   "OPENING_EMPTY",

@@ -3,7 +3,7 @@ import { aggregateOf } from "../../mixins/kit/fields.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { type BookingDoc, RELEASED } from "./model.ts";
 import type { BookableDoc } from "./resource.ts";
-import type { WaitingDoc } from "./waiting.ts";
+import type { WaitingDoc } from "./waitlist-entry.ts";
 
 export function publishResource(tx: Tx<"booking">, resource: BookableDoc): void {
   const { buildingId, name, kind, description, status, unit, price, currency, version } =

@@ -2,7 +2,7 @@
 import { DAY_MS, earlier, later } from "../../mixins/kit/clock.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import type { Span } from "./period.ts";
-import type { WaitingDoc } from "./waiting.ts";
+import type { WaitingDoc } from "./waitlist-entry.ts";
 
 export const WAITING = "waiting";
 export const OFFER = "offer";

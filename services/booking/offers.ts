@@ -9,7 +9,7 @@ import { type Freed, hopeful, OFFER, offerFreed, WAITING } from "./freed.ts";
 import { checkSpan } from "./period.ts";
 import { CLAIMS, RESOURCES } from "./repository.ts";
 import type { BookableDoc } from "./resource.ts";
-import { lapse, lapsesAt, leave, offer, type WaitingDoc } from "./waiting.ts";
+import { lapse, lapsesAt, leave, offer, type WaitingDoc } from "./waitlist-entry.ts";
 
 const LAPSE = "waiting";
 /** A single cancellation can't make room for more than this. */

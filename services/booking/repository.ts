@@ -11,7 +11,7 @@ import type { FeedDoc } from "./feed.ts";
 import { offerFreed, WAITING } from "./freed.ts";
 import { type BookingDoc, canSee, RELEASED } from "./model.ts";
 import type { BookableDoc } from "./resource.ts";
-import type { WaitingDoc } from "./waiting.ts";
+import type { WaitingDoc } from "./waitlist-entry.ts";
 
 export const RESOURCES = "resources";
 export const BOOKINGS = "bookings";

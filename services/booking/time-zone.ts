@@ -17,7 +17,7 @@ import type { Span } from "./period.ts";
 import { BOOKINGS, CLAIMS, RESOURCES, resources, saveBooking } from "./repository.ts";
 import type { BookableDoc } from "./resource.ts";
 import { SYSTEM, setTimer } from "./timers.ts";
-import { openKey, type WaitingDoc } from "./waiting.ts";
+import { openKey, type WaitingDoc } from "./waitlist-entry.ts";
 
 const KIND = "time-zone";
 

@@ -11,7 +11,7 @@ import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { CHANNELS } from "./channels/schemas.ts";
 import { belonging } from "./directory.ts";
 import { type NotificationDoc, notificationKey } from "./model.ts";
-import { type News, notify } from "./notify.ts";
+import { type Notice, notify } from "./notify.ts";
 import { NOTIFICATIONS } from "./repository.ts";
 import { isEmergency } from "./templates/templates.ts";
 
@@ -27,16 +27,17 @@ export const BROADCAST_LANES = {
 export interface BroadcastData {
   eventId: string;
   userIds: string[];
-  news: News;
+  /** Stored jobs have this field name. */
+  news: Notice;
 }
 
 export async function broadcast(
   tx: Tx<"notifications">,
   { eventId }: { eventId: string },
   userIds: readonly string[],
-  news: News,
+  notice: Notice,
 ): Promise<void> {
-  const lane = `broadcast:${isEmergency(news.template) ? "emergency" : "normal"}`;
+  const lane = `broadcast:${isEmergency(notice.template) ? "emergency" : "normal"}`;
   const portions = Array.from(
     { length: Math.ceil(userIds.length / PORTION) },
     (_, index) => userIds.slice(index * PORTION, (index + 1) * PORTION),
@@ -46,7 +47,7 @@ export async function broadcast(
       const data: BroadcastData = {
         eventId,
         userIds: [...portion],
-        news: { ...news, toMany: true },
+        news: { ...notice, toMany: true },
       };
       return { kind: BROADCAST, key: `${eventId}/${index}`, data, lane };
     }),
@@ -75,17 +76,18 @@ async function toldOf(
 
 async function tell(
   tx: Tx<"notifications">,
-  { eventId, userIds, news }: BroadcastData,
+  { eventId, userIds, news: notice }: BroadcastData,
 ): Promise<void> {
-  const { buildingId } = news;
+  const { buildingId } = notice;
   const belongs =
     buildingId === undefined ? () => true : await belonging(tx, userIds, [buildingId]);
-  const told = await toldOf(tx, news.batchId, userIds);
+  const told = await toldOf(tx, notice.batchId, userIds);
   const there = userIds.filter(
     (userId) =>
-      !told.has(userId) && belongs(userId, buildingId ?? "", isEmergency(news.template)),
+      !told.has(userId) &&
+      belongs(userId, buildingId ?? "", isEmergency(notice.template)),
   );
-  await notify(tx, { eventId }, { ...news, to: there });
+  await notify(tx, { eventId }, { ...notice, to: there });
 }
 
 /** After every failed attempt, another building of the batch has notified somebody. */

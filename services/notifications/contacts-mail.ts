@@ -9,7 +9,7 @@ import { soon } from "./broadcast.ts";
 import { retryAfter } from "./deliver.ts";
 import { houseOf } from "./house.ts";
 import { htmlOf } from "./html.ts";
-import { SEND_DEADLINE_MS, within } from "./send.ts";
+import { SEND_DEADLINE_MS, within } from "./send-to-addresses.ts";
 import { render } from "./templates/render.ts";
 import type { TemplateVariables } from "./templates/templates.ts";
 

@@ -25,7 +25,7 @@ import {
 import type { PersonDoc } from "./people.ts";
 import { type PreferencesDoc, wants } from "./preferences.ts";
 import { keepQuiet } from "./quiet-hours.ts";
-import { type Sent, sendToAll } from "./send.ts";
+import { type Sent, sendToAll } from "./send-to-addresses.ts";
 import { catalogueOf, render } from "./templates/render.ts";
 import { TEMPLATES, type TemplateVariables } from "./templates/templates.ts";
 import { isCritical, TOPICS } from "./topics.ts";

@@ -15,7 +15,7 @@ import { laneName } from "./plan.ts";
 import { wants } from "./preferences.ts";
 import { keepQuiet } from "./quiet-hours.ts";
 import { NOTIFICATIONS, notifications } from "./repository.ts";
-import { SEND_DEADLINE_MS, within } from "./send.ts";
+import { SEND_DEADLINE_MS, within } from "./send-to-addresses.ts";
 import { catalogueOf, render } from "./templates/render.ts";
 import { TEMPLATES, type Template } from "./templates/templates.ts";
 import type { Topic } from "./topics.ts";
@@ -157,7 +157,7 @@ async function digestOf(
 ) {
   const { digest: words, unsubscribe } = catalogueOf(locale);
   const { title, intro } = words(docs.length);
-  const news = docs.map(({ template, variables, subject }) => {
+  const notices = docs.map(({ template, variables, subject }) => {
     const one = render(
       template as Template,
       "email",
@@ -172,7 +172,7 @@ async function digestOf(
   const unsubscribeUrl = await urlOf(userId, topic);
   return {
     subject: title,
-    text: [intro, ...news, `-- \n${unsubscribe(unsubscribeUrl)}`].join("\n\n"),
+    text: [intro, ...notices, `-- \n${unsubscribe(unsubscribeUrl)}`].join("\n\n"),
     unsubscribeUrl,
   };
 }

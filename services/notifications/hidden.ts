@@ -43,16 +43,16 @@ function textsOf({ template, subject, commentId, messageId }: About): string[] {
 /** Returns the notifications that contain hidden texts. */
 export async function hiddenOf<N extends About>(
   reader: Reader,
-  news: readonly N[],
+  notices: readonly N[],
 ): Promise<Set<N>> {
-  const ids = news.flatMap(textsOf);
+  const ids = notices.flatMap(textsOf);
   if (ids.length === 0) return new Set();
   const found = await reader
     .collection<ContentDoc>(CONTENTS)
     .find({ _id: { $in: ids }, visible: false })
     .toArray();
   const hidden = new Set(found.map(({ _id }) => _id));
-  return new Set(news.filter((one) => textsOf(one).some((id) => hidden.has(id))));
+  return new Set(notices.filter((one) => textsOf(one).some((id) => hidden.has(id))));
 }
 
 /** @returns a job that repeats the check later; undefined if the text is visible or the event is outdated */

@@ -1,7 +1,7 @@
 /** An e-mail to an address that does not belong to a person in the directory. The address exists only in the job. */
 import type { DeliverTools } from "./deliver.ts";
 import { htmlOf } from "./html.ts";
-import { SEND_DEADLINE_MS, within } from "./send.ts";
+import { SEND_DEADLINE_MS, within } from "./send-to-addresses.ts";
 import type { Template } from "./templates/templates.ts";
 
 export interface Letter {

@@ -14,7 +14,7 @@ import type { SubscriptionDoc } from "./push-subscription.ts";
 import { NOTIFICATIONS, PEOPLE, PREFERENCES, SUBSCRIPTIONS } from "./repository.ts";
 import type { Template, TemplateVariables } from "./templates/templates.ts";
 
-interface NewsOf<T extends Template> {
+interface NoticeOf<T extends Template> {
   template: T;
   variables: TemplateVariables[T];
   /** The object that a client opens. */
@@ -35,7 +35,9 @@ interface NewsOf<T extends Template> {
   batchId?: string;
 }
 
-export type News<T extends Template = Template> = T extends Template ? NewsOf<T> : never;
+export type Notice<T extends Template = Template> = T extends Template
+  ? NoticeOf<T>
+  : never;
 
 /** The event that caused the notification. Its payload contains the building in whose name it is sent. */
 export interface Occasion {
@@ -44,43 +46,43 @@ export interface Occasion {
 }
 
 /** A notification with its recipients. */
-export type Told = News & {
+export type AddressedNotice = Notice & {
   /** null: the person has left. */
   to: readonly (string | null | undefined)[];
   /** The person who did it, and needs no notification. */
   except?: string | null;
 };
 
-const peopleOf = ({ to, except }: Told): string[] =>
+const peopleOf = ({ to, except }: AddressedNotice): string[] =>
   [...new Set(to)].flatMap((userId) => (userId === except ? [] : (userId ?? [])));
 
 /** All notifications of one event, in its transaction. */
 export interface Announcement {
   tx: Tx<"notifications">;
   event: Occasion;
-  told: readonly Told[];
+  notices: readonly AddressedNotice[];
 }
 
 /** Notifies each person once. The same event never creates a second notification for a person and channel. */
 export const notify = (
   tx: Announcement["tx"],
   event: Announcement["event"],
-  ...told: readonly Told[]
-): Promise<void> => notifyAll([{ tx, event, told }]);
+  ...notices: readonly AddressedNotice[]
+): Promise<void> => notifyAll([{ tx, event, notices }]);
 
 /** For several events in one transaction, with as few operations as for one. */
 export async function notifyAll(announcements: readonly Announcement[]): Promise<void> {
   const [first] = announcements;
   if (!first) return;
   const { tx } = first;
-  const given = announcements.flatMap(({ told }) => told);
+  const given = announcements.flatMap(({ notices }) => notices);
   const people = given.flatMap(peopleOf);
   if (people.length === 0) return;
   // Texts that were hidden or removed, possibly before this event arrived.
   const hidden = await hiddenOf(tx, given);
   const recipients = await recipientsOf(tx, people);
-  const created = announcements.flatMap(({ tx: source, event, told }) =>
-    told
+  const created = announcements.flatMap(({ tx: source, event, notices }) =>
+    notices
       .filter((one) => !hidden.has(one))
       .flatMap((one) => written(event, one, recipients, tx.now))
       .map(({ doc, job }) => ({ source, doc, job })),
@@ -99,15 +101,15 @@ export async function notifyAll(announcements: readonly Announcement[]): Promise
 /** Creates the notifications, and the jobs for external channels. */
 function written(
   event: Occasion,
-  news: Told,
+  notice: AddressedNotice,
   recipients: (userId: string) => Recipient,
   now: Date,
 ): { doc: NotificationDoc; job: NewJob | undefined }[] {
-  return peopleOf(news).flatMap((userId) =>
-    planFor(recipients(userId), news.template, now).map((plan) => {
-      const planned = held(plan, news.notBefore);
-      const doc = notificationOf(userId, planned, event, news, now);
-      return { doc, job: jobOf(doc, planned, news) };
+  return peopleOf(notice).flatMap((userId) =>
+    planFor(recipients(userId), notice.template, now).map((plan) => {
+      const planned = held(plan, notice.notBefore);
+      const doc = notificationOf(userId, planned, event, notice, now);
+      return { doc, job: jobOf(doc, planned, notice) };
     }),
   );
 }
@@ -117,26 +119,30 @@ const held = (planned: Planned, notBefore: Date | undefined): Planned =>
     ? { ...planned, dueAt: notBefore }
     : planned;
 
-function jobOf(doc: NotificationDoc, planned: Planned, news: News): NewJob | undefined {
+function jobOf(
+  doc: NotificationDoc,
+  planned: Planned,
+  notice: Notice,
+): NewJob | undefined {
   if (planned.digest) return digestJob(doc.userId, planned.dueAt);
-  return planned.channel === "in_app" ? undefined : deliverJob(doc, planned, news);
+  return planned.channel === "in_app" ? undefined : deliverJob(doc, planned, notice);
 }
 
 function notificationOf(
   userId: string,
   { channel, dueAt, digest }: Planned,
   { eventId, payload }: Occasion,
-  news: News,
+  notice: Notice,
   now: Date,
 ): NotificationDoc {
   const { template, variables, subject, namedId, buildingId, commentId, messageId } =
-    news;
+    notice;
   const atOnce = channel === "in_app";
   const houseId =
     buildingId ?? (payload as { buildingId?: unknown } | undefined)?.buildingId;
   return {
     _id: newId(),
-    key: notificationKey(news.batchId ?? eventId, userId, channel),
+    key: notificationKey(notice.batchId ?? eventId, userId, channel),
     userId,
     channel,
     template,
@@ -160,7 +166,7 @@ function notificationOf(
 function deliverJob(
   { _id }: NotificationDoc,
   planned: Planned,
-  { template, toMany = false }: News,
+  { template, toMany = false }: Notice,
 ): NewJob<DeliverData> {
   const { channel, dueAt } = planned;
   if (channel === "in_app") throw new Error("In-app notifications need no delivery.");

@@ -4,14 +4,14 @@ import { type EventHandler, onTogether, SLOW } from "../../mixins/consumer/handl
 import type { EventName } from "../../mixins/kit/contracts.ts";
 import { tableOf } from "../../mixins/kit/tables.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
-import { type Announcement, notifyAll, type Told } from "./notify.ts";
+import { type AddressedNotice, type Announcement, notifyAll } from "./notify.ts";
 
 /** A rule returns the notices of an event. It may read through `tx`, but must not write. */
 export type Rules<K extends EventName = EventName> = {
   readonly [E in K]: (
     event: IncomingEvent<E>,
     tx: Tx<"notifications">,
-  ) => Promise<Told[]>;
+  ) => Promise<AddressedNotice[]>;
 };
 
 /** One handler serves all rules, so that the payment, the booking and the invoice of a purchase share their writes. */
@@ -21,7 +21,7 @@ export function notifying<K extends EventName>(
   const handler = onTogether<K, "notifications">(async (arrivals) => {
     const announcements: Announcement[] = [];
     for (const { event, tx } of arrivals)
-      announcements.push({ tx, event, told: await rules[event.eventType](event, tx) });
+      announcements.push({ tx, event, notices: await rules[event.eventType](event, tx) });
     await notifyAll(announcements);
   }, SLOW);
   return tableOf(Object.keys(rules) as K[], () => handler);

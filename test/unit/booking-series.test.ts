@@ -13,7 +13,7 @@ import {
   leave,
   newWaiting,
   offer,
-} from "../../services/booking/waiting.ts";
+} from "../../services/booking/waitlist-entry.ts";
 import { ALWAYS_OPEN, bookable } from "../support/bookable.ts";
 import { codeOf } from "../support/code-of.ts";
 

@@ -18,7 +18,10 @@ import {
   checkKeys,
   isTrusted,
 } from "../../services/notifications/push-subscription.ts";
-import { SEND_DEADLINE_MS, within } from "../../services/notifications/send.ts";
+import {
+  SEND_DEADLINE_MS,
+  within,
+} from "../../services/notifications/send-to-addresses.ts";
 import { readToken, unsubscribeToken } from "../../services/notifications/unsubscribe.ts";
 
 const now = new Date("2030-03-01T12:00:00Z");

@@ -11,7 +11,7 @@ import { issueAll } from "./issue.ts";
 import { credit, type InvoiceDoc, receive, restOf } from "./model.ts";
 import { WORDS } from "./pdf/words.ts";
 import { findSettings, INVOICES } from "./repository.ts";
-import { saveSettled } from "./settle.ts";
+import { saveSettled } from "./save-settled.ts";
 
 const KIND = "credit-refund";
 

@@ -5,7 +5,7 @@ import { invoiceJob } from "./from-payment.ts";
 import { creditJob } from "./from-refund.ts";
 import { type InvoiceDoc, receive } from "./model.ts";
 import { INVOICES, invoices, ownInvoices } from "./repository.ts";
-import { saveSettled } from "./settle.ts";
+import { saveSettled } from "./save-settled.ts";
 import { viewInvoice } from "./view.ts";
 
 export const invoicingHooks: MoneyHooks = {

@@ -3,7 +3,7 @@ import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.t
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { type InvoiceDoc, restOf } from "../invoicing/model.ts";
 import { INVOICES } from "../invoicing/repository.ts";
-import { saveSettled } from "../invoicing/settle.ts";
+import { saveSettled } from "../invoicing/save-settled.ts";
 import { postEntries } from "../ledger.ts";
 import { entryOfArrival, entryOfDecision, saveTransfers, settled } from "./book.ts";
 import { matchOf } from "./matching.ts";

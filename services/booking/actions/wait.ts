@@ -20,7 +20,13 @@ import { release, saveWaiting, setLapse } from "../offers.ts";
 import { checkSpan, readSpan, type Span } from "../period.ts";
 import { CLAIMS, claimsWithin, findBookable, waiting } from "../repository.ts";
 import type { BookableDoc } from "../resource.ts";
-import { accept, leave, newWaiting, viewWaiting, type WaitingDoc } from "../waiting.ts";
+import {
+  accept,
+  leave,
+  newWaiting,
+  viewWaiting,
+  type WaitingDoc,
+} from "../waitlist-entry.ts";
 
 export const joinWaiting = implement("booking.joinWaiting", async (context) => {
   const { params, actor, store, now } = context;

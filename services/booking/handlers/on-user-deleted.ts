@@ -6,7 +6,7 @@ import { WAITING } from "../freed.ts";
 import type { BookingDoc } from "../model.ts";
 import { waitNoMore } from "../offers.ts";
 import { BOOKINGS, FEEDS } from "../repository.ts";
-import type { WaitingDoc } from "../waiting.ts";
+import type { WaitingDoc } from "../waitlist-entry.ts";
 
 export const onUserDeleted = {
   /** Cancels the person's future bookings and keeps the past ones under "former resident". */

@@ -1,7 +1,7 @@
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { findBuilding, managersOf } from "../directory.ts";
 import type { Subject } from "../model.ts";
-import type { Told } from "../notify.ts";
+import type { AddressedNotice } from "../notify.ts";
 import type { Rules } from "../notifying.ts";
 import type { Slot } from "../templates/templates.ts";
 
@@ -28,7 +28,7 @@ async function toApprove(
   { buildingId, userId }: { buildingId: string; userId: string | null },
   variables: Slot,
   subject: Subject,
-): Promise<Told[]> {
+): Promise<AddressedNotice[]> {
   const to = await managersOf(tx, buildingId);
   return [{ to, except: userId, template: "booking_to_approve", variables, subject }];
 }

@@ -2,7 +2,7 @@
 import type { Handle, HandlersOf } from "../../../mixins/consumer/handler.ts";
 import type { PayloadOf } from "../../../mixins/kit/contracts.ts";
 import { type ContentDoc, contentChanged } from "../hidden.ts";
-import { type News, notify } from "../notify.ts";
+import { type Notice, notify } from "../notify.ts";
 
 type Changed =
   | "post.status_changed"
@@ -11,7 +11,7 @@ type Changed =
 interface Read {
   content: Pick<ContentDoc, "_id" | "type">;
   /** Notification for the author. */
-  news: News;
+  notice: Notice;
 }
 
 const changed =
@@ -20,7 +20,7 @@ const changed =
   ): Handle<K, "notifications"> =>
   async (event, tx) => {
     const { authorId, actorId, to, version } = event.payload as PayloadOf<Changed>;
-    const { content, news } = read(event.payload);
+    const { content, notice } = read(event.payload);
     const onceMore = await contentChanged(tx, {
       ...content,
       visible: to === "visible",
@@ -28,13 +28,13 @@ const changed =
     });
     if (onceMore) await tx.reschedule(onceMore);
     if (authorId === null || authorId === actorId) return;
-    await notify(tx, event, { to: [authorId], ...news });
+    await notify(tx, event, { to: [authorId], ...notice });
   };
 
 export const onContentStatusChanged = {
   "post.status_changed": changed(({ postId, title, to }) => ({
     content: { _id: postId, type: "post" },
-    news: {
+    notice: {
       template: "post_status_changed",
       variables: { title, to },
       subject: { type: "post", id: postId },
@@ -42,7 +42,7 @@ export const onContentStatusChanged = {
   })),
   "comment.status_changed": changed(({ commentId, postId, to }) => ({
     content: { _id: commentId, type: "comment" },
-    news: {
+    notice: {
       template: "comment_status_changed",
       variables: { to },
       subject: { type: "post", id: postId },
@@ -50,7 +50,7 @@ export const onContentStatusChanged = {
   })),
   "message.status_changed": changed(({ messageId, conversationId, to }) => ({
     content: { _id: messageId, type: "message" },
-    news: {
+    notice: {
       template: "message_status_changed",
       variables: { to },
       subject: { type: "conversation", id: conversationId },

@@ -26,22 +26,22 @@ export const onIncident = {
     const { incidentId, buildingId, title, text } = event.payload;
     const building = (await findBuilding(tx, buildingId))?.name ?? null;
     const variables = { building, title, text };
-    const news = {
+    const notice = {
       template: "announcement",
       variables,
       subject: about(incidentId),
       buildingId,
     } as const;
-    await broadcast(tx, event, await readersOf(tx, event.payload), news);
+    await broadcast(tx, event, await readersOf(tx, event.payload), notice);
   },
   "incident.status_changed": async (event, tx) => {
     const { incidentId, buildingId, title, resolution: text } = event.payload;
-    const news = {
+    const notice = {
       template: "incident_resolved",
       variables: { title, text },
       subject: about(incidentId),
       buildingId,
     } as const;
-    await broadcast(tx, event, await readersOf(tx, event.payload), news);
+    await broadcast(tx, event, await readersOf(tx, event.payload), notice);
   },
 } satisfies HandlersOf<"notifications">;

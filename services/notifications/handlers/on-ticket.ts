@@ -2,7 +2,7 @@ import type { IncomingEvent } from "../../../mixins/amqp/envelope.ts";
 import { BRIEF, type HandlersOf, onTogether } from "../../../mixins/consumer/handler.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { findBuilding, managersIn, managersOf, staffOf } from "../directory.ts";
-import { type Announcement, notify, notifyAll, type Told } from "../notify.ts";
+import { type AddressedNotice, type Announcement, notify, notifyAll } from "../notify.ts";
 import { namesOf } from "../repository.ts";
 
 const about = (ticketId: string) => ({ type: "ticket", id: ticketId });
@@ -64,7 +64,7 @@ export const onTicket = {
         watcherIds = [],
       } = event.payload;
       const subject = about(ticketId);
-      const told: Told[] = [
+      const notices: AddressedNotice[] = [
         {
           to: [reporterId],
           template: "ticket_created",
@@ -80,7 +80,7 @@ export const onTicket = {
           variables: { number, title, priority, name: nameOf(reporterId) },
         },
       ];
-      return { tx, event, told };
+      return { tx, event, notices };
     });
     await notifyAll(announced);
   }, BRIEF),

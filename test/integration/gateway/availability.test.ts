@@ -6,8 +6,8 @@ import { describe, expect, it } from "@jest/globals";
 import { later } from "../../../mixins/kit/clock.ts";
 import { RateLimitedError } from "../../../mixins/kit/errors.ts";
 import { ON_ARRIVAL, OUTBOX } from "../../../mixins/outbox/row.ts";
+import { BacklogMonitor, STANDSTILL_MS } from "../../../mixins/relay/backlog-monitor.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
-import { STANDSTILL_MS, Waiting } from "../../../mixins/relay/waiting.ts";
 import { createWorld, urlOf } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import type { Readiness } from "../../../services/gateway/health.ts";
@@ -161,7 +161,7 @@ describe("health", () => {
         .collection(OUTBOX)
         .insertOne({ timestamp: sentAt, arrived: ON_ARRIVAL });
       const clock = () => later(sentAt, 20_000);
-      const waiting = new Waiting({ client, databases: [things], clock });
+      const waiting = new BacklogMonitor({ client, databases: [things], clock });
       await waiting.look();
       const seenAt = performance.now();
       const reportAfter = (ms: number) => {

@@ -8,7 +8,7 @@ import { findPage } from "../../../../mixins/mongo/find-page.ts";
 import type { Tx } from "../../../../mixins/outbox/transaction.ts";
 import type { InvoiceDoc } from "../../invoicing/model.ts";
 import { findInvoice, findManaged, findSettings } from "../../invoicing/repository.ts";
-import { saveSettled } from "../../invoicing/settle.ts";
+import { saveSettled } from "../../invoicing/save-settled.ts";
 import { postEntry } from "../../ledger.ts";
 import { DayAheadError } from "../errors.ts";
 import {

@@ -26,9 +26,9 @@ import {
   readInvoice,
   saveInvoice,
 } from "../repository.ts";
+import { saveSettled } from "../save-settled.ts";
 import type { LineInputSchema, PartyInputSchema } from "../schemas.ts";
 import { residentOf, type SettingsDoc, sellerOf } from "../settings.ts";
-import { saveSettled } from "../settle.ts";
 import { WHOLE } from "../tax.ts";
 import { viewInvoice } from "../view.ts";
 

@@ -7,7 +7,7 @@ import type { Tx } from "../../../../mixins/outbox/transaction.ts";
 import { NotIssuedError } from "../../invoicing/errors.ts";
 import type { InvoiceDoc } from "../../invoicing/model.ts";
 import { checkManages, findManaged, INVOICES } from "../../invoicing/repository.ts";
-import { saveSettled } from "../../invoicing/settle.ts";
+import { saveSettled } from "../../invoicing/save-settled.ts";
 import { postEntry } from "../../ledger.ts";
 import { entryOfDecision, released, saveTransfers, settled } from "../book.ts";
 import { TransferOpenError, TransferSettledError } from "../errors.ts";

@@ -16,18 +16,18 @@ export interface RelayReport {
   oldestWaitingSeconds: number;
 }
 
-export interface WaitingOptions {
+export interface BacklogMonitorOptions {
   client: MongoClient;
   databases: readonly string[];
   clock: Clock;
 }
 
-export class Waiting {
-  readonly #options: WaitingOptions;
+export class BacklogMonitor {
+  readonly #options: BacklogMonitorOptions;
   #progressAt = performance.now();
   #oldest: { at: Date; seenAt: number } | undefined;
 
-  constructor(options: WaitingOptions) {
+  constructor(options: BacklogMonitorOptions) {
     this.#options = options;
   }
 

@@ -15,17 +15,17 @@ import {
 } from "./dead-letter.ts";
 
 /** Checks only letters that are being replayed, so it is cheap. @returns the number of resolved ones */
-export const settleReplays = (archive: Archive): Promise<number> =>
+export const resolveReplays = (archive: Archive): Promise<number> =>
   settleWhere(archive, { status: "replaying" });
 
 /** Also checks letters whose event was handled because of a late duplicate. */
-export const settle = (archive: Archive): Promise<number> =>
+export const resolveHandled = (archive: Archive): Promise<number> =>
   settleWhere(archive, { status: { $in: ["replaying", "open", "discarded"] } });
 
-export const settleOne = (archive: Archive, id: string): Promise<number> =>
-  settleThese(archive, [id]);
+export const resolveOne = (archive: Archive, id: string): Promise<number> =>
+  resolveThese(archive, [id]);
 
-export const settleThese = (archive: Archive, ids: readonly string[]): Promise<number> =>
+export const resolveThese = (archive: Archive, ids: readonly string[]): Promise<number> =>
   settleWhere(archive, { _id: { $in: [...ids] }, status: { $ne: "resolved" } });
 
 const BATCH = 200;
