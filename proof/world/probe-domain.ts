@@ -92,14 +92,15 @@ interface ProbeOptions {
   pattern?: string;
   batch?: boolean;
   lingerMs?: number;
+  interactive?: boolean;
   when?: (payload: ProbePayload) => boolean;
 }
 
 export const handler = (
   handle: ProbeHandle,
-  { pattern = "ticket.created", batch = true, lingerMs = 0, when }: ProbeOptions = {},
+  { pattern = "ticket.created", ...options }: ProbeOptions = {},
 ): Handlers => ({
-  [pattern]: { batch, lingerMs, when, handle } as unknown as EventHandler,
+  [pattern]: { ...options, handle } as unknown as EventHandler,
 });
 
 export const consumerService = (

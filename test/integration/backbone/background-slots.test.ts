@@ -1,4 +1,6 @@
 /** Services of a node share slots for their small transactions. */
+import { availableParallelism } from "node:os";
+import { mock } from "node:test";
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import { MOST_MS } from "../../../mixins/kit/background-slots.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
@@ -15,6 +17,7 @@ import relayService from "../../../services/relay/relay.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const handledAt = new Map<number, number>();
+const shown = new Set<number>();
 const { promise: hanging, resolve: release } = Promise.withResolvers<void>();
 
 const broker = await setUp(async (defer) => {
@@ -26,18 +29,23 @@ const broker = await setUp(async (defer) => {
   const hang = handler(async ({ payload }) =>
     payload.mode === "hang" ? hanging : undefined,
   );
+  const show = handler(async ({ payload }) => void shown.add(payload.n), {
+    interactive: true,
+  });
   const broker = await world.startBroker({
     contracts: [
       producer,
       relayContract,
       consumerContract("search"),
       consumerContract("analytics"),
+      consumerContract("ai"),
     ],
     services: [
       producerService(),
       relayService,
       consumerService("search", [note]),
       consumerService("analytics", [hang]),
+      consumerService("ai", [show]),
     ],
   });
   return broker;
@@ -60,6 +68,17 @@ describe("slots of a node's consumers", () => {
     await create(1);
     await handled(1);
     expect((handledAt.get(1) as number) - since).toBeGreaterThan(MOST_MS - 10);
+    for (const end of ends) end();
+  });
+
+  it("an interactive handler runs even if no slot ever becomes free", async () => {
+    const { slots } = broker.backbone;
+    const ends = Array.from({ length: availableParallelism() }, () => slots.begin());
+    const wait = mock.method(slots, "wait", () => {});
+    await create(2);
+    await waitFor(() => shown.has(2), { message: "the interactive handler" });
+    expect(handledAt.has(2)).toBe(false);
+    wait.mock.restore();
     for (const end of ends) end();
   });
 

@@ -1,4 +1,5 @@
 /** Concurrent claims of jobs, and concurrent reads by id, are combined into one command. */
+import { setImmediate } from "node:timers/promises";
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { claimJobs, releaseJob } from "../../../mixins/jobs/job.ts";
@@ -144,6 +145,13 @@ describe("in one command", () => {
       token: null,
       attempts: 0,
     });
+  });
+
+  it("reads from separate callbacks, like those of two requests, share a query", async () => {
+    const request = (id: string) => setImmediate().then(() => byId(things)(id));
+    const found = await Promise.all([request("a"), request("b")]);
+    expect(found.map((doc) => doc?._id)).toEqual(["a", "b"]);
+    expect(commands).toEqual(["find"]);
   });
 
   it("reads by id that come together are one query, and nothing is kept of it", async () => {
