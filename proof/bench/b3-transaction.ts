@@ -1,7 +1,6 @@
 import { performance } from "node:perf_hooks";
 import { newId } from "../../mixins/kit/ids.ts";
 import { TRANSACTION } from "../../mixins/mongo/client.ts";
-import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import { type LooseTx, producerService } from "../world/probe-domain.ts";
 import type { Bench, Figures, Variant } from "./lib/bench.ts";
 import { openLab, probeContracts, rate } from "./lib/lab.ts";
@@ -13,7 +12,7 @@ const AT_ONCE = 16;
 
 export const b3: Bench = {
   id: "B3",
-  title: "a transaction with one business write and one event",
+  title: "a transaction with one business write and one event, or five",
   units: { rate: "transactions/s" },
   goals: [
     {
@@ -21,7 +20,17 @@ export const b3: Bench = {
       value: (r) => figure(r, "inTransaction", "rate") / figure(r, "driver", "rate"),
       atLeast: 0.95,
     },
+    {
+      name: "five events, of a driver transaction with five rows",
+      value: (r) =>
+        figure(r, "inTransaction, 5 events", "rate") /
+        figure(r, "driver, 5 rows", "rate"),
+      atLeast: 1.3,
+    },
   ],
+  limit:
+    "Every event has its own outbox row, as in the driver's transaction, so the ratio can't exceed 1. The last variant " +
+    "shows what one row for all events could gain at best.",
   async open() {
     const lab = await openLab();
     const broker = await lab.world.startBroker({
@@ -37,31 +46,39 @@ export const b3: Bench = {
     });
     const thing = () => ({ _id: newId(), name: "a thing", blob: "y".repeat(200) });
     const payload = { n: 1, blob: "x".repeat(520) };
-    const ours = () =>
+    const ours = (events: number) => () =>
       store.inTransaction(async (tx) => {
         await tx.collection("things").insertOne(thing());
-        (tx as unknown as LooseTx).publish("ticket.created", payload, {
-          aggregateId: "1",
-        });
+        for (let n = 0; n < events; n++)
+          (tx as unknown as LooseTx).publish("ticket.created", payload, {
+            aggregateId: "1",
+          });
       });
-    const byDriver = () =>
+    const byDriver = (rowsOf: () => { _id: string }[]) => () =>
       client.withSession((session) =>
         session.withTransaction(async () => {
           await bare
             .collection<{ _id: string }>("things")
             .insertOne(thing(), { session });
-          await bare
-            .collection<OutboxRow>("outbox")
-            .insertOne(outboxRows(1)[0] as OutboxRow, { session });
+          const outbox = bare.collection<{ _id: string }>("outbox");
+          const rows = rowsOf();
+          // The driver's bulk writes cost more, and would make the ceiling look lower.
+          if (rows[0] && rows.length === 1) await outbox.insertOne(rows[0], { session });
+          else await outbox.insertMany(rows, { session });
         }, TRANSACTION),
       );
     const variants: Variant[] = [
-      { name: "inTransaction", measure: () => many(ours) },
-      { name: "driver", measure: () => many(byDriver) },
+      { name: "inTransaction", measure: () => many(ours(1)) },
+      { name: "driver", measure: () => many(byDriver(() => outboxRows(1))) },
+      { name: "inTransaction, 5 events", measure: () => many(ours(5)) },
+      { name: "driver, 5 rows", measure: () => many(byDriver(() => outboxRows(5))) },
+      { name: "driver, 5 events in one row", measure: () => many(byDriver(inOneRow)) },
     ];
     return { variants, close: () => lab.close() };
   },
 };
+
+const inOneRow = () => [{ _id: newId(), events: outboxRows(5) }];
 
 async function many(one: () => Promise<unknown>): Promise<Figures> {
   const since = performance.now();
