@@ -30,8 +30,8 @@ export const b15: Bench = {
     },
   ],
   limit:
-    "A paid booking takes about 100 requests to MongoDB in 8 transactions, with its ledger entries, invoice and e-mails. " +
-    "At 10/s they keep the one node 70 to 90 % busy, so every step queues. The PDF is a sixth of the node's time.",
+    "A paid booking takes about 90 requests to MongoDB, with its ledger entries, invoice and e-mails. " +
+    "The PDF is a sixth of the node's time.",
   async open() {
     const world = await openWorld();
     const sandbox = await startSandbox({ secret: SECRET });

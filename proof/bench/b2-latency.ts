@@ -26,12 +26,17 @@ import { RawPublisher } from "./lib/raw-publish.ts";
 import { foreignMessage, outboxRows } from "./lib/rows.ts";
 import { figure } from "./lib/summary.ts";
 
-const RATES = [100, 500];
+/** `half load` is half of the highest rate that the pipeline wired by hand holds in this run. */
+const LOADS = ["100/s", "half load"] as const;
+/** Events a second. */
+type Rates = Record<(typeof LOADS)[number], number>;
+/** A pipeline with a longer p99 is falling behind. Milliseconds. */
+const BEHIND_MS = 250;
 const SECONDS = 5;
-/** Not counted: the first second warms caches and connections. */
+/** The first second is not counted, because it warms caches and connections. */
 const WARM_UP_S = 1;
 
-/** Commit time by event, and the samples, milliseconds. */
+/** Collects the milliseconds from the commit of each event to its arrival. */
 class Clockwork {
   readonly #committed = new Map<string, number>();
   readonly #arrived = new Map<string, number>();
@@ -54,13 +59,12 @@ const BOUNDS = [
   { metric: "p99", peer: "by hand", atMost: 1.5 },
   { metric: "p50", peer: "Debezium Server", atMost: 0.45 },
 ];
-const goals = RATES.flatMap((perSecond) =>
+const goals = LOADS.flatMap((load) =>
   BOUNDS.map(
     ({ metric, peer, atMost }): Goal => ({
-      name: `${metric} at ${perSecond}/s, relative to "${peer}"`,
+      name: `${metric} at ${load}, relative to "${peer}"`,
       value: (r) =>
-        figure(r, `backbone ${perSecond}/s`, metric) /
-        figure(r, `${peer} ${perSecond}/s`, metric),
+        figure(r, `backbone ${load}`, metric) / figure(r, `${peer} ${load}`, metric),
       atMost,
     }),
   ),
@@ -93,28 +97,44 @@ export const b2: Bench = {
         await tx.collection("things").insertOne({ _id: id });
         return id;
       });
-    const variants = RATES.flatMap((perSecond): Variant[] => [
+    const highest = await highestRate(bare.write, clockwork);
+    const rates = { "100/s": 100, "half load": Math.round(highest / 2) };
+    const variants = LOADS.flatMap((load): Variant[] => [
       {
-        name: `backbone ${perSecond}/s`,
-        measure: () => atRate(perSecond, ours, clockwork),
+        name: `backbone ${load}`,
+        measure: () => atRate(rates[load], ours, clockwork),
       },
       {
-        name: `by hand ${perSecond}/s`,
-        measure: () => atRate(perSecond, bare.write, clockwork),
+        name: `by hand ${load}`,
+        measure: () => atRate(rates[load], bare.write, clockwork),
       },
     ]);
-    variants.push(...(await pollingPeers(lab, clockwork)));
+    variants.push(...(await pollingPeers(lab, clockwork, rates)));
     const debezium = await debeziumPeer(options, lab);
     if (debezium.runs)
-      variants.push(...(await debeziumVariants(lab, clockwork, debezium)));
+      variants.push(...(await debeziumVariants(lab, clockwork, rates, debezium)));
     const close = async (): Promise<void> => {
       await debezium.close();
       await bare.close();
       await lab.close();
     };
-    return { variants, notes: debezium.notes, close };
+    return {
+      variants,
+      notes: [`Half load is ${rates["half load"]} events a second.`, ...debezium.notes],
+      close,
+    };
   },
 };
+
+async function highestRate(
+  write: () => Promise<string>,
+  clockwork: Clockwork,
+): Promise<number> {
+  for (let held = 200; ; held += 100) {
+    const { p99 = 0 } = await atRate(held + 100, write, clockwork);
+    if (p99 > BEHIND_MS) return held;
+  }
+}
 
 /** Open loop: what is late does not slow down what comes after it. */
 async function atRate(
@@ -213,16 +233,20 @@ async function wireByHand(lab: Lab, clockwork: Clockwork) {
   return { write, close };
 }
 
-/** Peers: they look only while they are measured. */
-async function pollingPeers(lab: Lab, clockwork: Clockwork): Promise<Variant[]> {
+/** These peers poll only while they are measured. */
+async function pollingPeers(
+  lab: Lab,
+  clockwork: Clockwork,
+  rates: Rates,
+): Promise<Variant[]> {
   const { db, exchange, write } = await wire(lab, clockwork, "polled");
   const publisher = new RawPublisher(lab.channel, 1_000);
   return [100, 1_000].flatMap((intervalMs) =>
-    RATES.map((perSecond) => ({
-      name: `polling outbox, ${intervalMs} ms, ${perSecond}/s`,
+    LOADS.map((load) => ({
+      name: `polling outbox, ${intervalMs} ms, ${load}`,
       measure: async () => {
         const polling = pollOutbox(db, publisher, { intervalMs, exchange });
-        return atRate(perSecond, write, clockwork).finally(polling.stop);
+        return atRate(rates[load], write, clockwork).finally(polling.stop);
       },
     })),
   );
@@ -231,15 +255,16 @@ async function pollingPeers(lab: Lab, clockwork: Clockwork): Promise<Variant[]> 
 async function debeziumVariants(
   lab: Lab,
   clockwork: Clockwork,
+  rates: Rates,
   { awake }: DebeziumPeer,
 ): Promise<Variant[]> {
   const write = await transactionOn(lab, lab.database(DEBEZIUM));
-  return RATES.map((perSecond) => ({
-    name: `Debezium Server ${perSecond}/s`,
+  return LOADS.map((load) => ({
+    name: `Debezium Server ${load}`,
     measure: () =>
       awake(async () => {
         const end = await listen(lab, clockwork, DEBEZIUM_QUEUE);
-        return atRate(perSecond, write, clockwork).finally(end);
+        return atRate(rates[load], write, clockwork).finally(end);
       }),
   }));
 }

@@ -27,6 +27,9 @@ export const b5: Bench = {
       atMost: 1.25,
     },
   ],
+  limit:
+    "The product reads twice, the ticket and its names, but simultaneous requests share their queries. The bare server " +
+    "makes one query for each request. A request that comes alone pays for both round trips.",
   async open() {
     const sink = await startSink();
     const plain = await startWithTicket({});
