@@ -52,7 +52,7 @@ export class DeadLetterArchiver {
   #running = false;
   #working: Promise<void> | undefined;
   #resolving: NodeJS.Timeout | undefined;
-  #settled = 0;
+  #resolved = 0;
   #probeRun: Promise<void> | undefined;
   /**
    * Counters since the start, for metrics. `dropped`: copies of handled events. `known`: second copies. `plain`: stored
@@ -225,7 +225,7 @@ export class DeadLetterArchiver {
     const { backbone, service, logger } = this.#options;
     try {
       await blankAnswers(this.#db);
-      const isForAll = this.#settled++ % RESOLVE_ALL_EVERY === 0;
+      const isForAll = this.#resolved++ % RESOLVE_ALL_EVERY === 0;
       const run = isForAll ? resolveHandled : resolveReplays;
       this.counts.resolved += await run({ backbone, db: this.#db, service });
       if (isForAll) await deleteOrphanedChunks(this.#db);

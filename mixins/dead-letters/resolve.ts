@@ -16,21 +16,24 @@ import {
 
 /** Checks only letters that are being replayed, so it is cheap. @returns the number of resolved ones */
 export const resolveReplays = (archive: Archive): Promise<number> =>
-  settleWhere(archive, { status: "replaying" });
+  resolveWhere(archive, { status: "replaying" });
 
 /** Also checks letters whose event was handled because of a late duplicate. */
 export const resolveHandled = (archive: Archive): Promise<number> =>
-  settleWhere(archive, { status: { $in: ["replaying", "open", "discarded"] } });
+  resolveWhere(archive, { status: { $in: ["replaying", "open", "discarded"] } });
 
 export const resolveOne = (archive: Archive, id: string): Promise<number> =>
   resolveThese(archive, [id]);
 
 export const resolveThese = (archive: Archive, ids: readonly string[]): Promise<number> =>
-  settleWhere(archive, { _id: { $in: [...ids] }, status: { $ne: "resolved" } });
+  resolveWhere(archive, { _id: { $in: [...ids] }, status: { $ne: "resolved" } });
 
 const BATCH = 200;
 
-async function settleWhere(archive: Archive, where: Filter<DeadLetter>): Promise<number> {
+async function resolveWhere(
+  archive: Archive,
+  where: Filter<DeadLetter>,
+): Promise<number> {
   let resolved = 0;
   for (;;) {
     const found = await handled(archive, where);
