@@ -1,6 +1,9 @@
 /** Stored passkeys and challenges. A challenge can be used once within five minutes. */
+
 import type { Db } from "mongodb";
 import { later } from "../../mixins/kit/clock.ts";
+import { viewOf } from "../../mixins/kit/view.ts";
+import { PasskeySchema } from "./contract-passkeys.ts";
 import type { IamDeps } from "./deps.ts";
 
 export interface PasskeyDoc {
@@ -73,9 +76,4 @@ export function partyOf(env: {
   };
 }
 
-export const viewPasskey = ({ id, name, createdAt, lastUsedAt }: PasskeyDoc) => ({
-  id,
-  name,
-  createdAt: createdAt.toISOString(),
-  lastUsedAt: lastUsedAt?.toISOString() ?? null,
-});
+export const viewPasskey = viewOf(PasskeySchema, ({ id }: PasskeyDoc) => ({ id }));

@@ -1,6 +1,9 @@
 /** Marketplace settings of a building. */
+
 import type { Db } from "mongodb";
-import { type ResourceDoc, viewResource } from "../../mixins/kit/fields.ts";
+import type { ResourceDoc } from "../../mixins/kit/fields.ts";
+import { viewOf } from "../../mixins/kit/view.ts";
+import { PlaceSchema } from "./providers/contract.ts";
 
 export const PLACES = "places";
 
@@ -36,8 +39,6 @@ export const changePlace = (
   updatedAt: now,
 });
 
-export const viewPlace = (doc: PlaceDoc, currency: string) => ({
-  ...viewResource(doc),
+export const viewPlace = viewOf(PlaceSchema, (_: PlaceDoc, currency: string) => ({
   currency,
-  commissionRate: doc.commissionRate,
-});
+}));

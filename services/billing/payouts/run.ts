@@ -1,7 +1,10 @@
 /** A payout run pays a building's providers in one batch. Pure. */
-import { type ResourceDoc, viewResource } from "../../../mixins/kit/fields.ts";
+
+import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
+import { viewOf } from "../../../mixins/kit/view.ts";
 import { HouseAccountMissingError, NothingToPayOutError } from "./errors.ts";
 import { type EarningDoc, netOf } from "./model.ts";
+import { RunSchema } from "./schemas.ts";
 
 /** `_id` is the user's id. */
 export interface AccountDoc extends ResourceDoc {
@@ -79,16 +82,12 @@ export function newRun(
   };
 }
 
-export const viewRun = (doc: RunDoc) => ({
-  ...viewResource(doc),
-  buildingId: doc.buildingId,
-  amount: doc.amount,
-  currency: doc.currency,
-  payouts: doc.payouts.map(({ providerId, holder, iban, amount, jobIds }) => ({
+export const viewRun = viewOf(RunSchema, ({ payouts }: RunDoc) => ({
+  payouts: payouts.map(({ providerId, holder, iban, amount, jobIds }) => ({
     providerId,
     holder,
     iban,
     amount,
     jobs: jobIds.length,
   })),
-});
+}));
