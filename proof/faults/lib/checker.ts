@@ -173,16 +173,16 @@ function checkWrites({ writes, rows }: Snapshot): Finding[] {
     facts,
     ({ owner, eventType, n }) => `${owner}/${eventType}/${n}`,
   );
+  const rowsOf = ({ owner, eventType, eventId, aggregateId, n }: Write) => {
+    if (eventId) return byEvent.get(eventId);
+    if (aggregateId) return byAggregate.get(`${eventType}/${aggregateId}`);
+    return byNumber.get(`${owner}/${eventType}/${n}`);
+  };
   const found: Finding[] = [];
   for (const write of writes) {
-    const { state, owner, eventType, eventId, aggregateId, n } = write;
-    const own = eventId
-      ? byEvent.get(eventId)
-      : aggregateId
-        ? byAggregate.get(`${eventType}/${aggregateId}`)
-        : byNumber.get(`${owner}/${eventType}/${n}`);
+    const { state, eventId, aggregateId, n } = write;
     const id = eventId ?? aggregateId ?? `n=${n}`;
-    const count = own?.length ?? 0;
+    const count = rowsOf(write)?.length ?? 0;
     if (state === "accepted" && count === 0)
       found.push(finding("lost", "I1", id, "accepted, but not in the outbox"));
     if (state === "refused" && count > 0)
@@ -324,8 +324,7 @@ function checkEffects(
     if (!done.has(eventId))
       add("broken", "I6", eventId, "an effect without an inbox entry");
     for (const text of doubledParts(parts)) add("doubled", "I2", eventId, text);
-    for (const text of row ? strayParts(parts, row) : [])
-      add("broken", "I9", eventId, text);
+    for (const text of strayParts(parts, row)) add("broken", "I9", eventId, text);
   }
   return found;
 }
@@ -338,9 +337,9 @@ const doubledParts = (effects: Effects): string[] =>
   );
 
 /** Finds effects in a different building from their event. */
-const strayParts = (effects: Effects, row: RowFacts): string[] =>
+const strayParts = (effects: Effects, row: RowFacts | undefined): string[] =>
   effects.flatMap(({ buildingId }) =>
-    buildingId !== null && buildingId !== row.buildingId
+    row && buildingId !== null && buildingId !== row.buildingId
       ? [`effect in building ${buildingId}, event in ${row.buildingId}`]
       : [],
   );
@@ -353,15 +352,14 @@ function checkLetters(
   const found: Finding[] = [];
   const add = (kind: Kind, invariant: Invariant, id: string, text: string): void =>
     void found.push(finding(kind, invariant, id, text, name));
-  for (const { eventId, episode, count } of attempts)
-    if (count > MOST_ATTEMPTS)
-      add("broken", "I7", eventId, `${count} attempts in episode ${episode}`);
+  for (const { eventId, episode, count } of attempts.filter(
+    ({ count }) => count > MOST_ATTEMPTS,
+  ))
+    add("broken", "I7", eventId, `${count} attempts in episode ${episode}`);
   for (const letter of letters) {
     const { id, eventId, replayedAs, status, version, auditEntries, buildingId } = letter;
-    const row = eventId === null ? undefined : written.get(eventId);
-    const isDone = [...replayedAs, ...(eventId === null ? [] : [eventId])].some((one) =>
-      done.has(one),
-    );
+    const row = written.get(eventId ?? "");
+    const isDone = [...replayedAs, eventId].some((one) => one !== null && done.has(one));
     if (status === "resolved" && !isDone)
       add("lost", "I6", id, "resolved, but the inbox does not have it");
     if (status === "replaying" && !isDone)
