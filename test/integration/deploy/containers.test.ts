@@ -23,6 +23,8 @@ import { management, testServers, uniquePrefix } from "../../../proof/world/serv
 import { waitFor } from "../../../proof/world/waits.ts";
 import { freePort } from "../../../scripts/lib/ports.ts";
 
+const dockerfile = readFileSync(join(ROOT, "Dockerfile"), "utf8");
+const COMMAND: string[] = JSON.parse(/^CMD (.+)$/m.exec(dockerfile)?.[1] ?? "");
 const prefix = uniquePrefix();
 const vhosts = { EVENTS_VHOST: `${prefix}e`, TRANSPORTER_VHOST: `${prefix}t` };
 const passwords = {
@@ -163,15 +165,11 @@ describe("containers", () => {
         METRICS_PORT: String(await freePort(metrics)),
         NODE_ID: `${prefix}-${metrics}`,
       };
-      const child = spawn(
-        process.execPath,
-        ["--disable-warning=ExperimentalWarning", "deploy/node.mjs"],
-        {
-          cwd: ROOT,
-          env: { PATH: process.env.PATH, ...settings } as NodeJS.ProcessEnv,
-          stdio: ["ignore", "pipe", "pipe"],
-        },
-      );
+      const child = spawn(process.execPath, COMMAND.slice(1), {
+        cwd: ROOT,
+        env: { PATH: process.env.PATH, ...settings } as NodeJS.ProcessEnv,
+        stdio: ["ignore", "pipe", "pipe"],
+      });
       for (const stream of [child.stdout, child.stderr])
         stream.on("data", (chunk: Buffer) => {
           text += chunk.toString();
@@ -264,7 +262,6 @@ describe("docker-compose.yml and Dockerfile", () => {
 
   it("hold no password, and copy what the tools of an operator need", async () => {
     expect(compose.match(/(PASSWORD|PASS): (?!\$\{)/g)).toBeNull();
-    const dockerfile = readFileSync(join(ROOT, "Dockerfile"), "utf8");
     const copied = [...dockerfile.matchAll(/^COPY (?!--)(.+) \S+$/gm)];
     const image = mkdtempSync(join(tmpdir(), "residents-image-"));
     try {
