@@ -151,6 +151,13 @@ export const METRICS = {
     labels: [],
     description: "Overdue payments. GET /ops/billing/stuck-payments shows the reasons.",
   },
+  "residents.payments.unreconciled": {
+    type: "gauge",
+    shared: true,
+    labels: [],
+    description:
+      "Money on which we and the provider disagree, in minor units. Sampled hourly from the newest 100 payments of the last 24 hours.",
+  },
   "residents.refunds.failed": {
     type: "gauge",
     shared: true,

@@ -1,4 +1,4 @@
-/** Dependencies shared by the parts of billing, created once per broker. */
+/** Dependencies shared by the parts of billing. */
 import type { ServiceBroker } from "moleculer";
 import type { Clock } from "../../mixins/kit/clock.ts";
 import type { Metrics } from "../../mixins/metrics/metrics.ts";
@@ -23,7 +23,7 @@ declare module "../../mixins/kit/contracts.ts" {
   }
 }
 
-export function createDeps({ backbone }: ServiceBroker): BillingDeps {
+export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): BillingDeps {
   const { env, clock, metrics } = backbone;
   const providers: PaymentProvider[] = [];
   const returnUrlOf = (id: string): string | null =>

@@ -3,6 +3,7 @@ import type { Db } from "mongodb";
 import pLimit from "p-limit";
 import { implement } from "../../../mixins/domain/implement.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
+import type { BillingDeps } from "../deps.ts";
 import type { PaymentDoc, RefundDoc } from "../payments/model.ts";
 import type { Seen } from "../payments/provider.ts";
 import { payments, REFUNDS } from "../payments/repository.ts";
@@ -50,32 +51,45 @@ async function sentBack(db: Db, ids: readonly string[]): Promise<Map<string, num
   return new Map(sums.map(({ _id, sum }) => [_id, sum]));
 }
 
+/** Selects the payments that a provider knows. */
+export const BEGUN = { "provider.ref": { $exists: true } };
+
+/** Adds to each payment what we have refunded of it, and its state at the provider. */
+export async function withProviderState(
+  db: Db,
+  { providerOf }: BillingDeps,
+  begun: readonly PaymentDoc[],
+) {
+  const refunded = await sentBack(
+    db,
+    begun.map(({ _id }) => _id),
+  );
+  const inTurn = pLimit(AT_A_TIME);
+  return Promise.all(
+    begun.flatMap((payment) => {
+      const { _id, provider } = payment;
+      if (!provider) return [];
+      return inTurn(async () => ({
+        payment,
+        provider,
+        refunded: refunded.get(_id) ?? 0,
+        seen: await providerOf(provider.name).read(provider.ref),
+      }));
+    }),
+  );
+}
+
 export const reconcile = implement(
   "billing.reconcile",
   async ({ params, store, deps }) => {
-    const begun = { "provider.ref": { $exists: true } };
-    const page = await findPage(payments(store.db), begun, params, (payment) => payment);
-    const refunded = await sentBack(
-      store.db,
-      page.items.map(({ _id }) => _id),
-    );
-    const inTurn = pLimit(AT_A_TIME);
-    const items = await Promise.all(
-      page.items.flatMap((payment) => {
-        const { _id: paymentId, provider } = payment;
-        if (!provider) return [];
-        const { name, ref } = provider;
-        return inTurn(async () => {
-          const seen = await deps.providerOf(name).read(ref);
-          return {
-            paymentId,
-            provider: name,
-            ref,
-            differences: differencesOf(payment, refunded.get(paymentId) ?? 0, seen),
-          };
-        });
-      }),
-    );
+    const page = await findPage(payments(store.db), BEGUN, params, (payment) => payment);
+    const both = await withProviderState(store.db, deps, page.items);
+    const items = both.map(({ payment, provider, refunded, seen }) => ({
+      paymentId: payment._id,
+      provider: provider.name,
+      ref: provider.ref,
+      differences: differencesOf(payment, refunded, seen),
+    }));
     const differing = items.filter(({ differences }) => differences.length > 0);
     return { checked: items.length, items: differing, nextCursor: page.nextCursor };
   },

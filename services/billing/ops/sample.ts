@@ -1,18 +1,18 @@
 /** Samples billing's metrics, at most once a minute because summing the ledger is expensive. */
 import type { Backbone } from "../../../mixins/backbone.ts";
 import { unallocated } from "../accounts.ts";
+import { createDeps } from "../deps.ts";
 import { payments, refunds } from "../payments/repository.ts";
 import { balancesOf, imbalanceOf } from "./balance.ts";
 import { stuckAt } from "./stuck.ts";
+import { sampleUnreconciled } from "./unreconciled.ts";
 
 const EVERY_MS = 60_000;
 
-export async function sampleBilling({
-  metrics,
-  clock,
-  database,
-}: Backbone): Promise<void> {
+export async function sampleBilling(backbone: Backbone): Promise<void> {
+  const { metrics, clock, database } = backbone;
   const db = database("billing");
+  sampleUnreconciled(db, createDeps({ backbone }));
   let next = 0;
   metrics.sample(async () => {
     if (performance.now() < next) return;
