@@ -1,0 +1,181 @@
+/** What operators see of billing: its metrics, and the REPL's `billing` command. */
+import { mock } from "node:test";
+import { describe, expect, it } from "@jest/globals";
+import { Metrics } from "../../mixins/metrics/metrics.ts";
+import { CARD, SECRET } from "../../proof/world/paying.ts";
+import type { Body } from "../../proof/world/product.ts";
+import { waitFor } from "../../proof/world/waits.ts";
+import { billing } from "../../repl/billing.ts";
+import { signatureOf } from "../../sandbox/webhooks.ts";
+import { ALWAYS, BALANCES } from "../../services/billing/balances.ts";
+import { sampleBilling } from "../../services/billing/ops/sample.ts";
+import { MAX_DECLINES } from "../../services/billing/payments/decisions.ts";
+import { payments } from "../../services/billing/payments/repository.ts";
+import { eventOf, setUpPayments } from "../support/fixtures/payments.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
+
+const { till, rest, house, ann, book, paid, refund, atProvider, webhook, refundBecomes } =
+  await setUpPayments({ metricsAt: { host: "127.0.0.1", port: 0 } });
+const { backbone } = till.broker;
+const db = backbone.database("billing");
+const defer = deferPerTest();
+
+/** Runs the command. @returns what it prints, without the padding of columns */
+async function repl(verb?: string, id?: string, reason?: string): Promise<string> {
+  const printed = mock.method(console, "log", () => {});
+  try {
+    await billing.action(till.broker, { verb, id, options: { reason } });
+    return String(printed.mock.calls[0]?.arguments[0]).replace(/ +/g, " ");
+  } finally {
+    printed.mock.restore();
+  }
+}
+
+async function metric(
+  name: string,
+  label = "",
+  { registry } = backbone.metrics,
+): Promise<number> {
+  const line = (await registry?.metrics())
+    ?.split("\n")
+    .find((one) => one.startsWith(`residents_${name}{`) && one.includes(label));
+  return Number(line?.split(" ").at(-1) ?? 0);
+}
+const byOutcome = (name: string, ...outcomes: string[]) =>
+  Promise.all(outcomes.map((outcome) => metric(name, `outcome="${outcome}"`)));
+
+/** Samples as a new node would, because a running one waits a minute or more between samples. */
+async function gauge(name: string): Promise<number> {
+  const metrics = new Metrics("new");
+  await sampleBilling({ ...backbone, metrics });
+  await metrics.sampleNow();
+  return metric(name, "", metrics);
+}
+
+const unpaid = async (): Promise<string> =>
+  (await till.paymentOf(ann, (await book()).id)).id;
+const audited = (step: string, reason: string) =>
+  house.until(
+    `/buildings/${house.buildingId}/audit?action=intervention.made`,
+    ({ items }) =>
+      items.some(({ detail }: Body) => detail.step === step && detail.reason === reason),
+    `to show ${step} with its reason`,
+  );
+
+describe("from the node's start", () => {
+  it("webhooks are counted by outcome, and their lag is measured once, in seconds", async () => {
+    expect(await repl("webhooks")).toBe("No webhooks have arrived.");
+    const createdAt = new Date(Date.now() - 100_000);
+    const body = JSON.stringify({ ...JSON.parse(eventOf("pay_1")), createdAt });
+    for (const secret of [SECRET, SECRET, SECRET, "another secret"])
+      await webhook(body, signatureOf(body, secret, new Date()));
+    expect(
+      await byOutcome("webhooks_total", "received", "repeated", "forged", "old"),
+    ).toEqual([1, 2, 1, 0]);
+    const lag = await waitFor(
+      () => metric("webhooks_lag_seconds_sum", 'provider="sandbox"'),
+      { message: "the lag" },
+    );
+    expect(lag).toBeGreaterThanOrEqual(100);
+    expect(lag).toBeLessThanOrEqual((Date.now() - createdAt.getTime()) / 1000);
+    expect(await metric("webhooks_lag_seconds_count")).toBe(1);
+    expect(await repl("webhooks")).toMatch(/:\d\d sandbox payment\S+ ignored /);
+    expect(await repl()).toContain("webhooks refused: forged today 1");
+  });
+
+  it("payments are counted once each, by outcome", async () => {
+    await paid();
+    const twice = await till.payFor(ann, (await book()).id, CARD.twice);
+    const [declined, dropped] = [await unpaid(), await unpaid()];
+    const payUrl = await till.confirm(ann, declined);
+    for (let tries = 0; tries < MAX_DECLINES; tries++)
+      await till.pay(payUrl, CARD.declined);
+    await repl("cancel", dropped, "Not needed.");
+    await house.becomes(`/payments/${twice}`, "succeeded");
+    await house.becomes(`/payments/${declined}`, "failed");
+    await house.becomes(`/payments/${dropped}`, "cancelled");
+    expect((await repl()).split("\n").slice(0, 3)).toEqual([
+      "payments cancelled today 1",
+      "payments failed today 1",
+      "payments succeeded today 2",
+    ]);
+    expect(
+      await byOutcome(
+        "payments_total",
+        "succeeded",
+        "failed",
+        "cancelled",
+        "requires_action",
+      ),
+    ).toEqual([2, 1, 1, 0]);
+  });
+});
+
+it("a stuck payment is shown until `look` ends it", async () => {
+  const id = await unpaid();
+  expect(await repl("stuck")).toBe("No payment is stuck.");
+  await payments(db).updateOne({ _id: id }, { $set: { expiresAt: new Date(0) } });
+  expect(await repl("stuck")).toContain(`${id} initiated 1200 EUR`);
+  expect(await repl()).toContain("payments stuck 1");
+  const stuck = await gauge("payments_stuck");
+  expect(stuck).toBe(1);
+  expect(await repl("look", id, "Overdue.")).toContain("The payment is initiated");
+  await house.becomes(`/payments/${id}`, "cancelled");
+  await audited("payment_looked_at", "Overdue.");
+});
+
+it.each([
+  ["retry", "refund_sent_again", "is being sent again"],
+  ["settle", "refund_paid_otherwise", "was booked as paid"],
+])("a failed refund is shown until `%s` ends it", async (verb, step, answer) => {
+  const paymentId = await till.payFor(ann, (await book()).id, CARD.keepsRefunds);
+  await house.becomes(`/payments/${paymentId}`, "succeeded");
+  const { id } = (await rest.ok(201, refund(paymentId, { amount: 500, reason: "error" })))
+    .body;
+  await refundBecomes(paymentId, "failed");
+  expect(await repl("refunds")).toContain(`${id} 500 EUR The card's account is closed.`);
+  expect(await repl()).toContain("refunds failed 1");
+  expect(await gauge("refunds_failed")).toBe(1);
+  Object.assign(atProvider(paymentId) ?? {}, { keepsRefunds: false });
+  expect(await repl(verb, id, "Ann has called.")).toContain(answer);
+  await refundBecomes(paymentId, "succeeded");
+  await audited(step, "Ann has called.");
+  expect(await repl("refunds")).toBe("No refund has failed.");
+  expect(await repl(verb, id, "Again.")).toContain("Error (REFUND_NOT_FAILED)");
+});
+
+it("differences from the provider are listed, and add up without cancelling out", async () => {
+  const [more, lost] = [(await paid()).paymentId, (await paid()).paymentId];
+  expect(await repl("reconcile")).toBe(
+    `The last ${till.sandbox.book.all.length} payments match the provider's data.`,
+  );
+  expect(await gauge("payments_unreconciled")).toBe(0);
+  Object.assign(atProvider(more) ?? {}, { amount: 1_250 });
+  Object.assign(atProvider(lost) ?? {}, { status: "cancelled" });
+  expect((await repl("reconcile")).split("\n").slice(2)).toEqual([
+    `${lost} status succeeded cancelled`,
+    `${more} amount 1200 1250`,
+  ]);
+  expect(await gauge("payments_unreconciled")).toBe(50 + 1_200);
+});
+
+it("an imbalance of the ledger is shown, and currencies don't cancel out", async () => {
+  expect(await repl("balance")).toContain("The books balance.");
+  expect(await gauge("ledger_imbalance")).toBe(0);
+  const stray = { buildingId: house.buildingId, account: "stray", day: ALWAYS };
+  defer(() => db.collection(BALANCES).deleteMany(stray));
+  await db.collection(BALANCES).insertMany([
+    { ...stray, currency: "EUR", amount: 7 },
+    { ...stray, currency: "USD", amount: -7 },
+  ]);
+  expect(await gauge("ledger_imbalance")).toBe(14);
+  expect(await repl("balance")).toContain("stray -7 USD\n\nThe books do NOT balance.");
+  expect(await repl()).toContain('books do NOT balance: [{"currency":"EUR","amount":7}');
+});
+
+it("the command explains a missing id, a missing reason and an unknown verb", async () => {
+  expect(await repl("look")).toContain("billing look needs an id.");
+  for (const verb of ["cancel", "settle"])
+    expect(await repl(verb, "an-id")).toContain(`billing ${verb} needs --reason`);
+  expect(await repl("pay")).toContain("billing has no verb pay; it has stuck, refunds");
+});
