@@ -64,12 +64,13 @@ export const createPasskey = implement(
       lastUsedAt: null,
     };
     return store.inTransaction(async (tx) => {
-      await tx
-        .collection<PasskeyDoc>("passkeys")
-        .insertOne(doc)
-        .catch((error: unknown) => {
-          throw isDuplicateKey(error) ? new PasskeyInvalidError() : error;
-        });
+      const all = tx.collection<PasskeyDoc>("passkeys");
+      // Several passkeys may have been begun while there was room for one.
+      if ((await all.countDocuments({ userId })) >= MOST_PASSKEYS)
+        throw new TooManyPasskeysError(MOST_PASSKEYS);
+      await all.insertOne(doc).catch((error: unknown) => {
+        throw isDuplicateKey(error) ? new PasskeyInvalidError() : error;
+      });
       return viewPasskey(doc);
     });
   },
