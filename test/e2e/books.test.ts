@@ -149,4 +149,21 @@ describe("the books of a building", () => {
     expect([backwards.status, backwards.body.code]).toEqual([422, "PERIOD_BACKWARDS"]);
     expect((await rest.as(ann).get(`/buildings/${buildingId}/debtors`)).status).toBe(403);
   });
+
+  it("refuse to match a transfer with an invoice in another currency", async () => {
+    const invoice = await owe(900);
+    const file = camt([{ amount: "9.00", text: `For ${invoice.reference}` }]);
+    const inFrancs = Buffer.from(file.replaceAll("EUR", "CHF"));
+    const path = `/buildings/${buildingId}`;
+    await rest.ok(201, manager.call("POST", `${path}/statements?name=b.xml`, inFrancs));
+    const { id } = await waitFor(
+      async () => (await manager.get(`${path}/transfers?status=open`)).body.items[0],
+      { message: "the transfer to be left to the manager" },
+    );
+    const refused = await manager.post(`/transfers/${id}/match`, {
+      invoiceId: invoice.id,
+    });
+    expect([refused.status, refused.body.code]).toEqual([422, "CURRENCY_MISMATCH"]);
+    expect(await now(invoice)).toMatchObject({ status: "issued", paid: 0 });
+  });
 });

@@ -3,15 +3,17 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "../../mixins/kit/ids.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { MOST_FOLLOWERS } from "../../services/tickets/merging/merge.ts";
+import { copyUpTo } from "../support/copies.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 /** Ann also lives in the first of these units, and Bob in the second. */
 const upstairs: string[] = [];
 
-const { rest, manager, elsewhere, ann, bob, cleo, buildingId, unitId } = await setUp(
-  async (defer) => {
-    const { rest, admin, buildingId, unitId, manager } = await openHouse(defer);
+const { world, rest, admin, manager, elsewhere, ann, bob, cleo, buildingId, unitId } =
+  await setUp(async (defer) => {
+    const { world, rest, admin, buildingId, unitId, manager } = await openHouse(defer);
     const elsewhere = (await rest.newBuilding(admin, "Oak")).manager;
     const [ann, bob, cleo] = [
       await rest.newPerson(admin, "Ann"),
@@ -26,9 +28,8 @@ const { rest, manager, elsewhere, ann, bob, cleo, buildingId, unitId } = await s
       await rest.moveIn(person, manager, body.id);
       upstairs.push(body.id);
     }
-    return { rest, manager, elsewhere, ann, bob, cleo, buildingId, unitId };
-  },
-);
+    return { world, rest, admin, manager, elsewhere, ann, bob, cleo, buildingId, unitId };
+  });
 
 describe("tickets together", () => {
   const report = async (title: string, person = ann): Promise<Body> => {
@@ -245,5 +246,37 @@ describe("tickets together", () => {
     );
     expect(changed.body.total).toBeGreaterThan(1);
     await rest.ok(204, rest.as(manager).delete(`/ticket-views/${view.id}`));
+  });
+
+  it("tickets of two buildings are not merged, even by an administrator", async () => {
+    const elm = await rest.newBuilding(admin, "Elm");
+    const sent = {
+      unitId: elm.unitId,
+      category: "other",
+      title: "B",
+      description: "Wet.",
+    };
+    const far = await rest.ok(201, rest.as(elm.manager).post("/tickets", sent));
+    const path = `/tickets/${(await report("A")).id}/merge`;
+    const refused = await rest.as(admin).post(path, { duplicateIds: [far.body.id] });
+    expect([refused.status, refused.body.code]).toEqual([409, "DUPLICATE_ELSEWHERE"]);
+  });
+
+  it("earlier duplicates count towards a ticket's limit", async () => {
+    const { id } = await report("Main");
+    const mergeOne = async () =>
+      rest
+        .as(manager)
+        .post(`/tickets/${id}/merge`, { duplicateIds: [(await report("Again")).id] });
+    await rest.ok(200, mergeOne());
+    await copyUpTo(
+      world,
+      ["tickets", "tickets"],
+      { "mergedInto.id": id },
+      MOST_FOLLOWERS - 1,
+      (index) => ({ number: 1_000 + index }),
+    );
+    await rest.ok(200, mergeOne());
+    expect((await rest.ok(409, mergeOne())).body.code).toBe("TOO_MANY_DUPLICATES");
   });
 });

@@ -3,6 +3,12 @@ import { describe, expect, it } from "@jest/globals";
 import { drawPdf } from "../../mixins/documents/pdf.ts";
 import { type Body, type Person, PNG } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import {
+  MAX_DOCUMENTS,
+  MAX_REVISIONS,
+} from "../../services/residency/documents/model.ts";
+import { DOCUMENTS } from "../../services/residency/documents/store.ts";
+import { copyUpTo } from "../support/copies.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -184,5 +190,27 @@ describe("documents of a building", () => {
     expect((await send(tenant, "title=Plan&kind=other&name=a.png", PNG)).status).toBe(
       403,
     );
+  });
+
+  const addPlan = () => send(manager, "title=Plan&kind=other&tell=false&name=a.png", PNG);
+
+  it("have a limited number of revisions", async () => {
+    const { id } = (await rest.ok(201, addPlan())).body;
+    await world.client
+      .db(`${world.env.DB_PREFIX}_residency`)
+      .collection(DOCUMENTS)
+      .updateOne({ _id: id }, { $set: { "file.revision": MAX_REVISIONS - 1 } });
+    const revise = () =>
+      rest.as(manager).call("POST", `/documents/${id}/revisions?name=b.png`, PNG);
+    expect((await rest.ok(201, revise())).body.file.revision).toBe(MAX_REVISIONS);
+    expect((await rest.ok(409, revise())).body.code).toBe("DOCUMENT_REVISIONS_FULL");
+  });
+
+  it("are refused above the building's limit, until one is deleted", async () => {
+    const { id } = (await rest.ok(201, addPlan())).body;
+    await copyUpTo(world, ["residency", DOCUMENTS], { buildingId }, MAX_DOCUMENTS);
+    expect((await rest.ok(409, addPlan())).body.code).toBe("BUILDING_DOCUMENTS_FULL");
+    await rest.ok(204, rest.as(manager).delete(`/documents/${id}`));
+    await rest.ok(201, addPlan());
   });
 });

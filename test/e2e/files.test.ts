@@ -3,6 +3,8 @@ import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { FILES } from "../../services/community/repository.ts";
+import { copyUpTo } from "../support/copies.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -155,5 +157,20 @@ describe("files", () => {
     );
     await rest.ok(204, rest.as(bob).delete("/users/me"));
     expect([(await open(link.url)).status, await seenBy(ann)]).toEqual([404, []]);
+  });
+
+  it("are refused to a person with 50 unused ones, until one is used", async () => {
+    const { id } = await send(manager);
+    await copyUpTo(
+      world,
+      ["community", FILES],
+      { ownerId: manager.id, subject: null },
+      50,
+    );
+    const refused = await rest.as(manager).call("POST", "/files?name=yard.jpg", photo);
+    expect([refused.status, refused.body.code]).toEqual([409, "TOO_MANY_FILES"]);
+    const post = { buildingId, title: "The gate", body: "It is new.", fileIds: [id] };
+    await rest.ok(201, rest.as(manager).post("/posts", post));
+    await send(manager);
   });
 });

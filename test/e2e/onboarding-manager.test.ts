@@ -279,6 +279,10 @@ describe("the manager", () => {
     ]);
     expect((await as.post(`/buildings/${buildingId}/restore`)).status).toBe(403);
     await rest.ok(200, rest.as(admin).post(`/buildings/${buildingId}/restore`));
+    for (const path of [`/buildings/${buildingId}`, `/units/${unitId}`]) {
+      const { body } = await rest.ok(409, rest.as(admin).post(`${path}/restore`));
+      expect(body.code).toBe("NOT_RETIRED");
+    }
     expect((await rest.as(ray).post("/residencies", { unitId })).body.status).toBe(
       "pending",
     );

@@ -1,0 +1,96 @@
+/** What an account is refused: too many passkeys or feeds, an address in use, and unsafe deputies and webhooks. */
+import { expect, it } from "@jest/globals";
+import { DAY_MS } from "../../mixins/kit/clock.ts";
+import { newId } from "../../mixins/kit/ids.ts";
+import { MOST_FEEDS } from "../../services/booking/feed.ts";
+import { FEEDS } from "../../services/booking/repository.ts";
+import { MOST_PASSKEYS } from "../../services/iam/passkeys.ts";
+import { Authenticator } from "../support/authenticator.ts";
+import { copyUpTo } from "../support/copies.ts";
+import { setUpAccountSafety } from "../support/fixtures/account-safety.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { world, rest, admin, enrol, linkTo } = await setUpAccountSafety();
+const { ann, buildingIds } = await setUp(async () => {
+  await enrol(admin);
+  const house = { name: "Lime", address: "1 Lime Street", timeZone: "Europe/Berlin" };
+  const { body } = await rest.ok(201, rest.as(admin).post("/buildings", house));
+  return { ann: await rest.newPerson(admin, "Ann"), buildingIds: [body.id] };
+});
+
+it("a passkey above the limit is refused, even if it was begun while there was room", async () => {
+  const ask = () =>
+    rest.as(ann).post("/users/me/passkeys/options", { currentPassword: ann.password });
+  const begin = async () =>
+    new Authenticator("app.example.com", "https://app.example.com").create(
+      (await rest.ok(200, ask())).body.options,
+    );
+  const add = (credential: object) =>
+    rest.as(ann).post("/users/me/passkeys", { name: "Phone", credential });
+  await rest.ok(201, add(await begin()));
+  await copyUpTo(
+    world,
+    ["iam", "passkeys"],
+    { userId: ann.id },
+    MOST_PASSKEYS - 1,
+    () => ({ id: newId() }),
+  );
+  const [last, extra] = [await begin(), await begin()];
+  await rest.ok(201, add(last));
+  expect((await rest.ok(409, ask())).body.code).toBe("TOO_MANY_PASSKEYS");
+  expect((await rest.ok(409, add(extra))).body.code).toBe("TOO_MANY_PASSKEYS");
+});
+
+it("a calendar feed above the limit is refused until one is deleted", async () => {
+  const add = (by = ann) => rest.as(by).post("/calendar-feeds");
+  const { id } = (await rest.ok(201, add())).body;
+  await copyUpTo(world, ["booking", FEEDS], { userId: ann.id }, MOST_FEEDS, () => ({
+    tokenHash: newId(),
+  }));
+  expect((await rest.ok(409, add())).body.code).toBe("TOO_MANY_FEEDS");
+  await rest.ok(201, add(admin));
+  await rest.ok(204, rest.as(ann).delete(`/calendar-feeds/${id}`));
+  await rest.ok(201, add());
+});
+
+it("a new address is refused if another account has verified it in the meantime", async () => {
+  const email = "shared@example.org";
+  const confirm = (token: string) => rest.post("/auth/confirm-email", { token });
+  await rest.ok(
+    202,
+    rest.as(ann).post("/users/me/email", { email, currentPassword: ann.password }),
+  );
+  await rest.ok(200, confirm(await linkTo(email, /Confirm/)));
+  const bob = await rest.newPerson(admin, "Bob");
+  await world.client
+    .db(`${world.env.DB_PREFIX}_iam`)
+    .collection("users")
+    .updateOne({ email: bob.email }, { $set: { email } });
+  const refused = await rest.ok(409, confirm(await linkTo(ann.email, /Change/)));
+  expect(refused.body.code).toBe("EMAIL_TAKEN");
+  expect((await rest.as(ann).get("/users/me")).body.email).toBe(ann.email);
+  expect((await rest.as(bob).get("/users/me")).body.email).toBe(email);
+});
+
+it("a deputy needs a second factor where managers do", async () => {
+  const dora = await rest.newPerson(admin, "Dora");
+  const [from, to] = [1, 8].map((days) =>
+    new Date(Date.now() + days * DAY_MS).toISOString(),
+  );
+  const name = () =>
+    rest.as(admin).post("/deputies", { userId: dora.id, buildingIds, from, to });
+  expect((await rest.ok(409, name())).body.code).toBe("SECOND_FACTOR_MISSING");
+  await enrol(dora);
+  await rest.ok(201, name());
+});
+
+it("a webhook endpoint can neither be created with plain HTTP nor changed to it", async () => {
+  const as = rest.as(admin);
+  const create = (url: string) =>
+    as.post("/webhook-endpoints", { url, buildingIds, eventTypes: ["ticket.created"] });
+  const url = "http://example.com/hooks";
+  const refusal = { status: 422, body: { code: "WEBHOOK_URL_NOT_HTTPS" } };
+  expect(await create(url)).toMatchObject(refusal);
+  const { id } = (await rest.ok(201, create("https://example.com/hooks"))).body;
+  expect(await as.patch(`/webhook-endpoints/${id}`, { url })).toMatchObject(refusal);
+});
