@@ -4,8 +4,6 @@ import {
   action,
   defineContract,
   type EventsOf,
-  olderVersion,
-  versionedEvent,
 } from "../../mixins/kit/contracts.ts";
 import {
   byId,
@@ -18,12 +16,11 @@ import {
   Time,
 } from "../../mixins/kit/fields.ts";
 import { pageOf, pagingParams, syncParams } from "../../mixins/kit/paging.ts";
+import { events } from "./contract-events.ts";
 import { houseActions } from "./contract-house.ts";
 import {
   asked,
   askedSubscription,
-  ChannelSchema,
-  ChannelV1,
   DeliverySchema,
   NotificationSchema,
   OutsideSchema,
@@ -34,20 +31,6 @@ import {
   UnsubscribeToken,
 } from "./schemas.ts";
 import { notificationStates } from "./states.ts";
-
-const told = {
-  notificationId: Id,
-  userId: Id,
-  channel: ChannelSchema,
-  template: Type.String(),
-  causeEventId: Id,
-};
-const failed = {
-  ...told,
-  reason: Type.String({ description: "Error code; see docs/errors.md." }),
-};
-/** Version published before text messages and push existed. */
-const v1 = { channel: ChannelV1 };
 
 const unsubscribe = { access: "public", result: Page } as const;
 const UNSUBSCRIBE = "/notifications/unsubscribe";
@@ -93,16 +76,7 @@ export const notifications = defineContract({
     PushSubscription: SubscriptionSchema,
     Delivery: DeliverySchema,
   },
-  events: {
-    "notification.sent": versionedEvent(
-      [olderVersion({ ...told, ...v1 }, (payload) => payload)],
-      told,
-    ),
-    "notification.failed": versionedEvent(
-      [olderVersion({ ...failed, ...v1 }, (payload) => payload)],
-      failed,
-    ),
-  },
+  events,
   consumes: [
     "*.created",
     "*.status_changed",

@@ -14,8 +14,6 @@ import { tableOf } from "../../mixins/kit/tables.ts";
 import { CHANNELS, OUTSIDE, PERSONAL } from "./channels/schemas.ts";
 import { OPTIONAL_TOPICS, TOPIC_NAMES } from "./topics.ts";
 
-/** Values that earlier releases knew. */
-export const ChannelV1 = oneOf("in_app", "email");
 export const ChannelSchema = oneOfThese(CHANNELS);
 export const OutsideSchema = oneOfThese(OUTSIDE);
 export const PersonalSchema = oneOfThese(PERSONAL);

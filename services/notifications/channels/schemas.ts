@@ -1,7 +1,4 @@
-/**
- * The notification channels. To add one, begin here: the compiler then asks for its sender, its texts, and how its
- * addresses are shown.
- */
+/** The notification channels. README.md has the recipe for a new one. */
 import { namesOf } from "../../../mixins/kit/tables.ts";
 
 /** Where each channel's addresses are stored: in a field of the person, or with the subscribed devices. */
@@ -12,6 +9,11 @@ const ADDRESSES = {
   sms: "phone",
   push: "devices",
 } as const;
+
+/** The channels in each earlier version of `notification.sent` and `notification.failed`. */
+export const EARLIER_CHANNELS: readonly (readonly Channel[])[] = [
+  ["in_app", "email"], // v1
+];
 
 export type Channel = keyof typeof ADDRESSES;
 /** Channels that send messages outside the app. */
