@@ -1,5 +1,5 @@
-/** Adding a domain is one command: run in a copy of this repository, what comes out compiles, starts, and its events travel. */
-import { execFileSync } from "node:child_process";
+/** Follows the README's recipes in a copy of this repository. What comes out compiles, starts and works. */
+import { execFile } from "node:child_process";
 import {
   cpSync,
   existsSync,
@@ -12,6 +12,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "../../mixins/kit/ids.ts";
 import { createWorld } from "../../proof/world/cluster.ts";
@@ -20,7 +21,8 @@ import { allServices } from "../../proof/world/product.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { renamed, withContainer, withContract } from "../../scripts/lib/new-domain.ts";
-import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+import { applyDiffs } from "../support/recipes.ts";
 
 const COPIED = ["mixins", "services", "scripts", "deploy", "repl", "docs"];
 const FILES = [
@@ -33,9 +35,9 @@ const FILES = [
 const names = { plural: "parcels", singular: "parcel" };
 
 /** Returns the command's output, or throws it if the command fails. */
-function sh(cwd: string, command: string, ...args: string[]): string {
+async function sh(cwd: string, command: string, ...args: string[]): Promise<string> {
   try {
-    return execFileSync(command, args, { cwd, encoding: "utf8", stdio: "pipe" });
+    return (await promisify(execFile)(command, args, { cwd })).stdout;
   } catch (error) {
     const { stdout, stderr } = error as { stdout: string; stderr: string };
     throw new Error(`${stdout}\n${stderr}`);
@@ -50,11 +52,45 @@ const { copy, said } = await setUp(async (defer) => {
   for (const name of [...COPIED, ...FILES])
     cpSync(join(ROOT, name), join(copy, name), { recursive: true });
   symlinkSync(join(ROOT, "node_modules"), join(copy, "node_modules"));
-  const said = node(copy, "scripts/new-domain.ts", "parcels");
+  const said = await node(copy, "scripts/new-domain.ts", "parcels");
+  const readme = readFileSync(join(ROOT, "README.md"), "utf8");
+  const touched = applyDiffs(readme, join(copy, "services"));
+  await sh(copy, "node_modules/.bin/biome", "check", "--write", ...touched);
   return { copy, said };
 });
 
-const afterTest = deferPerTest();
+const { rest, admin } = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const env = { SERVICES: [...allServices, "parcels"].join(",") };
+  const { rest, ready, stop } = await startNode(world, env, { root: copy });
+  defer(stop);
+  await ready();
+  return { rest, admin: await rest.admin() };
+});
+
+/** Waits for `count` events of an aggregate, and returns their types. */
+const eventsOf = (id: string, count: number) =>
+  waitFor(
+    async () => {
+      const { items } = (await rest.as(admin).get("/ops/events?limit=100")).body;
+      const types = items.flatMap((event: { aggregateId: string; eventType: string }) =>
+        event.aggregateId === id ? [event.eventType] : [],
+      );
+      return types.length === count ? types.sort() : undefined;
+    },
+    { message: "the events of the parcel" },
+  );
+
+async function newParcel(name: string, fields = {}) {
+  const { buildingId, manager } = await rest.newBuilding(admin, name);
+  const api = rest.as(manager);
+  const { body } = await rest.ok(
+    201,
+    api.post("/parcels", { buildingId, title: "A box", ...fields }),
+  );
+  return { api, buildingId, id: body.id, path: `/parcels/${body.id}` };
+}
 
 describe("npm run new:domain", () => {
   it("writes contract, states, model, actions, handler and service under the new name, and says what is left", () => {
@@ -85,14 +121,14 @@ describe("npm run new:domain", () => {
     expect(said).toContain('"parcels.create": {');
   });
 
-  it("leaves a repository whose types and lint are clean, and whose references name the domain", () => {
+  it("leaves a repository whose types and lint are clean, and whose references name the domain", async () => {
     const config = {
       extends: "./tsconfig.json",
-      include: ["services/parcels/**/*.ts", "services/contracts.ts"],
+      include: ["services/**/*.ts"],
     };
     writeFileSync(join(copy, "tsconfig.parcels.json"), JSON.stringify(config));
     expect(
-      sh(
+      await sh(
         copy,
         "node_modules/.bin/tsc",
         "--noEmit",
@@ -102,8 +138,8 @@ describe("npm run new:domain", () => {
         "tsconfig.parcels.json",
       ),
     ).toBe("");
-    sh(copy, "node_modules/.bin/biome", "check", "services");
-    node(copy, "scripts/generate-docs.ts");
+    await sh(copy, "node_modules/.bin/biome", "check", "services");
+    await node(copy, "scripts/generate-docs.ts");
     const page = readFileSync(join(copy, "docs/domains/parcels.md"), "utf8");
     expect(page).toContain("open --> done");
     expect(page).toContain("`POST /parcels/{id}/finish`");
@@ -113,7 +149,7 @@ describe("npm run new:domain", () => {
     );
   }, 120_000);
 
-  it("refuses what is no name, is taken, or is the same for one and many", () => {
+  it("refuses what is no name, is taken, or is the same for one and many", async () => {
     for (const [args, reason] of [
       [[], "Nothing is not a valid name for a domain"],
       [["../evil"], "is not a valid name for a domain"],
@@ -121,22 +157,11 @@ describe("npm run new:domain", () => {
       [["tickets"], "services/tickets already exists"],
       [["fish"], "fish can't be both the plural and the singular"],
     ] as const)
-      expect(() => node(copy, "scripts/new-domain.ts", ...args)).toThrow(reason);
+      await expect(node(copy, "scripts/new-domain.ts", ...args)).rejects.toThrow(reason);
   });
 
   describe("started", () => {
     it("answers over REST, publishes its events and handles those of others", async () => {
-      const world = await createWorld();
-      afterTest(() => world.dispose());
-      const process = await startNode(
-        world,
-        { SERVICES: [...allServices, "parcels"].join(",") },
-        { root: copy },
-      );
-      afterTest(() => process.stop());
-      await process.ready();
-      const { rest } = process;
-      const admin = await rest.admin();
       const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime");
       const ann = await rest.newPerson(admin, "Ann");
       await rest.moveIn(ann, manager, unitId);
@@ -155,18 +180,7 @@ describe("npm run new:domain", () => {
         [1, 2].map(() => rest.as(manager).post(`/parcels/${id}/finish`)),
       );
       expect([one?.status, two?.status].sort()).toEqual([200, 409]);
-      const events = await waitFor(
-        async () => {
-          const { items } = (await rest.as(admin).get("/ops/events?limit=100")).body;
-          const types = items.flatMap(
-            (event: { aggregateId: string; eventType: string }) =>
-              event.aggregateId === id ? [event.eventType] : [],
-          );
-          return types.length === 2 ? types : undefined;
-        },
-        { message: "the events of the parcel" },
-      );
-      expect(events.sort()).toEqual(["parcel.created", "parcel.status_changed"]);
+      expect(await eventsOf(id, 2)).toEqual(["parcel.created", "parcel.status_changed"]);
       const own = await rest.ok(200, rest.as(ann).get("/users/me/export"));
       expect(own.body.services.parcels.parcels).toMatchObject([{ id, status: "done" }]);
       await rest.ok(204, rest.as(ann).delete("/users/me"));
@@ -177,6 +191,66 @@ describe("npm run new:domain", () => {
         },
       );
     });
+  });
+});
+
+describe("the README's recipes", () => {
+  it("a field is stored and returned", async () => {
+    const { api, path } = await newParcel("Oak", { carrier: "DHL" });
+    expect((await api.get(path)).body.carrier).toBe("DHL");
+  });
+
+  it("a command changes the document and publishes the new event", async () => {
+    const { api, path, id } = await newParcel("Elm");
+    await rest.ok(200, api.post(`${path}/rename`, { title: "A crate" }));
+    expect((await api.get(path)).body).toMatchObject({ title: "A crate", version: 2 });
+    expect(await eventsOf(id, 2)).toEqual(["parcel.created", "parcel.renamed"]);
+  });
+
+  it("a consumer handles another service's event", async () => {
+    const { api, path, buildingId } = await newParcel("Ash");
+    const building = `/buildings/${buildingId}`;
+    const { affected } = (await api.get(`${building}/retirement-preview`)).body;
+    await rest.ok(200, rest.as(admin).get(path));
+    await rest.ok(200, api.post(`${building}/retire`, { affected }));
+    await waitFor(async () => (await rest.as(admin).get(path)).status === 404, {
+      message: "the deletion of the parcel",
+    });
+  });
+
+  it("a channel reaches a person who enables it", async () => {
+    const { unitId, manager } = await rest.newBuilding(admin, "Yew");
+    const bob = await rest.newPerson(admin, "Bob");
+    const api = rest.as(bob);
+    const phone = "+4915112345678";
+    const preferences = "/notifications/preferences";
+    await rest.ok(200, api.patch("/users/me", { phone }));
+    await rest.ok(
+      200,
+      api.call("PUT", preferences, { types: { residency: { voice: true } } }),
+    );
+    await waitFor(
+      async () => (await api.get(preferences)).body.addresses.voice !== null,
+      { message: "the phone number" },
+    );
+    await rest.moveIn(bob, manager, unitId);
+    const call = await waitFor(
+      async () =>
+        (await rest.as(admin).get("/ops/deliveries?channel=voice")).body.items[0],
+      { message: "the call" },
+    );
+    expect(call).toMatchObject({
+      to: phone,
+      text: expect.stringContaining(call.subject),
+    });
+  });
+
+  it("the event and the channel can be released", async () => {
+    await node(copy, "scripts/generate-docs.ts", "--contracts");
+    const released = (event: string) =>
+      readFileSync(join(copy, `docs/contracts/${event}.json`), "utf8");
+    expect(released("parcel.renamed")).toContain('"title"');
+    expect(released("notification.sent")).toContain('"voice"');
   });
 });
 
