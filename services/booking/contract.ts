@@ -292,7 +292,11 @@ export const booking = defineContract({
       access: "user",
       params: byId,
       result: CancellationSchema,
-      rest: { method: "GET", path: "/bookings/{id}/cancellation-preview" },
+      rest: {
+        method: "GET",
+        path: "/bookings/{id}/cancellation-preview",
+        problems: [409],
+      },
     }),
     checkIn: action({
       summary: "Check in within the check-in window",

@@ -69,6 +69,12 @@ function operation(route: Route, components: Components): JsonObject {
     requestBody: requestBody(route, components),
     responses: {
       [route.status]: success(route, components),
+      ...(sendsParts(route) && {
+        206: {
+          ...success(route, components),
+          description: "The part that `Range` asks for",
+        },
+      }),
       ...(sendsNotModified(route) && { 304: NOT_MODIFIED }),
       ...Object.fromEntries(
         problemsOf(route).map((status) => [
@@ -189,9 +195,13 @@ function exampleBody(schema: JsonObject): Json {
   );
 }
 
-/** `If-None-Match` requires a versioned result, which has an ETag. */
+/** A route that can refuse a range serves stored files, whole or in parts. */
+const sendsParts = ({ def }: Route): boolean =>
+  def.rest?.problems?.includes(416) ?? false;
+
+/** `If-None-Match` requires an ETag, which versioned results and stored files have. */
 const sendsNotModified = (route: Route): boolean =>
-  route.method === "GET" && isVersioned(route);
+  route.method === "GET" && (isVersioned(route) || sendsParts(route));
 
 const NOT_MODIFIED: JsonObject = {
   description: "The client already has this version",

@@ -152,7 +152,7 @@ export const jobActions = {
     access: "user",
     params: byId,
     result: CancellationSchema,
-    rest: { method: "GET", path: "/jobs/{id}/cancellation-preview" },
+    rest: { method: "GET", path: "/jobs/{id}/cancellation-preview", problems: [409] },
   }),
   createReview: action({
     summary:
