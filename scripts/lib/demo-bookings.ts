@@ -1,4 +1,4 @@
-/** Resources of the demo building, and bookings with different statuses. */
+/** Resources of the demo building, bookings with different statuses, a waiting list, a series and a calendar feed. */
 import { DAY_MS } from "../../mixins/kit/clock.ts";
 import type { Account } from "./demo-client.ts";
 
@@ -87,4 +87,16 @@ export async function bookings(
   await manager.call("POST", `/bookings/${brunch.id}/approve`);
   await book(neighbour, court, `${day(3)}T10:00`, `${day(3)}T11:00`);
   await book(neighbour, desks, `${day(1)}T07:00`, `${day(3)}T20:00`);
+  await neighbour.call("POST", `/resources/${sauna}/waiting`, {
+    from: `${day(1)}T18:00`,
+    to: `${day(1)}T20:00`,
+  });
+  await resident.call("POST", "/booking-series", {
+    resourceId: desks,
+    from: `${day(4)}T07:00`,
+    to: `${day(4)}T20:00`,
+    every: "week",
+    count: 3,
+  });
+  await manager.call("POST", "/calendar-feeds", { resourceId: partyRoom });
 }

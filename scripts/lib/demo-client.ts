@@ -51,13 +51,24 @@ export async function register(
   return login(url, person.email, person.password);
 }
 
+export async function acceptInvitation(
+  url: string,
+  root: Account,
+  { email, ...account }: { email: string; displayName: string; password: string },
+): Promise<Account> {
+  const token = await mailedToken(root, email);
+  await client(url)("POST", "/auth/accept-invitation", { token, ...account });
+  return login(url, email, account.password);
+}
+
 async function mailedToken(root: Account, email: string): Promise<string> {
-  return eventually(`An e-mail with a verification token for ${email}`, async () => {
+  return eventually(`An e-mail with a token for ${email}`, async () => {
     const { items } = await root.call(
       "GET",
       `/ops/deliveries?to=${encodeURIComponent(email)}`,
     );
-    return /^ey[\w-]+\.[\w-]+\.[\w-]+$/m.exec(items[0]?.text ?? "")?.[0];
+    const token = /#token=(\S+)/.exec(items[0]?.text ?? "")?.[1];
+    return token && decodeURIComponent(token);
   });
 }
 

@@ -1,4 +1,4 @@
-/** Notices, posts with comments, a report and a conversation in the demo building. */
+/** Notices, files, posts with comments, a report and a conversation in the demo building. */
 import { drawPdf } from "../../mixins/documents/pdf.ts";
 import { type Account, eventually } from "./demo-client.ts";
 
@@ -10,6 +10,16 @@ const HOUSE_RULES = `House rules
 4. Waste: paper in the blue bin, packaging in the yellow one, the rest in the grey one. Large items are fetched on request.
 5. Pets are welcome. Dogs are on the lead in the courtyard.
 6. Barbecues on balconies: electric ones only.`;
+
+const WORK_PLAN = `Work on the pipes
+
+9:00 The water is turned off.
+13:00 The water is back. Let it run until it is clear.`;
+
+const pdf = (title: string, text: string) =>
+  drawPdf({ title, language: "en" }, (sheet) => {
+    sheet.addPage().font("regular").text(text);
+  });
 
 type People = Record<"manager" | "staff" | "resident" | "neighbour", Account>;
 
@@ -23,8 +33,14 @@ export async function community({
     by.call("POST", "/posts", fields);
   const comment = (by: Account, { id }: { id: string }, fields: object) =>
     by.call("POST", `/posts/${id}/comments`, fields);
+  const plan = await manager.call(
+    "POST",
+    "/files?name=work-plan.pdf",
+    await pdf("Work plan", WORK_PLAN),
+  );
   await write(manager, {
     kind: "announcement",
+    fileIds: [plan.id],
     public: true,
     title: "Water is turned off on Thursday",
     body: "The pipes in the cellar are replaced on Thursday between 9:00 and 13:00. Please keep some water ready.",
@@ -35,9 +51,7 @@ export async function community({
     body: "The second key hangs in the office now.",
   });
   const [{ id: buildingId }] = (await manager.call("GET", "/buildings")).items;
-  const rules = await drawPdf({ title: "House rules", language: "en" }, (sheet) => {
-    sheet.addPage().font("regular").text(HOUSE_RULES);
-  });
+  const rules = await pdf("House rules", HOUSE_RULES);
   const about = "title=House%20rules&kind=house_rules&name=rules.pdf";
   await manager.call("POST", `/buildings/${buildingId}/documents?${about}`, rules);
   // The directory learns about people through events.

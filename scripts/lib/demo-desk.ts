@@ -1,4 +1,4 @@
-/** Staff of the demo building: a team with its categories, a common area and a shared view. */
+/** Staff of the demo building: service hours, a team with its categories, a common area and a shared view. */
 import type { Account } from "./demo-client.ts";
 
 export async function desk(
@@ -6,6 +6,13 @@ export async function desk(
   staff: Account,
   buildingId: string,
 ): Promise<{ stairwayId: string }> {
+  await manager.call("PATCH", `/buildings/${buildingId}/service`, {
+    week: [
+      { days: [1, 2, 3, 4, 5], from: "08:00", to: "18:00" },
+      { days: [6], from: "09:00", to: "13:00" },
+    ],
+    holidays: { country: "DE", region: "BE" },
+  });
   const team = {
     name: "Caretakers",
     categories: ["electrical", "cleaning"],

@@ -10,6 +10,7 @@ import { type Account, eventually, login, register } from "./demo-client.ts";
 import { community } from "./demo-community.ts";
 import { desk } from "./demo-desk.ts";
 import { market, PROVIDERS } from "./demo-market.ts";
+import { office } from "./demo-office.ts";
 
 export interface DemoAccount {
   role: string;
@@ -76,14 +77,14 @@ export async function seedDemo({ url, admin, password }: DemoOptions): Promise<b
   const home = await moveIn(
     manager,
     buildingId,
-    { name: "A 1.01", floor: 1, share: 620 },
+    { name: "A 1.01", floor: 1, share: 310 },
     resident,
     "owner",
   );
   const next = await moveIn(
     manager,
     buildingId,
-    { name: "A 1.02", floor: 1, share: 380 },
+    { name: "A 1.02", floor: 1, share: 190 },
     neighbour,
     "tenant",
   );
@@ -93,10 +94,17 @@ export async function seedDemo({ url, admin, password }: DemoOptions): Promise<b
     email: "nora.newcomer@example.com",
   });
   const { stairwayId } = await desk(manager, staff, buildingId);
-  await tickets({ manager, staff, resident, neighbour }, home, next, stairwayId);
+  await tickets(
+    { manager, staff, resident, neighbour },
+    buildingId,
+    home,
+    next,
+    stairwayId,
+  );
   await bookings({ manager, resident, neighbour }, buildingId);
   await community({ manager, staff, resident, neighbour });
   await market({ url, root, password, buildingId }, { manager, resident, neighbour });
+  await office({ url, root, password, buildingId }, manager);
   return true;
 }
 
@@ -124,6 +132,7 @@ async function moveIn(
 
 async function tickets(
   { manager, staff, resident, neighbour }: Record<keyof typeof PEOPLE, Account>,
+  buildingId: string,
   home: string,
   next: string,
   stairway: string,
@@ -145,6 +154,11 @@ async function tickets(
   });
   await manager.call("POST", `/tickets/${radiator.id}/assign`, { assigneeId: staff.id });
   await step(staff, radiator, { to: "in_progress" });
+  await staff.call("POST", `/buildings/${buildingId}/incidents`, {
+    title: "The heating is weak",
+    text: "A pump in the boiler room has failed. The spare part is ordered.",
+    ticketIds: [radiator.id],
+  });
   const lamp = await report(resident, stairway, {
     category: "electrical",
     title: "Lamp in the stairway is broken",

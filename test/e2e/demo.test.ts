@@ -4,20 +4,19 @@ import { ADMIN, createProductWorld, startProduct } from "../../proof/world/produ
 import { demoAccounts, seedDemo } from "../../scripts/lib/demo.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
-const rest = await setUp(async (defer) => {
+const password = "a password of the demo";
+const seed = (url: string) => seedDemo({ url, admin: ADMIN, password });
+
+const { rest, seeded } = await setUp(async (defer) => {
   const world = await createProductWorld();
   defer(() => world.dispose());
   const { rest } = await startProduct(world);
-  return rest;
+  return { rest, seeded: [await seed(rest.url), await seed(rest.url)] };
 });
 
 describe("the demo building", () => {
-  const password = "a password of the demo";
-
   it("is made once, and each of its accounts can log in and sees what is theirs", async () => {
-    const seed = () => seedDemo({ url: rest.url, admin: ADMIN, password });
-    expect(await seed()).toBe(true);
-    expect(await seed()).toBe(false);
+    expect(seeded).toEqual([true, false]);
     for (const { role, email } of demoAccounts) {
       const person = await rest.login(email, password);
       const buildings = await rest.as(person).get("/buildings");
@@ -37,7 +36,7 @@ describe("the demo building", () => {
       const booked = (await rest.as(person).get("/bookings")).body.items;
       expect([role, booked.length]).toEqual([
         role,
-        { resident: 2, neighbour: 4 }[role] ?? 6,
+        { resident: 5, neighbour: 4 }[role] ?? 9,
       ]);
       const posts = (await rest.as(person).get("/posts")).body.items;
       const lives = role === "resident" || role === "neighbour";
@@ -54,5 +53,33 @@ describe("the demo building", () => {
         ]);
       }
     }
+  });
+
+  it("shows the manager an example of each tool, and has no webhook", async () => {
+    const manager = rest.as(await rest.login("mara.manager@example.com", password));
+    const read = async (path: string) => (await rest.ok(200, manager.get(path))).body;
+    const list = async (path: string) => (await read(path)).items;
+    const building = `/buildings/${(await list("/buildings"))[0].id}`;
+    expect(await read(`${building}/service`)).toMatchObject({
+      holidays: { region: "BE" },
+    });
+    expect(await read(`${building}/mail-appearance`)).toMatchObject({
+      senderName: "Linden Property Management",
+    });
+    for (const [path, item] of [
+      [`${building}/incidents`, { title: "The heating is weak", status: "open" }],
+      [`${building}/units`, { name: "A 2.02" }],
+      [`${building}/contacts`, { name: "Ida Invited", invitedAt: expect.any(String) }],
+      [`${building}/staff-invitations`, { email: "carl.caretaker@example.com" }],
+      [`${building}/silences`, { reason: expect.stringContaining("Insults") }],
+      ["/bookings", { seriesId: expect.any(String) }],
+      ["/calendar-feeds", { resourceId: expect.any(String) }],
+      ["/posts", { files: [expect.objectContaining({ name: "work-plan.pdf" })] }],
+      ["/api-keys", { name: "Screen in the lobby" }],
+    ] as const)
+      expect(await list(path)).toContainEqual(expect.objectContaining(item));
+    expect(await list("/webhook-endpoints")).toEqual([]);
+    const ned = rest.as(await rest.login("ned.neighbour@example.com", password));
+    expect((await ned.get("/waiting")).body.items).toMatchObject([{ status: "waiting" }]);
   });
 });
