@@ -22,17 +22,26 @@ export function faultOf(
   const { status, took } = answer;
   if (status >= 500) return `${status}: a failure of the server`;
   if (took > SLOW_MS) return `answered after ${Math.round(took / 1000)} s`;
+  return answerFault(operation, answer) ?? acceptanceFault(operation, request, status);
+}
+
+/** Checks status, headers and body, whatever the request was. */
+export function answerFault(
+  operation: Operation,
+  answer: Omit<WireAnswer, "took">,
+): string | undefined {
+  const { status } = answer;
   const content = operation.responses.get(status);
   if (!content) return `${status} is not documented`;
   const needed = NEEDED[status];
   if (needed && !answer.headers[needed]) return `${status} without ${needed}`;
   if (!answer.headers["x-request-id"]) return "no X-Request-Id";
-  return bodyFault(content, answer) ?? acceptanceFault(operation, request, status);
+  return bodyFault(content, answer);
 }
 
 function bodyFault(
   content: Content,
-  { status, headers, body }: WireAnswer,
+  { status, headers, body }: Omit<WireAnswer, "took">,
 ): string | undefined {
   const type = headers["content-type"]?.split(";", 1)[0]?.trim() ?? "";
   if (content.size === 0)

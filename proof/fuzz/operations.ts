@@ -59,14 +59,19 @@ export interface OpenApiDocument {
   paths: Record<string, Record<string, unknown>>;
 }
 
-/** Omits event streams, whose responses never end and so can't be checked. */
-export function operationsOf(document: OpenApiDocument): Operation[] {
-  const all = Object.entries(document.paths).flatMap(([path, methods]) =>
+export function allOperationsOf(document: OpenApiDocument): Operation[] {
+  return Object.entries(document.paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, raw]) =>
       operationOf(path, method.toUpperCase(), resolved(raw, document) as RawOperation),
     ),
   );
-  return all.filter(({ responses }) => !responses.get(200)?.has("text/event-stream"));
+}
+
+/** Omits event streams, whose responses never end and so can't be checked. */
+export function operationsOf(document: OpenApiDocument): Operation[] {
+  return allOperationsOf(document).filter(
+    ({ responses }) => !responses.get(200)?.has("text/event-stream"),
+  );
 }
 
 function operationOf(path: string, method: string, raw: RawOperation): Operation {

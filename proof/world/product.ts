@@ -57,10 +57,10 @@ export const ADMIN = { email: "admin@example.com", password: "correct horse batt
 /** A client of the REST API. `as(person)` calls with their token. */
 export class Rest {
   readonly url: string;
-  readonly #token: string | undefined;
+  readonly token: string | undefined;
   constructor(url: string, token?: string) {
     this.url = url;
-    this.#token = token;
+    this.token = token;
   }
 
   as(person: { token: string }): Rest {
@@ -76,7 +76,7 @@ export class Rest {
     const response = await fetch(`${this.url}/api/v1${path}`, {
       method,
       headers: {
-        ...(this.#token !== undefined && { authorization: `Bearer ${this.#token}` }),
+        ...(this.token !== undefined && { authorization: `Bearer ${this.token}` }),
         ...(body !== undefined && { "content-type": "application/json" }),
         ...headers,
       },

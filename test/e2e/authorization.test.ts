@@ -2,15 +2,19 @@
  * The authorization matrix: every route of every contract x every kind of caller, over REST. A route without a row
  * fails. A row is what each caller gets for a well-formed request about building A: `ok` is any 2xx.
  * The rows are in test/support/rows/.
+ *
+ * It also proves the OpenAPI document: the TypeScript client sends each request as the document describes it, and
+ * each response must fit the document.
  */
 
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { testClock } from "../../proof/world/clock.ts";
-import { ACTORS, type ActorName, furnish, type House } from "../../proof/world/matrix.ts";
+import { ACTORS, type ActorName, furnish } from "../../proof/world/matrix.ts";
 import { startTill } from "../../proof/world/paying.ts";
 import { createProductWorld, type Person } from "../../proof/world/product.ts";
 import { contracts } from "../../services/contracts.ts";
 import { honoursIfMatch, type Route, routesOf } from "../../services/gateway/routes.ts";
+import { buildClient, documentedCalls } from "../support/fixtures/client.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { allRows } from "../support/rows/all.ts";
 import { type Asked, PUBLIC, type Row } from "../support/rows/row.ts";
@@ -24,7 +28,9 @@ const watches = ({ method, path, action }: Route): boolean =>
   path.startsWith("/ops/") &&
   action !== "notifications.listDeliveries";
 
-const { rows, house, expired, revoked } = await setUp(async (defer) => {
+const client = await buildClient();
+
+const { send, rows, house, expired, revoked } = await setUp(async (defer) => {
   const clock = testClock();
   const world = await createProductWorld();
   defer(() => world.dispose());
@@ -40,7 +46,29 @@ const { rows, house, expired, revoked } = await setUp(async (defer) => {
   await rest.as(gone).post("/auth/logout");
   const revoked = gone.token;
   const house = await furnish(rest, admin);
-  return { rows: allRows(till), house, expired, revoked };
+  return {
+    send: await documentedCalls(client, rest),
+    rows: allRows(till),
+    house,
+    expired,
+    revoked,
+  };
+});
+
+it("a program that is typed by the document logs in, reports a ticket, and hears when work begins", async () => {
+  const { rest, residentA, unitId } = house;
+  let begun: Promise<unknown> | undefined;
+  const done = await client.reportAndWait(
+    { url: rest.url, ...residentA, unitId },
+    ({ id }) => {
+      begun = rest.ok(
+        200,
+        house.as("managerA").post(`/tickets/${id}/transitions`, { to: "in_progress" }),
+      );
+    },
+  );
+  await begun;
+  expect(done).toMatchObject({ status: "in_progress" });
 });
 
 describe("the authorization matrix", () => {
@@ -50,31 +78,6 @@ describe("the authorization matrix", () => {
     expect(Object.keys(rows).sort()).toEqual(routes.map(({ action }) => action).sort());
   });
 
-  const send = async (
-    route: Route,
-    asked: Asked,
-    as: House["rest"],
-    headers: Record<string, string> = {},
-  ) => {
-    const pick = (fields: readonly string[]) =>
-      Object.fromEntries(
-        fields
-          .filter((field) => asked[field] !== undefined)
-          .map((field) => [field, asked[field]]),
-      );
-    const path = route.path.replace(/\{(\w+)\}/g, (_, field: string) =>
-      encodeURIComponent(String(asked[field])),
-    );
-    const query = new URLSearchParams(
-      pick(route.inQuery) as Record<string, string>,
-    ).toString();
-    const body =
-      asked.file ??
-      (route.method === "GET" || route.method === "DELETE"
-        ? undefined
-        : pick(route.inBody));
-    return as.call(route.method, path + (query && `?${query}`), body, headers);
-  };
   const askedOf = async (row: Row, person: Person | undefined): Promise<Asked> => ({
     ...(await row.asks?.(house)),
     ...(person && {
@@ -110,14 +113,18 @@ describe("the authorization matrix", () => {
           const as = person ? house.rest.as(person) : house.as(actor as ActorName);
           const isRefused = person === undefined && /^4/.test(outcome);
           const asked = await (isRefused ? askedByRefused() : askedOf(row, person));
-          const { status, body } = await send(route, asked, as);
-          const got = [status, status < 300 ? undefined : body];
+          const { status, problem } = await send(route, asked, as);
           if (outcome === PUBLIC)
             expect(["UNAUTHENTICATED", "FORBIDDEN", "NOT_FOUND"]).not.toContain(
-              body?.code,
+              problem?.code,
             );
-          else if (outcome === "ok") expect(got).toEqual([expect.any(Number), undefined]);
-          else expect(got).toMatchObject([Number(outcome), { status: Number(outcome) }]);
+          else if (outcome === "ok")
+            expect([status < 300, problem]).toEqual([true, undefined]);
+          else
+            expect([status, problem]).toMatchObject([
+              Number(outcome),
+              { status: Number(outcome) },
+            ]);
         },
       );
 
@@ -144,7 +151,7 @@ describe("the authorization matrix", () => {
       const allowed = ACTORS[wanted.indexOf("ok")];
       if (allowed && honoursIfMatch(route))
         it(`If-Match with another version, ${allowed}: 412`, async () => {
-          const { status, body } = await send(
+          const { status, problem } = await send(
             route,
             await askedByRefused(),
             house.as(allowed),
@@ -152,7 +159,18 @@ describe("the authorization matrix", () => {
               "if-match": '"987654"',
             },
           );
-          expect([status, body?.code]).toEqual([412, "VERSION_MISMATCH"]);
+          expect([status, problem?.code]).toEqual([412, "VERSION_MISMATCH"]);
+        });
+
+      if (route.def.rest?.problems?.includes(416))
+        it("a part of a file: 206; a file that the caller has: 304", async () => {
+          const asked = await askedByRefused();
+          const as = house.as(allowed ?? "anonymous");
+          const part = await send(route, asked, as, { range: "bytes=0-3" });
+          const known = await send(route, asked, as, {
+            "if-none-match": part.etag ?? "",
+          });
+          expect([part.status, known.status]).toEqual([206, 304]);
         });
 
       it("an administrator's token that has expired or was revoked: 401, where anybody is asked for one", async () => {
