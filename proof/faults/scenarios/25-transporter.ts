@@ -25,7 +25,7 @@ export default scenario({
     );
     const load = lab.load(20, () => lab.rest.write(front.url));
     await delay(2_000);
-    const closed = await channelClosed(lab, front);
+    const closed = await channelClosed(lab, front, back);
     const killed = await nodeKilled(lab, front, back[1] as FaultNode);
     const restarted = await brokerRestarted(lab, front);
     await load.stop();
@@ -34,7 +34,7 @@ export default scenario({
     retryAfterOn503(answered);
     const longest = Math.max(...lab.rest.answers.map(({ ms }) => ms));
     lab.promise("longest answer", longest / 1_000, "s", { atMost: LONGEST_ANSWER_S });
-    lab.promise("dead channel ended its process", closed / 1_000, "s", {
+    lab.promise("dead channel was replaced or ended its process", closed / 1_000, "s", {
       atMost: LIMIT_S,
     });
     lab.promise("healed after a node was killed", killed / 1_000, "s", {
@@ -51,24 +51,40 @@ export default scenario({
 });
 
 /** Deletes the heartbeat exchange. The resulting 404 closes the channel but not the connection. */
-async function channelClosed(lab: Lab, front: FaultNode): Promise<number> {
+async function channelClosed(
+  lab: Lab,
+  front: FaultNode,
+  back: readonly FaultNode[],
+): Promise<number> {
   await lab.management(
     "DELETE",
     `/api/exchanges/${lab.vhost}/MOL-${lab.prefix}.HEARTBEAT`,
   );
-  await waitFor(() => front.log.includes("AMQP channel is closed"), {
-    deadlineMs: 10_000,
-    message: "the closed channel",
-  });
-  const since = performance.now();
-  const { at } = await front.exited;
+  const times = await Promise.all([front, ...back].map(timeWithoutChannel));
+  if (times.every((ms) => ms === 0)) throw new Error("No channel was closed.");
   await waitFor(() => works(lab, front), {
     deadlineMs: 60_000,
     message: "writes again",
     everyMs: 200,
   });
   await Promise.all(lab.nodes.map((node) => node.ready.catch(() => {})));
-  return at - since;
+  return Math.max(...times);
+}
+
+/**
+ * Usually the watchdog ends the process. If a delivery arrives on the closed channel, amqplib closes the connection instead,
+ * and the transporter reconnects.
+ * @returns milliseconds; 0 if another node declared the exchange again before this one used it
+ */
+async function timeWithoutChannel(node: FaultNode): Promise<number> {
+  const last = (what: string): number => node.log.lastIndexOf(`AMQP channel is ${what}`);
+  const closing = { deadlineMs: 10_000, message: "the closed channel" };
+  if (!(await waitFor(() => last("closed") >= 0, closing).catch(() => false))) return 0;
+  const since = performance.now();
+  await waitFor(() => node.exits.length > 0 || last("created") > last("closed"), {
+    message: `a new channel or the end of ${node.name}`,
+  });
+  return performance.now() - since;
 }
 
 async function nodeKilled(
