@@ -18,7 +18,7 @@ import { gatewayContracts, gatewayServices } from "../../support/gateway-domain.
 
 // biome-ignore lint/suspicious/noExplicitAny: answers of the API, checked by the assertions
 type Answer = any;
-const billing = { fails: true };
+const flakyHandler = { fails: true };
 
 // `ai` is bound to the event, but nowhere running.
 const contracts = [
@@ -36,7 +36,7 @@ const broker = await setUp(async (defer) => {
   defer(() => world.dispose());
   const done = handler(async () => {});
   const flaky = handler(async (event) => {
-    if (billing.fails && event.payload.mode === "fail")
+    if (flakyHandler.fails && event.payload.mode === "fail")
       throw Object.assign(new Error("boom"), { code: "BOOM" });
   });
   const broker = await world.startBroker({
@@ -119,7 +119,7 @@ describe("the event log", () => {
       "search",
     ]);
     expect(way.consumers[0].state).toBe("unknown");
-    billing.fails = false;
+    flakyHandler.fails = false;
     const healed = await waitFor(
       async () =>
         (await biographyOf(id)).consumers.find(
