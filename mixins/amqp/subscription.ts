@@ -8,6 +8,7 @@ import type { Channel, ConsumeMessage } from "amqplib";
 import { backOff } from "../kit/back-off.ts";
 import { messageOfError } from "../kit/failure.ts";
 import { Seldom } from "../kit/repeats.ts";
+import { Acks } from "./acks.ts";
 import { closeChannel } from "./close-channel.ts";
 import type { EventConnection } from "./connection.ts";
 
@@ -33,6 +34,7 @@ const STEADY_MS = 5_000;
 export class Subscription {
   readonly #options: SubscriptionOptions;
   #channel: Channel | undefined;
+  #acks: Acks | undefined;
   #consumerTag: string | undefined;
   #prefetch = 1;
   #wanted = false;
@@ -76,17 +78,17 @@ export class Subscription {
     return delivery.channel === this.#channel;
   }
   ack(delivery: Delivery): void {
-    if (this.isLive(delivery)) delivery.channel.ack(delivery.message);
+    if (this.isLive(delivery)) this.#acks?.ack(delivery.message);
   }
   /** Returns a message that was not tried, or that met an outage. */
   giveBack(delivery: Delivery): void {
-    if (this.isLive(delivery)) delivery.channel.nack(delivery.message, false, true);
+    if (this.isLive(delivery)) this.#acks?.nack(delivery.message);
   }
   /**
    * Returns a message that failed in an unexpected way. Since RabbitMQ 4.3 only this counts towards the delivery limit.
    */
   reject(delivery: Delivery): void {
-    if (this.isLive(delivery)) delivery.channel.reject(delivery.message, true);
+    if (this.isLive(delivery)) this.#acks?.reject(delivery.message);
   }
 
   /** One at a time, so that only one channel is opened. */
@@ -153,6 +155,7 @@ export class Subscription {
     });
     channel.on("close", () => this.#onClosed(channel));
     this.#channel = channel;
+    this.#acks = new Acks(channel);
     return channel;
   }
 
@@ -165,7 +168,10 @@ export class Subscription {
   }
 
   #onMessage(message: ConsumeMessage | null, channel: Channel): void {
-    if (message) return this.#options.onDelivery({ message, channel });
+    if (message) {
+      if (channel === this.#channel) this.#acks?.received(message);
+      return this.#options.onDelivery({ message, channel });
+    }
     this.#tell("the broker cancelled the consumer");
     this.#consumerTag = undefined;
     if (!this.#wanted) return;

@@ -1,0 +1,59 @@
+import { expect, it } from "@jest/globals";
+import type { Message } from "amqplib";
+import fc from "fast-check";
+import { Acks } from "../../mixins/amqp/acks.ts";
+
+/** A channel that has delivered `count` messages, and settles them by the rules of AMQP. */
+function delivered(count: number) {
+  const messages = Array.from({ length: count }, () => ({}) as Message);
+  const fates = messages.map(() => "open");
+  const frames: string[] = [];
+  const settle = (fate: string, message: Message, multiple = false): void => {
+    const tag = messages.indexOf(message);
+    frames.push(`${fate} ${multiple ? "up to " : ""}${tag}`);
+    fates[tag] = fates[tag] === "open" ? fate : "settled twice";
+    for (let earlier = 0; multiple && earlier < tag; earlier++)
+      if (fates[earlier] === "open") fates[earlier] = fate;
+  };
+  const acks = new Acks({
+    ack: (message, multiple) => settle("ack", message, multiple),
+    nack: (message, multiple) => settle("nack", message, multiple),
+    reject: (message) => settle("reject", message),
+  });
+  for (const message of messages) acks.received(message);
+  return { acks, fates, frames, at: (tag: number) => messages[tag] as Message };
+}
+
+it("acks travel as one up to the first message that is still being handled", async () => {
+  const { acks, frames, at } = delivered(7);
+  acks.nack(at(1));
+  acks.reject(at(2));
+  for (const tag of [3, 0, 5]) acks.ack(at(tag));
+  await Promise.resolve();
+  for (const tag of [4, 6]) acks.ack(at(tag));
+  await Promise.resolve();
+  expect(frames).toEqual(["nack 1", "reject 2", "ack up to 3", "ack 5", "ack up to 6"]);
+});
+
+it("every message ends as its consumer has decided, in any order", async () => {
+  const decision = fc.record({
+    tag: fc.nat(11),
+    fate: fc.constantFrom("ack", "ack", "ack", "nack", "reject"),
+    waits: fc.boolean(),
+  });
+  const decisions = fc.uniqueArray(decision, { selector: ({ tag }) => tag });
+  await fc.assert(
+    fc.asyncProperty(decisions, async (all) => {
+      const { acks, fates, at } = delivered(12);
+      const wanted = [...fates];
+      for (const { tag, fate, waits } of all) {
+        acks[fate](at(tag));
+        wanted[tag] = fate;
+        if (waits) await Promise.resolve();
+      }
+      await Promise.resolve();
+      expect(fates).toEqual(wanted);
+    }),
+    { numRuns: 1_000 },
+  );
+});
