@@ -184,14 +184,9 @@ async function claimSeveral(
 ): Promise<JobDoc[]> {
   const found = await jobs.find(due, { sort: { dueAt: 1 }, limit: most }).toArray();
   if (found.length === 0) return [];
-  const unchanged = (job: JobDoc) => ({
-    _id: job._id,
-    $expr: { $eq: ["$$ROOT", { $literal: job }] },
-  });
-  const claims = found.map((job) => ({
-    updateOne: { filter: unchanged(job), update: taken },
-  }));
-  const { modifiedCount } = await jobs.bulkWrite(claims, { ordered: false });
+  const these = { _id: { $in: found.map(({ _id }) => _id) } };
+  const unchanged = { ...these, $expr: { $in: ["$$ROOT", { $literal: found }] } };
+  const { modifiedCount } = await jobs.updateMany(unchanged, taken);
   if (modifiedCount === found.length)
     return found.map((job) => ({
       ...job,
@@ -199,8 +194,7 @@ async function claimSeveral(
       attempts: job.attempts + 1,
       lapses: lapsesOf(job),
     }));
-  const mine = { _id: { $in: found.map(({ _id }) => _id) }, token };
-  return jobs.find(mine, { sort: { dueAt: 1 } }).toArray();
+  return jobs.find({ ...these, token }, { sort: { dueAt: 1 } }).toArray();
 }
 
 /** Returns a claimed job unchanged. */

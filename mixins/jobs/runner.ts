@@ -37,7 +37,9 @@ async function deleteClaimed<O extends string>(
   tx: Tx<O>,
   jobs: readonly JobDoc[],
 ): Promise<void> {
-  const ends = jobs.map(({ _id, token }) => ({ deleteOne: { filter: { _id, token } } }));
+  const ends = [...Map.groupBy(jobs, ({ token }) => token)].map(([token, claimed]) => ({
+    deleteMany: { filter: { _id: { $in: claimed.map(({ _id }) => _id) }, token } },
+  }));
   const { deletedCount } = await tx.collection<JobDoc>(JOBS).bulkWrite(ends);
   if (deletedCount < jobs.length) throw new JobLostError();
 }

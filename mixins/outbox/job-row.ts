@@ -50,6 +50,8 @@ export interface NewJob<D extends object = object> {
   lane?: string;
   /** Default: the cause of the transaction. */
   cause?: EventMeta;
+  /** The key contains an id that this transaction has made, so the job is inserted without looking for it first. */
+  hasNewKey?: true;
 }
 
 /** The identity of a job. */
@@ -85,6 +87,10 @@ function jobDoc(
  */
 export async function insertJobs(tx: JobWriter, jobs: readonly NewJob[]): Promise<void> {
   if (jobs.length === 0) return;
+  if (jobs.every(({ hasNewKey }) => hasNewKey)) {
+    await tx.collection<JobDoc>(JOBS).insertMany(jobs.map((job) => jobDoc(tx, job)));
+    return;
+  }
   const upserts = jobs.map((job) => {
     const { _id, ...fields } = jobDoc(tx, job);
     return {

@@ -174,6 +174,7 @@ function deliverJob(
   return {
     kind: DELIVER,
     key: _id,
+    hasNewKey: true,
     data: { notificationId: _id, since: dueAt },
     dueAt,
     lane,

@@ -41,3 +41,7 @@ function timersOf(ticket: TicketDoc): NewJob<StepTimer | SlaTimer>[] {
 
 export const setTimers = (tx: Tx<"tickets">, ticket: TicketDoc): Promise<void> =>
   tx.schedule(...timersOf(ticket));
+
+/** For a ticket that this transaction has created. */
+export const setFirstTimers = (tx: Tx<"tickets">, ticket: TicketDoc): Promise<void> =>
+  tx.schedule(...timersOf(ticket).map((job): NewJob => ({ ...job, hasNewKey: true })));

@@ -12,7 +12,7 @@ import { insertTicket, nextNumber } from "../repository.ts";
 import type { Caller, Source } from "../schemas.ts";
 import { type Site, siteOf } from "../site.ts";
 import { NO_DUTY, takeDuty, teams } from "../teams/team.ts";
-import { setTimers } from "../timers.ts";
+import { setFirstTimers } from "../timers.ts";
 import { viewTicket } from "../views.ts";
 
 const SYSTEM = "system:tickets";
@@ -57,7 +57,7 @@ export const create = implement("tickets.create", async (context) => {
     await insertTicket(tx, ticket);
     publishCreated(tx, ticket, reporterId, watcherIds);
     if (duty.assigneeId !== null) publishAssigned(tx, ticket, duty.assigneeId, SYSTEM);
-    await setTimers(tx, ticket);
+    await setFirstTimers(tx, ticket);
     return viewTicket(ticket, names);
   };
   // All tickets of a building write to the same counter.
