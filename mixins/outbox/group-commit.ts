@@ -15,6 +15,8 @@ import { insertRows, openTx, type TransactionOptions, type Tx } from "./transact
 
 /** Maximum number of tasks in one transaction. Each has a few writes, so this is well below MongoDB's limits. */
 const GROUP = 25;
+/** The same for items that are written together, which take no round trips of their own. */
+const ITEMS = 200;
 /** No further tasks join the transaction after this, in milliseconds. */
 const CLOSES_AFTER_MS = 1_000;
 /**
@@ -96,7 +98,8 @@ export class GroupCommit {
   async #drain(key: string, queue: QueuedWork[], needsSlot: boolean): Promise<void> {
     while (queue.length > 0) {
       const free = needsSlot ? await this.#slots.take() : undefined;
-      queue.unshift(...(await commitGroup(queue.splice(0, GROUP))));
+      const most = queue[0]?.runAll === oneByOne ? GROUP : ITEMS;
+      queue.unshift(...(await commitGroup(queue.splice(0, most))));
       free?.();
     }
     this.#waiting.delete(key);

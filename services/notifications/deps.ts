@@ -36,10 +36,10 @@ declare module "../../mixins/kit/contracts.ts" {
 /** Number of simultaneous messages per channel, and therefore connections to its provider. */
 const CONCURRENCY = 5;
 /**
- * Without a provider, messages are stored in batches. Five at a time handled only half of what 50 tickets per second
- * need (measured).
+ * Without a provider, messages are stored in batches. A busy node finishes two or three batches a second, so
+ * small ones fall behind the tickets that cause them (measured by B6).
  */
-const KEPT_AT_A_TIME = 25;
+const KEPT_AT_A_TIME = 200;
 
 /** Each channel has its own pool, so that a slow or unavailable provider does not delay the others. */
 export function poolsOf({ senders, gates }: NotificationDeps): PoolOptions[] {
