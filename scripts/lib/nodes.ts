@@ -33,6 +33,8 @@ export const NODE_FLAGS = [
   "--disable-warning=ExperimentalWarning",
   "--heap-growing-percent=50",
   "--max-semi-space-size=4",
+  // Sharing so small a collection among threads costs more than it saves (B6).
+  "--no-parallel-scavenge",
 ] as const;
 
 /** glibc gives each thread its own memory arena, and hardly ever returns it. One arena saves an idle node 10 MB. */
