@@ -82,7 +82,7 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
         this.migrations = new Migrations(db, migrations, this.logger);
         await this.migrations.start(() => fewestMigrations(this.broker, service));
       }
-      await parts.prepare?.(backbone, this.logger);
+      await parts.prepare?.(backbone, this.logger, toolsOf(this).deps);
       this.endSamples = sampleService(backbone, service, contract.consumes.length > 0);
     },
     async stopped(this: DomainService) {

@@ -71,6 +71,16 @@ export class Metrics {
     return () => this.#samplers.delete(sampler);
   }
 
+  /** The same for an expensive sampler, which is called at most every `everyMs`. */
+  sampleEvery(everyMs: number, sampler: Sampler): () => void {
+    let next = 0;
+    return this.sample(() => {
+      if (performance.now() < next) return;
+      next = performance.now() + everyMs;
+      return sampler();
+    });
+  }
+
   /** Starts sampling. */
   start(): void {
     if (!this.registry) return;

@@ -22,7 +22,8 @@ export default domain(billing, {
       ...parts.map(({ indexes }) => indexes(db)),
     ]);
   },
-  prepare: sampleBilling,
+  prepare: async ({ database }, _logger, deps) =>
+    sampleBilling(database("billing"), deps),
   deps: createDeps,
   pools: () => payments.pools,
   jobs: [...payments.jobs, ...invoicing.jobs, ...payouts.jobs],

@@ -8,6 +8,7 @@ import { waitFor } from "../../proof/world/waits.ts";
 import { billing } from "../../repl/billing.ts";
 import { signatureOf } from "../../sandbox/webhooks.ts";
 import { ALWAYS, BALANCES } from "../../services/billing/balances.ts";
+import { createDeps } from "../../services/billing/deps.ts";
 import { sampleBilling } from "../../services/billing/ops/sample.ts";
 import { MAX_DECLINES } from "../../services/billing/payments/decisions.ts";
 import { payments } from "../../services/billing/payments/repository.ts";
@@ -47,7 +48,7 @@ const byOutcome = (name: string, ...outcomes: string[]) =>
 /** Samples as a new node would, because a running one waits a minute or more between samples. */
 async function gauge(name: string): Promise<number> {
   const metrics = new Metrics("new");
-  await sampleBilling({ ...backbone, metrics });
+  sampleBilling(backbone.database("billing"), { ...createDeps({ backbone }), metrics });
   await metrics.sampleNow();
   return metric(name, "", metrics);
 }

@@ -1,7 +1,7 @@
 /** Samples billing's metrics, at most once a minute because summing the ledger is expensive. */
-import type { Backbone } from "../../../mixins/backbone.ts";
+import type { Db } from "mongodb";
 import { unallocated } from "../accounts.ts";
-import { createDeps } from "../deps.ts";
+import type { BillingDeps } from "../deps.ts";
 import { payments, refunds } from "../payments/repository.ts";
 import { balancesOf, imbalanceOf } from "./balance.ts";
 import { stuckAt } from "./stuck.ts";
@@ -9,14 +9,10 @@ import { sampleUnreconciled } from "./unreconciled.ts";
 
 const EVERY_MS = 60_000;
 
-export async function sampleBilling(backbone: Backbone): Promise<void> {
-  const { metrics, clock, database } = backbone;
-  const db = database("billing");
-  sampleUnreconciled(db, createDeps({ backbone }));
-  let next = 0;
-  metrics.sample(async () => {
-    if (performance.now() < next) return;
-    next = performance.now() + EVERY_MS;
+export function sampleBilling(db: Db, deps: BillingDeps): void {
+  const { metrics, clock } = deps;
+  sampleUnreconciled(db, deps);
+  metrics.sampleEvery(EVERY_MS, async () => {
     const lines = await balancesOf(db);
     const imbalance = imbalanceOf(lines).reduce(
       (sum, { amount }) => sum + Math.abs(amount),

@@ -15,10 +15,7 @@ const netOf = (
 
 /** If the provider is unavailable, the last value stays until the next hour. */
 export function sampleUnreconciled(db: Db, deps: BillingDeps): void {
-  let next = 0;
-  deps.metrics.sample(async () => {
-    if (performance.now() < next) return;
-    next = performance.now() + HOUR_MS;
+  deps.metrics.sampleEvery(HOUR_MS, async () => {
     const recent = await payments(db)
       .find({ ...BEGUN, _id: { $gte: firstIdAt(earlier(deps.clock(), DAY_MS)) } })
       .sort({ _id: -1 })

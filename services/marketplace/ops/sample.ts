@@ -12,10 +12,7 @@ export async function sampleMarketplace({
   database,
 }: Backbone): Promise<void> {
   const db = database("marketplace");
-  let next = 0;
-  metrics.sample(async () => {
-    if (performance.now() < next) return;
-    next = performance.now() + EVERY_MS;
+  metrics.sampleEvery(EVERY_MS, async () => {
     const { quotes, jobs, stuckJobs, firstOfferSeconds } = await figuresOf(db, clock());
     const countIn = (
       counts: readonly { status: string; count: number }[],
