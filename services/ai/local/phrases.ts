@@ -25,7 +25,10 @@ export function clausesOf(raw: string): Clauses {
   return { text, written };
 }
 
-/** Clauses contain nothing else than these and letters. Hundreds of `\p{L}` took 0.1 s to compile at every start. */
+/**
+ * What remains of a clause are letters, and digits of other scripts, which may pass for letters here. Hundreds of `\p{L}`
+ * took 0.1 s to compile at every start.
+ */
 const LETTERS = "[^ ,·0-9]*";
 
 /** Matches any phrase of a list with alternatives separated by `|`; `*` stands for any letters. */
