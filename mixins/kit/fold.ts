@@ -71,6 +71,8 @@ export const fold = (text: string): string =>
       .normalize("NFC")
       .replace(APOSTROPHE, "'")
       .normalize("NFKD")
+      // Decomposing destroys one apostrophe (´) and produces another (ŉ).
+      .replace(APOSTROPHE, "'")
       .toLowerCase()
       .replace(INVISIBLE, "")
       .replace(MARKS, "")

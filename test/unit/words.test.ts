@@ -35,6 +35,13 @@ describe("folding", () => {
     ["고장 고장", "고장 고장"],
   ])("of %s is %s", (text, wanted) => expect(fold(text)).toBe(wanted));
 
+  it("no folded character changes when it is folded again", () => {
+    const folded = Array.from({ length: 0x20000 }, (_, code) =>
+      fold(String.fromCodePoint(code)),
+    );
+    expect(folded.filter((text) => fold(text) !== text)).toEqual([]);
+  });
+
   it("once is as good as twice", () => {
     fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), (text) =>
