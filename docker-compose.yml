@@ -35,6 +35,8 @@ services:
         openssl rand -base64 512 > /data/configdb/key && chmod 400 /data/configdb/key && chown mongodb /data/configdb/key
         exec docker-entrypoint.sh mongod --replSet rs0 --keyFile /data/configdb/key --bind_ip_all
     environment:
+      # The image's default (0) is faster, but MongoDB 8.0.23 refuses to start with it on Linux 6.19 and later (SERVER-121912).
+      GLIBC_TUNABLES: glibc.pthread.rseq=1
       MONGO_INITDB_ROOT_USERNAME: root
       MONGO_INITDB_ROOT_PASSWORD: ${MONGO_ROOT_PASSWORD:?}
     volumes: [mongo:/data/db]
