@@ -30,7 +30,8 @@ export const b10: Bench = {
     atMost: 100,
   })),
   limit:
-    "The commonest words: 500 candidates are fetched and ranked; and beginnings, of which a hundred words are read side by side.",
+    "The median: decoding 500 candidates with their words. The p99: queries of several words, for which mongod reads the " +
+    "documents of one word and checks the others. On the same data and server, the code of November 2026 takes as long.",
   async open() {
     const world = await openWorld();
     const { rest } = await startProduct(world);

@@ -32,6 +32,9 @@ export const b4: Bench = {
       atLeast: 3,
     },
   ],
+  limit:
+    "Unlike the bare consumer, ours validates each event and keeps each aggregate in order. In a batch, this " +
+    "handler still makes one round trip per message; handlers made with `onTogether` do not.",
   async open() {
     const lab = await openLab();
     const consumers = await Promise.all([

@@ -107,9 +107,9 @@ export const b6: Bench = {
     },
   ],
   limit:
-    "Node, mongod and RabbitMQ share two cores. Half of the node's time is spent in the MongoDB driver and its sockets, a " +
-    "sixth in the product's own code. A ticket causes six events, each with an outbox row, an entry in the event log and an " +
-    "inbox entry per consumer; [decision 15](adr/0015-every-delivery-has-an-inbox-entry.md) lists what they cost.",
+    "Node, mongod and RabbitMQ share two cores, and half of the node's time is spent in the MongoDB driver and its " +
+    "sockets. Even without inbox and outbox, a ticket is 25 documents; [decision 15](adr/0015-every-delivery-has-an- " +
+    "inbox-entry.md) lists them, and what was tried.",
   async open({ minutes }) {
     const world = await openWorld();
     const journeys = await Journeys.open(world);
