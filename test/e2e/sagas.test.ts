@@ -151,7 +151,7 @@ describe("a saga that is stuck", () => {
         await page.getByLabel("Password").fill(ADMIN.password);
         await page.getByRole("button", { name: "Log in" }).click();
         await page.getByRole("link", { name: booking.id.slice(-8) }).click();
-        await page.getByText("Waits for").waitFor();
+        await page.getByText("Waiting for the refund").waitFor();
         if (process.env.SHOTS) {
           await page.screenshot({
             path: `${process.env.SHOTS}/saga-1280.png`,
