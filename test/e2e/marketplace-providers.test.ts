@@ -148,10 +148,15 @@ describe("the marketplace", () => {
     await wait(11 * DAY);
     await waitFor(() => isTold(pat, "document_expiring"), { message: "the document" });
     await wait(30 * DAY);
+    // The manager asks, because Pat loses his role and with it his session.
     const status = async () =>
-      (await rest.as(pat).get(`/providers/${provider.id}`)).body.status;
+      (await market.ok(200, rest.as(manager).get(`/providers/${provider.id}`))).status;
     await waitFor(async () => (await status()) === "suspended", {
       message: "the provider to be suspended",
     });
+    await waitFor(
+      async () => (await code(rest.as(pat).get(documents))) === "401 SESSION_ENDED",
+      { message: "Pat's session to end" },
+    );
   });
 });
