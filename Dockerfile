@@ -22,7 +22,8 @@ ENV NODE_COMPILE_CACHE=/app/.compile-cache
 RUN install -d -o node .compile-cache
 USER node
 # Compiled once, here, by the user who runs it (the cache is one for each): a start takes half the time, 25 MB less.
-RUN ["node", "--disable-warning=ExperimentalWarning", "deploy/warm.mjs"]
+# V8's options are part of the cache's key, so they must be the same as in CMD.
+RUN ["node", "--disable-warning=ExperimentalWarning", "--heap-growing-percent=50", "deploy/warm.mjs"]
 EXPOSE 3000
 HEALTHCHECK --interval=10s --timeout=3s --start-period=30s CMD ["node", "deploy/node.mjs", "--health"]
 # SIGTERM stops in order within 15 s.

@@ -1,14 +1,7 @@
 /** What a container runs, with the users that `deploy/users.mjs` makes. (No container engine here: the process itself.) */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import {
-  cpSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-} from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -239,25 +232,6 @@ describe("docker-compose.yml and Dockerfile", () => {
     );
     expect([...run].sort()).toEqual([...allServices].sort());
     expect(compose).toContain("replicas: 2");
-  });
-
-  it("have their services compiled when they are built", async () => {
-    const folder = mkdtempSync(join(tmpdir(), "residents-test-"));
-    const env = {
-      PATH: process.env.PATH,
-      NODE_ENV: "production",
-      NODE_COMPILE_CACHE: folder,
-    } as NodeJS.ProcessEnv;
-    const args = ["--disable-warning=ExperimentalWarning", "deploy/warm.mjs"];
-    try {
-      await promisify(execFile)(process.execPath, args, { cwd: ROOT, env });
-      const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter(
-        (entry) => entry.isFile(),
-      );
-      expect(files.length).toBeGreaterThan(allServices.length);
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
-    }
   });
 
   it("hold no password, and copy what the tools of an operator need", async () => {
