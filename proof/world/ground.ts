@@ -43,7 +43,8 @@ export const keptGround: TakeGround = async (client, servers) => {
     ]);
     return kept;
   }
-  await deleteOrphans(client, servers);
+  // Another worker may be deleting the same orphans, and the next one takes what is left.
+  await deleteOrphans(client, servers).catch(() => {});
   const prefix = `kept${process.pid}x${made++}`;
   const { amqpUrl } = await createVhost(servers, prefix);
   const ground: Ground = {
