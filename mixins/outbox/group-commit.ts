@@ -33,6 +33,8 @@ interface QueuedWork {
   item: unknown;
   /** Must be the same function for all tasks with the same key. */
   runAll: RunAll;
+  /** Maximum number of such tasks in one transaction. */
+  most: number;
   resolve: (value: unknown) => void;
   reject: (error: unknown) => void;
 }
@@ -55,7 +57,11 @@ export class GroupCommit {
     work: (tx: Tx<O>) => Promise<R>,
     lingerMs = 0,
   ): Promise<R> {
-    return this.#join<R>(key, { options, item: work, runAll: oneByOne }, lingerMs);
+    return this.#join<R>(
+      key,
+      { options, item: work, runAll: oneByOne, most: GROUP },
+      lingerMs,
+    );
   }
 
   /** The same for items that `all` writes together. */
@@ -74,14 +80,14 @@ export class GroupCommit {
     };
     return this.#join<void>(
       key,
-      { options, item, runAll: runAll as unknown as RunAll },
+      { options, item, runAll: runAll as unknown as RunAll, most: ITEMS },
       lingerMs,
     );
   }
 
   #join<R>(
     key: string,
-    work: Pick<QueuedWork, "options" | "item" | "runAll">,
+    work: Omit<QueuedWork, "resolve" | "reject">,
     lingerMs: number,
   ): Promise<R> {
     return new Promise<R>((resolve, reject) => {
@@ -96,10 +102,9 @@ export class GroupCommit {
   }
 
   async #drain(key: string, queue: QueuedWork[], needsSlot: boolean): Promise<void> {
-    while (queue.length > 0) {
+    while (queue[0]) {
       const free = needsSlot ? await this.#slots.take() : undefined;
-      const most = queue[0]?.runAll === oneByOne ? GROUP : ITEMS;
-      queue.unshift(...(await commitGroup(queue.splice(0, most))));
+      queue.unshift(...(await commitGroup(queue.splice(0, queue[0].most))));
       free?.();
     }
     this.#waiting.delete(key);
