@@ -1,7 +1,9 @@
 /** `npm start`: runs the servers and nodes, and supervises them until SIGINT or SIGTERM. */
+
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { MongoClient } from "mongodb";
 import type { Env } from "../mixins/kit/env.ts";
@@ -20,7 +22,7 @@ import {
 import { freePorts } from "./lib/ports.ts";
 import { keepRunFile, refuseSecondStart, removeRunFile } from "./lib/run-file.ts";
 import { sandboxOf } from "./lib/sandbox.ts";
-import { run, StartError, say, seconds, sleep, warn } from "./lib/say.ts";
+import { run, StartError, say, seconds, warn } from "./lib/say.ts";
 import { type Servers, startServers, stopStarting } from "./lib/servers.ts";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
@@ -180,7 +182,7 @@ async function waitUntilReady(url: string): Promise<boolean> {
     } catch {
       // The gateway is not listening yet.
     }
-    await sleep(100);
+    await delay(100);
   }
   throw new StartError(
     `Not ready after ${READY_MS / 1000} s (${last})`,

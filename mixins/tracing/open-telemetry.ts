@@ -1,4 +1,5 @@
 /** Sends traces with OpenTelemetry's SDK, as OTLP (protobuf) over HTTP. Loaded only if tracing is enabled. */
+import { setTimeout as delay } from "node:timers/promises";
 import { DiagLogLevel, diag, type Tracer as OtelTracer } from "@opentelemetry/api";
 import { OTLPTraceExporter } from "@opentelemetry/exporter-trace-otlp-proto";
 import { defaultResource, resourceFromAttributes } from "@opentelemetry/resources";
@@ -62,7 +63,7 @@ export function openTelemetry(env: Env, logger: Logger): Tracer {
       return begin(tracer, start, remoteContext(parent));
     },
     async stop() {
-      const timeout = new Promise((resolve) => setTimeout(resolve, STOP_MS).unref());
+      const timeout = delay(STOP_MS, undefined, { ref: false });
       await Promise.race([processor.shutdown().catch(() => {}), timeout]);
     },
   };

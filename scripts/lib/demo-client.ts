@@ -1,5 +1,5 @@
 /** REST API client of the demo accounts. They have no special access. */
-import { sleep } from "./say.ts";
+import { setTimeout as delay } from "node:timers/promises";
 
 // biome-ignore lint/suspicious/noExplicitAny: any response of the API
 type Json = any;
@@ -80,7 +80,7 @@ export async function eventually<T>(
   for (let tries = 0; tries < 100; tries++) {
     const answer = await ask();
     if (answer !== undefined) return answer;
-    await sleep(100);
+    await delay(100);
   }
   throw new Error(`${what} has not come.`);
 }

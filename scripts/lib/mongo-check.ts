@@ -1,7 +1,8 @@
 /** Checks whether a MongoDB server is suitable. */
+import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient, MongoServerError } from "mongodb";
 import { hintOfTls, MONGO_TLS, tlsFault } from "../../mixins/kit/tls-fault.ts";
-import { StartError, sleep, warn, warnOnce } from "./say.ts";
+import { StartError, warn, warnOnce } from "./say.ts";
 
 export interface MongoFacts {
   version: string;
@@ -72,7 +73,7 @@ export async function checkMongo(url: string, name = "MONGO_URL"): Promise<Mongo
       warnOnce(
         `MongoDB at ${name} does not answer yet (${shortReason(error)}); waiting for it${hintOfTls(shortReason(error), url, MONGO_TLS)}`,
       );
-      await sleep(RETRY_MS);
+      await delay(RETRY_MS);
     } finally {
       await client.close();
     }

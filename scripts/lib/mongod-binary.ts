@@ -21,18 +21,11 @@ export async function findMongod(bin: string): Promise<string> {
 async function downloaded(bin: string): Promise<string | undefined> {
   say(`mongod: not on PATH, asking MongoDB's download site for ${DOWNLOAD_VERSION}`);
   const { MongoBinary } = await import("mongodb-memory-server-core");
-  const limit = new Promise<undefined>((resolve) =>
-    setTimeout(resolve, DOWNLOAD_LIMIT_MS, undefined).unref(),
-  );
   try {
     // Only the first response has a time limit; the download itself may take longer.
-    const reachable = await Promise.race([
-      fetch("https://fastdl.mongodb.org/", { method: "HEAD" }).then(() => true),
-      limit,
-    ]);
-    return reachable
-      ? await MongoBinary.getPath({ version: DOWNLOAD_VERSION, downloadDir: bin })
-      : undefined;
+    const signal = AbortSignal.timeout(DOWNLOAD_LIMIT_MS);
+    await fetch("https://fastdl.mongodb.org/", { method: "HEAD", signal });
+    return await MongoBinary.getPath({ version: DOWNLOAD_VERSION, downloadDir: bin });
   } catch {
     return undefined;
   }

@@ -1,14 +1,16 @@
 /** A private mongod: a replica set with one member on loopback, with its data in the data directory. */
+
 import type { ChildProcess } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient, MongoServerError } from "mongodb";
 import { Kept } from "./kept.ts";
 import { holds, stopLeftOver } from "./left-over.ts";
 import { findMongod } from "./mongod-binary.ts";
 import { freePort } from "./ports.ts";
 import { isAlive, lastLines, startServer } from "./processes.ts";
-import { StartError, say, seconds, sleep } from "./say.ts";
+import { StartError, say, seconds } from "./say.ts";
 
 export interface RunningServer {
   url: string;
@@ -155,7 +157,7 @@ async function primary(port: number, pid: number, log: string): Promise<void> {
   while (performance.now() < deadline) {
     if (!isAlive(pid)) throw died(log);
     if (await isPrimary(host)) return;
-    await sleep(100);
+    await delay(100);
   }
   throw new StartError(`mongod has no primary after ${READY_MS / 1000} s`, `see ${log}`);
 }

@@ -1,7 +1,8 @@
 /** Starts, monitors and stops child processes, including those left by a killed supervisor. */
+
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { closeSync, openSync, readFileSync, readSync, statSync } from "node:fs";
-import { sleep } from "./say.ts";
+import { setTimeout as delay } from "node:timers/promises";
 
 export interface Command {
   file: string;
@@ -80,7 +81,7 @@ export async function stopProcess(
 
 async function hasEnded(pid: number, withinMs: number): Promise<boolean> {
   const deadline = performance.now() + withinMs;
-  while (isAlive(pid) && performance.now() < deadline) await sleep(50);
+  while (isAlive(pid) && performance.now() < deadline) await delay(50);
   return !isAlive(pid);
 }
 

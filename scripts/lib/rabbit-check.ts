@@ -1,8 +1,9 @@
 /** Checks whether a RabbitMQ server is available and accepts our login. */
+import { setTimeout as delay } from "node:timers/promises";
 import { connect } from "amqplib";
 import { amqpUrls, tlsFilesOf } from "../../mixins/kit/server-urls.ts";
 import { AMQP_TLS, hintOfTls, tlsFault } from "../../mixins/kit/tls-fault.ts";
-import { StartError, sleep, warnOnce } from "./say.ts";
+import { StartError, warnOnce } from "./say.ts";
 
 const RETRY_MS = 2_000;
 
@@ -24,7 +25,7 @@ export async function checkRabbit(text: string, name = "AMQP_URL"): Promise<void
         `RabbitMQ at ${name} does not answer yet (${text.split("\n")[0]}); waiting for it${hintOfTls(text, url, AMQP_TLS)}`,
       );
       // Tries the other hosts first, because a cluster may have unavailable members.
-      if (turn % urls.length === urls.length - 1) await sleep(RETRY_MS);
+      if (turn % urls.length === urls.length - 1) await delay(RETRY_MS);
     }
   }
 }

@@ -1,12 +1,14 @@
 /** A RabbitMQ node on loopback: configuration, environment, start, and `rabbitmqctl`. */
+
 import type { ChildProcess } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { holds } from "./left-over.ts";
 import { isListening } from "./ports.ts";
 import { isAlive, lastLines, runToEnd, startServer } from "./processes.ts";
 import type { Rabbit } from "./rabbitmq-binary.ts";
-import { StartError, sleep } from "./say.ts";
+import { StartError } from "./say.ts";
 
 export interface RabbitPorts {
   amqp: number;
@@ -97,7 +99,7 @@ export async function rabbitReady(
     } catch {
       // It is not listening yet.
     }
-    await sleep(100);
+    await delay(100);
   }
   throw new StartError(`RabbitMQ is not ready after ${READY_MS / 1000} s`, `see ${log}`);
 }

@@ -21,9 +21,6 @@ export const fail = (line: string): void => console.error(`✗ ${line}`);
 export const seconds = (since: number): string =>
   `${((performance.now() - since) / 1000).toFixed(1)} s`;
 
-export const sleep = (ms: number): Promise<void> =>
-  new Promise((resolve) => setTimeout(resolve, ms));
-
 /** Runs `main`. Any error becomes one line and exit code 1. */
 export function run(main: () => Promise<void>): void {
   main().catch((error: unknown) => {

@@ -2,8 +2,10 @@
  * Creates a backup of all databases with a prefix as of one moment. Snapshot reads with the same cluster time are
  * consistent across databases and do not block writes.
  */
+
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import {
   type ClientSession,
   type MongoClient,
@@ -12,7 +14,7 @@ import {
 } from "mongodb";
 import { refuseHalfRestored } from "../../../mixins/mongo/unfinished-restore.ts";
 import { makeFolder } from "../make-folder.ts";
-import { StartError, say, seconds, sleep, warn } from "../say.ts";
+import { StartError, say, seconds, warn } from "../say.ts";
 import { type CatalogEntry, goneSince, isSameCatalog, readCatalog } from "./catalog.ts";
 import { nameOf } from "./choose.ts";
 import { dumpCollection } from "./dump-collection.ts";
@@ -63,7 +65,7 @@ export async function takeBackup(options: BackupOptions): Promise<Backup> {
         warn(
           `collections have changed during the backup (${messageOf(error)}); starting again`,
         );
-        await sleep(AGAIN_MS);
+        await delay(AGAIN_MS);
       }
     }
   } finally {
