@@ -155,8 +155,8 @@ describe("the marketplace", () => {
       message: "the provider to be suspended",
     });
     await waitFor(
-      async () => (await code(rest.as(pat).get(documents))) === "401 SESSION_ENDED",
-      { message: "Pat's session to end" },
+      async () => (await rest.as(admin).get(`/users/${pat.id}`)).body.roles.length === 0,
+      { message: "Pat to lose his role" },
     );
   });
 });
