@@ -26,14 +26,16 @@ const start = (code: string, params: object) =>
     ...params,
   });
 const shown = (id: string) => lab.ask<Detail>("ops.showBulk", { id });
-const until = (id: string, what: string, holds: (operation: Detail) => boolean) =>
-  waitFor(
+function until(id: string, what: string, holds: (operation: Detail) => boolean) {
+  let last: Detail | undefined;
+  return waitFor(
     async () => {
-      const operation = await shown(id);
-      return holds(operation) ? operation : undefined;
+      last = await shown(id);
+      return holds(last) ? last : undefined;
     },
-    { message: `${id}: ${what}` },
+    { message: () => `${what}, but the operation is ${JSON.stringify(last)}` },
   );
+}
 const is = (id: string, status: string) =>
   until(id, status, (operation) => operation.status === status);
 
@@ -58,6 +60,8 @@ describe("a careful replay", () => {
       code: "BULK_STATE",
     });
 
+    // The first failure pauses the replay, while the other canary may still have an attempt left.
+    await until(id, "both canaries back", ({ became }) => became?.open === 2);
     lab.fail.code = null;
     expect(await lab.ask("ops.resumeBulk", { id })).toMatchObject({
       pausedBy: null,
