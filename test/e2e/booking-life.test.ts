@@ -151,7 +151,8 @@ describe("bookings of a house", () => {
       expect(new Set(made.body.skipped.map(({ code }: Body) => code))).toEqual(
         new Set(["QUOTA_REACHED"]),
       );
-      await booked(manager, court, span(at + DAY));
+      const [{ from, to }] = made.body.skipped;
+      await booked(manager, court, { from, to });
       const sauna = await newResource({ price: 500 });
       const paid = await rest
         .as(ann)
