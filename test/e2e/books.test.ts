@@ -140,7 +140,7 @@ describe("the books of a building", () => {
     expect(sum("debit")).toBeGreaterThan(0);
     expect(rows[0]).toMatchObject({
       day: today,
-      document: "LIME-2026-1",
+      document: `LIME-${today.slice(0, 4)}-1`,
       name: "Ann",
       what: "invoice.issued",
       currency: "EUR",
