@@ -53,11 +53,9 @@ describe("a second factor", () => {
 
   it("takes each code once, also of two at the same moment, and each recovery code once", async () => {
     const ann = await rest.newPerson(admin, "Ann");
-    const { secret, recoveryCodes } = await enrol(ann);
+    const { secret, usedCode, recoveryCodes } = await enrol(ann);
     // The code that turned it on is used up.
-    expect((await login(ann, await codeOf(secret))).body.code).toBe(
-      "SECOND_FACTOR_WRONG",
-    );
+    expect((await login(ann, usedCode)).body.code).toBe("SECOND_FACTOR_WRONG");
     clock.ahead += MINUTE_MS;
     const code = await codeOf(secret);
     const both = await Promise.all([login(ann, code), login(ann, code)]);
