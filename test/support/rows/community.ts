@@ -2,6 +2,7 @@
 
 import { newId } from "../../../mixins/kit/ids.ts";
 import type { House } from "../../../proof/world/matrix.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
 import { idOf, MANAGER, MEMBER, type Row, SELF } from "./row.ts";
 
 /** residentA is the author. */
@@ -57,7 +58,13 @@ const TOMORROW = new Date(Date.now() + 24 * 3_600_000).toISOString();
 let known: Promise<string> | undefined;
 /** The neighbour is created once, and is none of the callers. */
 const neighbour = (house: House): Promise<string> => {
-  known ??= house.another("residentA").then(({ id }) => id);
+  known ??= house.another("residentA").then(async ({ id, email }) => {
+    const path = `/members?buildingId=${house.buildingId}&q=${email.split("@")[0]}`;
+    await waitFor(async () => (await house.as("managerA").get(path)).body.items[0], {
+      message: "the neighbour among the members",
+    });
+    return id;
+  });
   return known;
 };
 
