@@ -147,8 +147,9 @@ describe("the marketplace", () => {
     expect(file.headers.get("content-type")).toBe("image/png");
     await wait(11 * DAY);
     await waitFor(() => isTold(pat, "document_expiring"), { message: "the document" });
-    await wait(30 * DAY);
-    // The manager asks, because Pat loses his role and with it his session.
+    // Pat neither signs in nor asks, because he loses his role and with it his session.
+    clock.ahead += 30 * DAY;
+    await rest.renew(admin, manager);
     const status = async () =>
       (await market.ok(200, rest.as(manager).get(`/providers/${provider.id}`))).status;
     await waitFor(async () => (await status()) === "suspended", {
