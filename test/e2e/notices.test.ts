@@ -101,15 +101,15 @@ describe("announcements", () => {
   it("can be taken back for 15 seconds, before any e-mail has gone out", async () => {
     const wrong = await announce("Wrong house");
     expect(Date.parse(wrong.undoUntil) - Date.parse(wrong.publishedAt)).toBe(15_000);
-    await waitFor(
-      async () =>
-        (await rest.as(ann).get("/notifications")).body.items.some(
-          (one: Body) => one.title === "Wrong house",
-        ),
-      { message: "the news in the app" },
-    );
+    const isInApp = async (): Promise<boolean> =>
+      (await rest.as(ann).get("/notifications")).body.items.some(
+        (one: Body) => one.title === "Wrong house",
+      );
+    await waitFor(isInApp, { message: "the news in the app" });
     await rest.ok(200, rest.as(manager).post(`/posts/${wrong.id}/undo`));
     expect(await feed(ann)).not.toContain("Wrong house");
+    // The e-mail must be dropped before the clock makes it due.
+    await waitFor(async () => !(await isInApp()), { message: "the news to go" });
     const right = await announce("Right house");
     await wait(16_000);
     await mailed(ann, "Right house");
