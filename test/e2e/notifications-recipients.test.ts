@@ -119,9 +119,11 @@ describe("for everybody of a building", () => {
     // An announcement waits this long, so that the manager can take it back.
     clock.ahead += 15_000;
     await mailed(upstairs, "Your balcony");
-    await post(upstairs, "post", "Who lends a drill?");
-    await post(upstairs, "post", "And a ladder?");
     const reader = manager;
+    await post(upstairs, "post", "Who lends a drill?");
+    // Each post is told by a job of its own, and those run in any order.
+    await noted(reader, "Who lends a drill?");
+    await post(upstairs, "post", "And a ladder?");
     await noted(reader, "And a ladder?");
     expect(
       (await inbox(resident)).some(({ title }) => title.includes("Your balcony")),
