@@ -247,6 +247,11 @@ it("a deleted account is forgotten: address, number, browsers, preferences, text
     () => deliveries("+4930555999", "sms"),
     () => true,
   );
+  await found(
+    "the push message",
+    () => deliveries(endpoint, "push"),
+    () => true,
+  );
   const written = await rest.ok(
     201,
     rest
