@@ -29,6 +29,9 @@ describe("a consumer", () => {
     await waitFor(() => consumer().counts.duplicates === 99, {
       message: "99 duplicates",
     });
+    await waitFor(() => effects("ai").findOne({ n: 1 }), {
+      message: "the other consumer's effect",
+    });
     expect(await effects().countDocuments({ n: 1 })).toBe(1);
     expect(await effects("ai").countDocuments({ n: 1 })).toBe(1);
   });
