@@ -28,6 +28,11 @@ const { world, nodes, at, admin, resident, unitId } = await setUp(async (defer) 
   const unitId = home.unitId;
   const resident = await at(1).newPerson(admin, "Ann");
   await at(2).moveIn(resident, home.manager, unitId);
+  // Each node caches actors, and hears of the new membership by itself.
+  const knows = async ({ rest }: NodeProcess) =>
+    (await rest.as(resident).get(`/buildings/${home.buildingId}`)).status === 200;
+  for (const node of nodes)
+    await waitFor(() => knows(node), { message: "every node to know the resident" });
   return { world, nodes, at, admin, resident, unitId };
 });
 
