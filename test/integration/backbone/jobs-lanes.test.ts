@@ -160,8 +160,8 @@ describe("jobs in lanes", () => {
       async () => void ran.push(performance.now()),
       [{ concurrency: 2, lanes: LANES, gate }],
     );
-    await gate.pause(11_000);
     const since = performance.now();
+    await gate.pause(11_000);
     await schedule(on, "urgent", ["waits"]);
     await on.start();
     await waitFor(
