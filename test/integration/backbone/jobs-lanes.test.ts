@@ -200,7 +200,8 @@ describe("jobs in lanes", () => {
   });
 
   it("what waits for its turn when the runner stops is given back", async () => {
-    const gate = new RateGate(db(), newId(), 1);
+    // Turns are 3 s apart: far enough for a slow machine, and all four still get one.
+    const gate = new RateGate(db(), newId(), 1 / 3);
     const ran: string[] = [];
     const on = runner(
       async (name) => void ran.push(name),
