@@ -42,9 +42,9 @@ describe("the relay", () => {
     const takeover = async (n: number): Promise<number> => {
       await lab.relay.stop();
       const silent = leaseOf("a process that was killed");
-      await waitFor(() => silent.acquire(), { message: "the lease" });
       const id = await lab.create(n);
       const since = performance.now();
+      await waitFor(() => silent.acquire(), { message: "the lease" });
       lab.relay.start();
       await waitFor(isHolder, { message: "the takeover" });
       const tookMs = performance.now() - since;
