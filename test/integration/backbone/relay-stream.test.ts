@@ -10,7 +10,10 @@ import { unpublished } from "../../../proof/world/outbox.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
-const { lab, isHolder, published } = await setUpRelay();
+/** The tests compare counters of one tenure, so the lease must outlast a stall. */
+const LEASE_MS = 4_000;
+
+const { lab, isHolder, published } = await setUpRelay(LEASE_MS);
 
 describe("the relay", () => {
   const publishedCount = async (): Promise<number> =>
