@@ -173,7 +173,6 @@ it("the provider is paid once, two days after the end, less the commission, and 
       rest.as(pat).call("PUT", "/payout-account", { holder: "Pat", iban: "DE89" }),
     ),
   ).toBe("422 IBAN_INVALID");
-  await wait(2 * DAY + 2 * HOUR);
   const earning = await waitFor(
     async () =>
       (await rest.as(pat).get("/earnings?status=payable")).body.items.find(
@@ -182,6 +181,8 @@ it("the provider is paid once, two days after the end, less the commission, and 
     { message: "the job to be payable" },
   );
   expect(earning).toMatchObject({ amount: 10_001, commission: 1_000, net: 9_001 });
+  // The two days count from when billing has heard of the end.
+  await wait(2 * DAY + 2 * HOUR);
   expect(await code(rest.as(manager).post(runs))).toBe("409 HOUSE_ACCOUNT_MISSING");
   await rest.ok(
     200,
