@@ -1,6 +1,6 @@
-/** MongoDB's `failCommand` fail point is server-wide, so parallel test files take a lock to use it. */
+/** MongoDB's `failCommand` fail point is server-wide, so parallel test files take turns at it. */
 import type { MongoClient } from "mongodb";
-import { waitFor } from "./waits.ts";
+import { takeTurn } from "./turns.ts";
 
 export interface FailCommand {
   failCommands: readonly string[];
@@ -15,9 +15,6 @@ export interface FailCommand {
   appName: string;
 }
 
-/** The lock expires after this time, in case a test died holding it. */
-const STALE_MS = 60_000;
-
 /** Enables the fail point while `work` runs. @param mode as in MongoDB: `alwaysOn`, or a number of commands */
 export async function withFailCommand<T>(
   client: MongoClient,
@@ -25,27 +22,13 @@ export async function withFailCommand<T>(
   data: FailCommand,
   work: () => Promise<T>,
 ): Promise<T> {
-  const turns = client.db("test_turns").collection<{ _id: string; at: Date }>("turns");
-  const take = async (): Promise<boolean> => {
-    await turns.deleteMany({
-      _id: "failCommand",
-      at: { $lt: new Date(Date.now() - STALE_MS) },
-    });
-    return turns.insertOne({ _id: "failCommand", at: new Date() }).then(
-      () => true,
-      () => false,
-    );
-  };
-  await waitFor(take, {
-    deadlineMs: STALE_MS + 10_000,
-    message: "a turn at failCommand",
-  });
+  const endTurn = await takeTurn(client, "failCommand");
   const admin = client.db("admin");
   try {
     await admin.command({ configureFailPoint: "failCommand", mode, data });
     return await work();
   } finally {
     await admin.command({ configureFailPoint: "failCommand", mode: "off" });
-    await turns.deleteOne({ _id: "failCommand" });
+    await endTurn();
   }
 }

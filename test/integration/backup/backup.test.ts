@@ -6,6 +6,7 @@ import { type Db, GridFSBucket, MongoClient } from "mongodb";
 import { dropDatabases } from "../../../proof/world/databases.ts";
 import { operate } from "../../../proof/world/operate.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import { takeTurn } from "../../../proof/world/turns.ts";
 import { isKept, lastPosition, placeOf } from "../../../services/stream/repository.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { everyType } from "../../support/rows/every-type.ts";
@@ -15,6 +16,8 @@ const WINDOW = "minSnapshotHistoryWindowInSeconds";
 const client = await setUp(async (defer) => {
   const client = new MongoClient(testServers().mongoUrl);
   defer(() => client.close());
+  // A backup changes how much history the whole server keeps.
+  defer(await takeTurn(client, "backups"));
   return client;
 });
 

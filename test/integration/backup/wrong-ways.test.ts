@@ -20,6 +20,7 @@ import {
 } from "../../../mixins/mongo/unfinished-restore.ts";
 import { begin, type Done, operate } from "../../../proof/world/operate.ts";
 import { createVhost, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import { takeTurn } from "../../../proof/world/turns.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { chooseBackup } from "../../../scripts/lib/backup/choose.ts";
 import { readManifest, writeManifest } from "../../../scripts/lib/backup/manifest.ts";
@@ -40,6 +41,8 @@ function expectClear({ code, output }: Done, sentence: RegExp): void {
 const { client, prefix, taken, settings, things } = await setUp(async (defer) => {
   const client = new MongoClient(testServers().mongoUrl);
   defer(() => client.close());
+  // A backup changes how much history the whole server keeps.
+  defer(await takeTurn(client, "backups"));
   const prefix = uniquePrefix();
   defer(async () => {
     for (const service of [...SERVICES, "relay"])
