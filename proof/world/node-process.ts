@@ -1,7 +1,7 @@
 /** Runs a cluster node as a separate process, as a container would. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { compileCacheOf } from "../../scripts/lib/nodes.ts";
-import { freePort } from "../../scripts/lib/ports.ts";
+import { freePort, randomPort } from "../../scripts/lib/ports.ts";
 import type { World } from "./cluster.ts";
 import { ADMIN, allServices, Rest } from "./product.ts";
 import { ROOT } from "./root.ts";
@@ -36,8 +36,7 @@ export async function startNode(
     flags = ["--disable-warning=ExperimentalWarning"],
   }: { root?: string; flags?: readonly string[] } = {},
 ): Promise<NodeProcess> {
-  // Start at a random port, or parallel test files would pick the same one.
-  const port = await freePort(20_000 + Math.floor(Math.random() * 10_000));
+  const port = await randomPort();
   const settings = {
     NODE_ENV: "production",
     SERVICES: allServices.join(","),
@@ -49,7 +48,7 @@ export async function startNode(
     ADMIN_PASSWORD: ADMIN.password,
     RATE_LIMIT_PER_MINUTE: "0",
     PORT: String(port),
-    METRICS_PORT: String(await freePort(port + 1_000)),
+    METRICS_PORT: String(await freePort(port + 1)),
     ...env,
   };
   const child = spawn(process.execPath, [...flags, "deploy/node.mjs"], {

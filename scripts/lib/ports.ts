@@ -1,3 +1,4 @@
+import { randomInt } from "node:crypto";
 import { connect, createServer } from "node:net";
 
 /** True if nobody listens on this port. 0: any port. */
@@ -35,6 +36,12 @@ export async function freePort(
   }
   throw new Error(`No free port from ${wanted} to ${wanted + 500}.`);
 }
+
+/**
+ * A free port for a process that starts later. Parallel callers are unlikely to get the same one, and Linux gives
+ * outgoing connections only ports from 32,768.
+ */
+export const randomPort = (): Promise<number> => freePort(randomInt(10_000, 20_000));
 
 /** Returns several free ports. 0 lets the system choose any. */
 export async function freePorts(

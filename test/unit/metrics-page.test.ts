@@ -5,7 +5,7 @@ import { describe, expect, it } from "@jest/globals";
 import { Metrics } from "../../mixins/metrics/metrics.ts";
 import { type MetricsAddress, MetricsServer } from "../../mixins/metrics/server.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { freePort, freePorts } from "../../scripts/lib/ports.ts";
+import { freePorts, randomPort } from "../../scripts/lib/ports.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const afterTest = deferPerTest();
@@ -61,7 +61,7 @@ describe("the page of metrics", () => {
   });
 
   it("has a port of its own on every node, whatever other programs listen on", async () => {
-    const wanted = await freePort(23_500 + Math.floor(Math.random() * 5_000));
+    const wanted = await randomPort();
     const other = createServer().listen(wanted + 1, "127.0.0.1");
     await once(other, "listening");
     afterTest(() => other.close());

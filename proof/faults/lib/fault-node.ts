@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createWriteStream } from "node:fs";
 import { compileCacheOf } from "../../../scripts/lib/nodes.ts";
-import { freePort } from "../../../scripts/lib/ports.ts";
+import { freePort, randomPort } from "../../../scripts/lib/ports.ts";
 import { READY_MS } from "../../world/node-process.ts";
 import { ROOT } from "../../world/root.ts";
 import { HOW_MUCH, type MemoryAnswer } from "../probe/live-memory.ts";
@@ -85,7 +85,7 @@ export class FaultNode {
   async start(crashAt = this.#options.crashAt): Promise<void> {
     this.#ended = false;
     // The port is reused, so that clients can reconnect.
-    this.#port ||= await freePort(30_000 + Math.floor(Math.random() * 20_000));
+    this.#port ||= await randomPort();
     this.#metricsPort = await freePort(this.#port + 1);
     const { services, env } = this.#options;
     const settings = {

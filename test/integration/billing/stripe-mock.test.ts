@@ -5,7 +5,7 @@
 import { spawn, spawnSync } from "node:child_process";
 import { describe, expect, it } from "@jest/globals";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { freePort, isListening } from "../../../scripts/lib/ports.ts";
+import { isListening, randomPort } from "../../../scripts/lib/ports.ts";
 import { stripeProvider } from "../../../services/billing/payments/providers/stripe.ts";
 import { type Defer, setUp } from "../../support/fixtures/set-up.ts";
 
@@ -17,7 +17,7 @@ if (!isThere)
   );
 
 async function startMock(defer: Defer): Promise<string> {
-  const port = await freePort(20_000 + Math.floor(Math.random() * 10_000));
+  const port = await randomPort();
   const mock = spawn(BINARY, ["-http-port", String(port)], { stdio: "ignore" });
   defer(() => mock.kill());
   await waitFor(() => isListening(port), { message: "stripe-mock to listen" });
