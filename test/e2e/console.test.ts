@@ -110,7 +110,6 @@ describeInChromium("in Chromium", () => {
     await page.getByText("MongoDB").waitFor();
     await page.unrouteAll();
     await page.getByText("have consumers").waitFor();
-    await page.close();
     expect(faults).toEqual([]);
   });
 

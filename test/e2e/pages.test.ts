@@ -163,7 +163,6 @@ describeInChromium("in Chromium", () => {
     await second.getByRole("heading", { level: 1, name: "Audit" }).waitFor();
     await page.getByRole("button", { name: "Log out" }).click();
     await second.getByRole("button", { name: "Log in" }).waitFor();
-    await context.close();
   });
 
   it.each(["light", "dark"] as const)(
@@ -269,7 +268,6 @@ describeInChromium("in Chromium", () => {
     await shows(eventType);
     await enter(page.getByRole("button", { name: "Log out" }));
     await page.getByRole("button", { name: "Log in" }).waitFor();
-    await page.close();
     expect(faults).toEqual([]);
   });
 });
