@@ -1,6 +1,7 @@
 /** Everyday bookings by REST: nights, series, households, waiting lists, calendars. */
 
 import { describe, expect, it } from "@jest/globals";
+import { DateTime } from "luxon";
 import type { Answer, Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { EVERY_DAY } from "../support/bookable.ts";
@@ -99,7 +100,12 @@ describe("bookings of a house", () => {
     it("names each date that can't be had, and books the others if asked to", async () => {
       const hall = await newResource();
       const at = inHours(3);
-      await booked(bob, hall, span(at + 7 * DAY));
+      // A series keeps its local time when the clocks change.
+      const inWeeks = (weeks: number) =>
+        span(
+          DateTime.fromMillis(at, { zone: "Europe/Berlin" }).plus({ weeks }).toMillis(),
+        );
+      await booked(bob, hall, inWeeks(1));
       const asked = { resourceId: hall.id, ...span(at), every: "week", count: 3 };
       const refused = await rest.as(ann).post("/booking-series", asked);
       expect(refused).toMatchObject({
@@ -116,7 +122,7 @@ describe("bookings of a house", () => {
       expect(made.body.skipped).toEqual(refused.body.conflicts);
       expect(made.body.bookings.map(({ from }: Body) => from)).toEqual([
         span(at).from,
-        span(at + 14 * DAY).from,
+        inWeeks(2).from,
       ]);
       await notified(ann, "booking_series_created", made.body.id);
       const [first] = made.body.bookings;
