@@ -139,13 +139,15 @@ type House = Pick<
   "documentId" | "buildingId" | "version" | "formerPieces"
 >;
 const SHORTER: Status = { status: "shorter", listed: false, removed: false };
+/** Documents have up to 11 pieces. A wrong number in an event must not block the node with millions of changes. */
+const MAX_PIECES = 100;
 /** Marks pieces that no longer exist as removed. */
 const formerPieces = (
   { documentId: refId, buildingId, version, formerPieces: many }: House,
   from: number,
   status: Status,
 ): Change[] =>
-  Array.from({ length: Math.max(0, many - from) }, (_, index) => ({
+  Array.from({ length: Math.min(many, MAX_PIECES) - from }, (_, index) => ({
     ...({ type: "document", refId, buildingId, version, piece: from + index } as const),
     status,
   }));
@@ -167,7 +169,7 @@ function houseDocument(payload: PayloadOf<"document.updated">, at: Date): Change
     audience,
     pieces,
   } = payload;
-  const [first = "", ...others] = pieces;
+  const [first = "", ...others] = pieces.slice(0, MAX_PIECES);
   const bodies = [[description, first].filter(Boolean).join("\n"), ...others];
   const head = { type: "document", refId, buildingId, version } as const;
   const status: Status = { status: kind, listed: true, removed: false };

@@ -1,0 +1,37 @@
+import { describe, expect, it } from "@jest/globals";
+import { newId } from "../../mixins/kit/ids.ts";
+import { changesOf } from "../../services/search/event-changes.ts";
+
+/** Returns for each changed piece of a document whether it is still listed. */
+function listedAfter(eventType: string, pieces: string[], formerPieces: number) {
+  const payload = {
+    documentId: newId(),
+    buildingId: newId(),
+    title: "House rules",
+    version: 2,
+    kind: "house_rules",
+    audience: "residents",
+    description: null,
+    revision: 2,
+    pieces,
+    formerPieces,
+  } as const;
+  return changesOf(eventType, { payload, timestamp: new Date() }).map(
+    ({ status }) => status?.listed,
+  );
+}
+
+describe("the search pieces of a document", () => {
+  it("are no longer listed where the text has become shorter", () => {
+    expect(listedAfter("document.updated", ["a"], 3)).toEqual([true, false, false]);
+    expect(listedAfter("document.updated", ["a", "b"], 1)).toEqual([true, true]);
+  });
+
+  it.each([
+    ["document.updated", 1, 1_000_000],
+    ["document.deleted", 0, 1_000_000],
+    ["document.updated", 50_000, 0],
+  ])("are at most 100 after %s with %d pieces and %d before", (type, now, before) => {
+    expect(listedAfter(type, Array(now).fill(""), before)).toHaveLength(100);
+  });
+});
