@@ -17,9 +17,12 @@ const schemas: NodeOptions["services"] = await Promise.all(
   ),
 );
 
+/** A sweep of all outboxes takes about 75 requests, and a short lease does not outlast a busy machine. */
+const CALM_RELAY = { RELAY_LEASE_MS: 5_000, RELAY_SWEEP_MS: 10_000 };
+
 /** A world for the whole product. `overrides`: settings that differ from the defaults. */
 export const createProductWorld = (overrides?: Partial<Env>): Promise<World> =>
-  createWorld(overrides, testServers(), keptGround);
+  createWorld({ ...CALM_RELAY, ...overrides }, testServers(), keptGround);
 
 export async function startProduct(
   world: World,
