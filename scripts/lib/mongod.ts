@@ -110,6 +110,15 @@ export interface MongodSpec {
 const EVICTION =
   "eviction_updates_target=10,eviction_updates_trigger=20,eviction_dirty_target=10";
 
+const FOR_TESTS = [
+  "enableTestCommands=1",
+  // Every test file drops about a thousand collections and indexes. By default, MongoDB keeps their files open for
+  // another five minutes, until it reaches the limit.
+  "minSnapshotHistoryWindowInSeconds=0",
+  // Nobody reads these statistics, and collecting them takes 1.4 % of a core.
+  "diagnosticDataCollectionEnabled=false",
+];
+
 /** A member of the replica set `rs0` on loopback. */
 export function spawnMongod({
   binary,
@@ -138,10 +147,7 @@ export function spawnMongod({
     "--quiet",
     ...extra,
   );
-  if (forTests) args.push("--setParameter", "enableTestCommands=1");
-  // Every test file drops about a thousand collections and indexes. By default, MongoDB keeps their files open for
-  // another five minutes, until it reaches the limit.
-  if (forTests) args.push("--setParameter", "minSnapshotHistoryWindowInSeconds=0");
+  if (forTests) args.push(...FOR_TESTS.flatMap((one) => ["--setParameter", one]));
   return startServer({
     file: binary,
     args,
