@@ -28,6 +28,8 @@ export interface Court {
   /** Polls a resource as the administrator until `fits` holds. */
   until(path: string, fits: (body: Body) => unknown, what: string): Promise<Body>;
   becomes(path: string, status: string): Promise<Body>;
+  /** Waits until the person has a notification with this title. */
+  isTold(person: Person, title: string): Promise<unknown>;
 }
 
 export async function openCourt(till: Till, clock = () => new Date()): Promise<Court> {
@@ -90,6 +92,14 @@ export async function openCourt(till: Till, clock = () => new Date()): Promise<C
     until,
     becomes: (path, status) =>
       until(path, (body) => body.status === status, `to be ${status}`),
+    isTold: (person, wanted) =>
+      waitFor(
+        async () =>
+          (await rest.as(person).get("/notifications?limit=100")).body.items.some(
+            ({ title }: Body) => title === wanted,
+          ),
+        { message: `"${wanted}" for ${person.email}` },
+      ),
   };
   return court;
 }

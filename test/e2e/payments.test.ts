@@ -214,11 +214,7 @@ it("a dispute takes the money back until it is decided; a lost one is a refund, 
     const decided = await disputeBecomes(`/payments/${id}`, end);
     expect(decided.refundedAmount).toBe(end === "lost" ? 1_200 : 0);
   }
-  const isTold = async () =>
-    (await rest.as(house.manager).get("/notifications?limit=100")).body.items.some(
-      ({ title }: Body) => title === "A resident disputes a payment of €12.00",
-    );
-  await waitFor(isTold, { message: "the manager to be told of the dispute" });
+  await house.isTold(house.manager, "A resident disputes a payment of €12.00");
 });
 
 it("a booking that is cancelled while its payment is disputed is paid back once the dispute is won", async () => {
