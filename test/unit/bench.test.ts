@@ -3,6 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import type { Bench } from "../../proof/bench/lib/bench.ts";
 import { Running } from "../../proof/bench/lib/bench.ts";
 import { atSteadyRate } from "../../proof/bench/lib/load.ts";
+import { stealNotes } from "../../proof/bench/lib/machine.ts";
 import { readArguments } from "../../proof/bench/lib/options.ts";
 import { plot } from "../../proof/bench/lib/plot.ts";
 import {
@@ -221,5 +222,21 @@ describe("the report", () => {
     expect(plot({ ...whole, medians: { "<a> & b": { rate: 3 } } })).toContain(
       "&lt;a&gt; &amp; b",
     );
+  });
+});
+
+describe("a shared machine", () => {
+  const stat = (user: number, steal: number) =>
+    `cpu  ${user} 0 0 100 0 0 0 ${steal} 0 0\ncpu0 1 2 3 4 5 6 7 8 0 0\n`;
+
+  it("is noted with the share of time that its neighbours took", () => {
+    expect(stealNotes(stat(500, 500), stat(575, 525))).toEqual([
+      "Other virtual machines took 25 % of the processor time.",
+    ]);
+  });
+
+  it("is not noted while it is quiet, or where nothing is counted", () => {
+    expect(stealNotes(stat(500, 500), stat(599, 501))).toEqual([]);
+    expect(stealNotes("", "")).toEqual([]);
   });
 });

@@ -1,4 +1,5 @@
 /** Describes the machine for the report. */
+import { existsSync, readFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { MongoClient } from "mongodb";
 import { management, testServers } from "../../world/servers.ts";
@@ -12,6 +13,28 @@ export function busyRemark(): string | undefined {
   return load > BUSY_LOAD
     ? `The machine was busy when the run began: load ${load.toFixed(1)} per core.`
     : undefined;
+}
+
+/** Below this share of stolen time, a machine counts as quiet. */
+const QUIET_STEAL = 0.03;
+
+/** Linux's counters of processor time, or nothing on other systems. */
+export const processorTimes = (): string =>
+  existsSync("/proc/stat") ? readFileSync("/proc/stat", "utf8") : "";
+
+/**
+ * Warns if the host has given our processors to other virtual machines between two `processorTimes`. The load average
+ * does not show that.
+ */
+export function stealNotes(before: string, after: string): string[] {
+  // The first line: cpu user nice system idle iowait irq softirq steal (proc_stat(5)).
+  const ticksOf = (stat: string) => stat.split(/\s+/, 9).slice(1).map(Number);
+  const start = ticksOf(before);
+  const ticks = ticksOf(after).map((count, at) => count - (start[at] ?? 0));
+  const share = (ticks[7] ?? 0) / ticks.reduce((sum, count) => sum + count, 0);
+  return share > QUIET_STEAL
+    ? [`Other virtual machines took ${Math.round(share * 100)} % of the processor time.`]
+    : [];
 }
 
 /** @throws Error if a server does not answer */

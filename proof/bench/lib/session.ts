@@ -6,6 +6,7 @@ import { fail, say } from "../../../scripts/lib/say.ts";
 import { ROOT } from "../../world/root.ts";
 import { type Bench, Running } from "./bench.ts";
 import { stopChildren } from "./children.ts";
+import { processorTimes, stealNotes } from "./machine.ts";
 import type { Arguments } from "./options.ts";
 import { plot } from "./plot.ts";
 import {
@@ -37,8 +38,10 @@ export class Session {
     this.#report = report;
     const wanted = this.#benches.filter(({ id }) => ids.length === 0 || ids.includes(id));
     for (const bench of wanted) {
+      const before = processorTimes();
       const result = await this.#result(bench, report);
       if (result) {
+        result.notes = [...result.notes, ...stealNotes(before, processorTimes())];
         report.results.push(result);
         console.log(asText(result));
       }
