@@ -77,7 +77,9 @@ export const b7: Bench = {
     },
   ],
   limit:
-    "The relay shares two cores with mongod and RabbitMQ, and each of them needs about as much as it does.",
+    "The relay shares two cores with mongod and RabbitMQ, and each of them needs about as much as it does. The first " +
+    "seconds after a takeover are slow, which weighs most on the smallest backlog. An idle relay already takes 130 MB, " +
+    "of which 37 are live heap.",
   async open({ backlog, published }) {
     const world = await openWorld();
     const sizes = [...backlog].sort((a, b) => a - b);

@@ -27,6 +27,7 @@ export const b8: Bench = {
       atMost: 200,
     },
   ],
+  limit: "Loading the modules of all services, even from the compile cache.",
   async open() {
     const vhost = await createVhost();
     const settings = {
