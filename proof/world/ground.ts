@@ -68,20 +68,28 @@ async function deleteOrphans(client: MongoClient, servers: TestServers): Promise
     if (isOrphan(name)) await deleteVhost(name, servers);
 }
 
+interface Queue {
+  name: string;
+  durable: boolean;
+}
+
 async function emptyQueues(
   vhost: string,
   amqpUrl: string,
   servers: TestServers,
 ): Promise<void> {
-  const path = `/api/queues/${vhost}?columns=name`;
-  const queues: { name: string }[] = await management("GET", path, undefined, servers);
-  const isRetry = (name: string): boolean => name.includes(".retry.");
+  const path = `/api/queues/${vhost}?columns=name,durable`;
+  const queues: Queue[] = await management("GET", path, undefined, servers);
+  const isRetry = ({ name }: Queue): boolean => name.includes(".retry.");
   const connection = await amqp.connect(amqpUrl);
   const channel = await connection.createChannel();
   // Retry queues first: what expires meanwhile goes on to the others.
-  const names = queues
-    .map(({ name }) => name)
-    .sort((a, b) => Number(isRetry(b)) - Number(isRetry(a)));
-  await Promise.all(names.map((name) => channel.purgeQueue(name)));
+  queues.sort((a, b) => Number(isRetry(b)) - Number(isRetry(a)));
+  // The transporter's queues may expire at any moment. Purging a missing queue fails; deleting it does not.
+  await Promise.all(
+    queues.map(({ name, durable }) =>
+      durable ? channel.purgeQueue(name) : channel.deleteQueue(name),
+    ),
+  );
   await connection.close();
 }

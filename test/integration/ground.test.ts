@@ -3,7 +3,7 @@ import { expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { MongoClient } from "mongodb";
 import { keptGround } from "../../proof/world/ground.ts";
-import { testServers } from "../../proof/world/servers.ts";
+import { management, testServers } from "../../proof/world/servers.ts";
 
 it("what a world has released is empty when the next one takes it", async () => {
   const servers = testServers();
@@ -18,6 +18,7 @@ it("what a world has released is empty when the next one takes it", async () => 
     await channel.assertQueue(queue, { arguments: { "x-queue-type": "quorum" } });
     channel.sendToQueue(queue, Buffer.from("left"));
   }
+  await channel.assertQueue("transporter", { durable: false });
   await channel.waitForConfirms();
   await ground.release();
 
@@ -26,6 +27,9 @@ it("what a world has released is empty when the next one takes it", async () => 
   expect(await things.indexExists("name_1")).toBe(true);
   expect(await channel.get("things.q")).toBe(false);
   expect(await channel.get("things.retry.1s")).toBe(false);
+  await expect(
+    management("GET", `/api/queues/${ground.prefix}/transporter`),
+  ).rejects.toThrow(": 404");
   await connection.close();
   await ground.release();
   await client.close();
