@@ -11,6 +11,8 @@ export function onInterrupt(work: () => Promise<void>): void {
     process.on(name, () => {
       if (since === undefined) {
         since = performance.now();
+        // Work that loses its connections fails. That must not end the process before its servers are stopped.
+        process.on("uncaughtException", () => {});
         void work().finally(() => process.exit(130));
       } else if (performance.now() - since > SAME_MS) process.exit(130);
     });

@@ -11,6 +11,7 @@ const program = `
   setInterval(() => {}, 1_000);
   onInterrupt(async () => {
     console.log("clearing");
+    void Promise.reject(new Error("The client is closed."));
     await new Promise((resolve) => setTimeout(resolve, Number(process.env.CLEAR_MS)));
     console.log("cleared");
   });
@@ -19,7 +20,10 @@ const program = `
 
 const afterTest = deferPerTest();
 
-/** Runs a command whose clean-up takes `clearMs`, and sends it SIGINT at the given times after it is ready. */
+/**
+ * Runs a command whose clean-up takes `clearMs` and makes its other work fail. Sends it SIGINT at the given times after
+ * it is ready.
+ */
 async function interrupted(
   clearMs: number,
   ...at: number[]
