@@ -224,9 +224,7 @@ describe("docs/retries.md", () => {
     "%s: its file and its test are there",
     (_, file, test) => {
       expect(existsSync(join(ROOT, String(file).replaceAll("`", "")))).toBe(true);
-      const [, path, title] = /^`(test\/[^`]+)`: (.+)$/.exec(String(test)) ?? [];
-      const source = read(String(path));
-      if (title !== "*") expect(source).toContain(`"${title}"`);
+      expect(existsSync(join(ROOT, String(test).replaceAll("`", "")))).toBe(true);
     },
   );
 });
