@@ -12,6 +12,7 @@ import {
   TopologyMismatchError,
   topologyOf,
 } from "./amqp/topology.ts";
+import { Activity } from "./kit/activity.ts";
 import { BackgroundSlots } from "./kit/background-slots.ts";
 import { type Clock, systemClock } from "./kit/clock.ts";
 import { armCrashPoint } from "./kit/crash-point.ts";
@@ -51,6 +52,7 @@ export interface Backbone {
   readonly metrics: Metrics;
   /** Shared by all background work of the node. */
   readonly slots: BackgroundSlots;
+  readonly activity: Activity;
   /** Set before the first service starts if tracing is enabled. */
   tracer?: Tracer;
   /** `{prefix}_{service}`, which only this service may read. All reads have a deadline. */
@@ -162,6 +164,7 @@ function createBackbone(
   // the gateway (measured).
   const databases = new Map<string, Db>();
   const slots = new BackgroundSlots();
+  const activity = new Activity();
   const groups = new GroupCommit(slots);
   const database = (service: string): Db => {
     const known =
@@ -177,6 +180,7 @@ function createBackbone(
     registry,
     now: clock(),
     cause,
+    onCommitted: (row) => activity.committed(database(service).databaseName, row),
     wakerOf: (lane) => {
       const runners = wakers.get(service) ?? [];
       const wakes = runners.flatMap((wakerOf) => wakerOf(lane) ?? []);
@@ -196,6 +200,7 @@ function createBackbone(
     clock,
     metrics,
     slots,
+    activity,
     database,
     transactionOptions,
     addWaker: (service, wakerOf) =>

@@ -74,6 +74,16 @@ export class Subscription {
     if (channel) await closeChannel(channel);
   }
 
+  /**
+   * Counts the messages that wait in the queue; undefined: it is not consuming. The answer comes on the same channel, so
+   * whatever the broker has handed out before has arrived by then.
+   */
+  async depth(): Promise<number | undefined> {
+    if (this.#consumerTag === undefined) return undefined;
+    const queue = await this.#channel?.checkQueue(this.#options.queue).catch(() => {});
+    return queue?.messageCount;
+  }
+
   isLive(delivery: Delivery): boolean {
     return delivery.channel === this.#channel;
   }

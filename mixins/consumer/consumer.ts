@@ -21,6 +21,7 @@ import { ConfirmedPublisher } from "../amqp/publisher.ts";
 import { CopySender } from "../amqp/send-copy.ts";
 import { type Delivery, Subscription } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
+import type { Worker } from "../kit/activity.ts";
 import { backOff } from "../kit/back-off.ts";
 import { concernsAll, isInfrastructureFailure, messageOfError } from "../kit/failure.ts";
 import { withLogContext } from "../kit/log.ts";
@@ -46,7 +47,7 @@ const DRAIN_MS = 10_000;
 /** How long an ordered service waits out an outage before it pauses, in milliseconds. Another node may then continue. */
 const PATIENCE_MS = 60_000;
 
-export class Consumer {
+export class Consumer implements Worker {
   readonly #options: ConsumerOptions;
   readonly #attempts: Attempts;
   readonly #subscription: Subscription;
@@ -119,6 +120,7 @@ export class Consumer {
   async start(): Promise<void> {
     if (this.state !== "stopped") return;
     this.#probing.start();
+    this.#options.backbone.activity.workers.add(this);
     this.#endSamples = this.#options.backbone.metrics.sample(() =>
       this.#meter.sample(this.#buffer, this.state === "paused"),
     );
@@ -130,6 +132,7 @@ export class Consumer {
   async stop(): Promise<void> {
     if (this.state === "stopped") return;
     this.#probing.stop();
+    this.#options.backbone.activity.workers.delete(this);
     clearTimeout(this.#lingering);
     this.#endSamples?.();
     this.#patience.wake();
@@ -143,6 +146,29 @@ export class Consumer {
     await this.#publisher.stop();
   }
 
+  busy(): string | undefined {
+    const { service } = this.#options;
+    if (this.state === "paused") return `${service} has paused for an outage`;
+    const types = this.#running.flatMap(({ chunk }) =>
+      chunk.map(({ event }) => event.eventType),
+    );
+    return this.#active > 0
+      ? `${service} handles ${[...new Set(types)].join(", ") || "a message"}`
+      : undefined;
+  }
+
+  async waiting(): Promise<string | undefined> {
+    const queue = queueOf(this.#options.service);
+    const depth = await this.#subscription.depth();
+    if (depth === undefined) return `${queue} has no subscription`;
+    const count = depth + this.#buffer.length;
+    return count > 0 ? `messages wait in ${queue}: ${count}` : undefined;
+  }
+
+  hurry(): void {
+    this.#pump(true, false);
+  }
+
   #prefetch(): number {
     return this.#options.backbone.env.CONSUMER_PREFETCH;
   }
@@ -150,19 +176,15 @@ export class Consumer {
   #receive(delivery: Delivery): void {
     if (this.state === "stopped")
       return this.#isOrdered ? undefined : this.#subscription.giveBack(delivery);
+    const state = stateOf(delivery.message);
+    this.#meter.received(state);
     const { registry } = this.#options.backbone;
     const decoded = decode(delivery.message.content, metaOf(delivery.message), registry);
     if (!decoded.ok)
       return void this.#track(() => this.#refuse(delivery, decoded.refusal));
     const { event } = decoded;
     const since = performance.now();
-    const work = {
-      delivery,
-      event,
-      handler: this.#handlerOf(event),
-      state: stateOf(delivery.message),
-      since,
-    };
+    const work = { delivery, event, handler: this.#handlerOf(event), state, since };
     if (!this.#probing.takes(work)) return;
     this.#buffer.push(work);
     // Messages that arrived in the same read of the socket can then share a transaction.
@@ -181,13 +203,13 @@ export class Consumer {
   }
 
   /** `isOverdue`: the first transaction does not wait for other services of the node. */
-  #pump(isOverdue = false): void {
+  #pump(isOverdue = false, mayLinger = true): void {
     const { slots } = this.#options.backbone;
     // The broker sends no more than the prefetch, so a larger batch would never fill.
     const full = Math.min(LIMITS.batch, this.#prefetch());
     while (this.state === "running" && this.#buffer.length > 0) {
       const lingerMs = lingerOf(this.#buffer, full, performance.now());
-      if (lingerMs > 0) return this.#pumpAfter(lingerMs);
+      if (mayLinger && lingerMs > 0) return this.#pumpAfter(lingerMs);
       const taken =
         slots.taken &&
         !isOverdue &&

@@ -1,4 +1,5 @@
 /** Counts a consumer's results, for its own decisions and for the metrics. */
+import type { DeliveryState } from "../amqp/delivery.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Work } from "./work.ts";
 
@@ -18,6 +19,12 @@ export class ConsumerMeter {
   constructor(backbone: Backbone, consumer: string) {
     this.#backbone = backbone;
     this.#consumer = consumer;
+  }
+
+  received({ attempts, deliveryCount }: DeliveryState): void {
+    const { activity } = this.#backbone;
+    activity.steps++;
+    if (attempts > 0 && deliveryCount === 0) activity.countRetry(this.#consumer, -1);
   }
 
   /** A transaction was committed. @param since monotonic milliseconds */
@@ -48,8 +55,10 @@ export class ConsumerMeter {
     this.#count("refused");
   }
   movedOn(to: "delay" | "dead-letter"): void {
-    if (to === "delay") this.counts.retried++;
-    else this.counts.deadLettered++;
+    if (to === "delay") {
+      this.counts.retried++;
+      this.#backbone.activity.countRetry(this.#consumer, 1);
+    } else this.counts.deadLettered++;
     this.#count(to === "delay" ? "retried" : "dead_lettered");
   }
   failed(eventType: string): void {

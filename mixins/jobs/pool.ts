@@ -65,6 +65,23 @@ export class JobPool {
     await Promise.all(this.#active);
   }
 
+  /** It is claiming or running jobs. */
+  get isBusy(): boolean {
+    return this.#claiming !== undefined || this.#active.size > 0;
+  }
+
+  /** Its lanes, or none while the rate limit is exhausted. */
+  get usableLanes(): string[] {
+    return performance.now() < this.#shutUntil ? [] : this.#lanes.names;
+  }
+
+  /** Polls now instead of within `POLL_MS`. */
+  wake(): void {
+    if (!this.#running) return;
+    this.#pollAt = 0;
+    this.#claim();
+  }
+
   /** A job in this lane is due. */
   add(lane: string): void {
     if (!this.#running) return;

@@ -1,5 +1,6 @@
 /** Runs a service's jobs in separate pools, so that one pool can't block another. */
 import type { Backbone } from "../backbone.ts";
+import type { Worker } from "../kit/activity.ts";
 import { later } from "../kit/clock.ts";
 import { codeOf, isPassing, messageOfError } from "../kit/failure.ts";
 import { withLogContext } from "../kit/log.ts";
@@ -52,25 +53,23 @@ export interface JobRunnerOptions<O extends string> {
   pools?: readonly PoolOptions[];
 }
 
-export class JobRunner<O extends string> {
+export class JobRunner<O extends string> implements Worker {
   readonly #options: JobRunnerOptions<O>;
   readonly #kinds = new Map<string, AnyJobKind<O>>();
   readonly #pools: readonly JobPool[];
   readonly #poolOf = new Map<string, JobPool>();
+  /** The jobs that are running. */
+  readonly #begun = new Set<JobDoc>();
   #running = false;
 
   constructor(options: JobRunnerOptions<O>) {
     this.#options = options;
     const { tools, pools = [] } = options;
-    const wanted = () => ({
-      kinds: [...this.#kinds.keys()],
-      now: options.backbone.clock(),
-    });
     const work = {
       logger: tools.logger,
-      hasDue: (lanes: readonly string[]) => hasDueJob(this.#jobs, lanes, wanted()),
+      hasDue: (lanes: readonly string[]) => hasDueJob(this.#jobs, lanes, this.#wanted()),
       claim: (lane: string, most: number) =>
-        claimJobs(this.#jobs, { lane, ...wanted() }, most),
+        claimJobs(this.#jobs, { lane, ...this.#wanted() }, most),
       run: (job: JobDoc) => this.#run(job),
       release: (job: JobDoc) => releaseJob(this.#jobs, job),
     };
@@ -96,10 +95,28 @@ export class JobRunner<O extends string> {
     return backbone.database(service).collection<JobDoc>(JOBS);
   }
 
+  #wanted(): { kinds: string[]; now: Date } {
+    return { kinds: [...this.#kinds.keys()], now: this.#options.backbone.clock() };
+  }
+
+  busy(): string | undefined {
+    if (!this.#pools.some((pool) => pool.isBusy)) return undefined;
+    const ids = [...this.#begun].map(({ _id }) => _id);
+    return `${this.#options.service} runs jobs: ${ids.join(", ") || "about to begin"}`;
+  }
+
+  async waiting(): Promise<string | undefined> {
+    const lanes = this.#pools.flatMap((pool) => pool.usableLanes);
+    if (!(await hasDueJob(this.#jobs, lanes, this.#wanted()))) return undefined;
+    for (const pool of this.#pools) pool.wake();
+    return `${this.#options.service} has jobs that are due`;
+  }
+
   async start(): Promise<void> {
     if (this.#running) return;
     this.#running = true;
     const { backbone, service } = this.#options;
+    backbone.activity.workers.add(this);
     await ensureJobIndexes(backbone.database(service));
     if (this.#running) for (const pool of this.#pools) pool.start();
   }
@@ -107,6 +124,7 @@ export class JobRunner<O extends string> {
   /** Waits for running jobs. */
   async stop(): Promise<void> {
     this.#running = false;
+    this.#options.backbone.activity.workers.delete(this);
     await Promise.all(this.#pools.map((pool) => pool.stop()));
   }
 
@@ -121,7 +139,9 @@ export class JobRunner<O extends string> {
       traceparent: span?.traceparent ?? traceparent,
     };
     const work = () => withLogContext(context, () => this.#work(job));
-    return span ? inSpan(span, work) : work();
+    backbone.activity.steps++;
+    this.#begun.add(job);
+    return (span ? inSpan(span, work) : work()).finally(() => this.#begun.delete(job));
   }
 
   async #work(job: JobDoc): Promise<void> {

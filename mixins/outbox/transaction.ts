@@ -66,6 +66,8 @@ export interface TransactionOptions {
   cause: EventMeta;
   /** Provides the function that wakes the service's job runner in this process. */
   wakerOf?: WakerOf;
+  /** Called for each outbox row after the commit. */
+  onCommitted?: (row: OutboxRow) => void;
 }
 
 /** Returns a function that wakes the runner for a lane, or undefined if the lane does not exist. */
@@ -119,6 +121,10 @@ export function openTx<O extends string>(
     const wake = wakerOf(lane);
     if (wake && dueAt <= now) hooks.push(wake);
   };
+  const enqueue = (row: OutboxRow): void => {
+    rows.push(row);
+    hooks.push(() => options.onCommitted?.(row));
+  };
   const tx: Tx<O> = {
     session,
     db,
@@ -131,7 +137,7 @@ export function openTx<O extends string>(
         cause,
         registry,
       );
-      rows.push(row);
+      enqueue(row);
       return row.eventId;
     },
     schedule: async (...jobs) => {
@@ -143,7 +149,7 @@ export function openTx<O extends string>(
       await replaceJob(writer, job);
     },
     unschedule: (job) => deleteJob(writer, job),
-    enqueue: (row) => void rows.push(row),
+    enqueue,
     afterCommit: (hook) => void hooks.push(hook),
   };
   return { tx, committed: () => hooks.forEach(runHook) };

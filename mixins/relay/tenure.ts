@@ -294,6 +294,7 @@ export class Tenure {
   #mark(database: string, row: MarkedRow, outcome: Outcome): void {
     const onMarked = (): void => {
       this.#pipeline.marked(row._id);
+      this.#options.backbone.activity.rows?.marked(database, row._id);
       if (this.#markWaiters.length > 0 && this.#hasRoom) this.#wake();
     };
     this.#marker.add({ database, row, outcome, onMarked });

@@ -1,0 +1,42 @@
+/** What a node does in the background, counted so that `settled()` can tell when it is idle. */
+
+/** A running consumer or job runner. */
+export interface Worker {
+  /** What it is working on in this process, as a sentence; undefined: nothing. */
+  busy(): string | undefined;
+  /** Asks its server for work that it has not begun, and begins it. @returns the same kind of sentence */
+  waiting(): Promise<string | undefined>;
+  /** Begins work that only waits for a larger batch. */
+  hurry?(): void;
+}
+
+interface Row {
+  _id: string;
+  eventType: string;
+}
+
+/** Hears of the outbox rows that this node commits, and of those whose result its relay has stored. */
+export interface RowWatcher {
+  committed(database: string, row: Row): void;
+  marked(database: string, id: string): void;
+}
+
+export class Activity {
+  readonly workers = new Set<Worker>();
+  /** Outbox rows committed, messages received and jobs begun, since the start. */
+  steps = 0;
+  /** By service: messages sent to a retry queue, less those that came back. */
+  readonly retries = new Map<string, number>();
+  /** Set by `settled()`. */
+  rows: RowWatcher | undefined;
+
+  committed(database: string, row: Row): void {
+    this.steps++;
+    this.rows?.committed(database, row);
+  }
+
+  /** @param change 1: one was sent to a retry queue; -1: one came back */
+  countRetry(service: string, change: 1 | -1): void {
+    this.retries.set(service, (this.retries.get(service) ?? 0) + change);
+  }
+}

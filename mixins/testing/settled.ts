@@ -1,0 +1,81 @@
+/**
+ * Waits until the brokers of a test have nothing left to do: their outbox rows are published, their consumers have handled
+ * every message and retry, and no job runs or is due. What a test does not find afterwards has not happened.
+ *
+ * It can't see other processes, timers, jobs that wait for their rate limit, or the archiving of dead letters. Stopped
+ * brokers, consumers and job runners are left out.
+ */
+import { setTimeout as delay } from "node:timers/promises";
+import type { ServiceBroker } from "moleculer";
+import type { Worker } from "../kit/activity.ts";
+import { unpublished } from "./unpublished.ts";
+
+export interface SettleOptions {
+  /** When to give up, in milliseconds. Default: 30,000, twice the time of all retries. */
+  deadlineMs?: number;
+}
+
+export class NotSettledError extends Error {
+  /** One sentence for each part that still has work. */
+  readonly busy: readonly string[];
+
+  constructor(deadlineMs: number, busy: readonly string[]) {
+    super(`Not settled after ${deadlineMs} ms: ${busy.join("; ")}.`);
+    this.name = "NotSettledError";
+    this.busy = busy;
+  }
+}
+
+const EVERY_MS = 5;
+
+/** @throws NotSettledError at the deadline, which names what is still busy */
+export async function settled(
+  brokers: ServiceBroker | readonly ServiceBroker[],
+  { deadlineMs = 30_000 }: SettleOptions = {},
+): Promise<void> {
+  const deadline = performance.now() + deadlineMs;
+  for (;;) {
+    const nodes = [brokers].flat().filter(({ started }) => started);
+    const busy = await look(nodes);
+    if (busy.length === 0) return;
+    if (performance.now() > deadline) throw new NotSettledError(deadlineMs, busy);
+    await delay(EVERY_MS);
+  }
+}
+
+const workersOf = (nodes: readonly ServiceBroker[]): Worker[] =>
+  nodes.flatMap(({ backbone }) => [...backbone.activity.workers]);
+
+const stepsOf = (nodes: readonly ServiceBroker[]): number =>
+  nodes.reduce((sum, { backbone }) => sum + backbone.activity.steps, 0);
+
+/** A retry may return to another node than the one that sent it. */
+function busyHere(nodes: readonly ServiceBroker[]): string[] {
+  const retries = new Map<string, number>();
+  for (const { backbone } of nodes)
+    for (const [service, count] of backbone.activity.retries)
+      retries.set(service, (retries.get(service) ?? 0) + count);
+  return [
+    ...workersOf(nodes).flatMap((worker) => worker.busy() ?? []),
+    ...[...retries].flatMap(([service, count]) =>
+      count > 0 ? `${service} waits for retries: ${count}` : [],
+    ),
+  ];
+}
+
+/**
+ * Follows an event's way: outbox, queue, consumer, job. The servers are asked only when the counters show nothing. Work may
+ * move on behind the look, so it counts only if no step was made meanwhile.
+ */
+async function look(nodes: readonly ServiceBroker[]): Promise<string[]> {
+  const steps = stepsOf(nodes);
+  const rows = await unpublished(nodes.map(({ backbone }) => backbone));
+  const workers = workersOf(nodes);
+  if (rows.length + busyHere(nodes).length === 0)
+    for (const worker of workers) worker.hurry?.();
+  const known = [...rows, ...busyHere(nodes)];
+  if (known.length > 0) return known;
+  const waiting = await Promise.all(workers.map((worker) => worker.waiting()));
+  const busy = [...waiting.flatMap((one) => one ?? []), ...busyHere(nodes)];
+  return busy.length > 0 || stepsOf(nodes) === steps ? busy : ["new work keeps arriving"];
+}

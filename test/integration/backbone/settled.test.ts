@@ -1,0 +1,132 @@
+/** `settled()` returns only when every effect is there, and otherwise says what is missing. */
+import { describe, expect, it } from "@jest/globals";
+import { JobRunner } from "../../../mixins/jobs/runner.ts";
+import { settled } from "../../../mixins/testing/settled.ts";
+import { testClock } from "../../../proof/world/clock.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
+import {
+  consumerContract,
+  consumerService,
+  handler,
+  producer,
+  producerService,
+} from "../../../proof/world/probe-domain.ts";
+import { relay } from "../../../services/relay/contract.ts";
+import relayService from "../../../services/relay/relay.service.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { toolsFor } from "../../support/tools.ts";
+
+const MINUTE = 60_000;
+const clock = testClock();
+/** Where a handler or a job stands until the test lets it go on. */
+const gates = new Map();
+const failuresLeft = new Map();
+
+function gate(name) {
+  const made = { reached: Promise.withResolvers(), opened: Promise.withResolvers() };
+  gates.set(name, made);
+  return { reached: made.reached.promise, open: made.opened.resolve };
+}
+
+async function pass(name) {
+  gates.get(name)?.reached.resolve();
+  await gates.get(name)?.opened.promise;
+}
+
+/** Three nodes: one publishes, one relays, and one handles each event by a job, which leaves the effect. */
+const { brokers, relaying, create, effects } = await setUp(async (defer) => {
+  const world = await createWorld({ RELAY_LEASE_MS: 10_000 });
+  defer(() => world.dispose());
+  const contracts = [producer, consumerContract("search"), relay];
+  const start = (service) => world.startBroker({ contracts, services: [service], clock });
+  const schedules = handler(
+    async ({ payload: { n, mode } }, tx) => {
+      await pass(`handler ${n}`);
+      const left = failuresLeft.get(n) ?? 0;
+      failuresLeft.set(n, left - 1);
+      if (left > 0) throw new Error("not yet");
+      const dueAt = new Date(tx.now.getTime() + (mode === "later" ? MINUTE : 0));
+      await tx.schedule({ kind: "effect", key: String(n), data: { n }, dueAt });
+    },
+    { batch: false, lingerMs: 60 * MINUTE },
+  );
+  const publishing = await start(producerService());
+  const consuming = await start(consumerService("search", [schedules]));
+  const relaying = await start(relayService);
+  const { backbone } = consuming;
+  const tools = toolsFor(consuming, consuming.logger);
+  const runner = new JobRunner({ service: "search", backbone, tools }).add({
+    kind: "effect",
+    run: async ({ data: { n } }) => {
+      await pass(`job ${n}`);
+      return (tx) => tx.collection("effects").insertOne({ _id: String(n), n });
+    },
+    retryAfter: () => null,
+    giveUp: () => async () => {},
+  });
+  await runner.start();
+  defer(() => runner.stop());
+  return {
+    brokers: [publishing, consuming, relaying],
+    relaying: relaying.getLocalService("relay").relay,
+    create: (n, mode) => publishing.call("tickets.create", { n, ...(mode && { mode }) }),
+    effects: (n) =>
+      backbone.database("search").collection("effects").countDocuments({ n }),
+  };
+});
+
+/** What `settled` names if it has no time at all. */
+const busyNow = () =>
+  settled(brokers, { deadlineMs: 0 }).then(
+    () => [],
+    (error) => error.busy,
+  );
+
+describe("settled", () => {
+  it("names an outbox that nobody publishes, also if the row is older than its first call", async () => {
+    await relaying.stop();
+    await create(1);
+    await expect(settled(brokers, { deadlineMs: 500 })).rejects.toThrow(
+      /^Not settled after 500 ms: the outbox of tickets has not published ticket.created/,
+    );
+    relaying.start();
+    await settled(brokers);
+    expect(await effects(1)).toBe(1);
+  });
+
+  it("follows every event through outbox, queue, a handler that would wait an hour for others, and its job", async () => {
+    for (let n = 100; n < 130; n++) {
+      await create(n);
+      await settled(brokers);
+      expect([n, await effects(n)]).toEqual([n, 1]);
+    }
+  });
+
+  it.each([
+    ["handler 2", 2, "search handles ticket.created"],
+    ["job 3", 3, "search runs jobs: effect/3"],
+  ])("waits while the %s runs, and names it", async (name, n, sentence) => {
+    const { reached, open } = gate(name);
+    await create(n);
+    const effectsThen = settled(brokers).then(() => effects(n));
+    await reached;
+    expect(await busyNow()).toContain(sentence);
+    open();
+    expect(await effectsThen).toBe(1);
+  });
+
+  it("waits for a message in a retry queue", async () => {
+    failuresLeft.set(4, 2);
+    await create(4);
+    await settled(brokers);
+    expect([await effects(4), failuresLeft.get(4)]).toEqual([1, -1]);
+  });
+
+  it("does not wait for a timer, which a move of the clock runs", async () => {
+    await create(5, "later");
+    await clock.advance(MINUTE / 2);
+    expect(await effects(5)).toBe(0);
+    await clock.advance(MINUTE);
+    expect(await effects(5)).toBe(1);
+  });
+});
