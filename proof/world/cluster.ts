@@ -9,9 +9,12 @@ import { type Env, readEnv } from "../../mixins/kit/env.ts";
 import { createRegistry } from "../../mixins/kit/registry.ts";
 import { TypeBoxValidator } from "../../mixins/kit/validator.ts";
 import type { MetricsAddress } from "../../mixins/metrics/server.ts";
+import { settled as settledOn } from "../../mixins/testing/settled.ts";
 import { tracingMiddlewares } from "../../mixins/tracing/middleware.ts";
+import type { TestClock } from "./clock.ts";
 import { newGround } from "./ground.ts";
 import { testServers } from "./servers.ts";
+import { DEADLINE_MS, shared } from "./waits.ts";
 
 export interface World {
   env: Env;
@@ -19,6 +22,8 @@ export interface World {
   client: MongoClient;
   /** A broker with these services, started; stopped by `dispose`. Any number of them share the world. */
   startBroker: (options: NodeOptions) => Promise<ServiceBroker>;
+  /** Waits until all its brokers are idle; see `mixins/testing/settled.ts`. */
+  settled: () => Promise<void>;
   /** Stops all brokers, releases databases and vhost. */
   dispose: () => Promise<void>;
 }
@@ -28,7 +33,7 @@ export interface NodeOptions {
   /** A schema, or a function of the broker that makes one, as in a service file. */
   services: readonly (ServiceSchema | ((broker: ServiceBroker) => ServiceSchema))[];
   env?: Partial<Env>;
-  clock?: Clock;
+  clock?: Clock | TestClock;
   /** Default: no metrics are kept. */
   metricsAt?: MetricsAddress;
   broker?: BrokerOptions;
@@ -63,12 +68,14 @@ export async function createWorld(
     ...overrides,
   };
   const brokers: ServiceBroker[] = [];
+  const settled = shared(() => settledOn(brokers, { deadlineMs: DEADLINE_MS }));
   const startBroker = async (options: NodeOptions): Promise<ServiceBroker> => {
     const broker = makeBroker(
       { ...env, ...options.env, NODE_ID: `${prefix}-${brokers.length}` },
       options,
     );
     brokers.push(broker);
+    if (options.clock && "worlds" in options.clock) options.clock.worlds.add(settled);
     await broker.start();
     return broker;
   };
@@ -77,7 +84,7 @@ export async function createWorld(
     await release();
     await client.close();
   };
-  return { env, client, startBroker, dispose };
+  return { env, client, startBroker, settled, dispose };
 }
 
 function makeBroker(

@@ -29,7 +29,7 @@ export async function startProduct(
   options: Omit<NodeOptions, "contracts" | "services"> = {},
 ): Promise<{ broker: ServiceBroker; rest: Rest }> {
   const broker = await world.startBroker({ contracts, services: schemas, ...options });
-  return { broker, rest: new Rest(urlOf(broker)) };
+  return { broker, rest: new Rest(urlOf(broker), undefined, world.settled) };
 }
 
 /** The smallest picture. */
@@ -61,13 +61,16 @@ export const ADMIN = { email: "admin@example.com", password: "correct horse batt
 export class Rest {
   readonly url: string;
   readonly token: string | undefined;
-  constructor(url: string, token?: string) {
+  /** Waits until the product is idle. Does nothing if it runs in other processes. */
+  readonly settled: () => Promise<void>;
+  constructor(url: string, token?: string, settled = async (): Promise<void> => {}) {
+    this.settled = settled;
     this.url = url;
     this.token = token;
   }
 
   as(person: { token: string }): Rest {
-    return new Rest(this.url, person.token);
+    return new Rest(this.url, person.token, this.settled);
   }
 
   async call(
@@ -131,10 +134,11 @@ export class Rest {
 
   admin = (): Promise<Person> => this.login(ADMIN.email, ADMIN.password);
 
-  /** Registers, takes the token out of the e-mail, verifies, logs in. */
+  /** Registers, takes the token out of the e-mail, verifies, logs in, and waits until every service knows. */
   async newPerson(admin: { token: string }, name: string): Promise<Person> {
     const email = `${name.toLowerCase()}@example.com`;
-    const password = `a long password of ${name}`;
+    // Without the id that makes a name unique: its digits cost the strength check 70 ms.
+    const password = `a long password of ${name.split("-")[0]}`;
     await this.ok(
       201,
       this.post("/auth/register", { email, password, displayName: name }),
@@ -143,7 +147,9 @@ export class Rest {
       200,
       this.post("/auth/verify-email", { token: await this.mailedToken(admin, email) }),
     );
-    return this.login(email, password);
+    const person = await this.login(email, password);
+    await this.settled();
+    return person;
   }
 
   async mailedToken(admin: { token: string }, email: string): Promise<string> {
@@ -193,13 +199,14 @@ export class Rest {
     );
     const claim = { unitId, relation: "tenant", code: body.code };
     const claimed = await this.ok(201, this.as(person).post("/residencies", claim));
-    // Memberships follow the event.
+    await this.settled();
+    // In other processes, only the membership can be awaited.
     const isKnown = async () =>
       (await this.as(person).get(`/buildings/${claimed.body.buildingId}`)).status === 200;
     await waitFor(isKnown, { message: `${person.email} to be known as a resident` });
   }
 
-  /** Ends whatever makes them a resident; others follow the event. Rejects when nothing does. */
+  /** Ends whatever makes them a resident, and waits until every service knows. Rejects when nothing does. */
   async moveOut(person: Person): Promise<void> {
     const { items } = (
       await this.ok(200, this.as(person).get("/residencies?status=verified"))
@@ -207,5 +214,6 @@ export class Rest {
     if (items.length === 0) throw new Error(`${person.email} lives nowhere.`);
     for (const { id } of items)
       await this.ok(200, this.as(person).post(`/residencies/${id}/end`));
+    await this.settled();
   }
 }

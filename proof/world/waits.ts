@@ -2,32 +2,47 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { inTime } from "../../mixins/kit/in-time.ts";
 
-const DEADLINE_MS = Number(process.env.TEST_DEADLINE_MS ?? 30_000);
+export const DEADLINE_MS = Number(process.env.TEST_DEADLINE_MS ?? 30_000);
 
 export interface WaitOptions {
   /** Default 30,000, or TEST_DEADLINE_MS: ends a test that fails, and is no promise; a machine may be slow. */
   deadlineMs?: number;
   /** What was awaited: shown when it did not come. */
   message: string | (() => string);
-  /** Default 20: longer where a look costs the servers something. */
+  /** Default: 20, growing to 200, because each look takes processor time from what is awaited. */
   everyMs?: number;
 }
 
 /** Polls until `condition` gives something truthy; rejects with the message at the deadline. */
 export async function waitFor<T>(
   condition: () => T | Promise<T>,
-  { deadlineMs = DEADLINE_MS, message, everyMs = 20 }: WaitOptions,
+  { deadlineMs = DEADLINE_MS, message, everyMs }: WaitOptions,
 ): Promise<NonNullable<T>> {
-  const deadline = performance.now() + deadlineMs;
+  const since = performance.now();
   for (;;) {
     const value = await condition();
     if (value) return value as NonNullable<T>;
-    if (performance.now() > deadline)
+    const waitedMs = performance.now() - since;
+    if (waitedMs > deadlineMs)
       throw new Error(
         `Waited ${deadlineMs} ms in vain: ${typeof message === "string" ? message : message()}`,
       );
-    await delay(everyMs);
+    await delay(everyMs ?? Math.min(200, Math.max(20, waitedMs / 5)));
   }
+}
+
+/** Callers who come while `run` is running share the next run, which begins after all of them have called. */
+export function shared(run: () => Promise<void>): () => Promise<void> {
+  let last: Promise<unknown> = Promise.resolve();
+  let next: Promise<void> | undefined;
+  return () => {
+    next ??= last.then(() => {
+      next = undefined;
+      return run();
+    });
+    last = next.catch(() => {});
+    return next;
+  };
 }
 
 /** Rejects when `work` takes longer; it goes on all the same. */

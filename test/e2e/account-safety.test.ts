@@ -56,7 +56,7 @@ describe("a second factor", () => {
     const { secret, usedCode, recoveryCodes } = await enrol(ann);
     // The code that turned it on is used up.
     expect((await login(ann, usedCode)).body.code).toBe("SECOND_FACTOR_WRONG");
-    clock.ahead += MINUTE_MS;
+    await clock.advance(MINUTE_MS);
     const code = await codeOf(secret);
     const both = await Promise.all([login(ann, code), login(ann, code)]);
     expect(both.map(({ status }) => status).sort()).toEqual([200, 401]);
@@ -82,7 +82,7 @@ describe("a second factor", () => {
     const answers: Answer[] = [];
     for (let n = 0; n < 6; n++) answers.push(await login(bob, `00000${n}`));
     expect(answers.map(({ status }) => status)).toEqual([401, 401, 401, 401, 401, 429]);
-    clock.ahead += MINUTE_MS;
+    await clock.advance(MINUTE_MS);
     expect((await login(bob, await codeOf(secret))).status).toBe(429);
   });
 

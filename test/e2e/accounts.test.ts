@@ -1,6 +1,5 @@
 /** Passwords, limits, deletion and export, by REST only. */
 
-import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import type { Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -121,12 +120,12 @@ describe("passwords", () => {
       expect(body.code).toBe("RESET_TOKEN_INVALID");
     }
     expect((await rest.as({ token }).get("/users/me")).body.code).toBe("TOKEN_INVALID");
-    clock.ahead = 31 * 60_000;
+    await clock.setAhead(31 * 60_000);
     try {
       const late = await rest.post("/auth/reset-password", { token, password: NEW });
       expect(late.body.code).toBe("RESET_TOKEN_EXPIRED");
     } finally {
-      clock.ahead = 0;
+      await clock.setAhead(0);
     }
   });
 
@@ -146,7 +145,7 @@ describe("passwords", () => {
         (await rest.post("/auth/forgot-password", { email: erik.email })).status,
       ).toBe(202);
     }
-    await delay(300);
+    await rest.settled();
     expect(await resetMails(erik)).toHaveLength(3);
   });
 });
@@ -167,7 +166,7 @@ describe("failed log-ins", () => {
       expect(Number(refused?.headers.get("retry-after"))).toBeGreaterThan(890);
     }
     expect((await login(finn.email, finn.password)).status).toBe(429);
-    clock.ahead = 16 * 60_000;
+    await clock.setAhead(16 * 60_000);
     try {
       for (let round = 0; round < 3; round++) {
         for (let n = 0; n < 6; n++)
@@ -175,7 +174,7 @@ describe("failed log-ins", () => {
         expect((await login(finn.email, finn.password)).status).toBe(200);
       }
     } finally {
-      clock.ahead = 0;
+      await clock.setAhead(0);
     }
   });
 });

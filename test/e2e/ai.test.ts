@@ -101,7 +101,7 @@ it("an outage of the provider loses nothing and blocks nobody; each text is judg
   expect(Number(summary.headers.get("retry-after"))).toBeGreaterThan(0);
 
   server.behave = obedient;
-  clock.ahead += 61_000;
+  await clock.advance(61_000);
   for (const id of ids) await hasResults("post", id, 1);
   const answered = await ask("When is the elevator inspected?");
   expect(answered.body).toMatchObject({
@@ -138,7 +138,7 @@ it("a text of a deleted account is judged locally, and the name never reaches th
   const gone = db.collection<{ _id: string }>("erased_people");
   await soon(() => gone.findOne({ _id: zoe.id }), "AI has heard of it");
   server.behave = obedient;
-  clock.ahead += 61_000;
+  await clock.advance(61_000);
   const found = await soon(async () => {
     const items = await resultsOf("ticket", body.id);
     return items.length > 0 ? items : null;

@@ -28,7 +28,7 @@ const cat = await setUp(() => newNeighbour("Cat"));
 
 describe("bookings of a house", () => {
   const wait = async (ms: number): Promise<void> => {
-    clock.ahead += ms;
+    await clock.advance(ms);
     await rest.renew(admin, manager, ann, bob, cat);
   };
 

@@ -127,7 +127,7 @@ describe("what becomes due", () => {
     const sauna = await newResource({ price: 500 });
     const held = await booked(ann, sauna, span(inHours(3)));
     await broker.stop();
-    clock.ahead += 20 * MINUTE;
+    await clock.advance(20 * MINUTE);
     const restarted = await startProduct(world, { clock });
     // The fixture's helpers hold this client, so it follows the product to its new port.
     Object.assign(rest, { url: restarted.rest.url });

@@ -36,7 +36,7 @@ const { rest, home } = await setUp(async (defer) => {
 
 const manager = (): Rest => rest.as(home.manager);
 async function travelTo(time: DateTime): Promise<void> {
-  clock.ahead = time.toMillis() - Date.now();
+  await clock.setAhead(time.toMillis() - Date.now());
   Object.assign(
     home.manager,
     await rest.login(home.manager.email, home.manager.password),

@@ -20,13 +20,13 @@ const { rest, admin, manager, resident, buildingId, unitId } = await setUp(
   async (defer) => {
     const world = await createProductWorld();
     defer(() => world.dispose());
-    clock.ahead = BEGIN - Date.now();
+    clock.jump(BEGIN - Date.now());
     const { rest } = await startProduct(world, { clock });
     const admin = await rest.admin();
     const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime");
     const resident = await rest.newPerson(admin, "Ann");
     await rest.moveIn(resident, manager, unitId);
-    clock.ahead = BEGIN - Date.now();
+    await clock.setAhead(BEGIN - Date.now());
     return { rest, admin, manager, resident, buildingId, unitId };
   },
 );
@@ -144,7 +144,7 @@ describe("the hours of a building", () => {
         (one: Body) => one.template === "ticket_overdue" && one.subject?.id === id,
       ).length;
     };
-    clock.ahead = Date.parse("2027-03-26T09:30:00Z") - Date.now();
+    await clock.setAhead(Date.parse("2027-03-26T09:30:00Z") - Date.now());
     await login();
     await waitFor(async () => (await heard(manager, late.id)) === 2, {
       message: "the manager to hear of both clocks",
@@ -157,7 +157,7 @@ describe("the hours of a building", () => {
         rest.as(manager).post(`/tickets/${solved.id}/transitions`, step),
       );
     // Twelve open hours after Friday morning: Monday, in Berlin's summer time.
-    clock.ahead = Date.parse("2027-03-29T08:30:00Z") - Date.now() + HOUR_MS;
+    await clock.setAhead(Date.parse("2027-03-29T08:30:00Z") - Date.now() + HOUR_MS);
     await login();
     await waitFor(async () => (await heard(admin, late.id)) > 0, {
       message: "the administrator to hear of it",

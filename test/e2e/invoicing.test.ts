@@ -266,13 +266,13 @@ describe("invoices", () => {
         message: what,
       });
     };
-    clock.ahead += 15 * 24 * HOUR;
+    await clock.advance(15 * 24 * HOUR);
     await becomes(
       ({ status }) => status === "overdue",
       `/invoices/${id}`,
       "the invoice to be overdue",
     );
-    clock.ahead += 3 * 24 * HOUR;
+    await clock.advance(3 * 24 * HOUR);
     const isReminder = ({ subject }: Body) =>
       subject.startsWith("Reminder") && subject.includes(number);
     await becomes(

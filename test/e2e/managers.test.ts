@@ -190,7 +190,7 @@ describe("a deputy", () => {
     expect((await isTold(dora, "deputy_named")).title).toContain("Fir, Lime");
     expect(await manages(dora, fir.buildingId)).toBe(false);
 
-    clock.ahead += DAY_MS + 1_000;
+    await clock.advance(DAY_MS + 1_000);
     await rest.renew(admin, home.manager, fir.manager, dora);
     await waitFor(() => manages(dora, fir.buildingId), { message: "the first day" });
     const newcomer = await rest.newPerson(admin, "Nina");
@@ -209,7 +209,7 @@ describe("a deputy", () => {
       "DEPUTY_OF_DEPUTY",
     );
 
-    clock.ahead += 7 * DAY_MS;
+    await clock.advance(7 * DAY_MS);
     await rest.renew(admin, home.manager, fir.manager);
     const isOver = async () => (await manager().get("/deputies")).body.items.length === 0;
     await waitFor(isOver, { message: "the last day" });
@@ -248,7 +248,7 @@ describe("a deputy", () => {
     // The timers of that moment run in any order.
     await rest.ok(201, name(between, inDays(2)));
     await rest.ok(201, name(inDays(0), between));
-    clock.ahead += DAY_MS + 1_000;
+    await clock.advance(DAY_MS + 1_000);
     await rest.renew(admin, home.manager);
     const left = async () => (await manager().get("/deputies")).body.items.length === 1;
     await waitFor(left, { message: "the end of the first holiday" });

@@ -124,7 +124,7 @@ describe("many at once", () => {
         ),
       );
     // Whoever has not paid by now does not get the hours.
-    clock.ahead += 30 * MINUTE;
+    await clock.advance(30 * MINUTE);
     const settled = async (): Promise<boolean> => {
       const pending = await collection("marketplace", "work").countDocuments({
         status: "payment_pending",

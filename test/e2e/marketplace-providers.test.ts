@@ -148,7 +148,7 @@ describe("the marketplace", () => {
     await wait(11 * DAY);
     await waitFor(() => isTold(pat, "document_expiring"), { message: "the document" });
     // Pat neither signs in nor asks, because he loses his role and with it his session.
-    clock.ahead += 30 * DAY;
+    await clock.advance(30 * DAY);
     await rest.renew(admin, manager);
     const status = async () =>
       (await market.ok(200, rest.as(manager).get(`/providers/${provider.id}`))).status;

@@ -41,7 +41,7 @@ const { rest, admin, manager, ann, bob, buildingId } = await setUp(async (defer)
 describe("announcements", () => {
   const inMs = (ms: number): string => new Date(clock().getTime() + ms).toISOString();
   const wait = async (ms: number): Promise<void> => {
-    clock.ahead += ms;
+    await clock.advance(ms);
     await rest.renew(admin, manager, ann, bob);
   };
   const announce = async (

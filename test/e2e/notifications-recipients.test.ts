@@ -117,7 +117,7 @@ describe("for everybody of a building", () => {
       audience: { type: "unit", unitIds: [unit.body.id] },
     });
     // An announcement waits this long, so that the manager can take it back.
-    clock.ahead += 15_000;
+    await clock.advance(15_000);
     await mailed(upstairs, "Your balcony");
     const reader = manager;
     await post(upstairs, "post", "Who lends a drill?");
@@ -133,7 +133,7 @@ describe("for everybody of a building", () => {
         /drill|pieces of news/.test(subject),
       ),
     ).toBe(false);
-    clock.ahead = 25 * 3_600_000;
+    await clock.setAhead(25 * 3_600_000);
     await rest.renew(admin);
     const digest = await mailed(reader, "2 pieces of news");
     expect(digest.text).toMatch(

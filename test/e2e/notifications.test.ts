@@ -150,7 +150,7 @@ describe("notifications", () => {
         subject.includes("Night tap"),
       ),
     ).toEqual([]);
-    clock.ahead = 2.1 * 3_600_000;
+    await clock.setAhead(2.1 * 3_600_000);
     await rest.renew(admin);
     await mailed(quinn, "Night tap");
   });

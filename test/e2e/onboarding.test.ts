@@ -127,7 +127,7 @@ describe("an old code", () => {
   it("that has expired is refused", async () => {
     const neighbour = await rest.newPerson(admin, "Latecomer");
     const { code } = await homeCode({ expiresInDays: 1 });
-    clock.ahead = 24 * 3_600_000 + 1_000;
+    await clock.setAhead(24 * 3_600_000 + 1_000);
     try {
       const late = await rest.login(neighbour.email, neighbour.password);
       expect(await claim(late, code)).toMatchObject({
@@ -135,7 +135,7 @@ describe("an old code", () => {
         body: { code: "CODE_EXPIRED" },
       });
     } finally {
-      clock.ahead = 0;
+      await clock.setAhead(0);
     }
   });
 });

@@ -75,9 +75,9 @@ describe("the Overview's stream", () => {
   });
 
   it("ends when the token expires", async () => {
-    clock.ahead = 2_000 - TOKEN_LIFE_MS;
+    await clock.setAhead(2_000 - TOKEN_LIFE_MS);
     const reason = await endOf(await watch(await rest.admin()));
-    clock.ahead = 0;
+    await clock.setAhead(0);
     expect(reason).toBe("token_expired");
   });
 

@@ -216,13 +216,13 @@ describe("search", () => {
     await soon(async () => {
       expect((await all()).length).toBeGreaterThanOrEqual(before.length - 1);
       const { body } = await rest.as(admin).get("/ops/search/rebuild");
-      if (body.phase === "merge") clock.ahead = 11_000;
+      if (body.phase === "merge") await clock.setAhead(11_000);
       return body.state === "idle";
     }, "the end of the rebuild");
     expect(await all()).toEqual([...before, ids.During].sort());
     expect((await search(home.manager, "q=stairs")).items[0].status).toBe("in_progress");
     expect((await readIndex(db)).live).toBe(2);
-    clock.ahead = 90_000;
+    await clock.setAhead(90_000);
     await soon(async () => {
       const names = (await db.listCollections().toArray()).map(({ name }) => name);
       return !names.some((name) => name.endsWith("_1"));
@@ -259,12 +259,12 @@ describe("search", () => {
     await start();
     await soon(async () => (await now()).phase === "merge", "the log is read");
     // The failed generations are deleted meanwhile, but not the one that is being filled.
-    clock.ahead += 90_000;
+    await clock.advance(90_000);
     await soon(async () => (await now()).state === "idle", "the end of the rebuild");
     await soon(async () => (await jobs.countDocuments({ kind: "drop" })) === 1, "drops");
     expect((await readIndex(db)).live).toBe(live + 3);
     expect(await titles(admin, "q=lantern&limit=100")).toEqual(before);
-    clock.ahead += 90_000;
+    await clock.advance(90_000);
     await soon(async () => (await jobs.countDocuments({ kind: "drop" })) === 0, "drops");
     const names = (await db.listCollections().toArray()).map(({ name }) => name);
     expect(names.filter((name) => name.startsWith("documents_"))).toEqual([
@@ -287,7 +287,7 @@ describe("search", () => {
       "the log is read",
     );
     expect(await titles(home.manager, "q=lantern&type=ticket")).toEqual(["Dark stairs"]);
-    clock.ahead += 11_000;
+    await clock.advance(11_000);
     await soon(async () => (await readIndex(db)).live === live + 1, "the switch");
     expect(await readIndex(db)).toMatchObject({ rules: WORD_RULES, rebuild: null });
     expect(await titles(home.manager, "q=wifi")).toEqual(["Wi-Fi"]);

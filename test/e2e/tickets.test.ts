@@ -1,6 +1,5 @@
 /** Tickets by REST: comments, service-level clocks, deadlines, ratings. */
 
-import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -91,7 +90,6 @@ describe("what becomes due", () => {
     await step(manager, id, "deferred", { deferUntil });
     expect((await get(id)).sla[1]).toMatchObject({ clock: "solution", paused: true });
     await wait(2 * DAY_MS);
-    await delay(1_200);
     expect((await get(id)).status).toBe("deferred");
     await wait(DAY_MS + 1_000);
     const open = await becomes(id, "open");

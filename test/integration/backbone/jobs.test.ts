@@ -57,11 +57,11 @@ it("a rescheduled job replaces the old one, and an unscheduled job does not run"
     await tx.unschedule({ kind: "probe", key: "never there" });
   });
   await on.start();
-  clock.ahead = 40_000;
+  await clock.setAhead(40_000);
   await schedule(on, 7);
   await waitFor(() => effects().findOne({ n: 7 }), { message: "the one that is due" });
   expect((await jobs().find().toArray()).map(({ _id }) => _id)).toEqual(["probe/5"]);
-  clock.ahead = 70_000;
+  await clock.setAhead(70_000);
   await waitFor(() => effects().findOne({ n: 55 }), { message: "the later one" });
   expect((await effects().find().toArray()).map(({ n }) => n).sort()).toEqual([55, 7]);
 });
@@ -171,11 +171,11 @@ it("what has been away for a day costs attempts, so that a question that is neve
     },
   );
   expect(job).toMatchObject({ failures: 0, lastError: { code: "UNAVAILABLE" } });
-  clock.ahead = day + 1_000;
+  await clock.setAhead(day + 1_000);
   await waitFor(() => effects().findOne({ _id: "given up 13" }), {
     message: "its end",
   });
-  clock.ahead = 0;
+  await clock.setAhead(0);
 });
 
 it("an unavailable dependency is asked less and less often, finally once a minute", () => {
@@ -263,7 +263,7 @@ it("two runners share the work, and a timer waits for its time and survives a re
   });
   expect(ran).toHaveLength(40);
   expect(ran).not.toContain(7);
-  clock.ahead = 3_600_001;
+  await clock.setAhead(3_600_001);
   await waitFor(() => effects().findOne({ n: 7 }), {
     message: "the timer, by polling",
   });

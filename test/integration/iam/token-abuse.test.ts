@@ -77,7 +77,7 @@ describe("a refresh token", () => {
   it("used again later ends its whole family, the access tokens too, and no other session", async () => {
     const [stolen, other] = [await fresh(), await fresh()];
     const { body: next } = await refresh(stolen.refreshToken);
-    clock.ahead = 11_000;
+    await clock.setAhead(11_000);
     try {
       expect((await refresh(stolen.refreshToken)).body.code).toBe("REFRESH_TOKEN_REUSED");
       expect((await refresh(next.refreshToken)).body.code).toBe("SESSION_ENDED");
@@ -86,7 +86,7 @@ describe("a refresh token", () => {
       expect((await whoIs(other.token)).status).toBe(200);
       expect((await refresh(other.refreshToken)).status).toBe(200);
     } finally {
-      clock.ahead = 0;
+      await clock.setAhead(0);
     }
   });
 
@@ -103,11 +103,11 @@ describe("a refresh token", () => {
     expect((await rest.as(gone).post("/auth/logout")).status).toBe(204);
     expect((await refresh(gone.refreshToken)).body.code).toBe("SESSION_ENDED");
     const old = await fresh();
-    clock.ahead = 30 * 24 * 3_600_000 + 1_000;
+    await clock.setAhead(30 * 24 * 3_600_000 + 1_000);
     try {
       expect((await refresh(old.refreshToken)).body.code).toBe("SESSION_ENDED");
     } finally {
-      clock.ahead = 0;
+      await clock.setAhead(0);
     }
   });
 
