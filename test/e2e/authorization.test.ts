@@ -21,6 +21,15 @@ import { type Asked, PUBLIC, type Row } from "../support/rows/row.ts";
 
 const RENEW_AFTER_MS = 5 * 60_000;
 const routes = routesOf(contracts);
+/** `npm test -- --changed` names the services whose routes it needs. */
+const only = process.env.TEST_SERVICES?.split(",");
+const serviceOf = ({ action }: Route): string => action.split(".")[0] ?? "";
+/** Their rows add people to the building, who would be notified of whatever the other rows do. */
+const isLast = (route: Route): number =>
+  Number(["iam", "residency"].includes(serviceOf(route)));
+const selected = routes
+  .filter((route) => only?.includes(serviceOf(route)) ?? true)
+  .sort((a, b) => isLast(a) - isLast(b));
 
 /** Selects the routes that only show what the platform does. Messages to people are excluded, because they hold tokens. */
 const watches = ({ method, path, action }: Route): boolean =>
@@ -39,9 +48,9 @@ const { send, rows, house, expired, revoked } = await setUp(async (defer) => {
   const { rest } = till;
   const admin = await rest.admin();
   // Two administrators' tokens are made invalid: one expires, one is revoked.
-  clock.ahead = -3_600_000;
+  await clock.setAhead(-3_600_000);
   const expired = (await rest.admin()).token;
-  clock.ahead = 0;
+  await clock.setAhead(0);
   const gone = await rest.admin();
   await rest.as(gone).post("/auth/logout");
   const revoked = gone.token;
@@ -86,101 +95,101 @@ describe("the authorization matrix", () => {
     }),
   });
 
-  describe.each(routes.map((route) => [`${route.method} ${route.path}`, route] as const))(
-    "%s",
-    (_, route) => {
-      const row = rows[route.action] as Row;
-      if (!row) return;
-      /** Refused callers change nothing, so they share one request. */
-      const once: { asked?: Promise<Asked> } = {};
-      const askedByRefused = () => {
-        once.asked ??= askedOf(row, undefined);
-        return once.asked;
-      };
-      // A token lives for 15 minutes, and on a busy machine this file takes longer.
-      beforeAll(async () => {
-        if (Date.now() - signedIn.at < RENEW_AFTER_MS) return;
-        await house.renew();
-        signedIn.at = Date.now();
-      });
-      const wanted = row.gets === PUBLIC ? ACTORS.map(() => PUBLIC) : row.gets.split(" ");
+  describe.each(
+    selected.map((route) => [`${route.method} ${route.path}`, route] as const),
+  )("%s", (_, route) => {
+    const row = rows[route.action] as Row;
+    if (!row) return;
+    /** Readers and refused callers change nothing, so they share one request. */
+    const once: { asked?: Promise<Asked> } = {};
+    const sharedRequest = () => {
+      once.asked ??= askedOf(row, undefined);
+      return once.asked;
+    };
+    // A token lives for 15 minutes, and on a busy machine this file takes longer.
+    beforeAll(async () => {
+      if (Date.now() - signedIn.at < RENEW_AFTER_MS) return;
+      await house.renew();
+      signedIn.at = Date.now();
+    });
+    const wanted = row.gets === PUBLIC ? ACTORS.map(() => PUBLIC) : row.gets.split(" ");
 
-      it.each(ACTORS.map((actor, index) => [actor, wanted[index] as string] as const))(
-        "%s: %s",
-        async (actor, outcome) => {
-          const person =
-            row.ends && actor !== "anonymous" ? await house.another(actor) : undefined;
-          const as = person ? house.rest.as(person) : house.as(actor as ActorName);
-          const isRefused = person === undefined && /^4/.test(outcome);
-          const asked = await (isRefused ? askedByRefused() : askedOf(row, person));
-          const { status, problem } = await send(route, asked, as);
-          if (outcome === PUBLIC)
-            expect(["UNAUTHENTICATED", "FORBIDDEN", "NOT_FOUND"]).not.toContain(
-              problem?.code,
-            );
-          else if (outcome === "ok")
-            expect([status < 300, problem]).toEqual([true, undefined]);
-          else
-            expect([status, problem]).toMatchObject([
-              Number(outcome),
-              { status: Number(outcome) },
-            ]);
-        },
-      );
-
-      const outcomeOf = (actor: ActorName) => wanted[ACTORS.indexOf(actor)] ?? "";
-      if (watches(route))
-        it("observer: as an administrator", async () => {
-          const { status } = await send(route, await askedByRefused(), house.observer);
-          const administrators = outcomeOf("admin");
-          expect(status).toBe(administrators === "ok" ? 200 : Number(administrators));
-        });
-      else if (!["public", "user"].includes(route.def.access))
-        it("observer: 403", async () => {
-          const { status } = await send(route, await askedByRefused(), house.observer);
-          expect(status).toBe(403);
-        });
-      // These callers keep only what a resident of another building may do: manage their own account.
-      else if (/^4/.test(outcomeOf("residentB")))
-        it("observer: refused, as who lives elsewhere", async () => {
-          const { status } = await send(route, await askedByRefused(), house.observer);
-          expect(Math.floor(status / 100)).toBe(4);
-        });
-
-      // An allowed caller checks that the route keeps the promises of the OpenAPI document.
-      const allowed = ACTORS[wanted.indexOf("ok")];
-      if (allowed && honoursIfMatch(route))
-        it(`If-Match with another version, ${allowed}: 412`, async () => {
-          const { status, problem } = await send(
-            route,
-            await askedByRefused(),
-            house.as(allowed),
-            {
-              "if-match": '"987654"',
-            },
+    it.each(ACTORS.map((actor, index) => [actor, wanted[index] as string] as const))(
+      "%s: %s",
+      async (actor, outcome) => {
+        const person =
+          row.ends && actor !== "anonymous" ? await house.another(actor) : undefined;
+        const as = person ? house.rest.as(person) : house.as(actor as ActorName);
+        const changesNothing =
+          person === undefined && (route.method === "GET" || /^4/.test(outcome));
+        const asked = await (changesNothing ? sharedRequest() : askedOf(row, person));
+        const { status, problem } = await send(route, asked, as);
+        if (outcome === PUBLIC)
+          expect(["UNAUTHENTICATED", "FORBIDDEN", "NOT_FOUND"]).not.toContain(
+            problem?.code,
           );
-          expect([status, problem?.code]).toEqual([412, "VERSION_MISMATCH"]);
-        });
+        else if (outcome === "ok")
+          expect([status < 300, problem]).toEqual([true, undefined]);
+        else
+          expect([status, problem]).toMatchObject([
+            Number(outcome),
+            { status: Number(outcome) },
+          ]);
+      },
+    );
 
-      if (route.def.rest?.problems?.includes(416))
-        it("a part of a file: 206; a file that the caller has: 304", async () => {
-          const asked = await askedByRefused();
-          const as = house.as(allowed ?? "anonymous");
-          const part = await send(route, asked, as, { range: "bytes=0-3" });
-          const known = await send(route, asked, as, {
-            "if-none-match": part.etag ?? "",
-          });
-          expect([part.status, known.status]).toEqual([206, 304]);
-        });
-
-      it("an administrator's token that has expired or was revoked: 401, where anybody is asked for one", async () => {
-        const asked = await askedByRefused();
-        for (const token of [expired, revoked]) {
-          const { status } = await send(route, asked, house.rest.as({ token }));
-          if (row.gets === PUBLIC) expect(status).not.toBe(403);
-          else expect([token === expired, status]).toEqual([token === expired, 401]);
-        }
+    const outcomeOf = (actor: ActorName) => wanted[ACTORS.indexOf(actor)] ?? "";
+    if (watches(route))
+      it("observer: as an administrator", async () => {
+        const { status } = await send(route, await sharedRequest(), house.observer);
+        const administrators = outcomeOf("admin");
+        expect(status).toBe(administrators === "ok" ? 200 : Number(administrators));
       });
-    },
-  );
+    else if (!["public", "user"].includes(route.def.access))
+      it("observer: 403", async () => {
+        const { status } = await send(route, await sharedRequest(), house.observer);
+        expect(status).toBe(403);
+      });
+    // These callers keep only what a resident of another building may do: manage their own account.
+    else if (/^4/.test(outcomeOf("residentB")))
+      it("observer: refused, as who lives elsewhere", async () => {
+        const { status } = await send(route, await sharedRequest(), house.observer);
+        expect(Math.floor(status / 100)).toBe(4);
+      });
+
+    // An allowed caller checks that the route keeps the promises of the OpenAPI document.
+    const allowed = ACTORS[wanted.indexOf("ok")];
+    if (allowed && honoursIfMatch(route))
+      it(`If-Match with another version, ${allowed}: 412`, async () => {
+        const { status, problem } = await send(
+          route,
+          await sharedRequest(),
+          house.as(allowed),
+          {
+            "if-match": '"987654"',
+          },
+        );
+        expect([status, problem?.code]).toEqual([412, "VERSION_MISMATCH"]);
+      });
+
+    if (route.def.rest?.problems?.includes(416))
+      it("a part of a file: 206; a file that the caller has: 304", async () => {
+        const asked = await sharedRequest();
+        const as = house.as(allowed ?? "anonymous");
+        const part = await send(route, asked, as, { range: "bytes=0-3" });
+        const known = await send(route, asked, as, {
+          "if-none-match": part.etag ?? "",
+        });
+        expect([part.status, known.status]).toEqual([206, 304]);
+      });
+
+    it("an administrator's token that has expired or was revoked: 401, where anybody is asked for one", async () => {
+      const asked = await sharedRequest();
+      for (const token of [expired, revoked]) {
+        const { status } = await send(route, asked, house.rest.as({ token }));
+        if (row.gets === PUBLIC) expect(status).not.toBe(403);
+        else expect([token === expired, status]).toEqual([token === expired, 401]);
+      }
+    });
+  });
 });

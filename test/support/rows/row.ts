@@ -8,7 +8,7 @@ export interface Asked {
 export interface Row {
   /** Outcomes are listed in the order of ACTORS. `public` means that no caller is refused. */
   gets: string;
-  /** The request is made anew for each caller, because a caller may use up its object. */
+  /** It is made anew for each caller who may use up its object. */
   asks?: (house: House) => Asked | Promise<Asked>;
   /** The action changes the caller's account or session, so each call needs a new person. */
   ends?: true;
