@@ -2,6 +2,7 @@
 export default {
   testEnvironment: "node",
   runtime: "<rootDir>/test/support/jest/runtime.cjs",
+  testSequencer: "<rootDir>/test/support/jest/sequencer.cjs",
   testMatch: ["<rootDir>/test/**/*.test.ts"],
   maxWorkers: 2,
   // A worker's heap grows with each file. At 2.8 GB, garbage collections took seconds and caused missed heartbeats.

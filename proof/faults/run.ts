@@ -2,7 +2,7 @@
  * `npm run faults`: the faults of docs/faults.md, done to real processes on private servers.
  *
  *   npm run faults -- 7             one row, or several: 1 3 12, or names: broker-restart
- *   npm run faults -- --short       the short form, as `npm test` runs it
+ *   npm run faults -- --short       the short form, as `npm run test:system` runs it
  *   npm run faults -- --alone       without the whole product beside the probes (so does most of the short form)
  *   npm run faults -- --list        what there is
  *   npm run faults -- --mutants     makes the known mistakes in a copy of the code; each has to be noticed
@@ -27,7 +27,7 @@ const options = {
   list: { type: "boolean", default: false },
   mutants: { type: "boolean", default: false },
   keep: { type: "boolean", default: false },
-  /** Results as JSON, for `npm test` and the mutants. */
+  /** Results as JSON, for `npm run test:system` and the mutants. */
   out: { type: "string" },
   "no-report": { type: "boolean", default: false },
 } as const;

@@ -1,19 +1,16 @@
 /** A booking with a price, from the click to the money and back: every branch, by REST and at the provider's own page. */
 
 import { describe, expect, it } from "@jest/globals";
-import { chromium } from "playwright-core";
 import { expectBooksToBalance } from "../../proof/world/court.ts";
 import { CARD } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { chromiumPath } from "../../scripts/lib/chromium.ts";
 import { setUpPaidBooking } from "../support/fixtures/paid-booking.ts";
 
 const { clock, world, till, rest, house, ann, bob, wait, isTold, refunded } =
   await setUpPaidBooking();
 
 const MINUTE = 60_000;
-const CHROMIUM = chromiumPath();
 
 describe("a paid booking", () => {
   it("is held until it is paid at the provider's page, then confirmed, and the payer is told", async () => {
@@ -46,29 +43,6 @@ describe("a paid booking", () => {
     const again = await rest.as(ann).post(`/payments/${payment.id}/confirm`);
     expect(again).toMatchObject({ status: 409, body: { code: "ALREADY_PAID" } });
   });
-
-  (CHROMIUM ? it : it.skip)(
-    "is paid in a browser by a form, the bank's question, and a click",
-    async () => {
-      const booking = await house.book(ann, await house.newCourt());
-      const { id } = await till.paymentOf(ann, booking.id);
-      const browser = await chromium.launch({
-        executablePath: CHROMIUM as string,
-        args: ["--no-sandbox"],
-      });
-      try {
-        const page = await browser.newPage();
-        await page.goto(await till.confirm(ann, id));
-        await page.getByLabel("Card number").fill(CARD.asks);
-        await page.getByRole("button", { name: "Pay", exact: true }).click();
-        await page.getByRole("button", { name: "Yes, pay" }).click();
-        await page.getByRole("heading", { name: "Paid" }).waitFor();
-      } finally {
-        await browser.close();
-      }
-      await house.becomes(`/bookings/${booking.id}`, "confirmed");
-    },
-  );
 
   it("ten confirms at once are one payment at the provider", async () => {
     const booking = await house.book(ann, await house.newCourt());

@@ -1,23 +1,14 @@
 /** Bookings and jobs that have got stuck, and operators who step in: over REST and in the console. */
 import { describe, expect, it } from "@jest/globals";
-import { chromium } from "playwright-core";
 import { newId } from "../../mixins/kit/ids.ts";
 import { testClock } from "../../proof/world/clock.ts";
 import { openCourt } from "../../proof/world/court.ts";
 import { Market, workTime } from "../../proof/world/market.ts";
-import { CARD, startTill } from "../../proof/world/paying.ts";
-import {
-  ADMIN,
-  type Answer,
-  type Body,
-  createProductWorld,
-} from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
-import { chromiumPath } from "../../scripts/lib/chromium.ts";
+import { startTill } from "../../proof/world/paying.ts";
+import { type Answer, type Body, createProductWorld } from "../../proof/world/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const MINUTE = 60_000;
-const CHROMIUM = chromiumPath();
 
 const clock = testClock();
 
@@ -41,7 +32,7 @@ const { world, till, rest, house, market, ann, pat, listing } = await setUp(
 
 describe("a saga that is stuck", () => {
   const wait = async (ms: number): Promise<void> => {
-    clock.ahead += ms;
+    await clock.advance(ms);
     await rest.renew(house.admin, house.manager, ann, pat);
   };
   /** Removes the timers, so that the sagas cannot continue by themselves. */
@@ -121,67 +112,4 @@ describe("a saga that is stuck", () => {
     expect((await rest.as(ann).get(`/quotes/${quote.id}`)).body.status).toBe("withdrawn");
     expect(stepsOf(await ends(quote.id))).toContain("saga.compensated");
   });
-
-  (CHROMIUM ? it : it.skip)(
-    "shows its line in the console, where a refund that has failed is sent again",
-    async () => {
-      const booking = await house.book(ann, await house.newCourt(), 60);
-      const paymentId = await till.payFor(ann, booking.id, CARD.keepsRefunds);
-      await house.becomes(`/bookings/${booking.id}`, "confirmed");
-      await rest.ok(200, rest.as(ann).post(`/bookings/${booking.id}/cancel`));
-      const refunds = async () =>
-        (await rest.as(house.admin).get(`/payments/${paymentId}/refunds`)).body.items;
-      await waitFor(async () => (await refunds())[0]?.status === "failed", {
-        message: "the refund to fail",
-      });
-      const there = till.sandbox.book.all.find(
-        ({ reference }) => reference === paymentId,
-      );
-      if (there) there.keepsRefunds = false;
-      await wait(80 * MINUTE);
-
-      const browser = await chromium.launch({
-        executablePath: CHROMIUM as string,
-        args: ["--no-sandbox"],
-      });
-      try {
-        const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-        await page.goto(`${rest.url}/console#/sagas`);
-        await page.getByLabel("E-mail").fill(ADMIN.email);
-        await page.getByLabel("Password").fill(ADMIN.password);
-        await page.getByRole("button", { name: "Log in" }).click();
-        await page.getByRole("link", { name: booking.id.slice(-8) }).click();
-        await page.getByText("Waiting for the refund").waitFor();
-        if (process.env.SHOTS) {
-          await page.screenshot({
-            path: `${process.env.SHOTS}/saga-1280.png`,
-            fullPage: true,
-          });
-          await page.setViewportSize({ width: 390, height: 844 });
-          await page.screenshot({
-            path: `${process.env.SHOTS}/saga-390.png`,
-            fullPage: true,
-          });
-        }
-        await page.setViewportSize({ width: 390, height: 844 });
-        expect(
-          await page.evaluate<number>(
-            "document.documentElement.scrollWidth - innerWidth",
-          ),
-        ).toBe(0);
-        await page.getByLabel("Reason").fill("The bank takes it now.");
-        await page.getByRole("button", { name: "Resume" }).click();
-        await page
-          .getByRole("status")
-          .filter({ hasText: "The bank takes it now." })
-          .waitFor();
-      } finally {
-        await browser.close();
-      }
-      await waitFor(async () => (await refunds())[0]?.status === "succeeded", {
-        message: "the refund to arrive",
-      });
-      await ends(booking.id);
-    },
-  );
 });

@@ -164,7 +164,7 @@ export const mutants: readonly Mutant[] = [
         replace: '{ upsert: true, returnDocument: "after" }',
       },
     ],
-    noticedBy: { test: "test/integration/billing/invoice-numbers.test.ts" },
+    noticedBy: { test: "test/system/processes/invoice-numbers.test.ts" },
   },
   {
     name: "late-money-kept",

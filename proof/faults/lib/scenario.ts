@@ -27,7 +27,7 @@ export interface Scenario {
   /** kebab-case, unique. */
   readonly name: string;
   readonly fault: string;
-  /** Includes it in the short run of `npm test`, either alone or with the product alongside. */
+  /** Includes it in the short run of `npm run test:system`, either alone or with the product alongside. */
   readonly short?: "alone" | "beside";
   /** The contracts to load when the product doesn't run alongside; defaults to `probe`. */
   readonly domain?: Domain;

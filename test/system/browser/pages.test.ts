@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from "@jest/globals";
 import type { Locator } from "playwright-core";
-import { newId } from "../../mixins/kit/ids.ts";
-import { ADMIN } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { newId } from "../../../mixins/kit/ids.ts";
+import { ADMIN } from "../../../proof/world/product.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
 import {
   AXE,
   describeInChromium,
@@ -12,7 +12,7 @@ import {
   poison,
   setUpPages,
   tabTo,
-} from "../support/fixtures/pages.ts";
+} from "../../support/fixtures/pages.ts";
 
 const { world, broker, rest, admin, browser, faults, open, logIn } = await setUpPages();
 

@@ -2,13 +2,13 @@
 
 import { mock } from "node:test";
 import { expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
-import { unpublished } from "../../proof/world/outbox.ts";
-import { ADMIN } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
-import { newPayment } from "../../services/billing/payments/model.ts";
-import { payments } from "../../services/billing/payments/repository.ts";
-import { describeInChromium, poison, setUpPages } from "../support/fixtures/pages.ts";
+import { newId } from "../../../mixins/kit/ids.ts";
+import { unpublished } from "../../../proof/world/outbox.ts";
+import { ADMIN } from "../../../proof/world/product.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { newPayment } from "../../../services/billing/payments/model.ts";
+import { payments } from "../../../services/billing/payments/repository.ts";
+import { describeInChromium, poison, setUpPages } from "../../support/fixtures/pages.ts";
 
 const { world, broker, rest, admin, faults, logIn } = await setUpPages();
 

@@ -4,14 +4,14 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { prometheusName } from "../../mixins/metrics/metrics.ts";
-import { METRICS } from "../../mixins/metrics/table.ts";
-import { createProductWorld, startProduct } from "../../proof/world/product.ts";
-import { ROOT } from "../../proof/world/root.ts";
-import { waitFor } from "../../proof/world/waits.ts";
-import { freePort } from "../../scripts/lib/ports.ts";
-import { prometheusBinary } from "../../scripts/lib/prometheus.ts";
-import { type Defer, setUp } from "../support/fixtures/set-up.ts";
+import { prometheusName } from "../../../mixins/metrics/metrics.ts";
+import { METRICS } from "../../../mixins/metrics/table.ts";
+import { createProductWorld, startProduct } from "../../../proof/world/product.ts";
+import { ROOT } from "../../../proof/world/root.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { freePort } from "../../../scripts/lib/ports.ts";
+import { prometheusBinary } from "../../../scripts/lib/prometheus.ts";
+import { type Defer, setUp } from "../../support/fixtures/set-up.ts";
 
 const DEPLOY = join(ROOT, "deploy");
 const binary = (name: "prometheus" | "promtool") =>

@@ -14,15 +14,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
-import { createWorld } from "../../proof/world/cluster.ts";
-import { startNode } from "../../proof/world/node-process.ts";
-import { allServices } from "../../proof/world/product.ts";
-import { ROOT } from "../../proof/world/root.ts";
-import { waitFor } from "../../proof/world/waits.ts";
-import { renamed, withContainer, withContract } from "../../scripts/lib/new-domain.ts";
-import { setUp } from "../support/fixtures/set-up.ts";
-import { applyDiffs } from "../support/recipes.ts";
+import { newId } from "../../../mixins/kit/ids.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
+import { startNode } from "../../../proof/world/node-process.ts";
+import { allServices } from "../../../proof/world/product.ts";
+import { ROOT } from "../../../proof/world/root.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { renamed, withContainer, withContract } from "../../../scripts/lib/new-domain.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { applyDiffs } from "../../support/recipes.ts";
 
 const COPIED = ["mixins", "services", "scripts", "deploy", "repl", "docs"];
 const FILES = [

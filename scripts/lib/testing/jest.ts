@@ -1,0 +1,100 @@
+/** Runs jest on the test servers, and reads its report. */
+import { join, relative } from "node:path";
+import { stripVTControlCharacters } from "node:util";
+import { compileCacheOf } from "../nodes.ts";
+import { startTestServers } from "../test-servers.ts";
+import { execute, ROOT, withCleanUp, withReport } from "./programs.ts";
+import type { Suite } from "./suites.ts";
+import type { Tally } from "./tally.ts";
+
+export interface JestRun {
+  suite: Suite;
+  /** Default: those that `args` select. */
+  files?: readonly string[];
+  /** For jest: patterns of paths, `-t`. */
+  args?: readonly string[];
+  /** The authorization matrix calls only their routes. Default: all. */
+  services?: readonly string[] | undefined;
+}
+
+/**
+ * Quick tests spend a third of their time waiting, so three of them fill two cores. System tests start processes of their
+ * own, and the fault runs go on beside them.
+ */
+const WORKERS: Record<Suite, number> = { quick: 3, system: 2 };
+
+interface Report {
+  numPassedTests: number;
+  numPendingTests: number;
+  testResults: {
+    name: string;
+    status: string;
+    message: string;
+    assertionResults: { fullName: string; status: string; failureMessages: string[] }[];
+  }[];
+}
+
+export async function runJest({
+  suite,
+  files,
+  args = [],
+  services,
+}: JestRun): Promise<Tally> {
+  const starting = startTestServers();
+  let code = 0;
+  const run = async (path: string): Promise<void> => {
+    const servers = await starting;
+    code = await execute(
+      process.execPath,
+      [
+        "--disable-warning=ExperimentalWarning",
+        join(ROOT, "node_modules/jest/bin/jest.js"),
+        "--json",
+        `--outputFile=${path}`,
+        ...(args.some((arg) => /^(-i|-w|--runInBand|--maxWorkers)/.test(arg))
+          ? []
+          : [`--maxWorkers=${WORKERS[suite]}`]),
+        ...args,
+        ...(files ? ["--runTestsByPath", ...files] : []),
+      ],
+      {
+        ...process.env,
+        NODE_ENV: "test",
+        NODE_COMPILE_CACHE: compileCacheOf(ROOT),
+        TEST_MONGO_URL: servers.mongoUrl,
+        TEST_AMQP_URL: servers.amqpUrl,
+        TEST_MANAGEMENT_URL: servers.managementUrl,
+        TEST_SERVICES: services?.join(","),
+      },
+    );
+  };
+  const report = await withCleanUp(
+    () => withReport<Report>(run),
+    async () => (await starting).stop(),
+  );
+  const failures = report ? failuresOf(report) : [];
+  if (failures.length === 0 && (code !== 0 || !report))
+    failures.push(`jest ended with code ${code}, see above`);
+  return {
+    passed: report?.numPassedTests ?? 0,
+    skipped: report?.numPendingTests ?? 0,
+    failures,
+  };
+}
+
+const firstLine = (text = ""): string =>
+  stripVTControlCharacters(text).trim().split("\n", 1)[0] ?? "";
+
+function failuresOf({ testResults }: Report): string[] {
+  return testResults.flatMap(({ name, status, message, assertionResults }) => {
+    const file = relative(ROOT, name);
+    const failed = assertionResults.filter((test) => test.status === "failed");
+    // The file could not be loaded.
+    if (status === "failed" && failed.length === 0)
+      return [`${file}: ${firstLine(message.replace("● Test suite failed to run", ""))}`];
+    return failed.map(
+      ({ fullName, failureMessages }) =>
+        `${file}: ${fullName}: ${firstLine(failureMessages[0])}`,
+    );
+  });
+}

@@ -1,0 +1,12 @@
+/** The two suites of test files. */
+import { globSync } from "node:fs";
+import { ROOT } from "./programs.ts";
+
+export type Suite = "quick" | "system";
+
+/** Relative to the root. */
+export const testFiles = (): string[] =>
+  globSync("test/**/*.test.ts", { cwd: ROOT }).sort();
+
+export const suiteOf = (file: string): Suite =>
+  file.startsWith("test/system/") ? "system" : "quick";

@@ -1,0 +1,32 @@
+/** Starts the slowest files first, so that no worker is left alone at the end. Jest knows their times only after a run. */
+const Sequencer = require("@jest/test-sequencer").default;
+
+const SLOWEST = [
+  "e2e/authorization",
+  "backbone/consumer",
+  "dead-letters/staged-replay",
+  "notifications/delivery",
+  "backbone/tracing",
+  "backbone/relay-stream",
+  "backbone/jobs",
+  "dead-letters/archiver",
+  "dead-letters/replay",
+  "browser/console",
+  "processes/watchdog",
+  "processes/new-domain",
+  "browser/pages",
+  "startup/supervisor",
+  "system/fuzz",
+];
+
+/** Unit tests come last: they are short, and fill the gaps. */
+function rankOf({ path }) {
+  const slow = SLOWEST.findIndex((name) => path.endsWith(`/${name}.test.ts`));
+  return slow >= 0 ? slow : SLOWEST.length + Number(path.includes("/test/unit/"));
+}
+
+module.exports = class SlowestFirst extends Sequencer {
+  sort(tests) {
+    return super.sort(tests).toSorted((a, b) => rankOf(a) - rankOf(b));
+  }
+};

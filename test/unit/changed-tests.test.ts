@@ -1,0 +1,52 @@
+/** What `npm test -- --changed` selects, in this repository. */
+import { expect, it } from "@jest/globals";
+import { changedFiles, concernedBy } from "../../scripts/lib/testing/changed.ts";
+import { testFiles } from "../../scripts/lib/testing/suites.ts";
+
+const all = testFiles();
+const MATRIX = "test/e2e/authorization.test.ts";
+
+it("a domain concerns the tests that import it or call its routes, and its part of the matrix", async () => {
+  const { files, services } = await concernedBy(["services/booking/model.ts"], all);
+  expect(files).toEqual(
+    expect.arrayContaining([
+      "test/unit/booking-model.test.ts",
+      "test/e2e/booking.test.ts",
+      "test/arch/imports.test.ts",
+      MATRIX,
+    ]),
+  );
+  expect(files).not.toContain("test/e2e/conversations.test.ts");
+  expect(files).not.toContain("test/integration/backbone/consumer.test.ts");
+  expect(services).toEqual(["booking"]);
+});
+
+it.each(["mixins/outbox/transaction.ts", "services/gateway/gateway.service.ts"])(
+  "%s concerns every test of the whole product, and the whole matrix",
+  async (file) => {
+    const { files, services } = await concernedBy([file, "services/ai/model.ts"], all);
+    expect(files).toEqual(
+      expect.arrayContaining([MATRIX, "test/e2e/conversations.test.ts"]),
+    );
+    expect(services).toBeUndefined();
+  },
+);
+
+it.each([
+  ["test/e2e/names.test.ts", "test/e2e/names.test.ts"],
+  ["test/support/fixtures/fees.ts", "test/e2e/fees.test.ts"],
+  ["README.md", "test/e2e/readme.test.ts"],
+])("%s concerns %s, but not the matrix", async (file, test) => {
+  const { files } = await concernedBy([file], all);
+  expect(files).toContain(test);
+  expect(files).not.toContain(MATRIX);
+});
+
+it("new dependencies concern everything, and no change concerns nothing", async () => {
+  expect((await concernedBy(["package-lock.json"], all)).files).toEqual(all);
+  expect((await concernedBy([], all)).files).toEqual([]);
+});
+
+it("an unknown commit is refused", () => {
+  expect(() => changedFiles("no-such-commit")).toThrow("can't list the changes");
+});
