@@ -2,7 +2,8 @@
  * Generates documentation from the code. `npm run docs` writes docs/api.md, docs/metrics.md, docs/privacy.md,
  * docs/domains/, docs/notifications/, .env.example, and the codes in docs/errors.md. `npm run contracts:release`
  * (--contracts) writes docs/contracts/<event>.json unless there is a breaking change, and the OpenAPI and AsyncAPI
- * documents to release/, which is not committed.
+ * documents to release/, which is not committed. `npm run contracts:release -- <release>` also freezes everything else
+ * that programs rely on, in test/released/programs/frozen/<release>.
  */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { metricsPage } from "../mixins/metrics/page.ts";
@@ -19,6 +20,7 @@ import { domainPages } from "./lib/domain-page.ts";
 import { envExample } from "./lib/env-example.ts";
 import { declaredErrors, errorsPage } from "./lib/errors-page.ts";
 import { privacyPage } from "./lib/privacy-page.ts";
+import { run } from "./lib/say.ts";
 
 const DOCS = new URL("../docs/", import.meta.url);
 const DOMAINS = new URL("domains/", DOCS);
@@ -48,7 +50,16 @@ async function writeDocs(): Promise<void> {
   );
 }
 
-function releaseContracts(): void {
+/** Imported only here, because it loads every service and an installation may come without its tests. */
+async function freezePrograms(release: string): Promise<void> {
+  const { freeze } = await import("../test/released/programs/releases.ts");
+  const { recipeDomain } = await import("../test/released/programs/recipe-domain.ts");
+  const { todaysSurface } = await import("../test/released/programs/today.ts");
+  freeze(release, await todaysSurface(), recipeDomain);
+  console.log(`Written: test/released/programs/frozen/${release}`);
+}
+
+async function releaseContracts(release: string | undefined): Promise<void> {
   mkdirSync(CONTRACTS, { recursive: true });
   const files = readdirSync(CONTRACTS).filter((name) => name.endsWith(".json"));
   const released = files.map(
@@ -65,6 +76,7 @@ function releaseContracts(): void {
     process.exitCode = 1;
     return;
   }
+  if (release !== undefined) await freezePrograms(release);
   for (const name of files) rmSync(new URL(name, CONTRACTS));
   for (const event of current)
     write(new URL(`${event.eventType}.json`, CONTRACTS), event);
@@ -76,5 +88,6 @@ function releaseContracts(): void {
   );
 }
 
-if (process.argv.includes("--contracts")) releaseContracts();
+const release = process.argv.slice(2).find((word) => word !== "--contracts");
+if (process.argv.includes("--contracts")) run(() => releaseContracts(release));
 else await writeDocs();

@@ -22,7 +22,7 @@ export interface Break {
   reason: string;
 }
 
-type Schema = { [keyword: string]: unknown };
+export type Schema = { [keyword: string]: unknown };
 
 /** The contracts in the form in which they are released. */
 export function releaseOf(contracts: readonly Contract[]): ReleasedEvent[] {
@@ -85,13 +85,13 @@ export function unreleasedOf(
   });
 }
 
-interface Difference {
+export interface Difference {
   path: string;
   reason: string;
 }
 
 /** Keywords that describe a field, but do not validate it. */
-const ANNOTATIONS = new Set([
+export const ANNOTATIONS = new Set([
   "description",
   "title",
   "examples",
@@ -101,7 +101,7 @@ const ANNOTATIONS = new Set([
 ]);
 const STRUCTURE = new Set(["properties", "required", "items", "anyOf", "enum", "const"]);
 
-function compare(old: Schema, now: Schema, path: string): Difference[] {
+export function compare(old: Schema, now: Schema, path: string): Difference[] {
   return [
     ...comparePlain(old, now, path),
     ...compareChoices(old, now, path),
@@ -184,9 +184,10 @@ function compareFields(old: Schema, now: Schema, path: string): Difference[] {
   ];
 }
 
-const fieldsOf = ({ properties }: Schema): Record<string, Schema> =>
+export const fieldsOf = ({ properties }: Schema): Record<string, Schema> =>
   (properties ?? {}) as Record<string, Schema>;
-const requiredOf = ({ required }: Schema): string[] => (required ?? []) as string[];
+export const requiredOf = ({ required }: Schema): string[] =>
+  (required ?? []) as string[];
 
 function compareItems(
   { items: old }: Schema,
@@ -209,5 +210,5 @@ function compareItems(
 /** Equal for schemas that validate the same: sorted keys, no annotations. */
 const canonical = (value: unknown): string =>
   canonicalJson(value, (key) => ANNOTATIONS.has(key));
-const shown = (value: unknown): string =>
+export const shown = (value: unknown): string =>
   value === undefined ? "none" : canonical(value);

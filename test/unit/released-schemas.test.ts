@@ -1,0 +1,65 @@
+/** Which changes of a schema break a program depends on whether it sends the data or reads them. */
+import { expect, it } from "@jest/globals";
+import Type, { type TSchema } from "typebox";
+import { closed, Id, line, nullable, oneOf, Time } from "../../mixins/kit/fields.ts";
+import { bare } from "../released/programs/offer.ts";
+import { schemaBreaks } from "../released/programs/schema-breaks.ts";
+
+const text = Type.String();
+const none = Type.Object({});
+const titled = Type.Object({ title: text });
+const maybeTitled = Type.Partial(titled);
+const tableOf = (value: TSchema): TSchema => Type.Record(text, value);
+
+it.each<[string, TSchema, TSchema, string[]]>([
+  [
+    "another description",
+    titled,
+    Type.Object({ title: Type.String({ description: "A" }) }),
+    [],
+  ],
+  ["a new optional field", none, maybeTitled, []],
+  ["a new required field", none, titled, ["takes"]],
+  ["a removed field", maybeTitled, none, ["takes", "gives"]],
+  ["a field that becomes required", maybeTitled, titled, ["takes"]],
+  ["a field that becomes optional", titled, maybeTitled, ["gives"]],
+  ["refusing other fields", none, Type.Object({}, closed), ["takes"]],
+  ["another type", text, Type.Boolean(), ["takes", "gives"]],
+  ["fractions", Type.Integer(), Type.Number(), ["gives"]],
+  ["another format", Id, Time, ["takes", "gives"]],
+  ["a higher limit", line(40), line(80), []],
+  ["a lower limit", line(80), line(40), ["takes"]],
+  ["a first limit", text, Type.String({ minLength: 2 }), ["takes"]],
+  ["a first pattern", text, Type.String({ pattern: "^a" }), ["takes"]],
+  [
+    "another default",
+    Type.Integer({ default: 20 }),
+    Type.Integer({ default: 50 }),
+    ["takes"],
+  ],
+  ["a new choice", nullable(oneOf("a")), nullable(oneOf("a", "b")), []],
+  ["a renamed choice", oneOf("a", "b"), oneOf("a", "c"), ["takes", "gives"]],
+  ["choices instead of any text", text, oneOf("a"), ["takes"]],
+  ["any text instead of choices", oneOf("a"), text, ["gives"]],
+  ["allowing null", text, nullable(text), ["gives"]],
+  ["allowing null beside choices", oneOf("a"), nullable(oneOf("a")), ["gives"]],
+  ["refusing null", nullable(text), text, ["takes"]],
+  [
+    "a removed field of what may be null",
+    nullable(titled),
+    nullable(none),
+    ["takes", "gives"],
+  ],
+  ["a removed field of items", Type.Array(titled), Type.Array(none), ["takes", "gives"]],
+  [
+    "a removed field of a record's values",
+    tableOf(titled),
+    tableOf(none),
+    ["takes", "gives"],
+  ],
+])("%s", (_, old, now, broken) => {
+  const ways = (["takes", "gives"] as const).filter(
+    (way) => schemaBreaks(way, bare(old), bare(now)).length > 0,
+  );
+  expect(ways).toEqual(broken);
+});

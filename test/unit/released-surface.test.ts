@@ -1,0 +1,338 @@
+/** A program written against a release keeps working. Each kind of break is planted once, to show that it is found. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it } from "@jest/globals";
+import { Gauge } from "prom-client";
+import Type, { type TObject } from "typebox";
+import { type ActionDef, type Contract, event } from "../../mixins/kit/contracts.ts";
+import { integer, oneOf } from "../../mixins/kit/setting-readers.ts";
+import { SETTINGS } from "../../mixins/kit/settings.ts";
+import type { ReplCommand } from "../../repl/command.ts";
+import { dlq } from "../../repl/dlq.ts";
+import { asyncApi } from "../../services/gateway/asyncapi.ts";
+import { openApi } from "../../services/gateway/openapi.ts";
+import { tickets } from "../../services/tickets/contract.ts";
+import { surfaceBreaks } from "../released/programs/breaks.ts";
+import { actionSurface, type ServiceLike } from "../released/programs/of-actions.ts";
+import { asyncApiSurface, openApiSurface } from "../released/programs/of-documents.ts";
+import {
+  metricSurface,
+  replSurface,
+  settingSurface,
+} from "../released/programs/of-operations.ts";
+import {
+  npmSurface,
+  type Sources,
+  tableSurface,
+} from "../released/programs/of-sources.ts";
+import type { Surface } from "../released/programs/offer.ts";
+import {
+  freeze,
+  frozenDomain,
+  frozenSurface,
+  releasesIn,
+} from "../released/programs/releases.ts";
+import {
+  newRegistry,
+  scripts,
+  services,
+  sources,
+  todaysSurface,
+} from "../released/programs/today.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
+
+const today = await todaysSurface();
+const defer = deferPerTest();
+
+describe("today's code", () => {
+  it("is compared with the first frozen release", () => {
+    expect(releasesIn()).toContain("304b9017");
+  });
+
+  it.each(releasesIn())("offers all that release %s did", (release) => {
+    expect(surfaceBreaks(frozenSurface(release), today)).toEqual([]);
+  });
+});
+
+/** Compares what is read from a part of the product with what is read from its changed copy. */
+const breaksBy =
+  <T>(read: (part: T) => Surface | Promise<Surface>, part: T) =>
+  async (changed: T): Promise<string[]> =>
+    surfaceBreaks(await read(part), await read(changed));
+
+const without = <T>(
+  table: Readonly<Record<string, T>>,
+  name: string,
+): Record<string, T> =>
+  Object.fromEntries(Object.entries(table).filter(([key]) => key !== name));
+
+const { get } = tickets.actions;
+const withGet = (change: Partial<ActionDef>): Contract => ({
+  ...tickets,
+  actions: { ...tickets.actions, get: { ...get, ...change } },
+});
+const withField = (schema: object, field: Type.TSchema): TObject =>
+  Type.Object({ ...(schema as TObject).properties, colour: field });
+const withoutTitle = Type.Omit(get.result, ["title"]);
+const maybe = Type.Optional(Type.String());
+
+describe("a route", () => {
+  const breaks = breaksBy<Contract>((one) => openApiSurface(openApi([one])), tickets);
+  const route = "route GET /api/v1/tickets/{id}";
+
+  it("keeps its path, the fields of its answer, and needs nothing new", async () => {
+    expect(
+      await breaks(withGet({ rest: { method: "GET", path: "/issues/{id}" } })),
+    ).toEqual([`${route}: it was removed`]);
+    expect(await breaks(withGet({ result: withoutTitle }))).toEqual([
+      `${route}: gives /200/application/json/title: it was removed`,
+    ]);
+    expect(
+      await breaks(withGet({ params: withField(get.params, Type.String()) })),
+    ).toEqual([`${route}: takes /query colour: it is required`]);
+  });
+
+  it("may gain an optional parameter and a field", async () => {
+    const params = withField(get.params, maybe);
+    expect(
+      await breaks(withGet({ params, result: withField(get.result, Type.String()) })),
+    ).toEqual([]);
+  });
+});
+
+describe("an event", () => {
+  const publishing = (events: Contract["events"]): Contract => ({ ...tickets, events });
+  const title = Type.String();
+  const breaks = breaksBy<Contract>(
+    (one) => asyncApiSurface(asyncApi([one])),
+    publishing({ "ticket.named": event({ title }) }),
+  );
+
+  it("keeps its name and its fields", async () => {
+    expect(await breaks(publishing({ "ticket.titled": event({ title }) }))).toEqual([
+      "event ticket.named v1: it was removed",
+    ]);
+    expect(await breaks(publishing({ "ticket.named": event({}) }))).toEqual([
+      "event ticket.named v1: body /payload/title: the field was removed",
+    ]);
+  });
+
+  it("may gain an optional field", async () => {
+    expect(
+      await breaks(publishing({ "ticket.named": event({ title, colour: maybe }) })),
+    ).toEqual([]);
+  });
+});
+
+describe("an action", () => {
+  const service = services.find(({ name }) => name === "tickets") as ServiceLike;
+  const ofContract = breaksBy<Contract>(
+    (one) => actionSurface([service], [one]),
+    tickets,
+  );
+  const ofService = breaksBy<ServiceLike>(
+    (one) => actionSurface([one], [tickets]),
+    service,
+  );
+
+  it("keeps its parameters, its result and its callers", async () => {
+    expect(await ofContract(withGet({ params: Type.Object({}) }))).toEqual([
+      "action tickets.get: takes /id: it was removed",
+    ]);
+    expect(await ofContract(withGet({ result: withoutTitle }))).toEqual([
+      "action tickets.get: gives /title: it was removed",
+    ]);
+    expect(await ofContract(withGet({ access: "staff" }))).toContain(
+      "action tickets.get: user is no longer among its callers",
+    );
+  });
+
+  it("keeps its name, also outside the contract", async () => {
+    const actions = without(service.actions ?? {}, "outboxState");
+    expect(await ofService({ ...service, actions })).toEqual([
+      "action tickets.outboxState: it was removed",
+    ]);
+  });
+
+  it("may be added, or opened to more callers", async () => {
+    expect(
+      await ofService({ ...service, actions: { ...service.actions, count: {} } }),
+    ).toEqual([]);
+    expect(await ofContract(withGet({ access: "public" }))).toEqual([]);
+  });
+});
+
+describe("a setting", () => {
+  const breaks = breaksBy(
+    settingSurface,
+    SETTINGS as Parameters<typeof settingSurface>[0],
+  );
+
+  it("keeps its name, its default and the values it accepts", async () => {
+    expect(
+      await breaks({
+        ...without(SETTINGS, "HOST"),
+        NODE_ENV: { read: oneOf(["development", "production"]) },
+        PORT: { read: integer(8080, 1, 65_535) },
+      }),
+    ).toEqual([
+      'setting NODE_ENV: takes /: the choice "test" was removed',
+      "setting HOST: it was removed",
+      "setting PORT: takes /: minimum changed from 0 to 1",
+      "setting PORT: default changed from 3000 to 8080",
+    ]);
+  });
+
+  it("may be added, or accept more", async () => {
+    const more = {
+      COLOUR: { read: oneOf(["red"]) },
+      PORT: { read: integer(3000, -1, 70_000) },
+    };
+    expect(await breaks({ ...SETTINGS, ...more })).toEqual([]);
+  });
+});
+
+describe("a metric", () => {
+  const breaks = breaksBy(metricSurface, newRegistry());
+  const depth = "residents_queue_messages";
+  const replacedBy = (name: string, labelNames: string[]) => {
+    const registry = newRegistry();
+    registry.removeSingleMetric(depth);
+    registry.registerMetric(new Gauge({ name, help: name, labelNames, registers: [] }));
+    return registry;
+  };
+
+  it("keeps its name and its labels", async () => {
+    expect(await breaks(replacedBy("residents_queue_depth", ["queue"]))).toEqual([
+      `metric ${depth}: it was removed`,
+    ]);
+    expect(await breaks(replacedBy(depth, ["name"]))).toEqual([
+      `metric ${depth}: queue is no longer among its labels`,
+    ]);
+  });
+
+  it("keeps the label that all metrics have", async () => {
+    const registry = newRegistry();
+    registry.setDefaultLabels({ host: "one" });
+    expect(await breaks(registry)).toContain(
+      `metric ${depth}: node is no longer among its labels`,
+    );
+  });
+
+  it("may gain a label", async () => {
+    expect(await breaks(replacedBy(depth, ["queue", "vhost"]))).toEqual([]);
+  });
+});
+
+describe("a command of the REPL", () => {
+  const breaks = breaksBy<ReplCommand>((one) => replSurface([one]), dlq);
+  const verbs = today["repl dlq"]?.has?.verbs ?? [];
+  const withVerbs = (words: readonly string[]): ReplCommand => ({
+    ...dlq,
+    completable: { ...dlq.completable, words: () => words },
+  });
+
+  it("keeps its verbs and options, and needs no further argument", async () => {
+    expect(
+      await breaks({
+        ...withVerbs(verbs.filter((verb) => verb !== "groups")),
+        command: "dlq <verb> <id>",
+        options: dlq.options.filter(({ option }) => option !== "--force"),
+      }),
+    ).toEqual([
+      "repl dlq: takes /--force: it was removed",
+      "repl dlq: takes /argument 2: it is required",
+      "repl dlq: groups is no longer among its verbs",
+    ]);
+  });
+
+  it("may gain a verb and an option", async () => {
+    const options = [...dlq.options, { option: "--quiet", description: "" }];
+    expect(await breaks({ ...withVerbs([...verbs, "forget"]), options })).toEqual([]);
+  });
+});
+
+const edited = (before: string | RegExp, after: string): Sources =>
+  new Map([...sources].map(([file, text]) => [file, text.replace(before, after)]));
+
+describe("an npm command", () => {
+  const ofScripts = breaksBy((lines) => npmSurface(lines, sources), scripts);
+  const ofSources = breaksBy((texts) => npmSurface(scripts, texts), sources);
+
+  it("keeps its name and its options", async () => {
+    expect(await ofScripts(without(scripts, "backup"))).toEqual([
+      "npm backup: it was removed",
+    ]);
+    expect(
+      await ofSources(edited('replace: { type: "boolean"', 'force: { type: "boolean"')),
+    ).toEqual(["npm restore: --replace is no longer among its options"]);
+  });
+
+  it("may be added", async () => {
+    expect(await ofScripts({ ...scripts, lint: "biome lint" })).toEqual([]);
+  });
+});
+
+describe("a table", () => {
+  const breaks = breaksBy((texts) => tableSurface([tickets], texts), sources);
+
+  it("keeps the order of its columns", async () => {
+    expect(
+      await breaks(edited('"number",\n  "status",', '"status",\n  "number",')),
+    ).toEqual([
+      "table /tickets/export: column 1 is no longer number",
+      "table /tickets/export: column 2 is no longer status",
+    ]);
+  });
+
+  it("may gain a column at the end", async () => {
+    const longer = edited(/const COLUMNS = \[[^\]]*/, '$&"colour",');
+    expect(tableSurface([tickets], longer)["table /tickets/export"]?.columns).toContain(
+      "colour",
+    );
+    expect(await breaks(longer)).toEqual([]);
+  });
+
+  it("whose columns can't be found is not overlooked", () => {
+    expect(() => tableSurface([tickets], edited("sheetOf(rows", "csvOf(rows"))).toThrow(
+      "tickets.exportCsv must pass sheetOf",
+    );
+  });
+});
+
+it("a change that is listed as harmless is not reported, but the others are", () => {
+  const harmless = { "npm a: it was removed": "It never worked." };
+  expect(surfaceBreaks({ "npm a": {}, "npm b": {} }, {}, harmless)).toEqual([
+    "npm b: it was removed",
+  ]);
+});
+
+describe("freezing", () => {
+  const domain = { "contract.ts": "export {};\n" };
+  function frozenOnce(surface: Surface): string {
+    const folder = mkdtempSync(join(tmpdir(), "frozen-"));
+    defer(() => rmSync(folder, { recursive: true }));
+    freeze("1.0", surface, () => domain, folder);
+    return folder;
+  }
+
+  it("loses nothing, and leaves earlier releases as they are", () => {
+    const first = { "npm start": today["npm start"] ?? {} };
+    const folder = frozenOnce(first);
+    freeze("1.1", today, () => domain, folder);
+    expect(frozenSurface("1.0", folder)).toEqual(first);
+    expect(JSON.stringify(frozenSurface("1.1", folder))).toBe(JSON.stringify(today));
+    expect(frozenDomain("1.1", folder)).toEqual(domain);
+  });
+
+  it.each([
+    ["1.1", "1.0 npm start: it was removed"],
+    ["1.0", "is no name for a new release"],
+    ["--help", "is no name for a new release"],
+  ])("refuses %s, and writes nothing: %s", (release, reason) => {
+    const folder = frozenOnce({ "npm start": {} });
+    expect(() => freeze(release, {}, () => domain, folder)).toThrow(reason);
+    expect(releasesIn(folder)).toEqual(["1.0"]);
+  });
+});
