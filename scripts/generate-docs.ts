@@ -3,7 +3,7 @@
  * docs/domains/, docs/notifications/, .env.example, and the codes in docs/errors.md. `npm run contracts:release`
  * (--contracts) writes docs/contracts/<event>.json unless there is a breaking change, and the OpenAPI and AsyncAPI
  * documents to release/, which is not committed. `npm run contracts:release -- <release>` also freezes everything else
- * that programs rely on, in test/released/programs/frozen/<release>.
+ * that programs rely on, in test/released/programs/<release>.
  */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { metricsPage } from "../mixins/metrics/page.ts";
@@ -50,13 +50,13 @@ async function writeDocs(): Promise<void> {
   );
 }
 
-/** Imported only here, because it loads every service and an installation may come without its tests. */
+/** Imported only here, because it loads every service. */
 async function freezePrograms(release: string): Promise<void> {
-  const { freeze } = await import("../test/released/programs/releases.ts");
-  const { recipeDomain } = await import("../test/released/programs/recipe-domain.ts");
-  const { todaysSurface } = await import("../test/released/programs/today.ts");
+  const { freeze } = await import("./lib/released/releases.ts");
+  const { recipeDomain } = await import("./lib/released/recipe-domain.ts");
+  const { todaysSurface } = await import("./lib/released/today.ts");
   freeze(release, await todaysSurface(), recipeDomain);
-  console.log(`Written: test/released/programs/frozen/${release}`);
+  console.log(`Written: test/released/programs/${release}`);
 }
 
 async function releaseContracts(release: string | undefined): Promise<void> {

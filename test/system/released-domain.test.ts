@@ -13,8 +13,8 @@ import { createWorld, urlOf } from "../../proof/world/cluster.ts";
 import { Rest } from "../../proof/world/product.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { frozenDomain, releasesIn } from "../../scripts/lib/released/releases.ts";
 import { contracts } from "../../services/contracts.ts";
-import { frozenDomain, releasesIn } from "../released/programs/releases.ts";
 import { compile, configFor, makeScratch } from "../support/compiler.ts";
 import { type Defer, deferPerTest } from "../support/fixtures/set-up.ts";
 
@@ -26,7 +26,6 @@ const NEEDED = [
   "notifications",
   "residency",
   "tickets",
-  "booking",
   "analytics",
 ];
 const NOT_LINKED = ["services", "node_modules", "tsconfig.json"];

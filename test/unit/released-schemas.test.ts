@@ -2,8 +2,8 @@
 import { expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
 import { closed, Id, line, nullable, oneOf, Time } from "../../mixins/kit/fields.ts";
-import { bare } from "../released/programs/offer.ts";
-import { schemaBreaks } from "../released/programs/schema-breaks.ts";
+import { bare } from "../../scripts/lib/released/offer.ts";
+import { schemaBreaks } from "../../scripts/lib/released/schema-breaks.ts";
 
 const text = Type.String();
 const none = Type.Object({});
@@ -18,6 +18,7 @@ it.each<[string, TSchema, TSchema, string[]]>([
     Type.Object({ title: Type.String({ description: "A" }) }),
     [],
   ],
+  ["an extension", text, Type.String({ "x-hint": true }), []],
   ["a new optional field", none, maybeTitled, []],
   ["a new required field", none, titled, ["takes"]],
   ["a removed field", maybeTitled, none, ["takes", "gives"]],

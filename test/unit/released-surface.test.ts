@@ -10,36 +10,42 @@ import { integer, oneOf } from "../../mixins/kit/setting-readers.ts";
 import { SETTINGS } from "../../mixins/kit/settings.ts";
 import type { ReplCommand } from "../../repl/command.ts";
 import { dlq } from "../../repl/dlq.ts";
-import { asyncApi } from "../../services/gateway/asyncapi.ts";
-import { openApi } from "../../services/gateway/openapi.ts";
-import { tickets } from "../../services/tickets/contract.ts";
-import { surfaceBreaks } from "../released/programs/breaks.ts";
-import { actionSurface, type ServiceLike } from "../released/programs/of-actions.ts";
-import { asyncApiSurface, openApiSurface } from "../released/programs/of-documents.ts";
+import { surfaceBreaks } from "../../scripts/lib/released/breaks.ts";
+import {
+  actionSurface,
+  type ServiceLike,
+} from "../../scripts/lib/released/of-actions.ts";
+import {
+  asyncApiSurface,
+  openApiSurface,
+} from "../../scripts/lib/released/of-documents.ts";
 import {
   metricSurface,
   replSurface,
   settingSurface,
-} from "../released/programs/of-operations.ts";
+} from "../../scripts/lib/released/of-operations.ts";
 import {
   npmSurface,
   type Sources,
   tableSurface,
-} from "../released/programs/of-sources.ts";
-import type { Surface } from "../released/programs/offer.ts";
+} from "../../scripts/lib/released/of-sources.ts";
+import type { Surface } from "../../scripts/lib/released/offer.ts";
 import {
   freeze,
   frozenDomain,
   frozenSurface,
   releasesIn,
-} from "../released/programs/releases.ts";
+} from "../../scripts/lib/released/releases.ts";
 import {
   newRegistry,
   scripts,
   services,
   sources,
   todaysSurface,
-} from "../released/programs/today.ts";
+} from "../../scripts/lib/released/today.ts";
+import { asyncApi } from "../../services/gateway/asyncapi.ts";
+import { openApi } from "../../services/gateway/openapi.ts";
+import { tickets } from "../../services/tickets/contract.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const today = await todaysSurface();

@@ -1,5 +1,5 @@
 /** Finds what a program of an earlier release would miss. Additions are no breaks. */
-import { compare, type Difference, shown } from "../../../scripts/lib/compatibility.ts";
+import { compare, type Difference, shown } from "../compatibility.ts";
 import { HARMLESS } from "./harmless.ts";
 import type { Offer, Surface } from "./offer.ts";
 import { schemaBreaks } from "./schema-breaks.ts";

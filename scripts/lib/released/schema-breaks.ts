@@ -8,7 +8,7 @@ import {
   requiredOf,
   type Schema,
   shown,
-} from "../../../scripts/lib/compatibility.ts";
+} from "../compatibility.ts";
 
 /** `takes`: the program sends the data. `gives`: it reads them. */
 export type Way = "takes" | "gives";

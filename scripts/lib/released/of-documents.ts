@@ -1,6 +1,7 @@
 /** What the OpenAPI and AsyncAPI documents offer. */
-import type { Schema } from "../../../scripts/lib/compatibility.ts";
+
 import type { JsonObject } from "../../../services/gateway/json-schema.ts";
+import type { Schema } from "../compatibility.ts";
 import { bare, mapValues, type Offer, objectOf, type Surface } from "./offer.ts";
 
 type Schemas = Record<string, { schema: Schema }>;

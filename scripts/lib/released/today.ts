@@ -4,18 +4,18 @@ import { join } from "node:path";
 import type { Registry } from "prom-client";
 import { SETTINGS } from "../../../mixins/kit/settings.ts";
 import { Metrics } from "../../../mixins/metrics/metrics.ts";
-import { ROOT } from "../../../proof/world/root.ts";
 import { commands } from "../../../repl/index.ts";
-import { declaredErrors } from "../../../scripts/lib/errors-page.ts";
-import { knownServices } from "../../../scripts/lib/nodes.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { asyncApi } from "../../../services/gateway/asyncapi.ts";
 import { openApi } from "../../../services/gateway/openapi.ts";
+import { declaredErrors } from "../errors-page.ts";
+import { knownServices } from "../nodes.ts";
 import { actionSurface, type ServiceLike } from "./of-actions.ts";
 import { asyncApiSurface, openApiSurface } from "./of-documents.ts";
 import { metricSurface, replSurface, settingSurface } from "./of-operations.ts";
 import { npmSurface, type Sources, tableSurface } from "./of-sources.ts";
 import type { Surface } from "./offer.ts";
+import { ROOT } from "./releases.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 

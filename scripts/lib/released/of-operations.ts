@@ -2,7 +2,7 @@
 import type { Registry } from "prom-client";
 import type { Setting } from "../../../mixins/kit/settings.ts";
 import type { Ask, ReplCommand } from "../../../repl/command.ts";
-import type { Schema } from "../../../scripts/lib/compatibility.ts";
+import type { Schema } from "../compatibility.ts";
 import { type Offer, objectOf, type Surface } from "./offer.ts";
 
 function tried({ read }: Setting, given?: string): { value: unknown; refusal?: string } {

@@ -1,5 +1,5 @@
 /** The one form in which routes, events, settings and everything else that programs use are frozen and compared. */
-import { ANNOTATIONS, type Schema } from "../../../scripts/lib/compatibility.ts";
+import { ANNOTATIONS, type Schema } from "../compatibility.ts";
 
 /** What a program may rely on in one route, event, action, setting, metric, command or table. */
 export interface Offer {
@@ -32,9 +32,11 @@ export const objectOf = (
   required: readonly string[] = [],
 ): Schema => ({ type: "object", properties, ...(required.length > 0 && { required }) });
 
-/** A default decides what a request means, so it is no prose here. */
+/** Extensions (`x-`) validate nothing. A default decides what a request means, so it is no prose here. */
 const isProse = (keyword: string): boolean =>
-  keyword === "errorMessage" || (ANNOTATIONS.has(keyword) && keyword !== "default");
+  keyword === "errorMessage" ||
+  keyword.startsWith("x-") ||
+  (ANNOTATIONS.has(keyword) && keyword !== "default");
 
 /** A plain copy without descriptions and examples. Fields named `title` or `description` stay. */
 export function bare(schema: object): Schema {
