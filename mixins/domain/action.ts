@@ -31,6 +31,8 @@ export interface CallMeta {
   range?: string;
   /** `Idempotency-Key` of a POST and the action it belongs to, because that action may call others. */
   idempotency?: { action: string; key: string };
+  /** The same for a response with a secret. It has its own name, because older nodes would store the secret. */
+  idempotencyOfSecret?: { action: string; key: string };
   /** Tells the gateway that this is the stored response of an earlier request. */
   idempotencyReplayed?: boolean;
   /** Tells the gateway what the returned stream contains. */
@@ -51,7 +53,7 @@ export function actionSchema(
     ctx: Context<unknown, CallMeta>,
   ): Promise<unknown> => {
     const context = actionContext(self, service, ctx);
-    const command = commandOf(`${service}.${name}`, ctx);
+    const command = commandOf(`${service}.${name}`, def, ctx);
     // Removes everything that the contract does not declare.
     if (!command) return project(await implementation.run(context as never));
     const known = await findAnswer(context.store.db, command);
@@ -86,10 +88,20 @@ export function actionSchema(
 
 function commandOf(
   action: string,
-  { meta: { idempotency, actor }, params }: Context<unknown, CallMeta>,
+  { rest }: ActionDef,
+  { meta, params }: Context<unknown, CallMeta>,
 ) {
+  const { actor } = meta;
+  const shownOnce = rest?.shownOnce;
+  const idempotency = shownOnce ? meta.idempotencyOfSecret : meta.idempotency;
   if (idempotency?.action !== action || !actor) return undefined;
-  return commandKey({ actorId: actor.userId, action, key: idempotency.key, params });
+  return commandKey({
+    actorId: actor.userId,
+    action,
+    key: idempotency.key,
+    params,
+    ...(shownOnce && { shownOnce }),
+  });
 }
 
 const awayError = (error: unknown): unknown =>

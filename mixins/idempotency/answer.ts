@@ -11,5 +11,8 @@ export interface AnswerDoc {
   /** Used by the TTL index. */
   at: Date;
 }
-/** Replaces a response that named a deleted person. It is not valid JSON, so no real response can equal it. */
+/**
+ * Replaces a response that contained a secret or named a deleted person. It is not valid JSON, so no real response can
+ * equal it.
+ */
 export const ERASED_ANSWER = "erased";

@@ -2,6 +2,7 @@
  * Idempotent commands. The response to a POST with an `Idempotency-Key` is stored in the command's own transaction, so
  * a repeated request gets the same response even if the process died after the commit. Keys are scoped to the caller
  * and the action. Refusals are not stored: they changed nothing, and a repeated request is evaluated again.
+ * Of a response with a secret only the fact is stored that it was given, and a repeated request is refused.
  */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
@@ -10,9 +11,14 @@ import { isDuplicateKey, isWriteConflict } from "../kit/failure.ts";
 import type { Store } from "../outbox/store.ts";
 import { type AnswerDoc, ERASED_ANSWER, IDEMPOTENCY } from "./answer.ts";
 import { namesErased } from "./blank-answers.ts";
-import { AnswerErasedError, KeyInUseError, KeyReusedError } from "./errors.ts";
+import {
+  AnswerErasedError,
+  AnswerShownOnceError,
+  KeyInUseError,
+  KeyReusedError,
+} from "./errors.ts";
 
-export type CommandKey = Pick<AnswerDoc, "_id" | "hash">;
+export type CommandKey = Pick<AnswerDoc, "_id" | "hash"> & Pick<Command, "shownOnce">;
 
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
 
@@ -21,21 +27,37 @@ export interface Command {
   action: string;
   key: string;
   params: unknown;
+  /** The response contains a secret. */
+  shownOnce?: true;
 }
 
-export const commandKey = ({ actorId, action, key, params }: Command): CommandKey => ({
+export const commandKey = ({
+  actorId,
+  action,
+  key,
+  params,
+  shownOnce,
+}: Command): CommandKey => ({
   _id: sha256(canonicalJson([actorId, action, key])),
-  hash: sha256(canonicalJson(params)),
+  hash: sha256(canonicalJson(shownOnce ? withoutPasswords(params) : params)),
+  ...(shownOnce && { shownOnce }),
 });
 
-/** @returns undefined if the command has not been executed @throws KeyReusedError, AnswerErasedError */
+/** Commands that return a secret ask for the password, which could be guessed from a fast hash. */
+const withoutPasswords = (params: unknown): object =>
+  Object.fromEntries(
+    Object.entries(params ?? {}).filter(([name]) => !/password/i.test(name)),
+  );
+
+/** @returns undefined if the command has not been executed @throws KeyReusedError, AnswerErasedError, AnswerShownOnceError */
 export async function findAnswer(
   db: Db,
-  { _id, hash }: CommandKey,
+  { _id, hash, shownOnce }: CommandKey,
 ): Promise<{ answer: unknown } | undefined> {
   const doc = await db.collection<AnswerDoc>(IDEMPOTENCY).findOne({ _id });
   if (!doc) return undefined;
   if (doc.hash !== hash) throw new KeyReusedError();
+  if (doc.answer === ERASED_ANSWER && shownOnce) throw new AnswerShownOnceError();
   if (doc.answer === ERASED_ANSWER || (await namesErased(db, doc.answer)))
     throw new AnswerErasedError();
   return { answer: JSON.parse(doc.answer) };
@@ -48,7 +70,7 @@ export async function findAnswer(
  */
 export function storeOnce<O extends string>(
   store: Store<O>,
-  { _id, hash }: CommandKey,
+  { _id, hash, shownOnce }: CommandKey,
   project: (value: unknown) => unknown,
 ): Store<O> & { wasUsed(): boolean } {
   let used = false;
@@ -60,7 +82,9 @@ export function storeOnce<O extends string>(
         .insertOne({ _id, hash, answer: "null", at: tx.now })
         .catch(refuseRival);
       const result = await work(tx);
-      const answer = JSON.stringify(project(result)) ?? "null";
+      const answer = shownOnce
+        ? ERASED_ANSWER
+        : (JSON.stringify(project(result)) ?? "null");
       await answers.updateOne({ _id }, { $set: { answer } });
       return result;
     }, options);

@@ -16,3 +16,8 @@ export const AnswerErasedError = conflict(
   "IDEMPOTENCY_ANSWER_ERASED",
   "The command with this Idempotency-Key was executed, but its response has been deleted because it named somebody who has left.",
 );
+/** The command was executed, and its response was never stored. */
+export const AnswerShownOnceError = conflict(
+  "IDEMPOTENCY_ANSWER_SHOWN_ONCE",
+  "The command with this Idempotency-Key was executed. Its response contained a secret and can't be shown again. Use a new key for a new secret.",
+);

@@ -160,7 +160,7 @@ export interface RestDef {
   readonly perMinute?: number;
   /** The result is a stream, described by the action's call of `sendFile`. */
   readonly download?: true;
-  /** The response contains a secret, so it is not stored, and an `Idempotency-Key` has no effect. */
+  /** The response contains a secret, so it is not stored: a request that repeats an `Idempotency-Key` gets 409. */
   readonly shownOnce?: true;
   /** The response stays open and sends server-sent events, from this hub of the gateway. */
   readonly eventStream?: "changes" | "overview";

@@ -117,6 +117,9 @@ const askersOf = ({ $ctx }: ApiRequest): Askers => ({
 function metaOf(req: ApiRequest, route: Route, { actor, clientIp }: Caller): CallMeta {
   const ifMatch = ifMatchOf(req.headers);
   const key = isKeyed(route) ? idempotencyKeyOf(req.headers) : undefined;
+  const keyName: keyof CallMeta = route.def.rest?.shownOnce
+    ? "idempotencyOfSecret"
+    : "idempotency";
   const traceparent = traceparentOf(req.headers);
   return {
     correlationId: req.$ctx.requestID,
@@ -125,7 +128,7 @@ function metaOf(req: ApiRequest, route: Route, { actor, clientIp }: Caller): Cal
     ...(traceparent && { traceparent }),
     ...(ifMatch !== undefined && { ifMatch }),
     ...(route.download && rangeOf(req)),
-    ...(key !== undefined && { idempotency: { action: route.action, key } }),
+    ...(key !== undefined && { [keyName]: { action: route.action, key } }),
   };
 }
 

@@ -41,7 +41,7 @@ export const HEADER_PARAMETERS: JsonObject = {
     in: "header",
     required: false,
     description:
-      "Repeating a request with the same key and body within 24 h returns the stored response with `Idempotency-Replayed: true`, and changes nothing.",
+      "Repeating a request with the same key and body within 24 h returns the stored response with `Idempotency-Replayed: true`, and changes nothing. A response with a secret is not stored: the repeat changes nothing either, and gets 409 IDEMPOTENCY_ANSWER_SHOWN_ONCE.",
     schema: { type: "string", pattern: "^[\\x21-\\x7e]{1,200}$" },
   },
 };

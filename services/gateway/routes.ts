@@ -103,13 +103,15 @@ function routeOf(service: string, name: string, def: ActionDef, rest: RestDef): 
   };
 }
 
-/** The response is stored for requests with an `Idempotency-Key`, except files and secrets. */
+/** A request with an `Idempotency-Key` is executed once. Files can't be stored, so only those with secrets count. */
 export const isKeyed = ({
   method,
   def,
   download,
 }: Pick<Route, "method" | "def" | "download">): boolean =>
-  method === "POST" && def.access !== "public" && !download && !def.rest?.shownOnce;
+  method === "POST" &&
+  def.access !== "public" &&
+  (!download || def.rest?.shownOnce === true);
 
 /** The result is a versioned resource, so the response has an ETag. */
 export function isVersioned({

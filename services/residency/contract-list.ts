@@ -111,6 +111,7 @@ export const listActions = {
       method: "POST",
       path: "/buildings/{id}/code-sheet",
       download: true,
+      shownOnce: true,
       perMinute: 6,
     },
   }),

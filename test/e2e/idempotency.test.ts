@@ -140,18 +140,52 @@ describe("a POST with an Idempotency-Key", () => {
     }
   });
 
-  it("an answer that holds a secret is kept for no repeat", async () => {
-    const make = async (): Promise<string> => {
-      const answer = await raw(manager, `/units/${unitId}/codes`, "k-secret", {});
-      return ((await answer.json()) as { code: string }).code;
+  const SHOWN_ONCE = [409, "IDEMPOTENCY_ANSWER_SHOWN_ONCE"];
+  const refusalOf = async (answer: Response) => [
+    answer.status,
+    ((await answer.json()) as { code: string }).code,
+  ];
+  const codesMade = () => database("residency").collection("codes").countDocuments({});
+  const keptBy = (service: string) =>
+    database(service).collection<AnswerDoc>("idempotency").find().toArray();
+
+  it("makes one access code, which is neither kept nor shown again", async () => {
+    const before = await codesMade();
+    const make = (body = {}) => raw(manager, `/units/${unitId}/codes`, "k-secret", body);
+    const rivals = await Promise.all([make(), make(), make()]);
+    expect(rivals.map(({ status }) => status).sort()).toEqual([201, 409, 409]);
+    const made = rivals.find(({ ok }) => ok) as Response;
+    const { code } = (await made.json()) as { code: string };
+    expect(await refusalOf(await make())).toEqual(SHOWN_ONCE);
+    expect(await refusalOf(await make({ maxUses: 2 }))).toEqual([
+      422,
+      "IDEMPOTENCY_KEY_REUSED",
+    ]);
+    expect(await codesMade()).toBe(before + 1);
+    expect(JSON.stringify(await keptBy("residency"))).not.toContain(code);
+  });
+
+  it("prints one sheet of codes", async () => {
+    const before = await codesMade();
+    const print = () =>
+      raw(manager, `/buildings/${buildingId}/code-sheet`, "k-sheet", {
+        unitIds: [unitId],
+      });
+    expect(await (await print()).text()).toMatch(/^%PDF/);
+    expect(await refusalOf(await print())).toEqual(SHOWN_ONCE);
+    expect(await codesMade()).toBe(before + 1);
+  });
+
+  it("makes one secret of a second factor, and keeps nothing that depends on the password", async () => {
+    const begin = (currentPassword: string) =>
+      raw(resident, "/users/me/second-factor", "k-factor", { currentPassword });
+    const { secret } = (await (await begin(resident.password)).json()) as {
+      secret: string;
     };
-    const codes = [await make(), await make()];
-    expect(new Set(codes).size).toBe(2);
-    const kept = await database("residency")
-      .collection<AnswerDoc>("idempotency")
-      .find()
-      .toArray();
-    for (const code of codes) expect(JSON.stringify(kept)).not.toContain(code);
+    expect(await refusalOf(await begin(resident.password))).toEqual(SHOWN_ONCE);
+    expect(await refusalOf(await begin("another password"))).toEqual(SHOWN_ONCE);
+    expect(secret).toMatch(/^\w+$/);
+    expect(JSON.stringify(await keptBy("iam"))).not.toContain(secret);
   });
 
   it("also a command that writes nothing is done once", async () => {
