@@ -136,8 +136,15 @@ const actions = {
       "Replay all dead letters that match a filter, or a list of ids. The selection is fixed at the start",
     access: admin,
     params: bulk.StartReplayParams,
-    result: bulk.BulkOperation,
+    result: bulk.StartedReplay,
     rest: start("/ops/replays"),
+  }),
+  replaySelection: action({
+    summary:
+      "Replay up to 500 dead letters per consumer without a bulk operation, and answer when each is sent or refused",
+    access: admin,
+    params: bulk.ReplaySelectionParams,
+    result: bulk.ReplaySelectionResult,
   }),
   startDiscard: action({
     summary:
@@ -283,6 +290,7 @@ export const ops = defineContract({
     DeadLetter: questions.show.result,
     BulkOperation: bulk.BulkOperation,
     BulkDetail: bulk.BulkDetail,
+    StartedReplay: bulk.StartedReplay,
     BulkLetter: bulk.BulkLetter,
     FailedRow: FailedRowSchema,
     RelayStatus: RelayStatusSchema,

@@ -88,6 +88,33 @@ export const StartReplayParams = { ...selection, ...replayFields, ...stage };
 export const StartDiscardParams = { ...selection, reason: text(500) };
 export const StartRestoreParams = selection;
 
+const remaining = described(
+  count,
+  "Letters that match the filter, and that the limit left out.",
+);
+export const ReplaySelectionParams = {
+  filter: selection.filter,
+  ids: selection.ids,
+  limit: Type.Optional(
+    Type.Integer({
+      minimum: 1,
+      maximum: 500,
+      default: 100,
+      description: "Of a filter's letters only this many per consumer, the oldest first.",
+    }),
+  ),
+  ...replayFields,
+};
+export const ReplaySelectionResult = Type.Object({
+  selected: count,
+  replayed: count,
+  refused: Type.Array(
+    Type.Object({ id: DeadLetterId, code: Type.String(), message: Type.String() }),
+  ),
+  remaining,
+  unavailable,
+});
+
 export const CountParams = { ...filterFields, until: selection.until };
 export const CountResult = Type.Object({
   count,
@@ -154,6 +181,14 @@ export const BulkOperation = Type.Object({
   note: nullable(Type.String()),
   endedAt: nullable(Time),
 });
+export const StartedReplay = Type.Object({
+  ...BulkOperation.properties,
+  replayed: described(
+    count,
+    "Letters taken on for sending; 0 in a dry run. The operation may still refuse some of them.",
+  ),
+  remaining,
+});
 export const BulkDetail = Type.Object({
   ...BulkOperation.properties,
   became: nullable(Became),
@@ -180,6 +215,7 @@ export const BulkLetter = Type.Object({
 
 export type Verb = Static<typeof BulkVerb>;
 export type BulkView = Static<typeof BulkOperation>;
+export type StartedView = Static<typeof StartedReplay>;
 type Start = FieldsOf<typeof StartReplayParams>;
 export type Careful = Pick<Start, "rate" | "canary" | "stopAfterFailures">;
 export type Selection = Pick<Start, "filter" | "ids" | "limit" | "until" | "dryRun">;

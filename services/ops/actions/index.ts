@@ -15,6 +15,7 @@ export * from "./overview.ts";
 export * from "./queues.ts";
 export * from "./relays.ts";
 export * from "./replay-dead-letter.ts";
+export * from "./replay-selection.ts";
 export * from "./republish.ts";
 export * from "./restore-dead-letter.ts";
 export * from "./retention.ts";

@@ -5,7 +5,7 @@ import type { ActionContext } from "../../../mixins/domain/implement.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { NothingSelectedError, OwnersAwayError } from "../errors.ts";
 import { type Asking, ask, gather, ownersIn } from "../owners.ts";
-import type { BulkView, Selection, Verb } from "../schemas.ts";
+import type { Selection, StartedView, Verb } from "../schemas.ts";
 import { checkSelection, statusFor } from "./model.ts";
 import { stepOf } from "./progress.ts";
 import { type BulkDoc, OPERATIONS, type Share } from "./repository.ts";
@@ -23,7 +23,7 @@ export async function startBulk(
   { actor, now, store, registry, call }: Context,
   selection: Selection,
   options: Partial<Options>,
-): Promise<BulkView> {
+): Promise<StartedView> {
   checkSelection(selection, now);
   const { ids, limit = null } = selection;
   const until = selection.until === undefined ? now : new Date(selection.until);
@@ -61,7 +61,13 @@ export async function startBulk(
     };
     await tx.collection<BulkDoc>(OPERATIONS).insertOne(operation);
     await tx.schedule(stepOf(operation._id, 1));
-    return bulkView(operation);
+    const view = bulkView(operation);
+    const matching = shares.reduce((sum, { expected }) => sum + expected, 0);
+    return {
+      ...view,
+      replayed: view.dryRun ? 0 : view.expected,
+      remaining: matching - view.expected,
+    };
   });
 }
 
@@ -105,7 +111,7 @@ async function sharesOfFilter(
 }
 
 /** @throws DeadLetterNotFoundError for an id without an owner */
-function sharesOfIds(ids: string[], owners: string[]): Share[] {
+export function sharesOfIds(ids: string[], owners: string[]): Share[] {
   const stray = ids.find((id) => !owners.includes(consumerOf(id) ?? ""));
   if (stray) throw new DeadLetterNotFoundError(stray);
   const byOwner = Map.groupBy(ids, (id) => consumerOf(id) as string);
