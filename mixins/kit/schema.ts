@@ -3,6 +3,7 @@ import type { TSchema } from "typebox";
 import { Compile } from "typebox/compile";
 import { compileDecode, type Decode } from "./decode.ts";
 import type { FieldError } from "./errors.ts";
+import { InvalidInputError } from "./errors.ts";
 import { fieldErrorsOf } from "./schema-errors.ts";
 
 /** Returns the errors of a value. An empty list means that it is valid. */
@@ -38,3 +39,10 @@ export function compileDoor(schema: TSchema): (value: unknown) => Opened {
     return { value, errors: check(value) };
   };
 }
+
+/** The error that names every invalid field. */
+export const invalidInput = (errors: Opened["errors"]): Error =>
+  new InvalidInputError(
+    `The input is invalid: ${errors[0]?.path || "/"} ${errors[0]?.message}.`,
+    { errors },
+  );

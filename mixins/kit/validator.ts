@@ -7,7 +7,8 @@ import type { TSchema } from "typebox";
 import { type AppError, InvalidInputError } from "./errors.ts";
 import { isLetIn } from "./let-in.ts";
 import { middlewareOf } from "./moleculer.ts";
-import { compileDoor } from "./schema.ts";
+import { withoutStoredFormats } from "./or-stored.ts";
+import { compileCheck, compileDoor, invalidInput } from "./schema.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
 type Params = Record<string, unknown>;
@@ -28,14 +29,12 @@ export type Door = <T>(value: T) => T;
 /** Throws InvalidInputError naming every invalid field. */
 export function doorOf(schema: TSchema): Door {
   const open = compileDoor(schema);
+  const lenient = withoutStoredFormats(schema);
+  const checkLenient = lenient && compileCheck(lenient);
   return <T>(sent: T): T => {
     const { value, errors } = open(sent);
-    const [first] = errors;
-    if (!first) return value as T;
-    throw new InvalidInputError(
-      `The input is invalid: ${first.path || "/"} ${first.message}.`,
-      { errors },
-    );
+    if (errors.length === 0 || checkLenient?.(value).length === 0) return value as T;
+    throw invalidInput(errors);
   };
 }
 

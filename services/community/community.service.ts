@@ -7,12 +7,13 @@ import { onAi } from "./handlers/on-ai.ts";
 import { onResident } from "./handlers/on-resident.ts";
 import { onUser } from "./handlers/on-user.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
+import { lowerBlockIds, lowerRoleIds } from "./lower-ids.ts";
 import { postJob } from "./post-timers.ts";
 import { ensureIndexes, FILES, placePosts } from "./repository.ts";
 
 export default domain(community, {
   indexes: ensureIndexes,
-  migrations: [placePosts],
+  migrations: [placePosts, lowerBlockIds, lowerRoleIds],
   async prepare({ database, clock }) {
     await dropOrphans(database("community"), FILES, clock(), ["_id", "contentId"]);
   },

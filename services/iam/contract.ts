@@ -14,6 +14,7 @@ import {
   Time,
   TimeZone,
 } from "../../mixins/kit/fields.ts";
+import { orStored } from "../../mixins/kit/or-stored.ts";
 import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
 import { accountActions, loginParams, SessionSchema } from "./contract-account.ts";
 import { avatarActions } from "./contract-avatar.ts";
@@ -195,10 +196,10 @@ export const iam = defineContract({
       summary: "Change the caller's account",
       access: "user",
       params: {
-        displayName: Type.Optional(DisplayName),
+        displayName: Type.Optional(orStored(DisplayName)),
         phone: Type.Optional(nullable(Phone)),
         locale: Type.Optional(Locale),
-        timeZone: Type.Optional(TimeZone),
+        timeZone: Type.Optional(orStored(TimeZone)),
       },
       result: UserSchema,
       rest: { method: "PATCH", path: "/users/me" },

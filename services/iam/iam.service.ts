@@ -10,11 +10,13 @@ import { forgetAddress } from "./forget-address.ts";
 import { onBuilding } from "./handlers/on-building.ts";
 import { onProviderUpdated } from "./handlers/on-provider-updated.ts";
 import { onResident } from "./handlers/on-resident.ts";
+import { lowerRoleIds } from "./lower-role-ids.ts";
 import { ensureIndexes } from "./repository.ts";
 import { resetJob } from "./reset.ts";
 
 export default domain(iam, {
   indexes: ensureIndexes,
+  migrations: [lowerRoleIds],
   prepare: ensureFirstAdmin,
   deps: createDeps,
   broadcasts: {

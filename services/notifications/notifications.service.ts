@@ -31,12 +31,14 @@ import { onUser } from "./handlers/on-user.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { hideAgain } from "./hidden.ts";
 import { mailInvitation } from "./invitation-mail.ts";
+import { lowerRoleIds } from "./lower-role-ids.ts";
 import { notifying } from "./notifying.ts";
 import { ensureIndexes, NOTIFICATIONS } from "./repository.ts";
 
 export default domain(notifications, {
   reads: NOTIFICATIONS,
   indexes: (db, { env }) => ensureIndexes(db, env.NOTIFICATION_RETENTION_DAYS),
+  migrations: [lowerRoleIds],
   deps: createDeps,
   close: closeDeps,
   jobs: [

@@ -10,6 +10,7 @@ import {
   nullable,
   TimeZone,
 } from "../../mixins/kit/fields.ts";
+import { orStored } from "../../mixins/kit/or-stored.ts";
 import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
 import {
   Address,
@@ -80,8 +81,8 @@ export const buildingActions = {
     access: "manager",
     params: {
       id: Id,
-      name: Type.Optional(Name),
-      address: Type.Optional(Address),
+      name: Type.Optional(orStored(Name)),
+      address: Type.Optional(orStored(Address)),
       businessHours: Type.Optional(BusinessHoursSchema),
       ...doorParams,
       managerId: Type.Optional(

@@ -1,12 +1,17 @@
 import { implement } from "../../../mixins/domain/implement.ts";
+import { compileCheckChanged } from "../../../mixins/kit/or-stored.ts";
 import { checkPhone } from "../../../mixins/kit/phone.ts";
+import { iam } from "../contract.ts";
 import { publishUpdated } from "../facts.ts";
 import { viewUser } from "../model.ts";
-import { changeUser } from "../repository.ts";
+import { changeUser, findUser } from "../repository.ts";
+
+const checkChanged = compileCheckChanged(iam.actions.updateMe.params);
 
 export const updateMe = implement(
   "iam.updateMe",
   async ({ params, actor, ifMatch, store }) => {
+    await checkChanged(params, () => findUser(store.db, actor.userId));
     if (params.phone) await checkPhone(params.phone);
     return store.inTransaction(async (tx) => {
       const user = await changeUser(tx, actor.userId, () => params, ifMatch);

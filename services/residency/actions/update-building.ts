@@ -2,6 +2,8 @@ import { implement } from "../../../mixins/domain/implement.ts";
 import { isAdmin, isManagerOf } from "../../../mixins/kit/actor.ts";
 import { checkVersion } from "../../../mixins/kit/check-version.ts";
 import { ForbiddenError, NotFoundError } from "../../../mixins/kit/errors.ts";
+import { compileCheckChanged } from "../../../mixins/kit/or-stored.ts";
+import { residency } from "../contract.ts";
 import { BuildingRetiredError } from "../errors.ts";
 import { publishBuildingUpdated } from "../facts.ts";
 import { placeWords } from "../find-building.ts";
@@ -9,10 +11,17 @@ import { checkManager } from "../manager.ts";
 import { type BuildingDoc, checkHours, viewBuilding } from "../model.ts";
 import { BUILDINGS } from "../repository.ts";
 
+const checkChanged = compileCheckChanged(residency.actions.updateBuilding.params);
+
 export const updateBuilding = implement(
   "residency.updateBuilding",
   async ({ params, actor, call, ifMatch, store }) => {
     const { id, ...changes } = params;
+    await checkChanged(params, async () =>
+      isManagerOf(actor, id)
+        ? store.db.collection<BuildingDoc>(BUILDINGS).findOne({ _id: id })
+        : null,
+    );
     if (changes.businessHours) checkHours(changes.businessHours);
     if (!isManagerOf(actor, id)) throw new NotFoundError("The building");
     if (changes.managerId !== undefined) {

@@ -1,0 +1,64 @@
+/** Migrations of ids in upper case. Requests and events name ids in lower case, so nothing could remove these entries. */
+import { mergeHeld, UPPER_CASE } from "../../mixins/mongo/lower-ids.ts";
+import type { Migration } from "../../mixins/mongo/migrations.ts";
+import { upgradeDocuments } from "../../mixins/mongo/upgrade.ts";
+import { type BlockDoc, blockId } from "./conversations.ts";
+import type { KnownRole, PersonDoc } from "./people.ts";
+import { blocks, PEOPLE } from "./repository.ts";
+
+export const lowerBlockIds: Migration = (db, logger) => {
+  const lower = async ({ _id, ...block }: BlockDoc): Promise<void> => {
+    const blockedId = block.blockedId.toLowerCase();
+    // In upper case, the own id passed the check against blocking oneself.
+    if (blockedId !== block.blockerId)
+      await blocks(db).updateOne(
+        { _id: blockId(block.blockerId, blockedId) },
+        { $setOnInsert: { ...block, blockedId } },
+        { upsert: true },
+      );
+    await blocks(db).deleteOne({ _id });
+  };
+  return upgradeDocuments(
+    blocks(db).find({ blockedId: UPPER_CASE }),
+    async (batch) => {
+      for (const block of batch) await lower(block);
+    },
+    logger,
+  );
+};
+
+export const lowerRoleIds: Migration = (db, logger) => {
+  const people = db.collection<PersonDoc>(PEOPLE);
+  return upgradeDocuments(
+    people.find({ "roles.buildingId": UPPER_CASE }),
+    (batch) =>
+      people.bulkWrite(
+        batch.map(({ _id, roles }) => ({
+          // The filter keeps a change of roles that happens meanwhile.
+          updateOne: {
+            filter: { _id, roles },
+            update: { $set: { roles: lowered(roles) } },
+          },
+        })),
+      ),
+    logger,
+  );
+};
+
+const isUpper = ({ buildingId }: KnownRole): boolean => UPPER_CASE.test(buildingId ?? "");
+const heldOf = ({ granted, version }: KnownRole) => ({ held: granted, version });
+
+function lowered(roles: readonly KnownRole[]): KnownRole[] {
+  let kept = roles.filter((one) => !isUpper(one));
+  for (const upper of roles.filter(isUpper)) {
+    const { role } = upper;
+    const buildingId = upper.buildingId?.toLowerCase() ?? null;
+    const twin = kept.find((one) => one.role === role && one.buildingId === buildingId);
+    const { held, version } = mergeHeld(heldOf(upper), twin && heldOf(twin));
+    kept = [
+      ...kept.filter((one) => one !== twin),
+      { role, buildingId, granted: held, version },
+    ];
+  }
+  return kept;
+}
