@@ -18,6 +18,8 @@ import { type Clock, systemClock } from "./kit/clock.ts";
 import { armCrashPoint } from "./kit/crash-point.ts";
 import type { Env } from "./kit/env.ts";
 import type { Registry } from "./kit/registry.ts";
+import { serveClassicMetrics } from "./metrics/classic/serve.ts";
+import { Traffic } from "./metrics/classic/traffic.ts";
 import { Metrics } from "./metrics/metrics.ts";
 import { MinuteKeeper } from "./metrics/minute-keeper.ts";
 import { samplePool } from "./metrics/pool.ts";
@@ -82,12 +84,16 @@ export interface BackboneOptions {
 export function backboneMiddleware(options: BackboneOptions): Middleware {
   let page: MetricsServer | undefined;
   let minutes: MinuteKeeper | undefined;
+  const traffic = options.metricsAt && new Traffic();
   return {
     name: "Backbone",
+    ...traffic?.brokerHooks(),
     created(broker: ServiceBroker) {
       broker.backbone = createBackbone(options, broker);
       page = metricsPage(options, broker);
       const { metrics, database, clock } = broker.backbone;
+      if (traffic && metrics.registry)
+        serveClassicMetrics(broker, metrics.registry, traffic);
       minutes = new MinuteKeeper(metrics, database("ops"), clock);
     },
     async starting(broker: ServiceBroker) {

@@ -23,5 +23,26 @@ ${rows.join("\n")}
 
 [Alert rules](../deploy/prometheus/alerts.yml) and a [Grafana dashboard](../deploy/grafana/residents.json) use them.
 [operations.md](operations.md) explains the alerts.
+
+## Moleculer's names
+
+For dashboards that were made for Moleculer's Prometheus reporter, the page also has these, with the labels \`namespace\` and \`node\`
+([to get \`nodeID\`](upgrades.md#metrics)). They are computed when the page is read, and are untyped, because their names do not
+follow Prometheus' conventions.
+
+| Names | Labels | Meaning |
+|---|---|---|
+| \`moleculer_request_total\`, \`_active\`, \`_time\` | service, action, type, caller | Calls of actions; the time in milliseconds |
+| \`moleculer_request_error_total\` | the same, errorName, errorCode, errorType | Calls that ended in an error, refusals included |
+| \`moleculer_request_timeout_total\`, \`moleculer_request_levels\` | service, action; level | Calls that timed out; calls by their depth |
+| \`moleculer_event_*\` | event; of received ones also service, group, caller | Moleculer's own events, not those of the outboxes |
+| \`moleculer_transit_*\`, \`moleculer_transporter_packets_*\` | type, of packets published and received | Traffic between nodes |
+| \`moleculer_registry_*\`, \`moleculer_broker_*\`, \`moleculer_node_*\` | service, action or event, of endpoints | What the node knows of the cluster and of itself |
+| \`process_memory_*\`, \`process_uptime\`, \`process_pid\`, \`process_ppid\`, \`process_versions_node\`, \`process_internal_active_handles\` | space, of heap spaces | The process |
+| \`os_memory_*\`, \`os_cpu_*\`, \`os_uptime\`, \`os_type\`, \`os_release\`, \`os_arch\`, \`os_platform\` | index, of processors | The machine |
+| \`residents_consumer_transaction_time\`, \`residents_consumer_lag_time\`, \`residents_http_request_time\` | as above | The histograms \`*_seconds\` in milliseconds |
+
+\`*_rate\` is the increase per minute since the page was last read. The quantiles of \`moleculer_*_time\` describe the latest 256 calls
+of the last minute. The machine's name, user and addresses and the command line are not shown.
 `;
 }

@@ -69,6 +69,19 @@ describe("metrics", () => {
     ]);
   });
 
+  it("has the names that Moleculer's dashboards read", async () => {
+    const page = await scrape();
+    expect(page.get("moleculer_request_total")).toContainEqual(
+      expect.stringMatching(/action="tickets\.create".* 1$/),
+    );
+    const names = [
+      "process_memory_rss",
+      "os_cpu_utilization",
+      "residents_http_request_time",
+    ];
+    expect(names.filter((name) => !page.has(name))).toEqual([]);
+  });
+
   it("tells nothing of the machine: its name, its user, its addresses, its folders", async () => {
     const page = [...(await scrape()).values()].flat().join("\n");
     expect(page.includes("process_resident_memory_bytes")).toBe(true);
