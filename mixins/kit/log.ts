@@ -48,10 +48,11 @@ const REDACTED: ReadonlySet<string> = new Set([
 
 const PLACEHOLDER = "[redacted]";
 /** JSON Web Tokens and our other signed texts, bearer tokens, and passwords in URLs. */
-const SECRETS: readonly [RegExp, string][] = [
-  [/\bey[\w-]{8,}\.[\w-]{8,}\.[\w-]*/g, PLACEHOLDER],
-  [/\bBearer\s+[\w.~+/=-]{8,}/gi, `Bearer ${PLACEHOLDER}`],
-  [/([a-z][a-z0-9+.-]*:\/\/[^\s:/@]*):[^\s@/]+@/gi, `$1:${PLACEHOLDER}@`],
+const SECRETS: readonly [RegExp, (found: string, part?: string) => string][] = [
+  // A beginning without the rest matches too, so that it is not searched again from each `ey` in it.
+  [/\bey[\w-]{8,}(\.[\w-]{8,}\.[\w-]*)?/g, (found, rest) => (rest ? PLACEHOLDER : found)],
+  [/\bBearer\s+[\w.~+/=-]{8,}/gi, () => `Bearer ${PLACEHOLDER}`],
+  [/(:\/\/[^\s:/@]*):[^\s@/]+@/g, (_, user) => `${user}:${PLACEHOLDER}@`],
 ];
 const MAX_DEPTH = 4;
 

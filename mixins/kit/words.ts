@@ -1,6 +1,7 @@
 /** Splits text into words, in the same way for indexing, queries and highlighting. */
 import { excerpt } from "./excerpt.ts";
 import { APOSTROPHES, fold } from "./fold.ts";
+import { trimmer } from "./text.ts";
 
 /** Increase this when the same text gives other words than before. Indexes with older rules are then rebuilt. */
 export const WORD_RULES = 3;
@@ -126,12 +127,14 @@ interface Piece {
   spellings: string[];
 }
 
+const withoutMarksAround = trimmer("'.");
+
 /** A single character can contain several words: ½. */
 function piecesOf(raw: string): Piece[] {
   const pieces = fold(raw)
     .replaceAll(",", ".")
     .split(/[^\p{L}\p{N}\p{M}'.+#]+/u)
-    .map((piece) => piece.replace(/^['.]+|['.]+$/g, ""))
+    .map(withoutMarksAround)
     .filter((piece) => piece !== "");
   return pieces.map((piece) => {
     const [first = "", second = "", ...more] = piece.split("'");

@@ -53,7 +53,7 @@ function tellFailure(span: OtelSpan, error: unknown): void {
   if (isAppError(error) && error.status < 500) return;
   span.setStatus({ code: SpanStatusCode.ERROR, message: code });
   if (!(error instanceof Error)) return;
-  const frames = (error.stack ?? "").match(/^\s+at .*$/gm) ?? [];
+  const frames = (error.stack ?? "").match(/^ +at .*$/gm) ?? [];
   span.addEvent("exception", {
     "exception.type": error.name,
     "exception.stacktrace": frames.slice(0, MOST_FRAMES).join("\n"),

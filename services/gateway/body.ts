@@ -10,10 +10,11 @@ import {
   UnsupportedMediaTypeError,
 } from "./errors.ts";
 import { guardJson } from "./json-guard.ts";
+import { mediaTypeOf } from "./media-type.ts";
 import { type FormFile, isForm, readForm } from "./multipart.ts";
 import { otherThanText } from "./text-bytes.ts";
 
-const JSON_TYPE = /^application\/(json|[\w.+-]+\+json)\s*(;|$)/i;
+const JSON_TYPE = /^application\/(json|[\w.+-]+\+json)$/;
 
 type Parser = (
   req: IncomingMessage,
@@ -41,9 +42,9 @@ export function bodyReader(limit: number, others: readonly string[] = []): ReadB
    */
   return async (req, res) => {
     if (!hasBody(req)) return undefined;
-    const type = req.headers["content-type"];
-    const isJson = type !== undefined && JSON_TYPE.test(type);
-    if (type !== undefined && !isJson) throw new UnsupportedMediaTypeError(others);
+    const { type } = mediaTypeOf(req);
+    const isJson = JSON_TYPE.test(type);
+    if (type !== "" && !isJson) throw new UnsupportedMediaTypeError(others);
     const bytes = await read(req, res);
     if (bytes.length === 0) return undefined;
     if (!isJson) throw new UnsupportedMediaTypeError(others);
@@ -80,9 +81,6 @@ export async function refuseBody(
     });
 }
 
-const TEXT_PARAMETERS =
-  '\\s*(;\\s*(charset="?utf-?8"?|header=\\w+|boundary="?[^;"]{1,70}"?)\\s*)*$';
-
 type TextBody = Omit<NonNullable<RestDef["textBody"]>, "field">;
 
 /**
@@ -91,13 +89,12 @@ type TextBody = Omit<NonNullable<RestDef["textBody"]>, "field">;
  */
 export function textReader({ types, maxBytes, form }: TextBody): ReadBody {
   const read = bytesReader(maxBytes);
-  const isOurs = new RegExp(`^(${types.join("|")})${TEXT_PARAMETERS}`, "i");
   /** @throws MalformedBodyError, BodyTooLargeError, UnsupportedMediaTypeError (another charset) */
   return async (req, res) => {
     if (form && isForm(req)) return utf8((await readForm(req, maxBytes)).content);
-    const given = req.headers["content-type"] ?? "";
-    if (!types.some((type) => given.toLowerCase().startsWith(type))) return undefined;
-    if (!isOurs.test(given)) throw new UnsupportedMediaTypeError(types);
+    const { type, isUtf8 } = mediaTypeOf(req);
+    if (!types.some((ours) => type.startsWith(ours))) return undefined;
+    if (!types.includes(type) || !isUtf8) throw new UnsupportedMediaTypeError(types);
     return utf8(await read(req, res));
   };
 }

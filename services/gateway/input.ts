@@ -55,7 +55,7 @@ const PROSE = new Set(["line", "text", "query", "file-name"]);
 const isProse = (schema: TSchema | undefined): boolean =>
   PROSE.has(String((schema as { format?: string } | undefined)?.format));
 /** A time with an offset, or an e-mail address, but for its plus. */
-const WITHOUT_PLUS = /^\d{4}-\d\d-\d\dT\S+ \d\d:\d\d$|^[^\s/]+( [^\s/]+)+@[^\s/]+$/;
+const WITHOUT_PLUS = /^\d{4}-\d\d-\d\dT\S+ \d\d:\d\d$|^[^\s/@]+( [^\s/@]+)+@[^\s/@]+$/;
 /**
  * In a query, + means a space unless it is encoded as %2B, which people often forget: `from=2026-01-31T18:00:00+01:00`,
  * `email=ann+home@example.com`.

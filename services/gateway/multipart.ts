@@ -3,6 +3,7 @@ import type { IncomingMessage } from "node:http";
 import { basename } from "node:path";
 import { Busboy, type BusboyInstance } from "@fastify/busboy";
 import { BodyTooLargeError, MalformedBodyError } from "./errors.ts";
+import { mediaTypeOf } from "./media-type.ts";
 
 export interface FormFile {
   content: Buffer;
@@ -10,9 +11,8 @@ export interface FormFile {
   name: string;
 }
 
-const FORM_TYPE = /^multipart\/form-data\b/i;
-export const isForm = ({ headers }: IncomingMessage): boolean =>
-  FORM_TYPE.test(headers["content-type"] ?? "");
+export const isForm = (req: IncomingMessage): boolean =>
+  mediaTypeOf(req).type === "multipart/form-data";
 
 /** Decodes file names as written by .NET (`=?utf-8?B?...?=`) and Python's aiohttp (`%C3%B6`). */
 function decoded(filename: string): string {

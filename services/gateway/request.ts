@@ -31,7 +31,7 @@ export const plainTag = (tag: string): string =>
   tag
     .trim()
     .replace(/^W\//, "")
-    .replace(/-+(gzip|br|zstd|deflate)"$/, '"');
+    .replace(/(?<!-)-+(gzip|br|zstd|deflate)"$/, '"');
 
 /**
  * The version in `If-Match`. undefined without the header and for `*`.

@@ -15,7 +15,7 @@ export interface Mask {
 }
 
 const PATTERNS: readonly [string, RegExp][] = [
-  ["EMAIL", /[\p{L}\p{N}._%+-]+@[\p{L}\p{N}-]+(?:\.[\p{L}\p{N}-]+)+/giu],
+  ["EMAIL", /[\p{L}\p{N}._%+-]{1,64}@[\p{L}\p{N}-]+(?:\.[\p{L}\p{N}-]+)+/giu],
   ["IBAN", /\b[A-Z]{2}\d{2}(?:[ -]?[A-Z0-9]{4}){2,7}(?:[ -]?[A-Z0-9]{1,4})?\b/gi],
   ["CARD", /\b(?:\d[ -]?){12,18}\d\b/g],
   ["PHONE", /(?<![\p{L}\p{N}])(?:\+|00|0)[\d][\d\s()/.-]{5,18}\d(?![\p{L}\p{N}])/gu],

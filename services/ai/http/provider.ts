@@ -147,7 +147,7 @@ function chosen<T>(given: readonly T[], positions: readonly number[]): T[] {
 }
 
 const REFERENCES =
-  /https?:\/\/[^\s)\]}>"']+|www\.[^\s)\]}>"']+|[\w.+-]+@[\w-]+\.[\w.]+|\+?\d[\d\s()/-]{6,}\d/giu;
+  /https?:\/\/[^\s)\]}>"']+|www\.[^\s)\]}>"']+|[\w.+-]{1,64}@[\w-]+\.[\w.]+|\+?\d[\d\s()/-]{6,}\d/giu;
 const bare = (text: string): string =>
   visible(text)
     .toLowerCase()

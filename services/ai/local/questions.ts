@@ -30,7 +30,7 @@ export function isQuestion(sentence: string): boolean {
     WORDS.test(text) &&
     !text
       .trim()
-      .replace(/(?: ,)+$/, "")
+      .replace(/(?<! ,)(?: ,)+$/, "")
       .includes(" , ")
   );
 }

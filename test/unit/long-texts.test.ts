@@ -1,0 +1,82 @@
+/**
+ * Texts on which a backtracking pattern fails again and again. They are so long that such a pattern would need many
+ * minutes, so no test has to measure time.
+ */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { Readable } from "node:stream";
+import { describe, expect, it } from "@jest/globals";
+import { redact } from "../../mixins/kit/log.ts";
+import { maskOf } from "../../services/ai/http/masking.ts";
+import { isQuestion } from "../../services/ai/local/questions.ts";
+import { contracts } from "../../services/contracts.ts";
+import { bodyReader, textReader } from "../../services/gateway/body.ts";
+import { assemble } from "../../services/gateway/input.ts";
+import { plainTag } from "../../services/gateway/request.ts";
+import { type Route, routesOf } from "../../services/gateway/routes.ts";
+
+const LONG = 1_000_000;
+const routes = routesOf(contracts);
+const response = {} as ServerResponse;
+const sent = (type: string): IncomingMessage =>
+  Object.assign(Readable.from([Buffer.from("{}")]), {
+    headers: { "content-type": type, "content-length": "2" },
+  }) as unknown as IncomingMessage;
+
+describe("a Content-Type", () => {
+  const padding = `;boundary=a${" ".repeat(9)}`.repeat(500);
+  const readers = routes.flatMap(({ path, def: { rest } }) => {
+    const body = rest?.textBody;
+    return body?.types.map((type) => [type, path, textReader(body)] as const) ?? [];
+  });
+
+  it.each(readers)("%s for %s is judged by its charset alone", async (type, _, read) => {
+    expect(await read(sent(`${type}${padding};x`), response)).toBe("{}");
+    expect(await read(sent(`${type.toUpperCase()} ; Charset="UTF8"`), response)).toBe(
+      "{}",
+    );
+    await expect(
+      read(sent(`${type}${padding};charset=utf-16`), response),
+    ).rejects.toMatchObject({ status: 415 });
+  });
+
+  it("of JSON is recognised in any case and with any parameters", async () => {
+    const read = bodyReader(100);
+    for (const type of [`Application/JSON${padding};x`, "application/merge-patch+json"])
+      expect(await read(sent(type), response)).toEqual({});
+    await expect(read(sent("application/jsonp"), response)).rejects.toMatchObject({
+      status: 415,
+    });
+  });
+});
+
+describe("a very long text", () => {
+  it("in a query is left as it is unless it is an address that lost its plus", () => {
+    const route = routes.find(({ path }) => path === "/ops/deliveries") as Route;
+    const read = (to: string): unknown =>
+      assemble(route, { path: {}, search: `to=${to}`, body: undefined }).to;
+    const signs = "@".repeat(LONG);
+    expect(read(`a+${signs}/`)).toBe(`a ${signs}/`);
+    expect(read("ann+home@example.com")).toBe("ann+home@example.com");
+  });
+
+  it("as an ETag loses only the suffix of a proxy", () => {
+    const dashes = "-".repeat(LONG);
+    expect(plainTag(`"3${dashes}x--gzip"`)).toBe(`"3${dashes}x"`);
+  });
+
+  it("in the log loses its secrets and nothing else", () => {
+    const text = "ey-".repeat(LONG);
+    expect(
+      redact(`${text} amqp://ann:secret@host x-eyJhbGciOiJ9.eyJzdWIiOiJ9.c2ln`),
+    ).toBe(`${text} amqp://ann:[redacted]@host x-[redacted]`);
+  });
+
+  it("for the AI provider loses its addresses and nothing else", () => {
+    const text = "x".repeat(LONG / 4);
+    expect(maskOf([], "0").hide(`${text} ann@example.com`)).toBe(`${text} [EMAIL_1_0]`);
+  });
+
+  it("of many commas is not a question", () => {
+    expect(isQuestion(`When${" ,".repeat(LONG / 4)} call us`)).toBe(false);
+  });
+});
