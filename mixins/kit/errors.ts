@@ -16,6 +16,9 @@ export interface ErrorData {
   retryAfter?: number;
 }
 
+/** No error names more fields or rows, however many faults the input has. */
+const MAX_NAMED = 100;
+
 /**
  * Base class of all errors that a caller may see. `status` is the HTTP status, `code` a constant such as
  * `TICKET_NOT_FOUND`.
@@ -27,7 +30,7 @@ export abstract class AppError extends Error {
   constructor(message: string, data: ErrorData = {}) {
     super(message);
     this.name = this.constructor.name;
-    this.data = data;
+    this.data = data.errors ? { ...data, errors: data.errors.slice(0, MAX_NAMED) } : data;
   }
 }
 

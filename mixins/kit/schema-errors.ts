@@ -1,6 +1,7 @@
 /** Converts validation errors to sentences without regular expressions. */
 import type { TSchema } from "typebox";
 import type { FieldError } from "./errors.ts";
+import { excerpt } from "./excerpt.ts";
 import { FORMATS } from "./formats.ts";
 import { partOf } from "./part-of.ts";
 
@@ -13,7 +14,9 @@ export interface RawError {
 }
 
 /** Maximum number of errors in a response. */
-const MAX_ERRORS = 20;
+export const MAX_ERRORS = 20;
+/** The sender chooses the names of unknown fields. */
+const MAX_PATH = 200;
 /** Maximum number of legal values in an error. */
 const MAX_VALUES = 20;
 
@@ -25,8 +28,9 @@ export function fieldErrorsOf(
   // An unknown field is reported twice: by name, and as a violation of a "boolean" schema.
   const telling = errors.filter(({ keyword }) => keyword !== "boolean");
   return withoutNull(telling.length > 0 ? telling : errors)
+    .flatMap((error) => fieldErrors(schema, value, error))
     .slice(0, MAX_ERRORS)
-    .flatMap((error) => fieldErrors(schema, value, error));
+    .map(({ path, message }) => ({ path: excerpt(path, MAX_PATH), message }));
 }
 
 /** For `X | null`, only the errors of X are useful. */

@@ -5,6 +5,7 @@ import { compileDecode, type Decode } from "./decode.ts";
 import type { FieldError } from "./errors.ts";
 import { InvalidInputError } from "./errors.ts";
 import { fieldErrorsOf } from "./schema-errors.ts";
+import { compileMeasure, type Measure } from "./sizes.ts";
 
 /** Returns the errors of a value. An empty list means that it is valid. */
 export type Check = (value: unknown) => FieldError[];
@@ -20,23 +21,33 @@ export function compileLater(schema: TSchema): () => ReturnType<typeof Compile> 
 
 /** Compiles a schema at the first call. Values must already be in canonical form (`compileDoor`). */
 export function compileCheck(schema: TSchema): Check {
-  const validator = compileLater(schema);
-  return (value) => {
-    if (validator().Check(value)) return [];
-    return fieldErrorsOf(schema, value, validator().Errors(value));
-  };
+  const open = compileSteps(schema, () => (value) => value);
+  return (value) => open(value).errors;
 }
 
 export type Opened = { errors: FieldError[]; value: unknown };
 
 /** For external values: converts texts to their canonical form and validates them. */
 export function compileDoor(schema: TSchema): (value: unknown) => Opened {
-  const check = compileCheck(schema);
+  return compileSteps(schema, compileDecode);
+}
+
+/** Sizes come first, so that the other steps never work on a value that is too large. */
+function compileSteps(
+  schema: TSchema,
+  decodeOf: (schema: TSchema) => Decode,
+): (value: unknown) => Opened {
+  const validator = compileLater(schema);
+  let measure: Measure | undefined;
   let decode: Decode | undefined;
   return (sent) => {
-    decode ??= compileDecode(schema);
+    measure ??= compileMeasure(schema);
+    const tooLarge = measure(sent);
+    if (tooLarge) return { value: sent, errors: [tooLarge] };
+    decode ??= decodeOf(schema);
     const value = decode(sent);
-    return { value, errors: check(value) };
+    if (validator().Check(value)) return { value, errors: [] };
+    return { value, errors: fieldErrorsOf(schema, value, validator().Errors(value)) };
   };
 }
 

@@ -5,6 +5,7 @@
 import type { TSchema } from "typebox";
 import { type FieldError, InvalidInputError } from "../../mixins/kit/errors.ts";
 import { excerpt } from "../../mixins/kit/excerpt.ts";
+import { MAX_ERRORS } from "../../mixins/kit/schema-errors.ts";
 import { keyFault } from "./json-guard.ts";
 import type { Route } from "./routes.ts";
 
@@ -18,7 +19,7 @@ export interface RawInput {
 type Params = Record<string, unknown>;
 type Placed = Pick<Route, "def" | "inPath" | "inQuery" | "inBody">;
 
-/** @throws InvalidInputError naming every unknown, repeated or nested field */
+/** @throws InvalidInputError naming the first unknown, repeated or nested fields */
 export function assemble(route: Placed, { path, search, body }: RawInput): Params {
   const { properties } = route.def.params;
   const errors: FieldError[] = [];
@@ -43,6 +44,7 @@ function addQuery(
 ): void {
   const seen = new Set<string>();
   for (const [key, text] of new URLSearchParams(search)) {
+    if (errors.length >= MAX_ERRORS) return;
     const fault = queryFault(key, route.inQuery, seen) ?? encodingFault(text);
     seen.add(key);
     const schema = route.def.params.properties[key];
@@ -86,12 +88,13 @@ function addBody(
   body: unknown,
   errors: FieldError[],
 ): void {
-  if (body === undefined) return;
+  if (body === undefined || errors.length >= MAX_ERRORS) return;
   if (typeof body !== "object" || body === null || Array.isArray(body)) {
     errors.push({ path: "/", message: "must be a JSON object" });
     return;
   }
   for (const [key, value] of Object.entries(body)) {
+    if (errors.length >= MAX_ERRORS) return;
     if (inBody.includes(key)) params[key] = value;
     else
       errors.push({

@@ -4,10 +4,10 @@
  */
 import { type FieldError, InvalidInputError } from "../../mixins/kit/errors.ts";
 import { excerpt } from "../../mixins/kit/excerpt.ts";
+import { MAX_ERRORS } from "../../mixins/kit/schema-errors.ts";
 import { surrogateFault } from "../../mixins/kit/text.ts";
 
 export const MAX_DEPTH = 20;
-const MAX_TOLD = 20;
 const RESERVED = new Set(["__proto__", "constructor", "prototype"]);
 
 /** Returns the problem with a key, or undefined. */
@@ -48,12 +48,12 @@ function valueFault({ value, depth }: Place): string | undefined {
     : undefined;
 }
 
-/** @throws InvalidInputError naming each position */
+/** @throws InvalidInputError naming the first positions */
 export function guardJson(root: unknown): void {
   const errors: FieldError[] = [];
   // Iterative, because deeply nested input could exceed the call stack.
   const open: Place[] = [{ value: root, path: "", depth: 1 }];
-  for (let next = open.pop(); next && errors.length < MAX_TOLD; next = open.pop()) {
+  for (let next = open.pop(); next && errors.length < MAX_ERRORS; next = open.pop()) {
     const fault = valueFault(next);
     if (fault) {
       errors.push({ path: next.path, message: fault });
@@ -67,7 +67,7 @@ export function guardJson(root: unknown): void {
   if (first)
     throw new InvalidInputError(
       `The body is invalid: ${first.path || "/"} ${first.message}.`,
-      { errors },
+      { errors: errors.slice(0, MAX_ERRORS) },
     );
 }
 

@@ -1,0 +1,147 @@
+/** What is too large is refused for its size alone, and the answer stays small. */
+import { describe, expect, it } from "@jest/globals";
+import Type from "typebox";
+import {
+  type AppError,
+  type FieldError,
+  InvalidInputError,
+} from "../../mixins/kit/errors.ts";
+import { nullable } from "../../mixins/kit/fields.ts";
+import { partOf } from "../../mixins/kit/part-of.ts";
+import { createRegistry } from "../../mixins/kit/registry.ts";
+import { compileCheck, compileDoor } from "../../mixins/kit/schema.ts";
+import { MAX_ERRORS } from "../../mixins/kit/schema-errors.ts";
+import { contracts } from "../../services/contracts.ts";
+import { assemble } from "../../services/gateway/input.ts";
+import { guardJson } from "../../services/gateway/json-guard.ts";
+import { type Route, routesOf } from "../../services/gateway/routes.ts";
+
+/** A list that fails the test if one of its items is read. */
+const unreadable = (length: number): unknown[] =>
+  new Proxy(Array<unknown>(length).fill(1), {
+    get(list, key) {
+      if (key === "0") throw new Error("An item was read.");
+      return Reflect.get(list, key);
+    },
+  });
+
+interface List {
+  path: string;
+  maxItems: number | undefined;
+  isUnique: boolean;
+  /** Puts a value at the place of the list. */
+  wrap: (list: unknown) => unknown;
+}
+
+function listsOf(schema: unknown, path = "", wrap: List["wrap"] = (one) => one): List[] {
+  const items = partOf(schema, "items");
+  const maxItems = partOf(schema, "maxItems") as number | undefined;
+  const isUnique = partOf(schema, "uniqueItems") === true;
+  return [
+    ...(items ? [{ path, maxItems, isUnique, wrap }] : []),
+    ...(items ? listsOf(items, `${path}/0`, (one) => wrap([one])) : []),
+    ...Object.entries(partOf(schema, "properties") ?? {}).flatMap(([name, field]) =>
+      listsOf(field, `${path}/${name}`, (one) => wrap({ [name]: one })),
+    ),
+    ...Object.values(partOf(schema, "anyOf") ?? []).flatMap((one) =>
+      listsOf(one, path, wrap),
+    ),
+  ];
+}
+
+const registry = createRegistry(contracts);
+const schemas = [
+  ...contracts.flatMap(({ actions }) =>
+    Object.values(actions).map(({ params }) => params),
+  ),
+  ...registry
+    .events()
+    .flatMap(({ def }) => Object.values(def.versions).map(({ schema }) => schema)),
+];
+const lists = schemas.flatMap((schema) =>
+  listsOf(schema).map((one) => ({ ...one, schema })),
+);
+
+describe("a list of a request or an event", () => {
+  it("is refused unread if it has too many items", () => {
+    const limited = lists.filter(({ maxItems }) => maxItems !== undefined);
+    expect(limited.length).toBeGreaterThan(20);
+    for (const { schema, path, maxItems = 0, wrap } of limited) {
+      const value = wrap(unreadable(maxItems + 1));
+      const errors = [{ path, message: `must not have more than ${maxItems} items` }];
+      expect(compileDoor(schema)(value).errors).toEqual(errors);
+      expect(compileCheck(schema)(value)).toEqual(errors);
+    }
+  });
+
+  it("has a small limit if its items must differ, because explaining duplicates takes quadratic time", () => {
+    const open = lists.filter(
+      ({ isUnique, maxItems = Infinity }) => isUnique && maxItems > 1_000,
+    );
+    expect(open.map(({ path }) => path)).toEqual([]);
+  });
+
+  it("may be as long as any alternative allows", () => {
+    const upTo = (maxItems: number) => Type.Array(Type.Integer(), { maxItems });
+    const check = compileCheck(Type.Union([upTo(1), upTo(2), Type.Null()]));
+    expect([[1, 2], null, [1, 2, 3]].map((value) => check(value).length)).toEqual([
+      0, 0, 1,
+    ]);
+  });
+});
+
+describe("a text", () => {
+  const open = compileDoor(nullable(Type.String({ format: "line", maxLength: 3 })));
+
+  it("is measured in its canonical form", () => {
+    expect(open("  a\u0308o\u0308u\u0308  ")).toEqual({ value: "äöü", errors: [] });
+  });
+
+  it("far past its limit is neither converted nor searched for other errors", () => {
+    const value = ` \0${"a\u0308".repeat(1_000)}`;
+    const errors = [{ path: "", message: "must not have more than 3 characters" }];
+    expect(open(value)).toEqual({ value, errors });
+  });
+});
+
+describe("the errors of a value with very many faults", () => {
+  const names = Array.from({ length: 5_000 }, (_, n) => `field${n}`);
+  const objectOf = (keys: string[]) => Object.fromEntries(keys.map((key) => [key, 1]));
+  const route = routesOf(contracts).find(
+    ({ action }) => action === "tickets.create",
+  ) as Route;
+  const thrownBy = (work: () => unknown): FieldError[] => {
+    try {
+      work();
+      return [];
+    } catch (error) {
+      return (error as AppError).data.errors as FieldError[];
+    }
+  };
+
+  it.each<[string, () => unknown]>([
+    ["body", () => assemble(route, { path: {}, search: "", body: objectOf(names) })],
+    ["query", () => assemble(route, { path: {}, search: names.join("&"), body: [] })],
+    ["keys", () => guardJson(objectOf(names.map((name) => `$${name}`)))],
+  ])("in its %s are few", (_, work) => {
+    expect(thrownBy(work)).toHaveLength(MAX_ERRORS);
+  });
+
+  it("are at most 100 wherever they were collected", () => {
+    const errors = names.map((path) => ({ path, message: "is wrong" }));
+    expect(new InvalidInputError("", { errors }).data.errors).toEqual(
+      errors.slice(0, 100),
+    );
+  });
+
+  it("are few and short for a schema", () => {
+    const fields = Object.fromEntries(
+      names.slice(0, 50).map((name) => [name, Type.Null()]),
+    );
+    expect(compileCheck(Type.Object(fields))({})).toHaveLength(MAX_ERRORS);
+    const closed = compileCheck(Type.Object({}, { additionalProperties: false }));
+    const errors = closed(objectOf(names.map((name) => name.repeat(100))));
+    expect(errors).not.toEqual([]);
+    expect(JSON.stringify(errors).length).toBeLessThan(5_000);
+  });
+});
