@@ -1,7 +1,9 @@
 /** Dependencies shared by the parts of billing. */
 import type { ServiceBroker } from "moleculer";
+import type { EventMeta } from "../../mixins/amqp/envelope.ts";
 import type { Clock } from "../../mixins/kit/clock.ts";
 import type { Metrics } from "../../mixins/metrics/metrics.ts";
+import type { Store } from "../../mixins/outbox/store.ts";
 import { PaymentsOffError } from "./payments/errors.ts";
 import type { ProviderName } from "./payments/model.ts";
 import type { PaymentProvider } from "./payments/provider.ts";
@@ -13,6 +15,11 @@ export interface BillingDeps {
   provider: () => PaymentProvider;
   /** The provider with which a payment was begun. @throws PaymentsOffError */
   providerOf: (name: ProviderName) => PaymentProvider;
+  /**
+   * For a command that needs several transactions and is safe to repeat. The first transaction of an action's own store
+   * would take the `Idempotency-Key` and store its result as the answer.
+   */
+  storeWithoutKey: (cause: EventMeta) => Store<"billing">;
   clock: Clock;
   metrics: Metrics;
 }
@@ -51,6 +58,7 @@ export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): Billi
   return {
     provider: () => known(providers[0]),
     providerOf: (name) => known(providers.find((one) => one.name === name)),
+    storeWithoutKey: (cause) => backbone.store("billing", cause),
     clock,
     metrics,
   };

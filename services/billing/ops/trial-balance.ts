@@ -13,18 +13,24 @@ export const trialBalance = implement(
 );
 
 /** Each building has its own transaction, because MongoDB ends a transaction after a minute. */
-export const rebuildBalances = implement("billing.rebuildBalances", async ({ store }) => {
-  const buildingIds: string[][] = await Promise.all(
-    [POSTINGS, BALANCES].map((name) => store.db.collection(name).distinct("buildingId")),
-  );
-  const results = [];
-  for (const buildingId of new Set(buildingIds.flat()))
-    results.push(await store.inTransaction((tx) => correctBalances(tx, buildingId)));
-  return {
-    postings: results.reduce((sum, { postings }) => sum + postings, 0),
-    corrected: results.flatMap(({ corrected }) => corrected),
-  };
-});
+export const rebuildBalances = implement(
+  "billing.rebuildBalances",
+  async ({ deps, correlationId }) => {
+    const store = deps.storeWithoutKey({ correlationId });
+    const buildingIds: string[][] = await Promise.all(
+      [POSTINGS, BALANCES].map((name) =>
+        store.db.collection(name).distinct("buildingId"),
+      ),
+    );
+    const results = [];
+    for (const buildingId of new Set(buildingIds.flat()))
+      results.push(await store.inTransaction((tx) => correctBalances(tx, buildingId)));
+    return {
+      postings: results.reduce((sum, { postings }) => sum + postings, 0),
+      corrected: results.flatMap(({ corrected }) => corrected),
+    };
+  },
+);
 
 /**
  * Corrects each stored balance by its difference from the postings. Both are read from the transaction's snapshot, so an

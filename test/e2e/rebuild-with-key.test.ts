@@ -1,0 +1,37 @@
+/** The rebuild of the balances has one transaction per building, but only one answer. */
+import { expect, it } from "@jest/globals";
+import { newId } from "../../mixins/kit/ids.ts";
+import type { Body } from "../../proof/world/product.ts";
+import { bank, revenue } from "../../services/billing/accounts.ts";
+import { BALANCES } from "../../services/billing/balances.ts";
+import { credit, debit, postEntries } from "../../services/billing/ledger.ts";
+import { openProduct } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { broker, rest, admin } = await setUp((defer) => openProduct(defer));
+
+it("a rebuild with an Idempotency-Key corrects every building, and repeats its whole answer", async () => {
+  const store = broker.backbone.store("billing", {});
+  const buildingIds = [newId(), newId(), newId()];
+  for (const buildingId of buildingIds) {
+    const subject = { type: "booking" as const, id: newId() };
+    const lines = [debit(bank(buildingId), 100), credit(revenue(buildingId), 100)];
+    await store.inTransaction((tx) =>
+      postEntries(tx, [
+        { cause: subject.id, lines, subject, buildingId, currency: "EUR" },
+      ]),
+    );
+  }
+  await store.db.collection(BALANCES).deleteMany({});
+  const rebuild = async (key: string) => {
+    const headers = { "idempotency-key": key };
+    const sent = rest.as(admin).post("/ops/billing/trial-balance/rebuild", {}, headers);
+    return (await rest.ok(200, sent)).body;
+  };
+  const first = await rebuild("first");
+  expect(first.postings).toBe(6);
+  const corrected = first.corrected.map(({ buildingId }: Body) => buildingId);
+  expect(new Set(corrected)).toEqual(new Set(buildingIds));
+  expect(await rebuild("first")).toEqual(first);
+  expect(await rebuild("second")).toEqual({ postings: 6, corrected: [] });
+});
