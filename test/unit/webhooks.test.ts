@@ -11,6 +11,7 @@ import {
 } from "../../services/integrations/model.ts";
 import { post } from "../../services/integrations/post.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
+import { withoutNetwork } from "../support/no-network.ts";
 import { Receiver } from "../support/receiver.ts";
 
 const secret = `whsec_${Buffer.alloc(32, 7).toString("base64")}`;
@@ -97,8 +98,23 @@ const receiver = await setUp(async (defer) => {
   return receiver;
 });
 
-describe("a call to somebody's server", () => {
-  const message = { headers: {}, body: "{}" };
+const message = { headers: {}, body: "{}" };
+
+describe.each(["http", "https"])("a call by %s, with stubbed sockets,", (scheme) => {
+  const PUBLIC = "93.184.215.14";
+  const callTo = (host: string) => post(`${scheme}://${host}/`, message, false);
+  const names = {
+    localhost: "127.0.0.1",
+    "inside.test": "10.0.0.1",
+    "outside.test": PUBLIC,
+  };
+  const stubbed = (work: (dialled: string[]) => Promise<void>): Promise<void> =>
+    withoutNetwork(names, async (dialled) => {
+      // No other address is tried unless the stub has caught a call to the test's own server.
+      await post(`${scheme}://127.0.0.1:${receiver.port}/`, message, true);
+      expect(dialled.splice(0)).toEqual(["127.0.0.1"]);
+      await work(dialled);
+    });
 
   it.each([
     "127.0.0.1",
@@ -108,15 +124,6 @@ describe("a call to somebody's server", () => {
     "0.0.0.0",
     "[::1]",
     "[::ffff:127.0.0.1]",
-  ])("does not go to %s, which is this machine", async (host) => {
-    expect(await post(`http://${host}:${receiver.port}/`, message, false)).toEqual({
-      answer: null,
-      fault: "ADDRESS_NOT_PUBLIC",
-    });
-    expect(receiver.received).toEqual([]);
-  });
-
-  it.each([
     "10.0.0.1",
     "192.168.1.1",
     "172.16.0.1",
@@ -124,26 +131,32 @@ describe("a call to somebody's server", () => {
     "100.64.0.1",
     "[fd00::1]",
     "[fe80::1]",
-  ])("does not go to %s, which is of a private network", async (host) => {
-    expect(await post(`http://${host}/`, message, false)).toMatchObject({
-      fault: "ADDRESS_NOT_PUBLIC",
-    });
-  });
+    "inside.test",
+  ])("does not go to %s, which is this machine or a private network", (host) =>
+    stubbed(async (dialled) => {
+      expect(await callTo(host)).toEqual({ answer: null, fault: "ADDRESS_NOT_PUBLIC" });
+      expect(dialled).toEqual([]);
+    }),
+  );
 
+  it("goes to a public address, and tells in a fixed word why there was no answer", () =>
+    stubbed(async (dialled) => {
+      expect(await callTo("outside.test")).toEqual({
+        answer: null,
+        fault: "NOT_REACHED",
+      });
+      expect(await callTo("nobody.test")).toEqual({
+        answer: null,
+        fault: "NAME_NOT_FOUND",
+      });
+      expect(dialled).toEqual([PUBLIC]);
+    }));
+});
+
+describe("a call to somebody's server", () => {
   it("follows no redirect", async () => {
     Object.assign(receiver, { status: 307, headers: { location: receiver.url } });
     expect(await post(receiver.url, message, true)).toEqual({ answer: 307, fault: null });
     expect(receiver.received).toHaveLength(1);
-  });
-
-  it("tells why there was no answer, in a fixed word", async () => {
-    expect(await post("http://127.0.0.1:1/", message, true)).toEqual({
-      answer: null,
-      fault: "NOT_REACHED",
-    });
-    expect(await post("http://nobody.invalid/", message, true)).toMatchObject({
-      answer: null,
-      fault: "NAME_NOT_FOUND",
-    });
   });
 });
