@@ -94,7 +94,8 @@ export function textReader({ types, maxBytes, form }: TextBody): ReadBody {
     if (form && isForm(req)) return utf8((await readForm(req, maxBytes)).content);
     const { type, isUtf8 } = mediaTypeOf(req);
     if (!types.some((ours) => type.startsWith(ours))) return undefined;
-    if (!types.includes(type) || !isUtf8) throw new UnsupportedMediaTypeError(types);
+    if (!types.some((ours) => ours === type) || !isUtf8)
+      throw new UnsupportedMediaTypeError(types);
     return utf8(await read(req, res));
   };
 }
