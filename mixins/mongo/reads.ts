@@ -5,7 +5,7 @@ import type { Collection } from "mongodb";
 import { mixinOf } from "../kit/moleculer.ts";
 import type { Page, PageRequest } from "../kit/paging.ts";
 import { MongoAdapter } from "./db-adapter.ts";
-import { findPage } from "./find-page.ts";
+import { type FindPageOptions, findPage } from "./find-page.ts";
 
 /** Reads from the domain's main collection outside of transactions. They return data committed by a majority. */
 export interface Reads {
@@ -14,6 +14,7 @@ export interface Reads {
     filter: object,
     request: PageRequest,
     view: (doc: D) => V,
+    options?: Pick<FindPageOptions, "form">,
   ): Promise<Page<V>>;
 }
 
@@ -43,14 +44,14 @@ export function readsOf(service: Service): Reads {
   };
   return {
     byId: (id) => adapter().findById(id),
-    page: (filter, request, view) => {
+    page: (filter, request, view, options) => {
       const own = adapter();
       const { namespace } = own;
       const collection = { find: own.page.bind(own), namespace } as never as Pick<
         Collection<never>,
         "find" | "namespace"
       >;
-      return findPage(collection, filter, request, view as never);
+      return findPage(collection, filter, request, view as never, options);
     },
   };
 }

@@ -1,5 +1,6 @@
 /** Types and views of results. */
 import { createHash } from "node:crypto";
+import { UUID } from "../../mixins/kit/ids.ts";
 import type { Moderation, Triage } from "./provider.ts";
 
 export interface Subject {
@@ -63,6 +64,9 @@ export const resultIdOf = (
   task: Task,
   thread = "",
 ): string => `${keyOf(about)}/${task}${thread === "" ? "" : `/${thread}`}`;
+
+/** The form of what `resultIdOf` returns. */
+export const RESULT_ID = new RegExp(`^[a-z]+/${UUID}/\\d+/[a-z]+(?:/[0-9a-f]+)?$`);
 
 export type Findings = Partial<
   Pick<ResultDoc, "moderation" | "triage" | "summary" | "sources">

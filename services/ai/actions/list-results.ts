@@ -6,7 +6,7 @@ import {
   isManagerOf,
   visibleTo,
 } from "../../../mixins/kit/actor.ts";
-import { type ResultDoc, viewResult } from "../model.ts";
+import { RESULT_ID, type ResultDoc, viewResult } from "../model.ts";
 
 /**
  * People who can see a post or marketplace text in every state: managers, and the author while they belong to the
@@ -45,5 +45,5 @@ export const listResults = implement("ai.listResults", ({ params, actor, reads }
     ...(subjectType !== undefined && { "subject.type": subjectType }),
     ...(subjectId !== undefined && { "subject.id": subjectId }),
   };
-  return reads.page(filter, params, viewResult);
+  return reads.page(filter, params, viewResult, { form: RESULT_ID });
 });

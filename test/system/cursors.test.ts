@@ -1,0 +1,104 @@
+/**
+ * Asks every list of the API for one item at a time, and follows its cursor. The demo building provides the items; a
+ * list in which nobody sees two has no cursor.
+ */
+import { expect, it } from "@jest/globals";
+import { ADMIN, type Body, type Person, type Rest } from "../../proof/world/product.ts";
+import { demoAccounts, seedDemo } from "../../scripts/lib/demo.ts";
+import { contracts } from "../../services/contracts.ts";
+import { type Route, routesOf } from "../../services/gateway/routes.ts";
+import { openProduct, soon } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const password = "a password of the demo";
+const lists = routesOf(contracts).filter(({ inQuery }) => inQuery.includes("cursor"));
+/** Fills lists of which the demo building has fewer than two items. */
+async function addTwoOfEach(rest: Rest, people: readonly Person[]): Promise<void> {
+  const [, manager, , ...neighbours] = people as [Person, Person, Person, Person, Person];
+  const as = rest.as(manager);
+  const firstOf = async (path: string): Promise<string> =>
+    (await as.get(path)).body.items[0].id;
+  const buildingId = await firstOf("/buildings");
+  const building = `/buildings/${buildingId}`;
+  const unitId = await firstOf(`${building}/units`);
+  const ticketId = await firstOf("/tickets");
+  for (const [n, { id }] of neighbours.slice(0, 2).entries()) {
+    const name = `Number ${n}`;
+    const bodies = {
+      [`${building}/staff-invitations`]: { email: `new${n}@example.com`, role: "staff" },
+      [`${building}/common-areas`]: { name },
+      [`${building}/teams`]: { name },
+      [`${building}/incidents`]: { title: name, text: "The lift stands still." },
+      [`/units/${unitId}/codes`]: {},
+      [`/tickets/${ticketId}/comments`]: { body: name },
+      "/ticket-views": { name },
+      "/calendar-feeds": {},
+      "/conversations": { participantIds: [id] },
+      "/api-keys": { name, buildingIds: [buildingId], scopes: ["buildings:read"] },
+    };
+    for (const [path, body] of Object.entries(bodies))
+      await rest.ok(201, as.post(path, body));
+  }
+}
+
+const { rest, people } = await setUp(async (defer) => {
+  const { rest, admin } = await openProduct(defer);
+  await seedDemo({ url: rest.url, admin: ADMIN, password });
+  const people = [admin];
+  for (const { email } of demoAccounts) people.push(await rest.login(email, password));
+  await addTwoOfEach(rest, people);
+  await soon(
+    async () => (await rest.as(admin).get("/ai/results")).body.items.length > 1,
+    "two results of the AI",
+  );
+  return { rest, people };
+});
+
+const MAX_PAGES = 30;
+
+/** @returns false if this person gets no cursor */
+async function follow(person: Person, path: string): Promise<boolean> {
+  const first = `${path}?limit=1${path === "/search" ? "&q=the" : ""}`;
+  const cursors: string[] = [];
+  let { body } = await rest.as(person).get(first);
+  while (body.nextCursor && cursors.length < MAX_PAGES) {
+    expect(cursors).not.toContain(body.nextCursor);
+    cursors.push(body.nextCursor);
+    const page = await rest
+      .as(person)
+      .get(`${first}&cursor=${encodeURIComponent(body.nextCursor)}`);
+    expect([path, page.status, page.body.detail]).toEqual([path, 200, undefined]);
+    body = page.body;
+  }
+  return cursors.length > 0;
+}
+
+/** The paths of a list. An `{id}` is filled from the lists that are named like the segment before it. */
+async function pathsOf({ path }: Route): Promise<string[]> {
+  const parent = /(\/[\w-]+)\/\{id\}/.exec(path)?.[1];
+  if (parent === undefined) return [path];
+  const ids = new Set<string>();
+  for (const list of lists.filter((one) => one.path.endsWith(parent)))
+    for (const place of await pathsOf(list))
+      for (const person of people.slice(0, 2)) {
+        const { items = [] } = (await rest.as(person).get(place)).body;
+        for (const { id } of items as Body[]) ids.add(id);
+      }
+  return [...ids].map((id) => path.replace("{id}", id));
+}
+
+async function isFollowed(list: Route): Promise<boolean> {
+  for (const path of await pathsOf(list))
+    for (const person of people) if (await follow(person, path)) return true;
+  return false;
+}
+
+it("every list accepts the cursors that it hands out", async () => {
+  const followed: string[] = [];
+  for (const list of lists) if (await isFollowed(list)) followed.push(list.path);
+  expect(followed.length).toBeGreaterThanOrEqual(30);
+  // The keys of these lists are not plain ids.
+  expect(followed).toEqual(
+    expect.arrayContaining(["/ai/results", "/posts", "/ops/counts"]),
+  );
+});
