@@ -1,0 +1,42 @@
+/** Fields that today's code may answer differently than the release of a format did. */
+export interface Changed {
+  /** Default: all. */
+  format?: number;
+  route: RegExp;
+  field: RegExp;
+  /** Default: any value. */
+  was?: RegExp;
+  reason: string;
+}
+
+export const CHANGED: readonly Changed[] = [
+  {
+    format: 1,
+    route: /^\/(notifications|users\/me\/export)$/,
+    field: /(items|notifications)\[\]\.body$/,
+    was: /^You can now report problems and see what is going on in your building\.$/,
+    reason:
+      "The text is made when it is read, and this one begins with another sentence.",
+  },
+  {
+    format: 1,
+    route: /^\/ops\/search\/rebuild$/,
+    field: /^(state|phase|startedAt|events|documents)$/,
+    reason: "An index with earlier word rules is rebuilt at the start.",
+  },
+  {
+    route: /^\/ops\/events$/,
+    field: /^nextCursor$/,
+    reason: "A cursor is tied to the name of its database, which each run chooses anew.",
+  },
+  {
+    route: /^\/earnings\.pdf$/,
+    field: /^sha256$/,
+    reason: "The file is made at each request, and no two have the same bytes.",
+  },
+  {
+    route: /^\/ops\/billing\/reconciliation$/,
+    field: /^\(status\)$/,
+    reason: "It asks the payment provider, whose data are not in the recording.",
+  },
+];

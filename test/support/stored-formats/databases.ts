@@ -1,0 +1,54 @@
+/** Copies the databases of a world out and in, with their indexes and exact BSON types. */
+import { BSON, type Document, type IndexDescription, type MongoClient } from "mongodb";
+import { databasesOf } from "../../../proof/world/databases.ts";
+
+interface Contents {
+  service: string;
+  name: string;
+  options: Document;
+  indexes: IndexDescription[];
+  documents: Document[];
+}
+
+/** `Contents` as canonical Extended JSON. */
+export type StoredCollection = Document;
+
+const CANONICAL = { relaxed: false };
+
+export async function dumpDatabases(
+  client: MongoClient,
+  prefix: string,
+): Promise<StoredCollection[]> {
+  const stored: StoredCollection[] = [];
+  for (const db of await databasesOf(client, prefix))
+    for (const { name, options = {} } of await db
+      .listCollections({}, { nameOnly: false })
+      .toArray()) {
+      const collection = db.collection(name);
+      const documents = await collection.find({}, { promoteValues: false }).toArray();
+      const contents: Contents = {
+        service: db.databaseName.slice(prefix.length + 1),
+        name,
+        options,
+        indexes: await collection.listIndexes().toArray(),
+        documents,
+      };
+      stored.push(BSON.EJSON.serialize(contents, CANONICAL));
+    }
+  return stored;
+}
+
+export async function loadDatabases(
+  client: MongoClient,
+  prefix: string,
+  stored: readonly StoredCollection[],
+): Promise<void> {
+  for (const one of stored) {
+    const { service, name, options, indexes, documents }: Contents =
+      BSON.EJSON.deserialize(one, CANONICAL);
+    const db = client.db(`${prefix}_${service}`);
+    const collection = await db.createCollection(name, options);
+    await db.command({ createIndexes: name, indexes });
+    if (documents.length > 0) await collection.insertMany(documents);
+  }
+}

@@ -1,0 +1,309 @@
+/** `record.ts <format> <checkout>`: records what that release stores and answers (README.md). */
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { resolve } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import type { Db } from "mongodb";
+import { MINUTE_MS } from "../../../mixins/kit/clock.ts";
+import { operationsOf } from "../../../proof/fuzz/operations.ts";
+import { type NodeOptions, urlOf, type World } from "../../../proof/world/cluster.ts";
+import { databasesOf } from "../../../proof/world/databases.ts";
+import { paidAt, SECRET, webhooksOf } from "../../../proof/world/paying.ts";
+import { ADMIN, type Body, Rest } from "../../../proof/world/product.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import {
+  bustle,
+  charge,
+  entrust,
+  furnish,
+  type House,
+  integrate,
+  report,
+} from "./activity.ts";
+import { type Reading, read, readEverything, storedRoutes } from "./answers.ts";
+import { dumpDatabases } from "./databases.ts";
+import { effectsOf, replayAll } from "./effects.ts";
+import { putMessages, takeMessages, topologyAt, withChannel } from "./queues.ts";
+import {
+  API_KEY,
+  INVITED,
+  MANAGER,
+  NEIGHBOUR,
+  PASSWORD,
+  RESIDENT,
+  type Recording,
+  recordedFormats,
+  type Secrets,
+  STAFF,
+  UNVERIFIED,
+  writeRecording,
+} from "./recording.ts";
+import { openRelease, type Release } from "./release.ts";
+import { RECORDING_BEGINS, travelTo } from "./time.ts";
+
+const QUIET_MS = 3_000;
+
+async function record(release: Release, later: AsyncDisposableStack): Promise<Recording> {
+  const { world, services } = release;
+  const { AMQP_URL, DB_PREFIX } = world.env;
+  let stoppedAt: Date | undefined;
+  const clock = (): Date => new Date(stoppedAt ?? Date.now());
+  const sandbox = await (await release.load("sandbox/server.ts"))?.startSandbox({
+    secret: SECRET,
+    clock,
+  });
+  later.defer(() => sandbox?.close());
+  const env: NodeOptions["env"] = {
+    ...(sandbox && paidAt(sandbox)),
+    WEBHOOKS_TO_PRIVATE_NETWORKS: true,
+  };
+  const start = async (names: readonly string[]) => {
+    const broker = await release.start(names, { env, clock });
+    const rest = new Rest(urlOf(broker));
+    if (sandbox) sandbox.webhooks.url = webhooksOf(rest);
+    return { broker, rest };
+  };
+  const withoutRelay = services.filter((name) => name !== "relay");
+
+  console.log("The demo, links and dead letters");
+  let node = await start(services);
+  const house = await moveIn(release, node.rest, later);
+  const secrets = services.includes("integrations") ? await entrust(house) : undefined;
+  const links = await mailLinks(world, house);
+  await failThree(world, house, () => node.broker.stop());
+
+  console.log("Events in queues");
+  const deadLetters = await takeMessages(AMQP_URL);
+  node = await start(withoutRelay);
+  await bustle({ ...house, rest: node.rest }, "Queued");
+  await node.broker.stop();
+  const relay = await release.start(["relay"], { env, clock });
+  await waitFor(() => hasMessages(AMQP_URL), { message: "the relay" });
+  await quiet(world);
+  await relay.stop();
+  const messages = [...deadLetters, ...(await takeMessages(AMQP_URL))];
+
+  console.log("Events in outboxes");
+  const published = await outboxIds(world);
+  node = await start(withoutRelay);
+  await bustle({ ...house, rest: node.rest }, "Unsent");
+  const sessions = await signIn(node.rest, services.includes("marketplace"));
+  // A code of the second factor counts only once in its 30 s, so the reader needs a later one.
+  stoppedAt = new Date(Date.now() + MINUTE_MS);
+  await quiet(world);
+  await movePublicationTimes(world);
+  const collections = await dumpDatabases(world.client, DB_PREFIX);
+  const waitingInOutboxes = [...(await outboxIds(world)).difference(published)];
+  const rabbit = { ...(await topologyAt(AMQP_URL)), messages };
+
+  console.log("Answers");
+  const readings = await readAll({ ...house, rest: node.rest }, sessions, secrets);
+  await node.broker.stop();
+
+  console.log("What the release makes of the waiting events");
+  await putMessages(AMQP_URL, messages);
+  node = await start(services);
+  await quiet(world);
+  await replayAll(node.rest.as(house.people.admin));
+  await quiet(world);
+  const effects = await effectsOf(node.rest, sessions);
+  const at = stoppedAt.toISOString();
+  return {
+    at,
+    collections,
+    rabbit,
+    sessions,
+    links,
+    ...(secrets && { secrets }),
+    readings,
+    waitingInOutboxes,
+    effects,
+  };
+}
+
+async function moveIn(
+  release: Release,
+  rest: Rest,
+  later: AsyncDisposableStack,
+): Promise<House> {
+  const { seedDemo } = await release.load("scripts/lib/demo.ts");
+  await seedDemo({ url: rest.url, admin: ADMIN, password: PASSWORD });
+  const people = {
+    admin: await rest.admin(),
+    manager: await rest.login(MANAGER, PASSWORD),
+    staff: await rest.login(STAFF, PASSWORD),
+    resident: await rest.login(RESIDENT, PASSWORD),
+    neighbour: await rest.login(NEIGHBOUR, PASSWORD),
+  };
+  const [home] = (await rest.as(people.resident).get("/residencies")).body.items;
+  const house = { rest, people, buildingId: home.buildingId, unitId: home.unitId };
+  await furnish(house);
+  if (release.services.includes("billing")) await charge(house);
+  if (release.services.includes("integrations")) {
+    const receiver = later.use(createServer((_, answer) => answer.writeHead(204).end()));
+    await once(receiver.listen(0, "127.0.0.1"), "listening");
+    const { port } = receiver.address() as AddressInfo;
+    await integrate(house, `http://127.0.0.1:${port}/hooks`);
+  }
+  return house;
+}
+
+async function mailLinks(world: World, house: House): Promise<Recording["links"]> {
+  const { rest, people } = house;
+  const mailed = (to: string, pattern: RegExp): Promise<string> =>
+    waitFor(
+      async () => {
+        const { body } = await rest.as(people.admin).get(`/ops/deliveries?to=${to}`);
+        const token = pattern.exec(body.items.map((mail: Body) => mail.text).join("\n"));
+        return token?.[1] && decodeURIComponent(token[1]);
+      },
+      { message: `${pattern} in an e-mail to ${to}` },
+    );
+  const token = /(?:#token=|^(?=ey[\w-]+\.))(\S+)/m;
+  const account = { email: UNVERIFIED, password: PASSWORD, displayName: "Una" };
+  await rest.ok(201, rest.post("/auth/register", account));
+  await rest.ok(202, rest.post("/auth/forgot-password", { email: STAFF }));
+  const verify = await mailed(UNVERIFIED, token);
+  // Until then, the newest token in that mailbox is the one that verified the address.
+  await quiet(world);
+  const invites =
+    (await rest.as(people.admin).get(`/ops/deliveries?to=${INVITED}`)).body.items.length >
+    0;
+  return {
+    verify,
+    reset: await mailed(STAFF, token),
+    unsubscribe: await mailed(RESIDENT, /unsubscribe\?token=(\S+)/),
+    ...(invites && { invitation: await mailed(INVITED, token) }),
+  };
+}
+
+/** The search's database refuses three tickets. One letter stays in the dead-letter queue, the others are archived. */
+async function failThree(
+  world: World,
+  house: House,
+  stopProduct: () => Promise<void>,
+): Promise<void> {
+  const search = world.client.db(`${world.env.DB_PREFIX}_search`);
+  const admin = house.rest.as(house.people.admin);
+  await withChannel(world.env.AMQP_URL, async (channel) => {
+    let held = 0;
+    await channel.prefetch(1);
+    await channel.consume("search.dlq", () => held++);
+    await refuseWrites(search, true);
+    for (const title of ["First", "Second", "Third"])
+      await report(house, `${title} refused`);
+    await waitFor(
+      async () => held && (await admin.get("/ops/dead-letters")).body.items.length >= 2,
+      { message: "three dead letters", deadlineMs: 90_000, everyMs: 500 },
+    );
+    await refuseWrites(search, false);
+    await quiet(world);
+    await stopProduct();
+  });
+}
+
+async function refuseWrites(db: Db, refuses: boolean): Promise<void> {
+  for (const { name } of await db.listCollections({ name: /^documents/ }).toArray())
+    await db.command({
+      collMod: name,
+      validator: refuses ? { never: { $exists: true } } : {},
+    });
+}
+
+async function signIn(rest: Rest, hasProviders: boolean): Promise<Recording["sessions"]> {
+  const providers = hasProviders ? ["clara.clean@example.com"] : [];
+  const people = [await rest.admin()];
+  for (const email of [MANAGER, STAFF, RESIDENT, NEIGHBOUR, ...providers])
+    people.push(await rest.login(email, PASSWORD));
+  return Object.fromEntries(
+    people.map(({ email, token, refreshToken }) => [email, { token, refreshToken }]),
+  );
+}
+
+async function readAll(
+  { rest, buildingId }: House,
+  sessions: Recording["sessions"],
+  secrets: Secrets | undefined,
+): Promise<Reading[]> {
+  const routes = storedRoutes(operationsOf((await rest.get("/openapi.json")).body));
+  const year = RECORDING_BEGINS.getUTCFullYear();
+  const query = {
+    buildingId,
+    q: "linden",
+    from: `${year}-01-01`,
+    to: `${year}-01-31`,
+    period: `${year}-02`,
+    year: String(year),
+    timeZone: "Europe/Lisbon",
+  };
+  const readings: Reading[] = [];
+  for (const [as, { token }] of Object.entries(sessions))
+    readings.push(...(await readEverything(rest.url, { as, token }, routes, query)));
+  if (secrets) {
+    const { apiKey: token, calendarPath: path } = secrets;
+    readings.push(
+      ...(await readEverything(rest.url, { as: API_KEY, token }, routes, query)),
+    );
+    const { body } = await read(rest.url, token, path);
+    readings.push({ as: API_KEY, route: "/calendars/{token}.ics", path, body });
+  }
+  const unread = routes.filter(
+    ({ path }) => !readings.some(({ route }) => route === path),
+  );
+  console.log(`${readings.length} answers. None of: ${unread.map(({ path }) => path)}`);
+  return readings;
+}
+
+const hasMessages = (amqpUrl: string): Promise<boolean> =>
+  withChannel(
+    amqpUrl,
+    async (channel) => (await channel.checkQueue("search.q")).messageCount > 0,
+  );
+
+/** MongoDB writes these by its own clock, which stays in the present. Left there, they would expire within a week. */
+async function movePublicationTimes({ client, env }: World): Promise<void> {
+  const { localTime } = await client.db("admin").command({ hello: 1 });
+  const ahead = Date.now() - localTime.getTime();
+  const fields = { outbox: "publishedAt", outbox_receipts: "at" };
+  for (const db of await databasesOf(client, env.DB_PREFIX))
+    for (const [name, field] of Object.entries(fields))
+      await db
+        .collection(name)
+        .updateMany({ [field]: { $lte: localTime } }, [
+          { $set: { [field]: { $add: [`$${field}`, ahead] } } },
+        ]);
+}
+
+async function outboxIds({ client, env }: World): Promise<Set<string>> {
+  const ids: string[] = [];
+  for (const db of await databasesOf(client, env.DB_PREFIX))
+    ids.push(...(await db.collection("outbox").distinct("eventId")));
+  return new Set(ids);
+}
+
+/** Releases have no common way to say that they are idle, so this waits until no event is written or handled. */
+async function quiet({ client, env }: World): Promise<void> {
+  const count = async (): Promise<number> => {
+    let sum = 0;
+    for (const db of await databasesOf(client, env.DB_PREFIX))
+      for (const name of ["outbox", "inbox"])
+        sum += await db.collection(name).countDocuments({ fence: { $exists: false } });
+    return sum;
+  };
+  for (let before = -1, now = await count(); before !== now; ) {
+    await delay(QUIET_MS);
+    [before, now] = [now, await count()];
+  }
+}
+
+const [format, checkout] = [Number(process.argv[2]), process.argv[3]];
+if (!Number.isInteger(format) || !checkout || recordedFormats().includes(format)) {
+  console.error("Usage: record.ts <number of a format not yet recorded> <checkout>");
+  process.exit(2);
+}
+travelTo(RECORDING_BEGINS);
+await using later = new AsyncDisposableStack();
+const release = await openRelease(resolve(checkout));
+later.defer(() => release.world.dispose());
+writeRecording(format, await record(release, later));

@@ -1,0 +1,42 @@
+/** Runs the code of another checkout in this process, on databases and a vhost of its own on the test servers. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { ServiceBroker } from "moleculer";
+import type { NodeOptions, World } from "../../../proof/world/cluster.ts";
+import type { Body } from "../../../proof/world/product.ts";
+import { testServers } from "../../../proof/world/servers.ts";
+import { knownServices } from "../../../scripts/lib/nodes.ts";
+
+export interface Release {
+  world: World;
+  services: string[];
+  /** Imports the first of these files that the checkout has. undefined: it has none. */
+  load: (...files: string[]) => Promise<Body>;
+  start: (
+    services: readonly string[],
+    options: Pick<NodeOptions, "env" | "clock">,
+  ) => Promise<ServiceBroker>;
+}
+
+export async function openRelease(root: string): Promise<Release> {
+  const load: Release["load"] = async (...files) => {
+    const file = files.map((name) => join(root, name)).find(existsSync);
+    return file && import(pathToFileURL(file).href);
+  };
+  const { createWorld } = await load("proof/world/cluster.ts", "test/support/cluster.ts");
+  const { contracts } = await load("services/contracts.ts");
+  const settings = { RELAY_LEASE_MS: 5_000, REQUEST_TIMEOUT_MS: 60_000 };
+  const world: World = await createWorld(settings, testServers());
+  const schemaOf = async (name: string) =>
+    (await load(`services/${name}/${name}.service.ts`)).default;
+  return {
+    world,
+    services: knownServices(root),
+    load,
+    start: async (names, options) => {
+      const services = await Promise.all(names.map(schemaOf));
+      return world.startBroker({ contracts, services, ...options });
+    },
+  };
+}

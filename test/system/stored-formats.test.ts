@@ -1,0 +1,200 @@
+/** Today's code on what each release has stored (test/support/stored-formats). */
+import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { generate } from "otplib";
+import { FORGOTTEN_TOKEN } from "../../mixins/relay/lease-rules.ts";
+import { createWorld, urlOf } from "../../proof/world/cluster.ts";
+import { paidAt, SECRET } from "../../proof/world/paying.ts";
+import { ADMIN, allServices, Rest } from "../../proof/world/product.ts";
+import { waitFor } from "../../proof/world/waits.ts";
+import { startSandbox } from "../../sandbox/server.ts";
+import { contracts } from "../../services/contracts.ts";
+import { read } from "../support/stored-formats/answers.ts";
+import { CHANGED } from "../support/stored-formats/changed.ts";
+import { differences, fieldsOf } from "../support/stored-formats/compare.ts";
+import { loadDatabases } from "../support/stored-formats/databases.ts";
+import { effectsOf, replayAll } from "../support/stored-formats/effects.ts";
+import { declareQueues, putMessages } from "../support/stored-formats/queues.ts";
+import {
+  API_KEY,
+  INVITED,
+  PASSWORD,
+  RESIDENT,
+  type Recording,
+  readRecording,
+  recordedFormats,
+  STAFF,
+  UNVERIFIED,
+} from "../support/stored-formats/recording.ts";
+import { travelTo } from "../support/stored-formats/time.ts";
+
+const NEW_PASSWORD = "seven quiet owls in a barn";
+
+/** Loads the recording and starts everything but the relay, so that the outboxes keep waiting. */
+async function open(recording: Recording, opened: AsyncDisposableStack) {
+  const time = { now: Date.parse(recording.at) };
+  const clock = (): Date => new Date(time.now);
+  opened.defer(travelTo(clock()));
+  const sandbox = await startSandbox({ secret: SECRET, clock });
+  opened.defer(() => sandbox.close());
+  const world = await createWorld({ ...paidAt(sandbox), RELAY_LEASE_MS: 5_000 });
+  opened.defer(() => world.dispose());
+  const { AMQP_URL, DB_PREFIX } = world.env;
+  await Promise.all([
+    loadDatabases(world.client, DB_PREFIX, recording.collections),
+    declareQueues(AMQP_URL, recording.rabbit),
+  ]);
+  // As a restore does: the resume token is a place in the history of another MongoDB.
+  const leases = world.client.db(`${DB_PREFIX}_relay`).collection("leases");
+  await leases.updateMany({}, FORGOTTEN_TOKEN);
+  const start = async (names: readonly string[]) => {
+    const schemas = names.map(
+      async (name) => (await import(`../../services/${name}/${name}.service.ts`)).default,
+    );
+    return world.startBroker({ contracts, services: await Promise.all(schemas), clock });
+  };
+  const broker = await start(allServices.filter((name) => name !== "relay"));
+  const letEventsGo = async (): Promise<void> => {
+    await putMessages(AMQP_URL, recording.rabbit.messages);
+    await start(["relay"]);
+  };
+  return { rest: new Rest(urlOf(broker)), letEventsGo, time };
+}
+
+it("the formats are recorded without a gap", () => {
+  const formats = recordedFormats();
+  expect(formats.length).toBeGreaterThanOrEqual(2);
+  expect(formats).toEqual(formats.map((_, index) => index + 1));
+});
+
+// The tests of a format are the steps of one upgrade, in order.
+describe.each(recordedFormats())("the data of format %i", (format) => {
+  const recording = readRecording(format);
+  const { sessions, links, secrets } = recording;
+  const tokenOf = (as: string): string =>
+    (as === API_KEY ? secrets?.apiKey : sessions[as]?.token) ?? "";
+  const opened = new AsyncDisposableStack();
+  const product = {} as Awaited<ReturnType<typeof open>>;
+  beforeAll(async () => void Object.assign(product, await open(recording, opened)));
+  afterAll(() => opened.disposeAsync());
+
+  it("is answered as its release answered, to the access tokens of that release", async () => {
+    const allowed = CHANGED.filter((changed) => (changed.format ?? format) === format);
+    // One example for each field of a route.
+    const faults = new Map<string, string>();
+    for (const { as, route, path, body } of recording.readings) {
+      const today = await read(product.rest.url, tokenOf(as), path);
+      const found =
+        today.status === 200
+          ? differences(fieldsOf(route, body), fieldsOf(route, today.body))
+          : [{ field: "(status)", was: 200, is: today }];
+      for (const { field, was, is } of found) {
+        const isAllowed = allowed.some(
+          (one) =>
+            one.route.test(route) &&
+            one.field.test(field) &&
+            (one.was?.test(String(was)) ?? true),
+        );
+        if (!isAllowed)
+          faults.set(`${route} ${field}`, `${as} ${path} ${JSON.stringify({ was, is })}`);
+      }
+    }
+    expect(recording.readings.length).toBeGreaterThan(200);
+    expect(Object.fromEntries(faults)).toEqual({});
+  });
+
+  it("has its waiting events handled and its dead letters replayed, with the same effects", async () => {
+    const { rest, letEventsGo } = product;
+    const admin = rest.as({ token: tokenOf(ADMIN.email) });
+    const { messages } = recording.rabbit;
+    const deadLetters = async (): Promise<number> =>
+      (await admin.get("/ops/dead-letters?status=open")).body.items.length;
+    const archived = await deadLetters();
+    const unarchived = messages.filter(({ queue }) => queue.endsWith(".dlq")).length;
+    const { waitingInOutboxes } = recording;
+    const queued = messages.length - unarchived;
+    for (const count of [archived, unarchived, queued, waitingInOutboxes.length])
+      expect(count).toBeGreaterThan(0);
+
+    await letEventsGo();
+    const queuedIds = messages.map(({ properties }) => properties.messageId);
+    for (const id of new Set([...queuedIds, ...waitingInOutboxes]))
+      await waitFor(async () => (await admin.get(`/ops/events/${id}`)).status === 200, {
+        message: `event ${id} in the event log`,
+      });
+    await waitFor(async () => (await deadLetters()) >= archived + unarchived, {
+      message: "the letters of the dead-letter queues in the archive",
+    });
+    expect(await deadLetters()).toBe(archived + unarchived);
+    await replayAll(admin);
+
+    const isSame = async (): Promise<boolean> =>
+      differences(recording.effects, await effectsOf(rest, sessions)).length === 0;
+    // If they never become the same, the comparison below shows how they differ.
+    await waitFor(isSame, { message: "the same effects", everyMs: 200 }).catch(() => {});
+    expect(await effectsOf(rest, sessions)).toEqual(recording.effects);
+  });
+
+  it("finds the same once an outdated search index is rebuilt", async () => {
+    const { rest, time } = product;
+    const admin = rest.as({ token: tokenOf(ADMIN.email) });
+    const isIdle = async (): Promise<boolean> => {
+      // A rebuild pauses between its phases, by the product's clock.
+      time.now += 1_000;
+      return (await admin.get("/ops/search/rebuild")).body.state === "idle";
+    };
+    await waitFor(isIdle, { message: "the rebuild", everyMs: 200, deadlineMs: 60_000 });
+    expect((await admin.get("/ops/search/rebuild")).body.failure).toBeNull();
+    expect(await effectsOf(rest, sessions)).toEqual(recording.effects);
+  });
+
+  it("keeps its people signed in: refresh tokens and passwords", async () => {
+    const { rest } = product;
+    for (const [email, { refreshToken }] of Object.entries(sessions)) {
+      const { body } = await rest.ok(200, rest.post("/auth/refresh", { refreshToken }));
+      const me = await rest.as({ token: body.accessToken }).get("/users/me");
+      expect(me.body).toMatchObject({ email });
+    }
+    await rest.login(RESIDENT, PASSWORD);
+  });
+
+  if (secrets)
+    it("still asks for the second factor, and takes the app's code or a recovery code", async () => {
+      const { email, secret, recoveryCode } = secrets.secondFactor;
+      const logIn = async (code?: string): Promise<number> =>
+        (await product.rest.post("/auth/login", { email, password: PASSWORD, code }))
+          .status;
+      const code = await generate({
+        secret,
+        epoch: Math.floor(product.time.now / 1_000),
+      });
+      expect([await logIn(), await logIn(code), await logIn(recoveryCode)]).toEqual([
+        401, 200, 200,
+      ]);
+    });
+
+  it("keeps its mailed links working", async () => {
+    const { rest } = product;
+    const verified = await rest.post("/auth/verify-email", { token: links.verify });
+    expect(verified).toMatchObject({ status: 200 });
+    await rest.login(UNVERIFIED, PASSWORD);
+
+    const reset = { token: links.reset, password: NEW_PASSWORD };
+    expect((await rest.post("/auth/reset-password", reset)).status).toBeLessThan(300);
+    await rest.login(STAFF, NEW_PASSWORD);
+
+    const resident = rest.as({ token: tokenOf(RESIDENT) });
+    const preferences = async () =>
+      (await rest.ok(200, resident.get("/notifications/preferences"))).body.types;
+    const before = await preferences();
+    await rest.ok(
+      200,
+      rest.post(`/notifications/unsubscribe?token=${links.unsubscribe}`),
+    );
+    expect(await preferences()).not.toEqual(before);
+
+    if (links.invitation === undefined) return;
+    const account = { displayName: "Ida", password: NEW_PASSWORD };
+    await rest.post("/auth/accept-invitation", { token: links.invitation, ...account });
+    await rest.login(INVITED, NEW_PASSWORD);
+  });
+});

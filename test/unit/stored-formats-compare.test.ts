@@ -1,0 +1,29 @@
+import { describe, expect, it } from "@jest/globals";
+import { differences, fieldsOf } from "../support/stored-formats/compare.ts";
+
+describe("the comparison of a recorded answer with today's", () => {
+  const was = { items: [{ id: 1, note: null }] };
+
+  it("passes an added field", () => {
+    expect(differences(was, { items: [{ id: 1, note: null, more: 2 }] })).toEqual([]);
+  });
+
+  it.each([
+    ["a lost field", [{ id: 1 }], "items[].note"],
+    ["a changed value", [{ id: 2, note: null }], "items[].id"],
+    ["a changed type", [{ id: "1", note: null }], "items[].id"],
+    ["a lost item", [], "items.length"],
+    ["a second item", [...was.items, ...was.items], "items.length"],
+    ["an object for a list", {}, "items"],
+  ])("names %s", (_, items, field) => {
+    expect(differences(was, { items })).toMatchObject([{ field }]);
+  });
+
+  it("passes an added column and names a lost one", () => {
+    const csv = (text: string) => fieldsOf("/people.csv", text);
+    expect(differences(csv("a,b\n1,2"), csv("a,b,c\n1,2,3"))).toEqual([]);
+    expect(differences(csv("a,b\n1,2"), csv("a\n1"))).toMatchObject([
+      { field: "rows[].b" },
+    ]);
+  });
+});
