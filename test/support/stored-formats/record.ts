@@ -6,8 +6,9 @@ import { resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db } from "mongodb";
 import { MINUTE_MS } from "../../../mixins/kit/clock.ts";
+import type { Env } from "../../../mixins/kit/env.ts";
 import { operationsOf } from "../../../proof/fuzz/operations.ts";
-import { type NodeOptions, urlOf, type World } from "../../../proof/world/cluster.ts";
+import { urlOf, type World } from "../../../proof/world/cluster.ts";
 import { databasesOf } from "../../../proof/world/databases.ts";
 import { paidAt, SECRET, webhooksOf } from "../../../proof/world/paying.ts";
 import { ADMIN, type Body, Rest } from "../../../proof/world/product.ts";
@@ -54,7 +55,7 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
     clock,
   });
   later.defer(() => sandbox?.close());
-  const env: NodeOptions["env"] = {
+  const env: Partial<Env> = {
     ...(sandbox && paidAt(sandbox)),
     WEBHOOKS_TO_PRIVATE_NETWORKS: true,
   };
@@ -230,7 +231,7 @@ async function readAll(
   const year = RECORDING_BEGINS.getUTCFullYear();
   const query = {
     buildingId,
-    q: "linden",
+    q: "radiator",
     from: `${year}-01-01`,
     to: `${year}-01-31`,
     period: `${year}-02`,
