@@ -21,8 +21,8 @@ import { allServices } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { renamed, withContainer, withContract } from "../../../scripts/lib/new-domain.ts";
+import { applyDiffs } from "../../../scripts/lib/recipes.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
-import { applyDiffs } from "../../support/recipes.ts";
 
 const COPIED = ["mixins", "services", "scripts", "deploy", "repl", "docs"];
 const FILES = [

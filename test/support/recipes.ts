@@ -1,1 +1,0 @@
-export { applyDiffs } from "../../scripts/lib/recipes.ts";
