@@ -13,6 +13,7 @@ it("a domain concerns the tests that import it or call its routes, and its part 
       "test/unit/booking-model.test.ts",
       "test/e2e/booking.test.ts",
       "test/arch/imports.test.ts",
+      "test/unit/released-surface.test.ts",
       MATRIX,
     ]),
   );

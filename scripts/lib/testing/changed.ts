@@ -18,6 +18,8 @@ const PRODUCT = "proof/world/product.ts";
 const MATRIX = "test/e2e/authorization.test.ts";
 /** No import leads to these, but every test depends on them. */
 const FOR_ALL = /^(package(-lock)?\.json|jest\.config\.js|test\/support\/jest\/.*)$/;
+/** These read the whole source, without importing it. */
+const READS_ALL = /^test\/(arch\/|unit\/released-surface)/;
 const SPECIFIER = /(?:\bfrom|\bimport\s*\(?|\bnew URL\()\s*"(\.{1,2}\/[^"]+\.ts)"/g;
 
 /** Tracked files that differ from the commit, and new ones. @throws StartError if git can't tell */
@@ -67,7 +69,7 @@ export async function concernedBy(
     );
   };
   const isAlways = (test: string): boolean =>
-    (test.startsWith("test/arch/") && changed.length > 0) ||
+    (READS_ALL.test(test) && changed.length > 0) ||
     (test === MATRIX && services.length > 0);
   return {
     files: tests.filter(
