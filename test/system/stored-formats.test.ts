@@ -4,7 +4,7 @@ import { generate } from "otplib";
 import { FORGOTTEN_TOKEN } from "../../mixins/relay/lease-rules.ts";
 import { createWorld, urlOf } from "../../proof/world/cluster.ts";
 import { paidAt, SECRET } from "../../proof/world/paying.ts";
-import { ADMIN, allServices, Rest } from "../../proof/world/product.ts";
+import { ADMIN, allServices, type Body, Rest } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { startSandbox } from "../../sandbox/server.ts";
 import { contracts } from "../../services/contracts.ts";
@@ -115,10 +115,15 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     for (const count of [archived, unarchived, queued, waitingInOutboxes.length])
       expect(count).toBeGreaterThan(0);
 
+    // The route also answers for an event that still waits in its outbox.
+    const isLogged = async (id: string | undefined): Promise<boolean> =>
+      (await admin.get(`/ops/events/${id}`)).body.consumers?.some(
+        ({ service, state }: Body) => service === "analytics" && state === "done",
+      );
     await letEventsGo();
     const queuedIds = messages.map(({ properties }) => properties.messageId);
     for (const id of new Set([...queuedIds, ...waitingInOutboxes]))
-      await waitFor(async () => (await admin.get(`/ops/events/${id}`)).status === 200, {
+      await waitFor(() => isLogged(id), {
         message: `event ${id} in the event log`,
       });
     await waitFor(async () => (await deadLetters()) >= archived + unarchived, {
