@@ -10,35 +10,45 @@ import { join } from "node:path";
 import { ensureChromium } from "./lib/chromium.ts";
 import { ensurePrometheus } from "./lib/prometheus.ts";
 import { run, say } from "./lib/say.ts";
+import { startTestServers } from "./lib/test-servers.ts";
 import { changedFiles, concernedBy } from "./lib/testing/changed.ts";
 import { runChecks } from "./lib/testing/checks.ts";
 import { runFaults } from "./lib/testing/faults.ts";
-import { runJest } from "./lib/testing/jest.ts";
-import { ROOT, stopAllOnInterrupt } from "./lib/testing/programs.ts";
+import { type JestRun, runJest } from "./lib/testing/jest.ts";
+import { ROOT, stopAllOnInterrupt, withCleanUp } from "./lib/testing/programs.ts";
 import { type Suite, suiteOf, testFiles } from "./lib/testing/suites.ts";
-import { printSum, type Tally } from "./lib/testing/tally.ts";
+import { printSum } from "./lib/testing/tally.ts";
 
 const CHANGED = /^--changed(?:=(.+))?$/;
 
 stopAllOnInterrupt();
 
 run(async () => {
-  const args = process.argv.slice(2);
-  const suite: Suite = args.includes("--system") ? "system" : "quick";
-  const changed = args.map((arg) => CHANGED.exec(arg)).find((match) => match !== null);
-  const forJest = args.filter((arg) => arg !== "--system" && !CHANGED.test(arg));
+  const all = process.argv.slice(2);
+  const suite: Suite = all.includes("--system") ? "system" : "quick";
+  const changed = all.map((arg) => CHANGED.exec(arg)).find((match) => match !== null);
+  const args = all.filter((arg) => arg !== "--system" && !CHANGED.test(arg));
   const files = testFiles().filter((file) => suiteOf(file) === suite);
-  const runs: Promise<Tally>[] = [];
+  const isWhole = !changed && args.length === 0;
+  const selection: Pick<JestRun, "files" | "services"> = changed
+    ? await concernedBy(changedFiles(changed[1] ?? "HEAD"), files)
+    : { ...(isWhole && { files }) };
+  if (changed)
+    say(`changes concern ${selection.files?.length} of ${files.length} test files`);
   if (suite === "system")
     await Promise.all([ensureChromium(), ensurePrometheus(join(ROOT, ".data", "bin"))]);
-  if (changed) {
-    const concern = await concernedBy(changedFiles(changed[1] ?? "HEAD"), files);
-    say(`changes concern ${concern.files.length} of ${files.length} test files`);
-    runs.push(runChecks());
-    if (concern.files.length > 0)
-      runs.push(runJest({ suite, args: forJest, ...concern }));
-  } else if (forJest.length > 0) runs.push(runJest({ suite, args: forJest }));
-  else
-    runs.push(runJest({ suite, files }), suite === "system" ? runFaults() : runChecks());
-  process.exit(printSum(await Promise.all(runs)) ? 0 : 1);
+  // Nothing else starts before the servers: the fault runs would install the same programs a second time.
+  const starting = startTestServers();
+  const tallies = await withCleanUp(
+    async () => {
+      const servers = await starting;
+      return Promise.all([
+        runJest({ suite, servers, args, ...selection }),
+        ...(suite === "quick" && (isWhole || changed) ? [runChecks()] : []),
+        ...(suite === "system" && isWhole ? [runFaults()] : []),
+      ]);
+    },
+    async () => (await starting).stop(),
+  );
+  process.exit(printSum(tallies) ? 0 : 1);
 });

@@ -2,13 +2,14 @@
 import { join, relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { compileCacheOf } from "../nodes.ts";
-import { startTestServers } from "../test-servers.ts";
-import { execute, ROOT, withCleanUp, withReport } from "./programs.ts";
+import type { TestServersFile } from "../test-servers.ts";
+import { execute, ROOT, withReport } from "./programs.ts";
 import type { Suite } from "./suites.ts";
 import type { Tally } from "./tally.ts";
 
 export interface JestRun {
   suite: Suite;
+  servers: TestServersFile;
   /** Default: those that `args` select. */
   files?: readonly string[];
   /** For jest: patterns of paths, `-t`. */
@@ -36,14 +37,14 @@ interface Report {
 
 export async function runJest({
   suite,
+  servers,
   files,
   args = [],
   services,
 }: JestRun): Promise<Tally> {
-  const starting = startTestServers();
+  if (files?.length === 0) return { passed: 0, failures: [] };
   let code = 0;
   const run = async (path: string): Promise<void> => {
-    const servers = await starting;
     code = await execute(
       process.execPath,
       [
@@ -68,10 +69,7 @@ export async function runJest({
       },
     );
   };
-  const report = await withCleanUp(
-    () => withReport<Report>(run),
-    async () => (await starting).stop(),
-  );
+  const report = await withReport<Report>(run);
   const failures = report ? failuresOf(report) : [];
   if (failures.length === 0 && (code !== 0 || !report))
     failures.push(`jest ended with code ${code}, see above`);

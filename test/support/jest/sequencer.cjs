@@ -17,6 +17,8 @@ const SLOWEST = [
   "browser/pages",
   "startup/supervisor",
   "system/fuzz",
+  "system/stored-formats",
+  "system/released-domain",
 ];
 
 /** Unit tests come last: they are short, and fill the gaps. */
