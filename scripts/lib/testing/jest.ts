@@ -49,6 +49,9 @@ export async function runJest({
       process.execPath,
       [
         "--disable-warning=ExperimentalWarning",
+        // A large young generation is collected less often. The workers inherit it.
+        "--min-semi-space-size=32",
+        "--max-semi-space-size=64",
         join(ROOT, "node_modules/jest/bin/jest.js"),
         "--json",
         `--outputFile=${path}`,
