@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,29 +16,30 @@ function newDir(): string {
 }
 
 describe("a start on a data directory", () => {
-  /** Starts an idle process with these words on its command line. */
-  const living = (...words: string[]): number => {
+  /** Starts an idle process with these words on its command line, which /proc shows only once it runs. */
+  const living = async (...words: string[]): Promise<number> => {
     const child = spawn(
       process.execPath,
-      ["--eval", "setInterval(() => {}, 1_000)", ...words],
-      { stdio: "ignore" },
+      ["--eval", "console.log(); setInterval(() => {}, 1_000)", ...words],
+      { stdio: ["ignore", "pipe", "ignore"] },
     );
     afterTest(() => child.kill("SIGKILL"));
+    await once(child.stdout, "data");
     return child.pid as number;
   };
 
-  it("is refused while another supervisor has not even got its servers", () => {
+  it("is refused while another supervisor has not even got its servers", async () => {
     const dir = newDir();
-    writeFileSync(join(dir, "supervisor.pid"), String(living("scripts/start.ts")));
+    writeFileSync(join(dir, "supervisor.pid"), String(await living("scripts/start.ts")));
     expect(() => refuseSecondStart(dir)).toThrow(
       /It is already running: pid \d+, still starting; remedy/,
     );
   });
 
-  it("goes on where the pid of a killed one is another program's, or our own by now", () => {
+  it("goes on where the pid of a killed one is another program's, or our own by now", async () => {
     const dir = newDir();
     const pids = {
-      supervisor: living("something else"),
+      supervisor: await living("something else"),
       mongod: null,
       rabbitmq: null,
       nodes: [],

@@ -134,15 +134,16 @@ describe("publishing with confirms", () => {
       setup: async () => {},
     });
     await slow.start();
-    const publishing = publisher({ connection: slow, confirmTimeoutMs: 500 });
+    // All of them take 7 s. The timeout is below that, and above any stall of a busy machine.
+    const publishing = publisher({ connection: slow, confirmTimeoutMs: 3_000 });
     const content = Buffer.alloc(1_000, "x");
-    const sent = Array.from({ length: 200 }, (_, n) =>
+    const sent = Array.from({ length: 400 }, (_, n) =>
       publishing.published({ ...message("slow.q", n), content }),
     );
     expect(new Set((await Promise.all(sent)).map(({ kind }) => kind))).toEqual(
       new Set(["routed"]),
     );
-    expect((await channel.checkQueue("slow.q")).messageCount).toBe(200);
+    expect((await channel.checkQueue("slow.q")).messageCount).toBe(400);
     await publishing.stop();
     await slow.stop();
     await proxy.close();
