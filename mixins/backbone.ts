@@ -1,34 +1,19 @@
-/**
- * The process's shared connections: one MongoClient, two RabbitMQ connections for events, and the registry of
- * contracts. As a Moleculer middleware it starts before the first service and stops after the last one.
- */
-import type { Middleware, ServiceBroker } from "moleculer";
+/** What the services of a node share: one MongoClient, two RabbitMQ connections, the contracts and the settings. */
+import type { ServiceBroker } from "moleculer";
 import type { Db, MongoClient } from "mongodb";
 import { EventConnection } from "./amqp/connection.ts";
+import { Declarations } from "./amqp/declarations.ts";
 import type { EventMeta } from "./amqp/envelope.ts";
-import {
-  assertTopology,
-  earlierRemedy,
-  TopologyMismatchError,
-  topologyOf,
-} from "./amqp/topology.ts";
+import { type Subscriber, TopologyMismatchError } from "./amqp/topology.ts";
+import { createRegistry, type Registry } from "./contracts/registry.ts";
 import { Activity } from "./kit/activity.ts";
 import { BackgroundSlots } from "./kit/background-slots.ts";
 import { type Clock, systemClock } from "./kit/clock.ts";
-import { armCrashPoint } from "./kit/crash-point.ts";
-import type { Env } from "./kit/env.ts";
-import type { Registry } from "./kit/registry.ts";
-import { serveClassicMetrics } from "./metrics/classic/serve.ts";
-import { Traffic } from "./metrics/classic/traffic.ts";
 import { Metrics } from "./metrics/metrics.ts";
-import { MinuteKeeper } from "./metrics/minute-keeper.ts";
 import { samplePool } from "./metrics/pool.ts";
-import { type MetricsAddress, MetricsServer } from "./metrics/server.ts";
-import { createMongoClient } from "./mongo/client.ts";
-import { endOrphans } from "./mongo/orphans.ts";
+import { borrowed, createMongoClient } from "./mongo/client.ts";
 import { withTimedReads } from "./mongo/timed-reads.ts";
-import { refuseHalfRestored } from "./mongo/unfinished-restore.ts";
-import { waitForMongo } from "./mongo/wait.ts";
+import type { BackboneOptions, Settings } from "./options.ts";
 import { GroupCommit } from "./outbox/group-commit.ts";
 import type { BackgroundStore, GroupOptions } from "./outbox/store.ts";
 import {
@@ -39,8 +24,12 @@ import {
 } from "./outbox/transaction.ts";
 import { inActiveTrace, type Tracer } from "./tracing/span.ts";
 
-export interface Backbone {
-  readonly env: Env;
+/** What an application adds to `broker.backbone`, filled by declaration merging. */
+// biome-ignore lint/suspicious/noEmptyInterface: filled by declaration merging
+export interface BackboneExtras {}
+
+export interface Backbone extends BackboneExtras {
+  readonly settings: Settings;
   readonly registry: Registry;
   readonly client: MongoClient;
   /** For publishing and for queries. */
@@ -57,7 +46,10 @@ export interface Backbone {
   readonly activity: Activity;
   /** Set before the first service starts if tracing is enabled. */
   tracer?: Tracer;
-  /** `{prefix}_{service}`, which only this service may read. All reads have a deadline. */
+  readonly declarations: Declarations;
+  /** Those of the contracts, and those of this node. */
+  services(): readonly Subscriber[];
+  /** The service's database, which only it may read. All reads have a deadline. */
   database(service: string): Db;
   /** Options for a transaction of the service, with the current time and its cause. */
   transactionOptions(service: string, cause: EventMeta): TransactionOptions;
@@ -73,95 +65,24 @@ declare module "moleculer" {
   }
 }
 
-export interface BackboneOptions {
-  env: Env;
-  registry: Registry;
-  clock?: Clock;
-  /** Address for metrics. Default: none are collected. */
-  metricsAt?: MetricsAddress;
-}
-
-export function backboneMiddleware(options: BackboneOptions): Middleware {
-  let page: MetricsServer | undefined;
-  let minutes: MinuteKeeper | undefined;
-  const traffic = options.metricsAt && new Traffic();
-  return {
-    name: "Backbone",
-    ...traffic?.brokerHooks(),
-    created(broker: ServiceBroker) {
-      broker.backbone = createBackbone(options, broker);
-      page = metricsPage(options, broker);
-      const { metrics, database, clock } = broker.backbone;
-      if (traffic && metrics.registry)
-        serveClassicMetrics(broker, metrics.registry, traffic);
-      minutes = new MinuteKeeper(metrics, database("ops"), clock);
-    },
-    async starting(broker: ServiceBroker) {
-      const { client, connection, consuming, env } = broker.backbone;
-      page?.start();
-      await waitForMongo(client, broker.getLogger("MONGO"));
-      await refuseHalfRestored(client, env.DB_PREFIX);
-      // Transactions left open by an earlier process of this node would block jobs and requests.
-      await endOrphans(client);
-      await connection.start();
-      await consuming.start();
-      broker.backbone.metrics.start();
-      minutes?.start();
-    },
-    async started() {
-      if (page) page.isReady = true;
-    },
-    async stopping() {
-      if (page) page.isReady = false;
-    },
-    async stopped(broker: ServiceBroker) {
-      minutes?.stop();
-      broker.backbone.metrics.stop();
-      await page?.stop();
-      await broker.backbone.consuming.stop();
-      await broker.backbone.connection.stop();
-      await broker.backbone.client.close();
-    },
-  } as Middleware;
-}
-
-function metricsPage(
-  { metricsAt }: BackboneOptions,
+export function createBackbone(
+  options: BackboneOptions,
+  settings: Settings,
   broker: ServiceBroker,
-): MetricsServer | undefined {
-  const { registry } = broker.backbone.metrics;
-  if (!metricsAt || !registry) return undefined;
-  const onFatal = (message: string): void => broker.fatal(message);
-  return new MetricsServer({
-    ...metricsAt,
-    registry,
-    logger: broker.getLogger("METRICS"),
-    onFatal,
-  });
-}
-
-function createBackbone(
-  { env, registry, clock = systemClock, metricsAt }: BackboneOptions,
-  broker: ServiceBroker,
-): Backbone {
-  armCrashPoint(env.CRASH_AT);
-  const client = createMongoClient(env.MONGO_URL, broker.nodeID);
-  const topology = topologyOf(registry, env.ORDERED_SERVICES);
-  const metrics = new Metrics(metricsAt && broker.nodeID);
+): Omit<Backbone, keyof BackboneExtras> {
+  const { clock = systemClock, mongoClient, mongoUrl = "" } = options;
+  const registry = createRegistry(options.contracts, options.tenantField);
+  const client = mongoClient
+    ? borrowed(mongoClient)
+    : createMongoClient(mongoUrl, broker.nodeID);
+  const metrics = options.metrics ?? new Metrics(undefined);
   samplePool(metrics, client);
-  const amqp = { url: env.AMQP_URL, logger: broker.getLogger("EVENTS") };
-  /** Queues with outdated arguments, each reported once. */
-  const told = new Set<string>();
+  const amqp = { url: options.amqpUrl || "", logger: broker.getLogger("EVENTS") };
+  const declarations = new Declarations(registry.contracts, settings, amqp.logger);
   const connection = new EventConnection({
     ...amqp,
     name: `events ${broker.nodeID}`,
-    setup: async (model) => {
-      const older = (await assertTopology(model, topology)).filter(
-        (name) => !told.has(name),
-      );
-      if (older.length > 0) amqp.logger.warn(earlierRemedy(older));
-      for (const name of older) told.add(name);
-    },
+    setup: (model) => declarations.assert(model),
     isFinal: (error) =>
       error instanceof TopologyMismatchError || /ACCESS.REFUSED|403/.test(error.message),
   });
@@ -174,7 +95,7 @@ function createBackbone(
   const groups = new GroupCommit(slots);
   const database = (service: string): Db => {
     const known =
-      databases.get(service) ?? withTimedReads(client.db(`${env.DB_PREFIX}_${service}`));
+      databases.get(service) ?? withTimedReads(client.db(settings.databaseOf(service)));
     databases.set(service, known);
     return known;
   };
@@ -198,7 +119,9 @@ function createBackbone(
     },
   });
   return {
-    env,
+    settings,
+    declarations,
+    services: () => declarations.services,
     registry,
     client,
     connection,

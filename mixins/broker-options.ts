@@ -1,8 +1,8 @@
 /** The broker options of every node. `moleculer.config.ts` passes them to the runner. */
 import type { BrokerOptions } from "moleculer";
 import { withHeartbeat } from "./amqp/url.ts";
-import { backboneMiddleware } from "./backbone.ts";
 import { AppErrorRegenerator } from "./kit/app-error-regenerator.ts";
+import { backboneMiddlewares } from "./kit/backbone.ts";
 import type { Contract } from "./kit/contracts.ts";
 import type { Env } from "./kit/env.ts";
 import { jsonLine, readableLine } from "./kit/log.ts";
@@ -49,7 +49,7 @@ export const brokerOptions = (env: Env, contracts: readonly Contract[]) =>
     tracking: { enabled: true, shutdownTimeout: 10_000 },
     registry: { strategy: "RoundRobin", preferLocal: true, stopDelay: 100 },
     middlewares: [
-      backboneMiddleware({
+      ...backboneMiddlewares({
         env,
         registry: createRegistry(contracts),
         metricsAt: { host: env.METRICS_HOST, port: env.METRICS_PORT },

@@ -3,9 +3,9 @@
  * else. Decoding never throws: it returns an event, or a refusal with a code, which makes the message a dead letter
  * immediately.
  */
-import type { EventName, PayloadOf, Version } from "../kit/contracts.ts";
+import type { EventName, PayloadOf, Version } from "../contracts/contract.ts";
+import type { Registry } from "../contracts/registry.ts";
 import { canonicalIds, isId } from "../kit/ids.ts";
-import type { Registry } from "../kit/registry.ts";
 
 /** Maximum payload in the outbox, in bytes of UTF-8 JSON. */
 export const MAX_PAYLOAD_BYTES = 256 * 1024;

@@ -28,9 +28,12 @@ export interface OutgoingMessage {
   options: Options.Publish;
 }
 
-export function messageOf(row: Sendable): OutgoingMessage {
+export function messageOf(
+  row: Sendable,
+  exchange: string = EVENTS_EXCHANGE,
+): OutgoingMessage {
   return {
-    exchange: row.target ? "" : EVENTS_EXCHANGE,
+    exchange: row.target ? "" : exchange,
     routingKey: row.target?.queue ?? row.eventType,
     content: Buffer.from(row.body),
     options: {

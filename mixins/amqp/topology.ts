@@ -3,8 +3,6 @@
  * are kept even for services that have not started yet.
  */
 import type { Channel, ChannelModel, Options } from "amqplib";
-import { SettingsError } from "../kit/env.ts";
-import type { Registry } from "../kit/registry.ts";
 import {
   DEAD_LETTER_LIMIT,
   DELIVERY_LIMIT,
@@ -46,10 +44,14 @@ const SINGLE_ACTIVE = "x-single-active-consumer";
 export const QUORUM = { "x-queue-type": "quorum" };
 
 /**
- * The six queues of a consuming service: its main queue, one retry queue per delay, and its dead letters.
+ * The queues of a consuming service: its main queue, one retry queue per delay, and its dead letters.
  * @param isOrdered deliver the main queue to one consumer at a time
  */
-export function queuesOf(service: string, isOrdered = false): QueueSpec[] {
+export function queuesOf(
+  service: string,
+  isOrdered = false,
+  delays: readonly number[] = RETRY_DELAYS_S,
+): QueueSpec[] {
   return [
     {
       name: deadLetterQueueOf(service),
@@ -69,32 +71,42 @@ export function queuesOf(service: string, isOrdered = false): QueueSpec[] {
         ...(isOrdered && { [SINGLE_ACTIVE]: true }),
       },
     },
-    ...RETRY_DELAYS_S.map((seconds) => ({
+    ...[...new Set(delays)].map((seconds) => ({
       name: retryQueueOf(service, seconds),
       arguments: {
         ...QUORUM,
-        "x-message-ttl": seconds * 1000,
+        "x-message-ttl": Math.round(seconds * 1000),
         ...deadLetterTo(queueOf(service)),
       },
     })),
   ];
 }
 
-/** @param ordered services that handle events in order. @throws SettingsError for an unknown one */
+/** A service with the binding patterns of its queue. */
+export interface Subscriber {
+  readonly service: string;
+  readonly consumes: readonly string[];
+}
+
+/** @param ordered services that handle events in order */
 export function topologyOf(
-  registry: Registry,
+  { contracts }: { contracts: readonly Subscriber[] },
   ordered: readonly string[] = [],
+  {
+    exchange = EVENTS_EXCHANGE,
+    retryDelaysSeconds = RETRY_DELAYS_S,
+  }: { exchange?: string; retryDelaysSeconds?: readonly number[] } = {},
 ): Topology {
-  const consuming = registry.contracts.filter((contract) => contract.consumes.length > 0);
+  const consuming = contracts.filter((contract) => contract.consumes.length > 0);
   const names = consuming.map(({ service }) => service);
-  if (!ordered.every((service) => names.includes(service)))
-    throw new SettingsError([`ORDERED_SERVICES must be of ${names.join(", ")}`]);
   return {
-    exchange: EVENTS_EXCHANGE,
+    exchange,
     queues: [
       // No delivery limit, because it has no consumer. The same applies to retry queues.
       ...(consuming.length > 0 ? [{ name: PARKED_QUEUE, arguments: QUORUM }] : []),
-      ...names.flatMap((service) => queuesOf(service, ordered.includes(service))),
+      ...names.flatMap((service) =>
+        queuesOf(service, ordered.includes(service), retryDelaysSeconds),
+      ),
     ],
     bindings: consuming.flatMap((contract) =>
       contract.consumes.map((pattern) => ({ queue: queueOf(contract.service), pattern })),
@@ -216,7 +228,7 @@ function mismatch(name: string, error: unknown): unknown {
   const [, argument, conflicting = name, difference = ""] = found;
   const cause =
     argument === SINGLE_ACTIVE
-      ? "; it was declared under another ORDERED_SERVICES, docs/scaling.md tells how to switch"
+      ? "; it was declared under another list of ordered services"
       : "";
   return new TopologyMismatchError(
     conflicting,

@@ -42,7 +42,8 @@ export class Attempts {
    * with an ack.
    */
   async run(work: Work, isAgain = false): Promise<void> {
-    const steps = deliverySteps(work.state, isAgain);
+    const { retryDelaysSeconds } = this.#options.context.backbone.settings;
+    const steps = deliverySteps(work.state, isAgain, retryDelaysSeconds);
     let next = steps.next();
     while (!next.done) next = steps.next(await this.#carryOut(next.value, work, isAgain));
   }

@@ -8,7 +8,7 @@
  *   infrastructure   pause: return all messages but one, retry that one with back-off, then resume. A message that keeps
  *                    failing while others succeed is finally treated as a business failure
  *
- * An ordered service (ORDERED_SERVICES) must not let another node handle later events while it still holds earlier ones. It
+ * An ordered service (the option `ordered`) must not let another node handle later events while it still holds earlier ones. It
  * therefore waits out short outages without a pause, and a stop returns all its messages at once.
  */
 import { stateOf } from "../amqp/delivery.ts";
@@ -24,7 +24,7 @@ import type { Backbone } from "../backbone.ts";
 import type { Worker } from "../kit/activity.ts";
 import { backOff } from "../kit/back-off.ts";
 import { concernsAll, isInfrastructureFailure, messageOfError } from "../kit/failure.ts";
-import { withLogContext } from "../kit/log.ts";
+import { withLogContext } from "../kit/log-context.ts";
 import { Pause } from "../kit/pause.ts";
 import type { Tools } from "../kit/tools.ts";
 import { Attempts } from "./attempts.ts";
@@ -75,7 +75,7 @@ export class Consumer implements Worker {
     const db = backbone.database(service);
     this.#options = options;
     this.#meter = new ConsumerMeter(backbone, service);
-    this.#isOrdered = backbone.env.ORDERED_SERVICES.includes(service);
+    this.#isOrdered = backbone.settings.ordered.includes(service);
     this.#publisher = new ConfirmedPublisher({ connection, logger });
     this.#failures = new Failures(
       service,
@@ -170,7 +170,7 @@ export class Consumer implements Worker {
   }
 
   #prefetch(): number {
-    return this.#options.backbone.env.CONSUMER_PREFETCH;
+    return this.#options.backbone.settings.prefetch;
   }
 
   #receive(delivery: Delivery): void {

@@ -3,7 +3,8 @@
  * of steps that the consumer carries out and answers, so it can be tested without servers.
  */
 import type { DeliveryState } from "../amqp/delivery.ts";
-import { MAX_ATTEMPTS, type NextStep, nextStep } from "./policy.ts";
+import { RETRY_DELAYS_S } from "../amqp/names.ts";
+import { attemptsWith, type NextStep, nextStep } from "./policy.ts";
 
 export type DeliveryStep =
   /** Reads the recorded attempts of this episode. The answer is `Recorded`. */
@@ -45,13 +46,14 @@ export type DeliverySteps = Generator<DeliveryStep, void, unknown>;
 export function* deliverySteps(
   { attempts, deliveryCount }: Pick<DeliveryState, "attempts" | "deliveryCount">,
   isAgain = false,
+  delays: readonly number[] = RETRY_DELAYS_S,
 ): DeliverySteps {
   // The message may not contain all attempts: the process may have died before an ack, or left two copies whose
   // failures count together.
   const mayBeMore = attempts > 0 || deliveryCount > 0 || isAgain;
   const known = mayBeMore ? ((yield { do: "look up" }) as Recorded) : undefined;
   const made = Math.max(attempts, known?.attempts ?? 0);
-  if (made >= MAX_ATTEMPTS)
+  if (made >= attemptsWith(delays))
     return yield* movedOn({ kind: "dead-letter" }, made, known?.error);
   for (let attempt = made + 1; ; attempt++) {
     const result = (yield { do: "attempt", attempt }) as AttemptResult;
@@ -65,7 +67,7 @@ export function* deliverySteps(
     const { error } = result;
     // Another copy of the event may have failed in the meantime; its attempts count too.
     attempt = Math.max(attempt, (yield { do: "record", attempt, error }) as number);
-    const step = nextStep(attempt);
+    const step = nextStep(attempt, delays);
     if (step.kind !== "again") return yield* movedOn(step, attempt, error);
   }
 }

@@ -1,6 +1,6 @@
 /** Event handlers. Each has its own file: `handlers/on-<event>.ts`. */
 import type { IncomingEvent } from "../amqp/envelope.ts";
-import type { EventName, PayloadOf } from "../kit/contracts.ts";
+import type { EventName, PayloadOf } from "../contracts/contract.ts";
 import type { Tools } from "../kit/tools.ts";
 import type { Tx } from "../outbox/transaction.ts";
 

@@ -1,8 +1,10 @@
 /** Decides what follows a failed attempt. */
 import { RETRY_DELAYS_S } from "../amqp/names.ts";
 
-/** The first attempt and five retries: immediately, and after 1, 2, 4 and 8 s. */
-export const MAX_ATTEMPTS = 2 + RETRY_DELAYS_S.length;
+/** The first attempt, one retry at once, and one after each delay. */
+export const attemptsWith = (delays: readonly number[]): number => 2 + delays.length;
+/** With the default delays. */
+export const MAX_ATTEMPTS = attemptsWith(RETRY_DELAYS_S);
 
 export type NextStep =
   | { kind: "again" }
@@ -10,8 +12,11 @@ export type NextStep =
   | { kind: "dead-letter" };
 
 /** `attempt`: number of the attempt that has failed, from 1. */
-export function nextStep(attempt: number): NextStep {
+export function nextStep(
+  attempt: number,
+  delays: readonly number[] = RETRY_DELAYS_S,
+): NextStep {
   if (attempt <= 1) return { kind: "again" };
-  const seconds = RETRY_DELAYS_S[attempt - 2];
+  const seconds = delays[attempt - 2];
   return seconds === undefined ? { kind: "dead-letter" } : { kind: "delay", seconds };
 }

@@ -36,7 +36,7 @@ export async function traceWorks(
     await withSpan(first, () => handle(own));
   } catch (error) {
     if (others.length > 0) throw error;
-    if (isDone(error)) first.set({ "residents.duplicate": true });
+    if (isDone(error)) first.set({ [`${tracer.namespace}.duplicate`]: true });
     else first.failed(error);
     first.end();
     throw error;

@@ -4,9 +4,9 @@ import type { DeliveryState } from "../amqp/delivery.ts";
 import type { EventMeta, IncomingEvent } from "../amqp/envelope.ts";
 import type { Delivery } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
+import type { EventName } from "../contracts/contract.ts";
 import { erasePerson } from "../erasure/erase-person.ts";
 import { claim, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
-import type { EventName } from "../kit/contracts.ts";
 import { crashPoint } from "../kit/crash-point.ts";
 import { bookkeeping } from "../kit/failure.ts";
 import { goneIn } from "../kit/personal.ts";
@@ -27,6 +27,11 @@ export interface Work {
   readonly since: number;
 }
 
+/** What its transaction needs of it. */
+type Handled = Pick<Work, "event" | "handler"> & {
+  readonly state: Pick<DeliveryState, "episode">;
+};
+
 export interface WorkContext {
   readonly service: string;
   readonly backbone: Backbone;
@@ -38,14 +43,14 @@ export interface WorkContext {
  * Writes the inbox entries, runs the handlers and stores their events in one transaction.
  * @throws any error of a handler or MongoDB, including the inbox's duplicate-key error if an event was already handled
  */
-export async function runTransaction(
+export async function runTransaction<W extends Handled>(
   context: WorkContext,
-  works: readonly Work[],
-  attempt: (work: Work) => number,
+  works: readonly W[],
+  attempt: (work: W) => number,
 ): Promise<void> {
   const { backbone, service, db, tools } = context;
   const { registry } = backbone;
-  const goneOf = ({ event }: Work) =>
+  const goneOf = ({ event }: Handled) =>
     goneIn(registry.event(event.eventType)?.def, event.payload);
   const effective = works.filter((work) => work.handler ?? goneOf(work));
   const committed = await withTransaction(backbone.client, async (session) => {
@@ -97,7 +102,7 @@ export function groupsOf<
 
 function inboxEntry(
   consumer: string,
-  { event, handler, state }: Work,
+  { event, handler, state }: Handled,
   attempt: number,
   at: Date,
 ): InboxEntry {

@@ -121,4 +121,4 @@ export const deadLetterId = (consumer: string, eventId: string): string =>
 
 /** Finds the owner of a dead letter by its id. undefined: the id is invalid. */
 export const consumerOf = (id: string): string | undefined =>
-  /^([a-z][a-z0-9-]*):[0-9a-z-]+$/i.exec(id)?.[1];
+  /^([a-z][\w-]*):[0-9a-z-]+$/i.exec(id)?.[1];

@@ -38,7 +38,7 @@ export async function dryRun(
       handledAt: done?.at.toISOString() ?? null,
       withinRetention: isWithinRetention(
         letter,
-        backbone.env.INBOX_RETENTION_DAYS,
+        backbone.settings.retention.inboxDays,
         backbone.clock(),
       ),
     },
@@ -59,7 +59,7 @@ export function decideOn(
 ): DeadLetterStatus {
   return decideReplay(letter, {
     contract: contractVerdict(content, backbone.registry),
-    inboxRetentionDays: backbone.env.INBOX_RETENTION_DAYS,
+    inboxRetentionDays: backbone.settings.retention.inboxDays,
     force: options.force ?? false,
     newEventId: options.newEventId ?? false,
     now: backbone.clock(),

@@ -1,7 +1,7 @@
 /** Decides which changes an operator may make to the body of a dead letter. */
 import { decode, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
-import type { Version } from "../kit/contracts.ts";
-import type { Registry } from "../kit/registry.ts";
+import type { Version } from "../contracts/contract.ts";
+import type { Registry } from "../contracts/registry.ts";
 import { EditRefusedError } from "./errors.ts";
 import { buildingOf, type Readable, readable } from "./incoming.ts";
 import { type Change, jsonDiff } from "./json-diff.ts";

@@ -4,8 +4,8 @@ import { createHash } from "node:crypto";
 import type { ConsumeMessage } from "amqplib";
 import { decode } from "../amqp/envelope.ts";
 import { DELIVERY_LIMIT, HEADER } from "../amqp/names.ts";
+import type { Registry } from "../contracts/registry.ts";
 import { canonicalIds, isId } from "../kit/ids.ts";
-import type { Registry } from "../kit/registry.ts";
 import { consumerOf, deadLetterId } from "./dead-letter.ts";
 import { jsonSafe, type SafeHeaders } from "./json-safe.ts";
 

@@ -1,5 +1,5 @@
 /** Describes the changes of an edit as JSON pointers (RFC 6901). */
-import type { EventDef } from "../kit/contracts.ts";
+import type { EventDef } from "../contracts/contract.ts";
 import { isPersonalPath } from "../kit/personal.ts";
 
 export interface Change {

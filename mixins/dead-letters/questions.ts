@@ -3,8 +3,8 @@
  * API (services/ops) and the REPL.
  */
 import Type, { type Static } from "typebox";
-import type { FieldsOf } from "../kit/contracts.ts";
-import { nullable, oneOf, Time, text } from "../kit/fields.ts";
+import type { FieldsOf } from "../contracts/contract.ts";
+import { nullable, oneOf, Time, text } from "../schema/fields.ts";
 import { bulkQuestions } from "./bulk-questions.ts";
 import {
   DeadLetterId,

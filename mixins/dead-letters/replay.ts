@@ -1,7 +1,7 @@
 /** Creates the outbox row that sends a dead letter again, only to the queue of its own consumer. */
 import { metaOf } from "../amqp/message.ts";
 import { HEADER, queueOf } from "../amqp/names.ts";
-import type { Version } from "../kit/contracts.ts";
+import type { Version } from "../contracts/contract.ts";
 import { newId } from "../kit/ids.ts";
 import { ON_ARRIVAL, type OutboxRow } from "../outbox/row.ts";
 import { storedForm } from "./body.ts";

@@ -5,7 +5,7 @@ import type { Readable } from "node:stream";
 import type { ActionSchema, Context, Service } from "moleculer";
 import { MongoError } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
-import { commandKey, findAnswer, storeOnce } from "../idempotency/command.ts";
+import { commandKey, runOnce } from "../idempotency/command.ts";
 import { checkAccess } from "../kit/access.ts";
 import type { Actor } from "../kit/actor.ts";
 import { callOf } from "../kit/call.ts";
@@ -13,13 +13,13 @@ import type { ActionDef } from "../kit/contracts.ts";
 import { UnauthenticatedError, UnavailableError } from "../kit/errors.ts";
 import { isPassing } from "../kit/failure.ts";
 import { isLetIn } from "../kit/let-in.ts";
-import { withLogContext } from "../kit/log.ts";
+import { withLogContext } from "../kit/log-context.ts";
 import { paramsOf } from "../kit/moleculer.ts";
 import { compileProjection } from "../kit/projection.ts";
 import { timeAction } from "../metrics/time-action.ts";
 import { readsOf } from "../mongo/reads.ts";
+import { toolsOf } from "../service/member.ts";
 import type { ActionContext, AnyImplementation, FileInfo } from "./implement.ts";
-import { toolsOf } from "./tools.ts";
 
 /** Contents of `ctx.meta`. */
 export interface CallMeta {
@@ -56,16 +56,14 @@ export function actionSchema(
     const command = commandOf(`${service}.${name}`, def, ctx);
     // Removes everything that the contract does not declare.
     if (!command) return project(await implementation.run(context as never));
-    const known = await findAnswer(context.store.db, command);
-    if (known) {
-      ctx.meta.idempotencyReplayed = true;
-      return known.answer;
-    }
-    const once = storeOnce(context.store, command, project);
-    const result = await implementation.run({ ...context, store: once } as never);
-    // The action used no transaction. Store its response anyway, for repeated requests.
-    if (!once.wasUsed()) await once.inTransaction(async () => result);
-    return project(result);
+    const { answer, isRepeated } = await runOnce(
+      context.store,
+      command,
+      project,
+      (store) => implementation.run({ ...context, store } as never),
+    );
+    if (isRepeated) ctx.meta.idempotencyReplayed = true;
+    return answer;
   };
   return {
     params: paramsOf(def.params),
@@ -140,7 +138,7 @@ function actionContext(
       ctx.meta.file = info;
     },
     store: backbone.store(name as never, cause),
-    reads: readsOf(service),
+    reads: readsOf(service, ctx),
     ...toolsOf(service),
     // Keeps the actor and the correlation id.
     call: callOf(ctx),

@@ -5,24 +5,23 @@
 import type { ActionSchema, Service, ServiceBroker, ServiceSchema } from "moleculer";
 import type { Handlers } from "../consumer/handler.ts";
 import type { AnyJobKind } from "../jobs/job.ts";
-import { jobsMixin } from "../jobs/mixin.ts";
 import type { Contract } from "../kit/contracts.ts";
 import { serviceOf } from "../kit/moleculer.ts";
 import { partOf } from "../kit/part-of.ts";
 import { Migrations } from "../mongo/migrations.ts";
 import { readsMixin } from "../mongo/reads.ts";
+import { consumerMixin } from "../service/consumer-mixin.ts";
+import { jobsMixin } from "../service/jobs-mixin.ts";
+import { toolsOf } from "../service/member.ts";
+import { outboxMixin } from "../service/outbox-mixin.ts";
 import { actionSchema } from "./action.ts";
-import { backboneActions } from "./backbone-actions.ts";
-import { ensureBackboneIndexes } from "./backbone-indexes.ts";
-import { consumerMixin } from "./consumer-mixin.ts";
 import type { AnyImplementation } from "./implement.ts";
+import { operatorActions } from "./operator-actions.ts";
 import type { Checked, Optional, Parts } from "./parts.ts";
-import { sampleService } from "./service-metrics.ts";
-import { depsMixin, toolsOf } from "./tools.ts";
+import { depsMixin } from "./tools.ts";
 
 interface DomainService extends Service {
   migrations?: Migrations;
-  endSamples?: () => void;
 }
 
 /** The same without type checks, for contracts created at run time. */
@@ -56,37 +55,31 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
     throw new Error(
       `${service}.${stray} is implemented, but not in the contract of ${service}.`,
     );
-  const ours = backboneActions(service);
-  const taken = Object.keys(schemas).find((name) => Object.hasOwn(ours, name));
+  const taken = Object.keys(schemas).find((name) => Object.hasOwn(operatorActions, name));
   if (taken)
     throw new Error(`${service}.${taken} has the name of one of the backbone's actions.`);
   return serviceOf(service, {
     metadata: { migrations: migrations.length },
     mixins: [
-      ...(contract.consumes.length > 0
-        ? [consumerMixin({ service, handlers, toolsOf })]
-        : []),
-      ...(jobs.length > 0
-        ? [jobsMixin({ service, kinds: jobs, pools: parts.pools, toolsOf })]
-        : []),
+      ...(contract.consumes.length > 0 ? [consumerMixin()] : []),
+      ...(jobs.length > 0 ? [jobsMixin({ kinds: jobs, pools: parts.pools })] : []),
       ...(reads === undefined ? [] : [readsMixin(reads)]),
+      outboxMixin(),
       depsMixin<string>(parts),
     ],
-    actions: { ...schemas, ...ours },
+    consumes: handlers,
+    actions: { ...schemas, ...operatorActions },
     async started(this: DomainService) {
       const { backbone } = this.broker;
       const db = backbone.database(service);
-      await ensureBackboneIndexes(db, backbone.env);
       await parts.indexes?.(db, backbone);
       if (migrations.length > 0) {
         this.migrations = new Migrations(db, migrations, this.logger);
         await this.migrations.start(() => fewestMigrations(this.broker, service));
       }
       await parts.prepare?.(backbone, this.logger, toolsOf(this).deps);
-      this.endSamples = sampleService(backbone, service, contract.consumes.length > 0);
     },
     async stopped(this: DomainService) {
-      this.endSamples?.();
       await this.migrations?.stop();
     },
   });

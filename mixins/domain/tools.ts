@@ -1,9 +1,7 @@
-/** Creates the service's declared `deps`, and the context for its actions, handlers and jobs. */
+/** Creates the service's declared `deps`. */
 import type { Service, ServiceSchema } from "moleculer";
-import { callOf } from "../kit/call.ts";
 import type { DepsOf } from "../kit/contracts.ts";
 import { mixinOf } from "../kit/moleculer.ts";
-import type { Tools } from "../kit/tools.ts";
 import type { Optional } from "./parts.ts";
 
 interface WithDeps<S extends string> extends Service {
@@ -32,10 +30,3 @@ export const depsMixin = <S extends string>({
       ]),
     ),
   });
-
-export const toolsOf = (service: Service): Tools<never> => ({
-  call: callOf(service.broker),
-  registry: service.broker.backbone.registry,
-  logger: service.logger,
-  deps: (service as WithDeps<never>).deps,
-});

@@ -3,6 +3,7 @@
  * transaction of the domain's own handler, which erases the domain's collections.
  */
 import type { Filter } from "mongodb";
+import type { Registry } from "../contracts/registry.ts";
 import {
   DEAD_LETTER_CHUNKS,
   DEAD_LETTERS,
@@ -11,7 +12,6 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { blankAnswers } from "../idempotency/blank-answers.ts";
 import { blankedBody, personalTypes } from "../kit/personal.ts";
-import type { Registry } from "../kit/registry.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { rememberErased } from "../privacy/erased-people.ts";

@@ -64,6 +64,42 @@ export async function findAnswer(
 }
 
 /**
+ * Runs a command unless it has run before, and then repeats its answer.
+ * @param project turns a result into the answer
+ * @param run gets the store that it must use
+ */
+export async function runOnce<O extends string>(
+  store: Store<O>,
+  command: CommandKey,
+  project: (value: unknown) => unknown,
+  run: (store: Store<O>) => Promise<unknown>,
+): Promise<{ answer: unknown; isRepeated: boolean }> {
+  const known = await findAnswer(store.db, command);
+  if (known) return { ...known, isRepeated: true };
+  const once = storeOnce(store, command, project);
+  const result = await run(once);
+  // The command used no transaction. Its answer is stored anyway, for repeated requests.
+  if (!once.wasUsed()) await once.inTransaction(async () => result);
+  return { answer: project(result), isRepeated: false };
+}
+
+/** For a command that answers with more than its transaction returns. An erased answer stays erased. */
+export async function replaceAnswer(
+  db: Db,
+  { _id }: CommandKey,
+  stored: unknown,
+  answer: unknown,
+): Promise<void> {
+  const [before, after] = [stored, answer].map(
+    (value) => JSON.stringify(value) ?? "null",
+  ) as [string, string];
+  if (before !== after)
+    await db
+      .collection<AnswerDoc>(IDEMPOTENCY)
+      .updateOne({ _id, answer: before }, { $set: { answer: after } });
+}
+
+/**
  * The store for a command with an idempotency key. Its only transaction first reserves the key and finally stores its
  * own result. An action must therefore return what its transaction returns.
  * @throws KeyInUseError (from the transaction) if the same key is in use

@@ -3,7 +3,7 @@ import type { Backbone } from "../backbone.ts";
 import type { Worker } from "../kit/activity.ts";
 import { later } from "../kit/clock.ts";
 import { codeOf, isPassing, messageOfError } from "../kit/failure.ts";
-import { withLogContext } from "../kit/log.ts";
+import { withLogContext } from "../kit/log-context.ts";
 import type { Tools } from "../kit/tools.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { Member } from "../outbox/store.ts";

@@ -15,9 +15,9 @@ export function jobSpan(
     name: `job ${kind}`,
     kind: "internal",
     attributes: {
-      "residents.job.kind": kind,
-      "residents.attempt": attempts,
-      "residents.request.id": correlationId,
+      [`${tracer.namespace}.job.kind`]: kind,
+      [`${tracer.namespace}.attempt`]: attempts,
+      [`${tracer.namespace}.request.id`]: correlationId,
     },
     parent: isTimer ? undefined : traceparent,
     links: isTimer && traceparent ? [traceparent] : [],

@@ -1,6 +1,6 @@
 /** Typed calls to other services through Moleculer. */
 import { type Context, Errors, type ServiceBroker } from "moleculer";
-import type { ActionName } from "./contracts.ts";
+import type { ActionName } from "../contracts/contract.ts";
 import { UnavailableError } from "./errors.ts";
 import type { Call } from "./tools.ts";
 

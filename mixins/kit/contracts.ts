@@ -4,113 +4,38 @@
  * AsyncAPI. docs/glossary.md explains the terms.
  */
 import Type, { type Static, type TObject, type TProperties, type TSchema } from "typebox";
+import type {
+  Contract as EventContract,
+  EventDef,
+  FieldsOf,
+} from "../contracts/contract.ts";
+import "./formats.ts";
 import type { RetentionSetting } from "./retention.ts";
 import type { SETTINGS } from "./settings.ts";
 import type { StateMachine } from "./states.ts";
 
-/** Event name -> owner and payload. Every `services/<domain>/contract.ts` adds its events by declaration merging. */
-// biome-ignore lint/suspicious/noEmptyInterface: filled by declaration merging
-export interface EventTypes {}
-/** `<service>.<action>` -> parameters and result, filled by declaration merging. */
-// biome-ignore lint/suspicious/noEmptyInterface: filled by declaration merging
-export interface ActionTypes {}
-
-/** Service -> the type of `context.deps` in its actions, handlers and jobs, filled by declaration merging. */
-// biome-ignore lint/suspicious/noEmptyInterface: filled by declaration merging
-export interface ServiceDeps {}
-
-export type DepsOf<S extends string> = S extends keyof ServiceDeps
-  ? ServiceDeps[S]
-  : undefined;
-export type EventName = Extract<keyof EventTypes, string>;
-export type ActionName = Extract<keyof ActionTypes, string>;
-export type PayloadOf<K extends EventName> = EventTypes[K] extends { payload: infer P }
-  ? P
-  : never;
-export type ParamsOf<K extends ActionName> = ActionTypes[K] extends { params: infer P }
-  ? P
-  : never;
-export type ResultOf<K extends ActionName> = ActionTypes[K] extends { result: infer R }
-  ? R
-  : never;
-/** Names of the events owned by service `O`. It can publish no others. */
-export type OwnEvent<O extends string> = {
-  [K in EventName]: EventTypes[K] extends { owner: O } ? K : never;
-}[EventName];
-
-/** `v1`, `v2`, ... as in the envelope. */
-export type Version = `v${number}`;
-
-export interface EventVersion {
-  readonly schema: TSchema;
-  /** Converts a payload of this version to the next. Absent on the current version. */
-  readonly upcast?: (payload: never) => unknown;
-}
-
-/** Personal data in a payload, and what replaces them after the person has deleted their account. */
-export interface Personal {
-  /** The payload field with the person's id. */
-  readonly of: string;
-  /** Replacement values, which must match the schema. */
-  readonly blank: Readonly<Record<string, unknown>>;
-}
-export interface EventOptions<P> {
-  personal?: { of: Extract<keyof P, string>; blank: Partial<P> };
-  /**
-   * This field names a person who has deleted their account. Every service that consumes the event erases their data
-   * (mixins/privacy).
-   */
-  erases?: Extract<keyof P, string>;
-}
-
-export interface EventDef<P = unknown> {
-  readonly current: Version;
-  readonly versions: Readonly<Record<Version, EventVersion>>;
-  readonly personal?: Personal;
-  readonly erases?: string;
-  /** Exists only for the type of the current payload. Never read. */
-  readonly payload?: P;
-}
-
-/** The type of an object with these fields. */
-export type FieldsOf<P extends TProperties> = Static<TObject<P>>;
-
-/** An event with a single version, `v1`. */
-export const event = <P extends TProperties>(
-  payload: P,
-  options: EventOptions<FieldsOf<P>> = {},
-): EventDef<FieldsOf<P>> => versionedEvent([], payload, options);
-
-/** An older version that can still be read. `upcast` converts its payload to the next version. */
-export function olderVersion<P extends TProperties>(
-  payload: P,
-  upcast: (payload: FieldsOf<P>) => unknown,
-): EventVersion {
-  return {
-    schema: Type.Object(payload),
-    upcast: upcast as (payload: never) => unknown,
-  };
-}
-
-/**
- * An event with several versions. `older` lists v1, v2, ... in order; `payload` is the newest.
- * @example versionedEvent([olderVersion(V1, (p) => ({ ...p, dueAt: null }))], V2)
- */
-export function versionedEvent<P extends TProperties>(
-  older: readonly EventVersion[],
-  payload: P,
-  options: EventOptions<FieldsOf<P>> = {},
-): EventDef<FieldsOf<P>> {
-  const all: EventVersion[] = [...older, { schema: Type.Object(payload) }];
-  const versions = Object.fromEntries(
-    all.map((version, index) => [`v${index + 1}`, version]),
-  );
-  return {
-    current: `v${all.length}`,
-    versions: versions as Record<Version, EventVersion>,
-    ...options,
-  };
-}
+export {
+  type ActionName,
+  type ActionTypes,
+  type DepsOf,
+  type EventDef,
+  type EventName,
+  type EventOptions,
+  type EventsOf,
+  type EventTypes,
+  type EventVersion,
+  event,
+  type FieldsOf,
+  type OwnEvent,
+  olderVersion,
+  type ParamsOf,
+  type PayloadOf,
+  type Personal,
+  type ResultOf,
+  type ServiceDeps,
+  type Version,
+  versionedEvent,
+} from "../contracts/contract.ts";
 
 /**
  * In this order: JSON whose exact text was signed; CSV; the type that browsers on Windows use for CSV; HTML forms;
@@ -241,24 +166,26 @@ export interface Processing {
   readonly expires?: Readonly<Record<string, Expiring>>;
 }
 
+declare module "../contracts/contract.ts" {
+  interface ContractExtras {
+    readonly summary: string;
+    /** Required for every domain that stores personal data. */
+    readonly processing?: Processing;
+    readonly actions: Record<string, ActionDef>;
+    /** State machines by name, shown in `docs/domains`. */
+    readonly states?: Readonly<Record<string, StateMachine>>;
+    /** Schemas by their public names, such as `Ticket`. Each becomes a component of the OpenAPI document. */
+    readonly schemas?: Readonly<Record<string, TSchema>>;
+  }
+}
+
 export interface Contract<
   S extends string = string,
   E extends Record<string, EventDef> = Record<string, EventDef>,
   A extends Record<string, ActionDef> = Record<string, ActionDef>,
   B extends string = string,
-> {
-  readonly service: S;
-  readonly summary: string;
-  readonly events: E;
-  /** Required for every domain that stores personal data. */
-  readonly processing?: Processing;
-  /** Binding patterns for `{service}.q`. Empty: the service has no queue. */
-  readonly consumes: readonly B[];
+> extends EventContract<S, E, B> {
   readonly actions: A;
-  /** State machines by name, shown in `docs/domains`. */
-  readonly states?: Readonly<Record<string, StateMachine>>;
-  /** Schemas by their public names, such as `Ticket`. Each becomes a component of the OpenAPI document. */
-  readonly schemas?: Readonly<Record<string, TSchema>>;
 }
 
 export function defineContract<
@@ -269,14 +196,6 @@ export function defineContract<
 >(contract: Contract<S, E, A, B>): Contract<S, E, A, B> {
   return contract;
 }
-
-/** For `interface EventTypes extends EventsOf<typeof tickets> {}`. */
-export type EventsOf<C extends Contract> = {
-  [K in keyof C["events"]]: {
-    owner: C["service"];
-    payload: C["events"][K] extends EventDef<infer P> ? P : never;
-  };
-};
 
 /** For `interface ActionTypes extends ActionsOf<typeof tickets> {}`. */
 export type ActionsOf<C extends Contract> = {

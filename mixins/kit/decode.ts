@@ -3,7 +3,7 @@
  * copied, so the caller's value is not modified.
  */
 import type { TSchema } from "typebox";
-import { FORMATS } from "./formats.ts";
+import { FORMATS } from "../schema/formats.ts";
 
 export type Decode = (value: unknown) => unknown;
 

@@ -1,35 +1,20 @@
 /** Schema pieces shared by all contracts. */
-import Type, {
-  type Static,
-  type TProperties,
-  type TSchema,
-  type TStringOptions,
-} from "typebox";
+import Type, { type TProperties, type TStringOptions } from "typebox";
+import { Id, nullable, Time } from "../schema/fields.ts";
 import { action, type RestDef } from "./contracts.ts";
 import { MAX_EMAIL } from "./email.ts";
 
-/** Other fields of an object in the parameters are refused. */
-export const closed = { additionalProperties: false } as const;
-
-/** Our ids are UUIDv7. Upper case is accepted and means the same id. */
-export const Id = Type.String({ format: "uuid" });
-/** ISO 8601, UTC in answers and events. */
-export const Time = Type.String({ format: "date-time" });
-/** A field with its own description, such as `described(Time, "Until then ...")`. */
-export const described = <S extends TSchema>(schema: S, description: string) =>
-  Type.Unsafe<Static<S>>({ ...schema, description });
-export const nullable = <S extends TSchema>(schema: S) =>
-  Type.Union([schema, Type.Null()]);
-
-/** Multi-line text written by people. `maxLength` counts UTF-16 units. */
-export const text = (maxLength: number) =>
-  Type.String({
-    minLength: 1,
-    maxLength,
-    format: "text",
-    description:
-      "Text of one or more lines. It must contain visible characters; control characters other than tab and line breaks are refused.",
-  });
+export {
+  closed,
+  described,
+  Id,
+  nullable,
+  oneOf,
+  oneOfThese,
+  reference,
+  Time,
+  text,
+} from "../schema/fields.ts";
 
 /** Single-line text, such as names and titles. */
 export const line = (maxLength: number) =>
@@ -39,15 +24,6 @@ export const line = (maxLength: number) =>
     format: "line",
     description:
       "A single line of text. It must contain visible characters; control characters and characters that change the writing direction are refused. Stored trimmed and in NFC.",
-  });
-
-/** Free text that may contain a UUID, such as a correlation id or the id of a dead letter. */
-export const reference = (minLength: number, maxLength: number) =>
-  Type.String({
-    minLength,
-    maxLength,
-    format: "reference",
-    description: "UUIDs in it are not case-sensitive.",
   });
 
 export const Email = Type.String({
@@ -78,12 +54,6 @@ export const Country = Type.String({
 });
 /** A VAT number, or the number assigned by the tax office. */
 export const TaxId = line(30);
-
-export const oneOf = <const T extends readonly [string, ...string[]]>(...words: T) =>
-  oneOfThese<T[number]>(words);
-/** The words come from a list that is declared elsewhere. */
-export const oneOfThese = <T extends string>(words: readonly T[]) =>
-  Type.Unsafe<T>(Type.Enum([...words]));
 
 /**
  * The name of a person, unit or building, as its owner reports it to the services that store copies (mixins/directory).

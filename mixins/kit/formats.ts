@@ -1,56 +1,18 @@
-/**
- * The text formats of our schemas. Each has its own error message, because clients can't read a regular expression. If
- * a value can be written in several ways, its format defines one canonical form. Every input (REST, action calls,
- * events) is converted to it before it is validated, stored or compared.
- */
-import Format from "typebox/format";
+/** The text formats that the application adds to those of the backbone. */
+import { defineFormats } from "../schema/formats.ts";
 import { countryFault } from "./country.ts";
 import { currencyFault } from "./currency.ts";
 import { canonicalEmail, emailFault } from "./email.ts";
-import { canonicalIds } from "./ids.ts";
 import { canonicalLocale, localeFault } from "./locale.ts";
 import { normalisePassword } from "./password.ts";
-import { blankFault, lineFault, textFault, tidyLine } from "./text.ts";
+import { blankFault, lineFault, tidyLine } from "./text.ts";
 import { canonicalTimeZone, timeZoneFault } from "./time-zone.ts";
-
-export interface TextFormat {
-  /**
-   * Returns the rest of a sentence that begins with the field's name, or undefined if the text is valid. Expects the
-   * canonical form.
-   */
-  fault(text: string): string | undefined;
-  canonical?(text: string): string;
-}
-
-/** A format that TypeBox provides, with our message. */
-const known = (
-  format: string,
-  sentence: string,
-  isReal: (text: string) => boolean = () => true,
-): TextFormat => {
-  const fits = Format.Get(format) as (text: string) => boolean;
-  return { fault: (text) => (fits(text) && isReal(text) ? undefined : sentence) };
-};
 
 const BASE64 = /^[\w+/-]+={0,2}$/;
 const FILE_SEPARATOR = /[/\\]/;
 
-export const FORMATS: Readonly<Record<string, TextFormat>> = {
-  uuid: {
-    ...known("uuid", "must be a UUID, such as 01932b6e-7c00-7000-8000-000000000001"),
-    canonical: canonicalIds,
-  },
-  "date-time": known(
-    "date-time",
-    "must be a date and time with an offset, such as 2026-01-31T18:00:00Z",
-    // RFC 3339 permits leap seconds, but JavaScript does not.
-    (text) => !Number.isNaN(Date.parse(text)),
-  ),
-  date: known("date", "must be a date, such as 2026-01-31"),
-  /** Free text that may contain UUIDs, such as correlation ids and ids of dead letters. */
-  reference: { fault: () => undefined, canonical: canonicalIds },
+defineFormats({
   line: { fault: lineFault, canonical: tidyLine },
-  text: { fault: textFault },
   /** Search text. */
   query: { fault: blankFault },
   "file-name": {
@@ -77,7 +39,4 @@ export const FORMATS: Readonly<Record<string, TextFormat>> = {
         ? text.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "")
         : text,
   },
-};
-
-for (const [name, { fault }] of Object.entries(FORMATS))
-  Format.Set(name, (text) => fault(text) === undefined);
+});

@@ -2,30 +2,7 @@
  * Log output: JSON in production, readable lines in development. Every line contains the ids of the current request,
  * event or job. Secrets are removed: values whose name is in REDACTED, tokens, and passwords in URLs.
  */
-import { AsyncLocalStorage } from "node:async_hooks";
-
-/** The current work. `requestId` is also the correlation id of every event it causes. */
-export interface LogContext {
-  requestId?: string | undefined;
-  eventId?: string;
-  jobId?: string;
-  /** W3C Trace Context, to find log lines by their trace. */
-  traceparent?: string | undefined;
-}
-
-const storage = new AsyncLocalStorage<LogContext>();
-
-/** All log lines written during `work` contain `context`, in addition to the existing one. */
-export const withLogContext = <R>(context: LogContext, work: () => R): R =>
-  isCarried(context, storage.getStore()) ? work() : storage.run(context, work);
-
-const isCarried = (
-  { requestId, eventId, jobId }: LogContext,
-  known: LogContext | undefined,
-): boolean =>
-  known?.requestId === requestId &&
-  known?.eventId === (eventId ?? known?.eventId) &&
-  known?.jobId === (jobId ?? known?.jobId);
+import { contextOf } from "./log-context.ts";
 
 /** Names (in lower case, without - and _) whose values are never logged, at any depth of an object. */
 const REDACTED: ReadonlySet<string> = new Set([
@@ -84,8 +61,6 @@ function redactField(name: string, value: unknown, depth: number): unknown {
     : redact(value, depth + 1);
 }
 
-export const contextOf = (): LogContext | undefined => storage.getStore();
-
 export const textOf = (args: readonly unknown[]): string =>
   args
     .map((arg) => {
@@ -107,7 +82,7 @@ export const jsonLine = (
   args: readonly unknown[],
   bindings: Bindings,
 ): string[] => {
-  const { traceparent, ...ids } = storage.getStore() ?? {};
+  const { traceparent, ...ids } = contextOf() ?? {};
   // OpenTelemetry's field name for JSON logs.
   const trace = traceparent && { trace_id: traceparent.split("-")[1] };
   return [
@@ -128,7 +103,7 @@ export const readableLine = (
   args: readonly unknown[],
   { mod }: Bindings,
 ): string[] => {
-  const { requestId, eventId, jobId } = storage.getStore() ?? {};
+  const { requestId, eventId, jobId } = contextOf() ?? {};
   const ids = [
     ...(requestId ? [`request ${requestId}`] : []),
     ...(eventId ? [`event ${eventId}`] : []),

@@ -1,6 +1,7 @@
 /** Moleculer's console logger. Repeated warnings and errors are logged once, then once a minute with their number. */
 import { Loggers } from "moleculer";
-import { contextOf, textOf } from "./log.ts";
+import { textOf } from "./log.ts";
+import { contextOf } from "./log-context.ts";
 import { classOf } from "./moleculer.ts";
 import { keyOf, Repeats, timesMore } from "./repeats.ts";
 

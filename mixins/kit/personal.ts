@@ -1,7 +1,7 @@
 /** Finds and removes personal data in events, as declared by the contracts. */
-import type { EventDef } from "./contracts.ts";
+import type { EventDef } from "../contracts/contract.ts";
+import type { Registry } from "../contracts/registry.ts";
 import { partOf } from "./part-of.ts";
-import type { Registry } from "./registry.ts";
 
 /** The person whose data the payload contains, if any. */
 export function personIn(

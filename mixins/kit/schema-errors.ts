@@ -1,8 +1,8 @@
 /** Converts validation errors to sentences without regular expressions. */
 import type { TSchema } from "typebox";
+import { FORMATS } from "../schema/formats.ts";
 import type { FieldError } from "./errors.ts";
 import { excerpt } from "./excerpt.ts";
-import { FORMATS } from "./formats.ts";
 import { partOf } from "./part-of.ts";
 
 export interface RawError {

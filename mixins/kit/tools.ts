@@ -1,6 +1,6 @@
 /** The context shared by all parts of a service. */
-import type { ActionName, DepsOf, ParamsOf, ResultOf } from "./contracts.ts";
-import type { Registry } from "./registry.ts";
+import type { ActionName, DepsOf, ParamsOf, ResultOf } from "../contracts/contract.ts";
+import type { Registry } from "../contracts/registry.ts";
 
 /** Calls another service. Throws UnavailableError if it is unavailable. */
 export type Call = <K extends ActionName>(

@@ -1,5 +1,5 @@
 /** One MongoClient per process with explicit concerns: majority and journaled writes, majority reads. */
-import { MongoClient, type TransactionOptions } from "mongodb";
+import { MongoClient, ReadConcern, type TransactionOptions } from "mongodb";
 import { mongoFilesOf } from "../kit/server-urls.ts";
 
 /** Default deadline for reads of a service's database, in milliseconds of MongoDB's execution time. */
@@ -8,14 +8,19 @@ export const MAX_TIME_MS = 10_000;
 /** For reads of complete collections, which can take any time. */
 export const WITHOUT_DEADLINE = { maxTimeMS: 0 } as const;
 
+const CONCERNS = {
+  writeConcern: { w: "majority", journal: true },
+  readConcern: new ReadConcern("majority"),
+  // Replaces one in the URL: a secondary may not have yet what was just written.
+  readPreference: "primary",
+  ignoreUndefined: true,
+} as const;
+
 export function createMongoClient(url: string, appName: string): MongoClient {
   return new MongoClient(url, {
     ...mongoFilesOf(url),
     appName,
-    writeConcern: { w: "majority", journal: true },
-    readConcern: { level: "majority" },
-    // Replaces one in the URL: a secondary may not have yet what was just written.
-    readPreference: "primary",
+    ...CONCERNS,
     retryWrites: true,
     maxPoolSize: 50,
     // Shorter than the deadline of HTTP requests, so that an outage causes a 503 instead of a time-out.
@@ -24,7 +29,22 @@ export function createMongoClient(url: string, appName: string): MongoClient {
     // A hanging server is detected after the sum of both, and pending operations fail.
     heartbeatFrequencyMS: 5_000,
     socketTimeoutMS: 60_000,
-    ignoreUndefined: true,
+  });
+}
+
+/** A view of somebody else's client, whose databases have our concerns and which `close` leaves open. */
+export function borrowed(client: MongoClient): MongoClient {
+  const own: Partial<MongoClient> = {
+    db: (name, options) => client.db(name, { ...CONCERNS, ...options }),
+    close: async () => {},
+  };
+  return new Proxy(client, {
+    get(_, key) {
+      const value: unknown = Object.hasOwn(own, key)
+        ? Reflect.get(own, key)
+        : Reflect.get(client, key);
+      return typeof value === "function" ? value.bind(client) : value;
+    },
   });
 }
 

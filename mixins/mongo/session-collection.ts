@@ -4,6 +4,7 @@ import type {
   BulkWriteOptions,
   ClientSession,
   Collection,
+  Document,
   Filter,
   FindCursor,
   FindOneAndUpdateOptions,
@@ -14,12 +15,12 @@ import type {
   WithId,
 } from "mongodb";
 
-/** Every document has a string as `_id`, usually a UUIDv7. */
+/** A document with a string as `_id`, usually a UUIDv7. */
 export interface Doc {
   _id: string;
 }
 
-export class SessionCollection<T extends Doc> {
+export class SessionCollection<T extends Document> {
   readonly #collection: Collection<T>;
   readonly #session: ClientSession;
   readonly #isShared: boolean;
@@ -63,7 +64,7 @@ export class SessionCollection<T extends Doc> {
   /** Returns the ids that exist. */
   async idsAmong(ids: readonly string[]): Promise<Set<string>> {
     if (ids.length === 0) return new Set();
-    const filter = { _id: { $in: [...new Set(ids)] } } as Filter<T>;
+    const filter = { _id: { $in: [...new Set(ids)] } } as Document as Filter<T>;
     const found = await this.find(filter, { projection: { _id: 1 } }).toArray();
     return new Set(found.map(({ _id }) => String(_id)));
   }

@@ -5,10 +5,10 @@
 import { type Filter, Timestamp } from "mongodb";
 import { type EventMeta, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
 import type { Sendable } from "../amqp/message.ts";
-import type { Version } from "../kit/contracts.ts";
+import type { Version } from "../contracts/contract.ts";
+import type { Registry } from "../contracts/registry.ts";
 import { newId } from "../kit/ids.ts";
 import { personIn } from "../kit/personal.ts";
-import type { Registry } from "../kit/registry.ts";
 import { ContractViolatedError, NotOwnerError, PayloadTooLargeError } from "./errors.ts";
 
 export const OUTBOX = "outbox";
@@ -72,12 +72,36 @@ export interface FactOptions {
   aggregateVersion?: number;
   /** When it happened. Default: the transaction's clock. */
   timestamp?: Date;
+  /** For events without a contract. Default: `v1`. */
+  version?: Version;
 }
 
 export interface Fact {
   eventType: string;
   payload: object;
   options: FactOptions;
+}
+
+/** At most 255 bytes, the limit of a routing key. */
+const EVENT_TYPE = /^(?=.{1,255}$)[\w-]+(\.[\w-]+)*$/;
+
+/** Checks what a contract would guarantee. @throws ContractViolatedError */
+function undeclaredVersion({
+  eventType,
+  payload,
+  options: { version = "v1" },
+}: Fact): Version {
+  if (typeof eventType !== "string" || !EVENT_TYPE.test(eventType))
+    throw new ContractViolatedError(
+      "An event type must be words with dots between them, such as order.placed.",
+    );
+  if (typeof payload !== "object" || payload === null || Array.isArray(payload))
+    throw new ContractViolatedError(`The payload of ${eventType} must be an object.`);
+  if (!/^v[1-9]\d*$/.test(version))
+    throw new ContractViolatedError(
+      `The version of ${eventType} must be v1, v2 and so on.`,
+    );
+  return version;
 }
 
 /** Creates the outbox row of an event. Throws if it is invalid. */
@@ -90,12 +114,12 @@ export function outboxRow(
 ): OutboxRow {
   const { eventType, payload, options } = fact;
   const known = registry.event(eventType);
-  if (known?.owner !== service) {
+  if (!known || (known.owner !== "" && known.owner !== service)) {
     throw new NotOwnerError(
       `${service} may not publish ${eventType}: ${known ? `${known.owner} owns it` : "no contract declares it"}.`,
     );
   }
-  const version = known.def.current;
+  const version = known.owner === "" ? undeclaredVersion(fact) : known.def.current;
   const json = JSON.stringify(payload);
   const bytes = Buffer.byteLength(json);
   if (bytes > MAX_PAYLOAD_BYTES) {

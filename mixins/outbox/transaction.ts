@@ -3,13 +3,13 @@
  *
  * The function may run several times (WriteConflict, step-down), so it must have no effects outside MongoDB.
  */
-import type { ClientSession, Db, MongoClient } from "mongodb";
+import type { ClientSession, Db, Document, MongoClient } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
-import type { OwnEvent, PayloadOf } from "../kit/contracts.ts";
+import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
+import type { Registry } from "../contracts/registry.ts";
 import { crashPoint } from "../kit/crash-point.ts";
 import { messageOfError } from "../kit/failure.ts";
-import type { Registry } from "../kit/registry.ts";
-import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
+import { SessionCollection } from "../mongo/session-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import {
   DEFAULT_LANE,
@@ -29,7 +29,7 @@ export interface Tx<O extends string = string> {
   /** The same time throughout the transaction. */
   readonly now: Date;
   readonly cause: EventMeta;
-  collection<T extends Doc>(name: string): SessionCollection<T>;
+  collection<T extends Document = Document>(name: string): SessionCollection<T>;
   /**
    * Writes an event to the outbox. The relay publishes it after the commit.
    * @returns its eventId
@@ -113,7 +113,7 @@ export function openTx<O extends string>(
 ): OpenTx<O> {
   const { db, service, registry, now, cause, wakerOf = nobody } = options;
   const hooks: (() => void)[] = [];
-  const collection = <T extends Doc>(name: string) =>
+  const collection = <T extends Document>(name: string) =>
     new SessionCollection<T>(db.collection<T>(name), session, isShared);
   const writer = { now, cause, collection };
   /** Later jobs are found by polling. */

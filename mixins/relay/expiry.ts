@@ -1,4 +1,4 @@
-/** Deletes published events after `OUTBOX_RETENTION_DAYS`. */
+/** Deletes published events after their retention period. */
 import type { Backbone } from "../backbone.ts";
 import { DAY_MS } from "../kit/clock.ts";
 import { messageOfError } from "../kit/failure.ts";
@@ -28,8 +28,8 @@ export class Expiry {
     if (this.#isRunning) return;
     this.#isRunning = true;
     const { backbone, databases, logger, mayGoOn } = this.#options;
-    const { client, clock, env } = backbone;
-    const before = new Date(clock().getTime() - env.OUTBOX_RETENTION_DAYS * DAY_MS);
+    const { client, clock, settings } = backbone;
+    const before = new Date(clock().getTime() - settings.retention.outboxDays * DAY_MS);
     for (const database of databases)
       await expirePublished(client.db(database), before, mayGoOn).catch(
         (error: unknown) =>

@@ -8,13 +8,14 @@ import { newId } from "../kit/ids.ts";
 import { Pause } from "../kit/pause.ts";
 import type { Logger } from "../kit/tools.ts";
 import { Lease } from "./lease.ts";
+import { allOutboxes } from "./outboxes.ts";
 import { Tenure, type TenureStatus } from "./tenure.ts";
 
 export interface RelayOptions {
   backbone: Backbone;
   logger: Logger;
   nodeId: string;
-  /** Databases whose `outbox` it publishes. Default: all services in the registry. */
+  /** Databases whose `outbox` it publishes. Default: those of all services that any node has announced. */
   databases?: readonly string[];
 }
 
@@ -29,7 +30,6 @@ export interface RelayStatus {
 export class Relay {
   readonly #options: RelayOptions;
   readonly #lease: Lease;
-  readonly #databases: readonly string[];
   #running = false;
   #loop: Promise<void> = Promise.resolve();
   #tenure: Tenure | undefined;
@@ -37,19 +37,14 @@ export class Relay {
 
   constructor(options: RelayOptions) {
     const { backbone, nodeId } = options;
-    const { client, env, registry } = backbone;
+    const { client, settings } = backbone;
     this.#options = options;
-    this.#databases =
-      options.databases ??
-      registry.contracts.map(
-        (contract) => backbone.database(contract.service).databaseName,
-      );
     const database = backbone.database("relay").databaseName;
     this.#lease = new Lease({
       client,
       database,
       holder: `${nodeId}/${newId()}`,
-      leaseMs: env.RELAY_LEASE_MS,
+      leaseMs: settings.relay.leaseMs,
     });
   }
 
@@ -94,23 +89,46 @@ export class Relay {
       } catch (error) {
         logger.warn(`Relay: ${messageOfError(error)}; trying again.`);
       }
-      if (this.#running) await this.#pause.wait(backbone.env.RELAY_LEASE_MS / 4);
+      if (this.#running) await this.#pause.wait(backbone.settings.relay.leaseMs / 4);
     }
+  }
+
+  async #databases(): Promise<readonly string[]> {
+    return this.#options.databases ?? allOutboxes(this.#options.backbone);
+  }
+
+  /** A tenure has a fixed list of outboxes. The next one sweeps what a new service has written until then. */
+  async #endIfMore(tenure: Tenure, known: readonly string[]): Promise<void> {
+    const all = await this.#databases().catch(() => known);
+    const added = all.filter((database) => !known.includes(database));
+    if (added.length === 0) return;
+    this.#options.logger.info(
+      `Relay: starts again, with the outbox of ${added.join(", ")}.`,
+    );
+    tenure.end();
   }
 
   async #serve(token: unknown): Promise<void> {
     const { backbone, logger } = this.#options;
-    this.#tenure = new Tenure({
-      backbone,
-      logger,
-      lease: this.#lease,
-      databases: this.#databases,
-      token,
-    });
-    logger.info(`Relay: holds the lease, epoch ${this.#lease.epoch}.`);
+    let watching: NodeJS.Timeout | undefined;
     try {
-      if (this.#running) await this.#tenure.run();
+      const databases = await this.#databases();
+      const tenure = new Tenure({
+        backbone,
+        logger,
+        lease: this.#lease,
+        databases,
+        token,
+      });
+      this.#tenure = tenure;
+      logger.info(`Relay: holds the lease, epoch ${this.#lease.epoch}.`);
+      watching = setInterval(
+        () => void this.#endIfMore(tenure, databases),
+        backbone.settings.relay.leaseMs / 2,
+      );
+      if (this.#running) await tenure.run();
     } finally {
+      clearInterval(watching);
       this.#tenure = undefined;
       const hasLapsed = !this.#lease.valid;
       await this.#lease.release().catch(() => {});

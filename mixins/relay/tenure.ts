@@ -84,12 +84,12 @@ export class Tenure {
 
   constructor(options: TenureOptions) {
     const { backbone, logger, lease, databases, token } = options;
-    const { client, connection, env } = backbone;
+    const { client, connection, settings } = backbone;
     this.#options = options;
     this.#publisher = new ConfirmedPublisher({
       connection,
       logger,
-      window: env.RELAY_WINDOW,
+      window: settings.relay.window,
     });
     const mayGoOn = (): boolean => this.#mayGoOn;
     this.#marker = new Marker({
@@ -143,7 +143,7 @@ export class Tenure {
     const timers = [
       setInterval(() => void this.#renew(), lease.ms / 3),
       setInterval(() => void this.#save(), SAVE_MS),
-      setInterval(() => void this.#runSweep(), backbone.env.RELAY_SWEEP_MS),
+      setInterval(() => void this.#runSweep(), backbone.settings.relay.sweepMs),
       setInterval(() => void this.#sweepWhereStalled(), STALLED_MS / 2),
       setInterval(() => void this.#backlog.look(), WAITING_MS),
       setInterval(() => void this.#expiry.run(), EXPIRY_MS),
@@ -203,14 +203,16 @@ export class Tenure {
    */
   get #hasRoom(): boolean {
     const unmarked = this.#pipeline.size - this.#publisher.inFlight - this.#marker.held;
-    return this.#publisher.hasRoom && unmarked < this.#options.backbone.env.RELAY_WINDOW;
+    return (
+      this.#publisher.hasRoom && unmarked < this.#options.backbone.settings.relay.window
+    );
   }
 
   /** If a window of marks is waiting for a database that refuses them, its further rows are left to a later sweep. */
   #isHeldBack(database: string): boolean {
     return (
       this.#marker.isStuck(database) &&
-      this.#marker.held >= this.#options.backbone.env.RELAY_WINDOW
+      this.#marker.held >= this.#options.backbone.settings.relay.window
     );
   }
 
@@ -270,7 +272,11 @@ export class Tenure {
     // Keeps only these fields, because thousands of rows may be in progress, and the message already contains the body.
     const { _id: id, eventType, eventId, arrived, waits } = row;
     const marked = { _id: id, arrived, ...(waits && { waits }) };
-    const onSettled = (outcome: Outcome): void => {
+    const { settings } = this.#options.backbone;
+    const mayGoUnheard = settings.relay.unrouted === "drop" && !row.target;
+    const onSettled = (answer: Outcome): void => {
+      const outcome: Outcome =
+        mayGoUnheard && answer.kind === "unroutable" ? { kind: "routed" } : answer;
       crashPoint("relay.after-confirm");
       this.#count({ eventType, eventId }, outcome);
       // Before the mark is written: a database that refuses marks would otherwise delay the sweep of all databases.
@@ -281,7 +287,7 @@ export class Tenure {
     };
     let message: OutgoingMessage;
     try {
-      message = messageOf(row);
+      message = messageOf(row, settings.exchange);
     } catch (error) {
       return onSettled({ kind: "failed", reason: messageOfError(error) });
     }

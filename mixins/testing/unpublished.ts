@@ -32,7 +32,7 @@ export async function unpublished(backbones: readonly Backbone[]): Promise<strin
   await Promise.all(backbones.map(watch));
   const found = await Promise.all(
     backbones.flatMap((backbone) =>
-      backbone.registry.contracts.map(async ({ service }) => {
+      backbone.services().map(async ({ service }) => {
         const rows = rowsOf(backbone.database(service).databaseName);
         await forgetDone(backbone, service, rows);
         const types = new Set(rows.values().map(({ eventType }) => eventType));
@@ -59,7 +59,7 @@ async function beginToWatch(backbone: Backbone): Promise<void> {
     marked: (database, id) => rowsOf(database).delete(id),
   };
   await Promise.all(
-    backbone.registry.contracts.map(async ({ service }) => {
+    backbone.services().map(async ({ service }) => {
       const db = backbone.database(service);
       const earlier = db
         .collection<OutboxRow>(OUTBOX)

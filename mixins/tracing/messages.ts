@@ -21,6 +21,7 @@ interface Operation {
 }
 
 function messageSpan(
+  { namespace }: Tracer,
   { name, type, destination, routingKey }: Operation,
   { eventId, eventType, meta }: { eventId: string; eventType: string; meta: EventMeta },
   more: Attributes = {},
@@ -35,7 +36,7 @@ function messageSpan(
       "messaging.rabbitmq.destination.routing_key": routingKey,
       "messaging.message.id": eventId,
       "messaging.message.conversation_id": meta.correlationId,
-      "residents.event.type": eventType,
+      [`${namespace}.event.type`]: eventType,
       ...more,
     },
   };
@@ -59,7 +60,7 @@ export function traceSend(
   const span = tracer.start({
     service: "relay",
     kind: "producer",
-    ...messageSpan({ name: "send", type: "send", destination, routingKey }, row),
+    ...messageSpan(tracer, { name: "send", type: "send", destination, routingKey }, row),
     parent: isLate ? undefined : traceparent,
     links: isLate && traceparent ? [traceparent] : [],
   });
@@ -89,9 +90,14 @@ export function processSpan(
   return tracer.start({
     service: consumer,
     kind: "consumer",
-    ...messageSpan({ name: "process", type: "process", destination, routingKey }, event, {
-      "residents.attempt": attempt,
-    }),
+    ...messageSpan(
+      tracer,
+      { name: "process", type: "process", destination, routingKey },
+      event,
+      {
+        [`${tracer.namespace}.attempt`]: attempt,
+      },
+    ),
     parent: event.meta.traceparent,
   });
 }
@@ -107,7 +113,7 @@ export function copySpan(
   return tracer.start({
     service: consumer,
     kind: "producer",
-    ...messageSpan(operation as Operation, event),
+    ...messageSpan(tracer, operation as Operation, event),
     parent: event.meta.traceparent,
   });
 }

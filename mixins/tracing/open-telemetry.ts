@@ -57,6 +57,7 @@ export function openTelemetry(env: Env, logger: Logger): Tracer {
     return made;
   };
   return {
+    namespace: "residents",
     start({ service, parent, traceId: wanted, ...start }) {
       traceId = wanted;
       const tracer = tracerOf(env.OTEL_SERVICE_NAME || service);

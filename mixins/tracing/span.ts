@@ -16,7 +16,7 @@ export interface SpanStart {
 }
 
 export interface TopSpanStart extends SpanStart {
-  /** The domain: `tickets`. */
+  /** The service: `orders`. */
   service: string;
   /** `traceparent` of the cause. undefined: a new trace starts. */
   parent: string | undefined;
@@ -38,6 +38,8 @@ export interface Span {
 }
 
 export interface Tracer {
+  /** Begins the names of attributes for which OpenTelemetry has no convention: `{namespace}.attempt`. */
+  readonly namespace: string;
   start(start: TopSpanStart): Span;
   /** Sends finished spans, for a few seconds at most. Never rejects. */
   stop(): Promise<void>;

@@ -147,7 +147,7 @@ async function drainByHand(lab: Lab): Promise<Figures> {
 }
 
 async function publishRaw(lab: Lab): Promise<Figures> {
-  const messages = outboxRows(ROWS).map(messageOf);
+  const messages = outboxRows(ROWS).map((row) => messageOf(row));
   const publisher = new RawPublisher(lab.channel, WINDOW);
   const since = performance.now();
   for (const message of messages) await publisher.publish(message);

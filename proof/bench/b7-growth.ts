@@ -1,11 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db, Timestamp } from "mongodb";
-import { ensureBackboneIndexes } from "../../mixins/domain/backbone-indexes.ts";
+import { retentionOf } from "../../mixins/kit/backbone.ts";
 import { newId } from "../../mixins/kit/ids.ts";
 import { RECEIPTS, type Receipt } from "../../mixins/outbox/receipts.ts";
 import { OUTBOX } from "../../mixins/outbox/row.ts";
 import { countWaiting } from "../../mixins/outbox/waiting-rows.ts";
 import { LEASE_ID, type LeaseDoc } from "../../mixins/relay/lease-rules.ts";
+import { ensureBackboneIndexes } from "../../mixins/service/indexes.ts";
 import { compileCacheOf } from "../../scripts/lib/nodes.ts";
 import type { World } from "../world/cluster.ts";
 import { memoryOf } from "../world/deployed.ts";
@@ -183,7 +184,7 @@ async function drainBacklog(
     await queues.close();
     // Dropping is faster than deleting a million rows, and does not load the relay's change stream.
     await Promise.all([OUTBOX, RECEIPTS].map((name) => db.collection(name).drop()));
-    await ensureBackboneIndexes(db, world.env);
+    await ensureBackboneIndexes(db, retentionOf(world.env));
   }
 }
 

@@ -8,10 +8,10 @@ import {
   RETRY_DELAYS_S,
   retryQueueOf,
 } from "../../mixins/amqp/names.ts";
+import type { Registry } from "../../mixins/contracts/registry.ts";
 import { DEAD_LETTERS } from "../../mixins/dead-letters/dead-letter.ts";
 import { incomingOf } from "../../mixins/dead-letters/incoming.ts";
 import { INBOX, inboxKey } from "../../mixins/idempotency/inbox.ts";
-import type { Registry } from "../../mixins/kit/registry.ts";
 import type { World } from "../world/cluster.ts";
 import { waitFor } from "../world/waits.ts";
 import { type FuzzMessage, messages } from "./messages.ts";

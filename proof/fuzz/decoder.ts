@@ -4,8 +4,8 @@ import fc from "fast-check";
 import { copyTo, stateOf } from "../../mixins/amqp/delivery.ts";
 import { decode } from "../../mixins/amqp/envelope.ts";
 import { metaOf } from "../../mixins/amqp/message.ts";
+import type { Registry } from "../../mixins/contracts/registry.ts";
 import { incomingOf } from "../../mixins/dead-letters/incoming.ts";
-import type { Registry } from "../../mixins/kit/registry.ts";
 import { type FuzzMessage, messages } from "./messages.ts";
 
 const REFUSALS = new Set([

@@ -1,8 +1,8 @@
 /** Messages for the decoder and the consumers: real ones, real ones that were damaged, and plain noise. */
 import fc, { type Arbitrary } from "fast-check";
 import { HEADER } from "../../mixins/amqp/names.ts";
+import type { KnownEvent, Registry } from "../../mixins/contracts/registry.ts";
 import { newId } from "../../mixins/kit/ids.ts";
-import type { KnownEvent, Registry } from "../../mixins/kit/registry.ts";
 import type { Schema } from "./operations.ts";
 import { filled, fitting, naughty, naughtyText } from "./values.ts";
 

@@ -1,8 +1,8 @@
 /** In-process brokers on real servers, each test file with a vhost and a database prefix of its own. */
 import { type BrokerOptions, ServiceBroker, type ServiceSchema } from "moleculer";
 import { MongoClient } from "mongodb";
-import { backboneMiddleware } from "../../mixins/backbone.ts";
 import { AppErrorRegenerator } from "../../mixins/kit/app-error-regenerator.ts";
+import { backboneMiddlewares } from "../../mixins/kit/backbone.ts";
 import type { Clock } from "../../mixins/kit/clock.ts";
 import type { Contract } from "../../mixins/kit/contracts.ts";
 import { type Env, readEnv } from "../../mixins/kit/env.ts";
@@ -104,7 +104,7 @@ function makeBroker(
     skipProcessEventRegistration: true,
     registry: { stopDelay: 0 },
     middlewares: [
-      backboneMiddleware({
+      ...backboneMiddlewares({
         env,
         registry: createRegistry(contracts),
         ...(clock && { clock }),

@@ -1,7 +1,7 @@
 /** Combines what every service knows about an event into its history. */
 import { matches } from "../../mixins/consumer/handler.ts";
-import type { EventTrace, TracedRow } from "../../mixins/domain/backbone-actions.ts";
 import type { Contract, ResultOf } from "../../mixins/kit/contracts.ts";
+import type { EventTrace, TracedRow } from "../../mixins/service/operator-actions.ts";
 import type { EventDoc } from "./repository.ts";
 import { iso, loggedEvent } from "./views.ts";
 

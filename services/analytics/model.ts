@@ -1,8 +1,8 @@
 /** Documents of the event log. */
 import type { IncomingEvent } from "../../mixins/amqp/envelope.ts";
+import type { Registry } from "../../mixins/contracts/registry.ts";
 import type { EventDef } from "../../mixins/kit/contracts.ts";
 import { blanked, personIn } from "../../mixins/kit/personal.ts";
-import type { Registry } from "../../mixins/kit/registry.ts";
 import type { CountDoc, EventDoc } from "./repository.ts";
 import { sagaIdOf } from "./saga/chapters.ts";
 

@@ -8,7 +8,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import compression from "compression";
 import type { Context, Service } from "moleculer";
 import ApiGateway from "moleculer-web";
-import { withLogContext } from "../../mixins/kit/log.ts";
+import { withLogContext } from "../../mixins/kit/log-context.ts";
 import { serviceOf } from "../../mixins/kit/moleculer.ts";
 import { activeSpan } from "../../mixins/tracing/span.ts";
 import { SESSION_CHANGED } from "../iam/contract.ts";

@@ -1,7 +1,8 @@
 /** Deletes an account. It disappears immediately; other services erase the person's data when they receive the event. */
+
+import type { Registry } from "../../mixins/contracts/registry.ts";
 import { erasePerson } from "../../mixins/erasure/erase-person.ts";
 import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
-import type { Registry } from "../../mixins/kit/registry.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { AVATARS, type AvatarDoc } from "./avatars.ts";
 import { DELETE_AGAIN } from "./contract.ts";

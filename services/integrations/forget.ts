@@ -1,6 +1,7 @@
 /** Deletes the keys and endpoints of a deleted account, and erases the person's data in deliveries. */
+
+import type { Registry } from "../../mixins/contracts/registry.ts";
 import { blanked } from "../../mixins/kit/personal.ts";
-import type { Registry } from "../../mixins/kit/registry.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import type { ApiKeyDoc, DeliveryDoc, EndpointDoc } from "./model.ts";
 import { DELIVERIES, ENDPOINTS, KEYS } from "./repository.ts";

@@ -1,6 +1,5 @@
 /** Operators' REST API. The services that own the dead letters provide the answers. */
 import Type, { type TObject, type TSchema } from "typebox";
-import { questions } from "../../mixins/dead-letters/questions.ts";
 import {
   type Access,
   type ActionDef,
@@ -9,6 +8,7 @@ import {
   defineContract,
   type RestDef,
 } from "../../mixins/kit/contracts.ts";
+import { questions } from "../../mixins/kit/dead-letters.ts";
 import { byId, described, Id, nullable, Time } from "../../mixins/kit/fields.ts";
 import { pageOf } from "../../mixins/kit/paging.ts";
 import { RetainedSchema, RetentionParams } from "../../mixins/kit/retention.ts";

@@ -2,13 +2,15 @@
  * Asks the services that own dead letters. An id identifies its owner; lists ask all services and report unavailable
  * ones.
  */
+
+import { hasOutbox, type Registry } from "../../mixins/contracts/registry.ts";
 import { consumerOf } from "../../mixins/dead-letters/dead-letter.ts";
 import { DeadLetterNotFoundError } from "../../mixins/dead-letters/errors.ts";
-import type { Answer, Asked, QuestionName } from "../../mixins/dead-letters/questions.ts";
+import type { Asked, QuestionName } from "../../mixins/dead-letters/questions.ts";
 import { askInside } from "../../mixins/kit/call.ts";
+import type { Answer } from "../../mixins/kit/dead-letters.ts";
 import { NotFoundError } from "../../mixins/kit/errors.ts";
 import { isInfrastructureFailure } from "../../mixins/kit/failure.ts";
-import { hasOutbox, type Registry } from "../../mixins/kit/registry.ts";
 import type { Call } from "../../mixins/kit/tools.ts";
 
 /** The part of an action's context that is needed. */

@@ -1,7 +1,7 @@
 /** The guide's example, by REST only: from the registration to the whole way of the event. */
 import { describe, expect, it } from "@jest/globals";
+import { hasOutbox } from "../../mixins/contracts/registry.ts";
 import { BACKBONE_EXPIRES } from "../../mixins/domain/retention.ts";
-import { hasOutbox } from "../../mixins/kit/registry.ts";
 import type { Retained } from "../../mixins/kit/retention.ts";
 import { OUTBOX } from "../../mixins/outbox/row.ts";
 import { ticketJourney } from "../../proof/world/ticket-journey.ts";

@@ -5,12 +5,13 @@ import {
   DEAD_LETTER_CHUNKS,
   DEAD_LETTERS,
 } from "../../mixins/dead-letters/dead-letter.ts";
-import { ensureBackboneIndexes } from "../../mixins/domain/backbone-indexes.ts";
 import { readRetention } from "../../mixins/domain/retention.ts";
+import { retentionOf } from "../../mixins/kit/backbone.ts";
 import { readEnv } from "../../mixins/kit/env.ts";
 import type { RetentionQuestion } from "../../mixins/kit/retention.ts";
 import { expirePublished } from "../../mixins/outbox/expire.ts";
 import { RECEIPTS } from "../../mixins/outbox/receipts.ts";
+import { ensureBackboneIndexes } from "../../mixins/service/indexes.ts";
 import { testServers, uniquePrefix } from "../../proof/world/servers.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -29,7 +30,7 @@ const { db, of } = await setUp(async (defer) => {
   const db = client.db(`${uniquePrefix()}_things`);
   defer(() => db.dropDatabase());
   const of = (name: string) => db.collection<Doc>(name);
-  await ensureBackboneIndexes(db, readEnv({}));
+  await ensureBackboneIndexes(db, retentionOf(readEnv({})));
   const published = [ago(0), ago(2), ago(4), ago(6.5)];
   const receipts = published.map((at, n) => ({ _id: `r${n}`, at, rows: [`${n}`] }));
   await of(RECEIPTS).insertMany(receipts);

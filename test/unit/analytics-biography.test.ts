@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
-import type { EventTrace } from "../../mixins/domain/backbone-actions.ts";
 import { type Contract, defineContract, event } from "../../mixins/kit/contracts.ts";
+import type { EventTrace } from "../../mixins/service/operator-actions.ts";
 import { biography, type Known } from "../../services/analytics/biography.ts";
 import { countsOf, eventDoc } from "../../services/analytics/model.ts";
 

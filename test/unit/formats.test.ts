@@ -13,11 +13,11 @@ import {
   reference,
   text,
 } from "../../mixins/kit/fields.ts";
-import { FORMATS } from "../../mixins/kit/formats.ts";
 import { newId } from "../../mixins/kit/ids.ts";
 import { checkPhone } from "../../mixins/kit/phone.ts";
 import { createRegistry } from "../../mixins/kit/registry.ts";
 import { compileDoor } from "../../mixins/kit/schema.ts";
+import { FORMATS } from "../../mixins/schema/formats.ts";
 import { contracts } from "../../services/contracts.ts";
 
 const ID = "01932b6e-7c00-7abc-8def-00000000000a";

@@ -1,12 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
-import {
-  jsonLine,
-  type LogContext,
-  readableLine,
-  redact,
-  withLogContext,
-} from "../../mixins/kit/log.ts";
+import { jsonLine, readableLine, redact } from "../../mixins/kit/log.ts";
+import { type LogContext, withLogContext } from "../../mixins/kit/log-context.ts";
 
 const bindings = { nodeID: "node-1", ns: "app", mod: "relay" };
 const lineOf = (...args: unknown[]) =>

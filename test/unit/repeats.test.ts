@@ -1,6 +1,7 @@
 import { mock } from "node:test";
 import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
-import { readableLine, withLogContext } from "../../mixins/kit/log.ts";
+import { readableLine } from "../../mixins/kit/log.ts";
+import { withLogContext } from "../../mixins/kit/log-context.ts";
 import { CalmLogger } from "../../mixins/kit/logger.ts";
 import { keyOf } from "../../mixins/kit/repeats.ts";
 

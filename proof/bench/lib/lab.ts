@@ -1,9 +1,10 @@
 /** The lab runs the tests' two probe domains in a separate world, with a bare channel and client. */
 import amqp, { type ChannelModel, type ConfirmChannel } from "amqplib";
 import type { Db } from "mongodb";
-import { ensureBackboneIndexes } from "../../../mixins/domain/backbone-indexes.ts";
+import { retentionOf } from "../../../mixins/kit/backbone.ts";
 import type { Contract } from "../../../mixins/kit/contracts.ts";
 import type { Env } from "../../../mixins/kit/env.ts";
+import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { relay } from "../../../services/relay/contract.ts";
 import type { World } from "../../world/cluster.ts";
 import { consumerContract, producer } from "../../world/probe-domain.ts";
@@ -43,7 +44,7 @@ export async function openLab(overrides: Partial<Env> = {}): Promise<Lab> {
     channel,
     database,
     bare: async (name = "bare") => {
-      await ensureBackboneIndexes(database(name), world.env);
+      await ensureBackboneIndexes(database(name), retentionOf(world.env));
       return database(name);
     },
     purge: async () => void (await channel.purgeQueue(QUEUE)),

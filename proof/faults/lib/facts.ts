@@ -1,6 +1,6 @@
 /** Generates load from the runner's own transactions and from REST writes, all recorded in the ledger. */
 import type { MongoClient } from "mongodb";
-import type { Registry } from "../../../mixins/kit/registry.ts";
+import type { Registry } from "../../../mixins/contracts/registry.ts";
 import { inTransaction } from "../../../mixins/outbox/transaction.ts";
 import type { LooseTx } from "../../world/probe-domain.ts";
 import { type FaultPayload, HAPPENED } from "../probe/contracts.ts";

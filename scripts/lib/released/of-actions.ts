@@ -1,11 +1,18 @@
 /** What other Moleculer services can call: the actions of the contracts, and those that services add to them. */
-import { questions } from "../../../mixins/dead-letters/questions.ts";
+
 import { checkAccess } from "../../../mixins/kit/access.ts";
 import type { Actor, Role } from "../../../mixins/kit/actor.ts";
 import type { Access, Contract } from "../../../mixins/kit/contracts.ts";
+import { questions } from "../../../mixins/kit/dead-letters.ts";
 import { bare, type Offer, objectOf, type Surface } from "./offer.ts";
 
-type Action = false | { params?: Record<string, unknown>; visibility?: string };
+type Action =
+  | false
+  | {
+      params?: Record<string, unknown>;
+      jsonParams?: Record<string, unknown>;
+      visibility?: string;
+    };
 
 /** The part of a service's schema that declares actions. */
 export interface ServiceLike {
@@ -68,7 +75,7 @@ export function actionSurface(
       const def = contract?.actions[name];
       const result = def?.result ?? RESULTS.get(name);
       const offer: Offer = {
-        takes: def ? bare(def.params) : takesOf(action.params),
+        takes: def ? bare(def.params) : takesOf(action.jsonParams ?? action.params),
         ...(result && { gives: bare(result) }),
         ...(def && { has: { callers: callersOf(def.access) } }),
       };

@@ -1,5 +1,5 @@
+import type { Registry } from "../../../mixins/contracts/registry.ts";
 import { implement } from "../../../mixins/domain/implement.ts";
-import type { Registry } from "../../../mixins/kit/registry.ts";
 import type { Logger } from "../../../mixins/kit/tools.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
 import { EVENTS, type EventDoc } from "../repository.ts";

@@ -1,10 +1,10 @@
-import type { EventTrace } from "../../../mixins/domain/backbone-actions.ts";
+import { hasOutbox } from "../../../mixins/contracts/registry.ts";
 import { implement } from "../../../mixins/domain/implement.ts";
 import { isAppError } from "../../../mixins/kit/app-error-regenerator.ts";
 import { askInside } from "../../../mixins/kit/call.ts";
 import { NotFoundError, UnavailableError } from "../../../mixins/kit/errors.ts";
-import { hasOutbox } from "../../../mixins/kit/registry.ts";
 import type { Call } from "../../../mixins/kit/tools.ts";
+import type { EventTrace } from "../../../mixins/service/operator-actions.ts";
 import { biography } from "../biography.ts";
 import { EVENTS, type EventDoc } from "../repository.ts";
 

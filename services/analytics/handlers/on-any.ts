@@ -1,7 +1,7 @@
 import { onTogether } from "../../../mixins/consumer/handler.ts";
+import type { Registry } from "../../../mixins/contracts/registry.ts";
 import type { EventName } from "../../../mixins/kit/contracts.ts";
 import { goneIn } from "../../../mixins/kit/personal.ts";
-import type { Registry } from "../../../mixins/kit/registry.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { whoHasLeft } from "../../../mixins/privacy/erased-people.ts";
 import { type AuditDoc, auditDocs } from "../audit.ts";

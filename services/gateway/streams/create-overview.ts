@@ -5,7 +5,7 @@ import type { Actor } from "../../../mixins/kit/actor.ts";
 import { callOf } from "../../../mixins/kit/call.ts";
 import type { ResultOf } from "../../../mixins/kit/contracts.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
-import { withLogContext } from "../../../mixins/kit/log.ts";
+import { withLogContext } from "../../../mixins/kit/log-context.ts";
 import type { Logger } from "../../../mixins/kit/tools.ts";
 import { withoutSpan } from "../../../mixins/tracing/span.ts";
 import { type OverviewPart, ops } from "../../ops/contract.ts";

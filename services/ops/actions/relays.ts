@@ -1,6 +1,6 @@
-import type { OutboxState } from "../../../mixins/domain/backbone-actions.ts";
 import { implement } from "../../../mixins/domain/implement.ts";
 import { askInside } from "../../../mixins/kit/call.ts";
+import type { OutboxState } from "../../../mixins/service/operator-actions.ts";
 import { gatherFrom, publishersIn } from "../owners.ts";
 
 const iso = (date: Date | string | null): string | null =>

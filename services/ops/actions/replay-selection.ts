@@ -1,6 +1,7 @@
-import type { Answer, Asked } from "../../../mixins/dead-letters/questions.ts";
+import type { Asked } from "../../../mixins/dead-letters/questions.ts";
 import { implement } from "../../../mixins/domain/implement.ts";
 import { isAppError } from "../../../mixins/kit/app-error-regenerator.ts";
+import type { Answer } from "../../../mixins/kit/dead-letters.ts";
 import type { Call } from "../../../mixins/kit/tools.ts";
 import { checkSelection } from "../bulk/model.ts";
 import { sharesOfIds } from "../bulk/start.ts";

@@ -1,6 +1,6 @@
+import { hasOutbox } from "../../../mixins/contracts/registry.ts";
 import { implement } from "../../../mixins/domain/implement.ts";
 import { askInside } from "../../../mixins/kit/call.ts";
-import { hasOutbox } from "../../../mixins/kit/registry.ts";
 import type { Retained } from "../../../mixins/kit/retention.ts";
 import { gatherFrom } from "../owners.ts";
 

@@ -1,6 +1,7 @@
 /** Rules for bulk operations. */
-import type { Answer } from "../../../mixins/dead-letters/questions.ts";
+
 import { later } from "../../../mixins/kit/clock.ts";
+import type { Answer } from "../../../mixins/kit/dead-letters.ts";
 import { BulkStateError, SelectionError } from "../errors.ts";
 import type { Careful, Selection, Verb } from "../schemas.ts";
 import { BULK_STATES } from "../states.ts";

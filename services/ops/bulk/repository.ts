@@ -4,7 +4,7 @@
  */
 import type { Db } from "mongodb";
 import { MOST_IN_STEP } from "../../../mixins/dead-letters/bulk-questions.ts";
-import type { Answer } from "../../../mixins/dead-letters/questions.ts";
+import type { Answer } from "../../../mixins/kit/dead-letters.ts";
 import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
 import { makeIndexes } from "../../../mixins/mongo/make-indexes.ts";
 import { BulkNotFoundError } from "../errors.ts";

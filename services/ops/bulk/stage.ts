@@ -1,7 +1,7 @@
 /** Controls a cautious bulk replay: canary first, limited rate, automatic pause after failures. */
 import { MOST_IN_STEP } from "../../../mixins/dead-letters/bulk-questions.ts";
-import type { Answer } from "../../../mixins/dead-letters/questions.ts";
 import { later } from "../../../mixins/kit/clock.ts";
+import type { Answer } from "../../../mixins/kit/dead-letters.ts";
 
 export interface Stage {
   /** Maximum number of letters per second. */

@@ -4,9 +4,9 @@
  * changed (mixins/dead-letters/bulk.ts).
  */
 import { MOST_SELECTED } from "../../../mixins/dead-letters/bulk-questions.ts";
-import type { Answer } from "../../../mixins/dead-letters/questions.ts";
 import type { JobKind, JobTools } from "../../../mixins/jobs/job.ts";
 import { backOff } from "../../../mixins/kit/back-off.ts";
+import type { Answer } from "../../../mixins/kit/dead-letters.ts";
 import {
   codeOf,
   isInfrastructureFailure,

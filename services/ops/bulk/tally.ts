@@ -1,5 +1,6 @@
 /** The results of the letters last changed by an operation, as known by their owners. */
-import type { Answer, Asked } from "../../../mixins/dead-letters/questions.ts";
+import type { Asked } from "../../../mixins/dead-letters/questions.ts";
+import type { Answer } from "../../../mixins/kit/dead-letters.ts";
 import type { Call } from "../../../mixins/kit/tools.ts";
 import { ask } from "../owners.ts";
 import type { Share } from "./repository.ts";

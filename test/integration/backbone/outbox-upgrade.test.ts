@@ -1,9 +1,10 @@
 /** An outbox of an earlier build, whose rows were marked one by one when they were published. */
 import { expect, it } from "@jest/globals";
-import { ensureBackboneIndexes } from "../../../mixins/domain/backbone-indexes.ts";
+import { retentionOf } from "../../../mixins/kit/backbone.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
 import { countWaiting } from "../../../mixins/outbox/waiting-rows.ts";
+import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { arePublished } from "../../../proof/world/outbox.ts";
 import {
@@ -60,12 +61,12 @@ it("is taken over: what was published stays so, what was not is sent once", asyn
   expect(effects.sort()).toEqual(ids.sort());
 
   // The next node that starts does not ask for them again.
-  await ensureBackboneIndexes(db, world.env);
+  await ensureBackboneIndexes(db, retentionOf(world.env));
   expect(await countWaiting(db)).toBe(0);
 
   // The old index stays while it deletes marked rows.
   expect(await outbox.indexExists(OLD_INDEX)).toBe(true);
   await outbox.deleteMany({ publishedAt: { $ne: null } });
-  await ensureBackboneIndexes(db, world.env);
+  await ensureBackboneIndexes(db, retentionOf(world.env));
   expect(await outbox.indexExists(OLD_INDEX)).toBe(false);
 }, 60_000);

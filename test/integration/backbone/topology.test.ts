@@ -10,6 +10,8 @@ import {
   queuesOf,
   topologyOf,
 } from "../../../mixins/amqp/topology.ts";
+import { backboneMiddlewares } from "../../../mixins/kit/backbone.ts";
+import { readEnv } from "../../../mixins/kit/env.ts";
 import { createRegistry } from "../../../mixins/kit/registry.ts";
 import { createVhost, management, testServers } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -64,9 +66,10 @@ describe("the topology", () => {
     const registry = createRegistry(contracts);
     await assertTopology(bare, topology);
     await expect(assertTopology(bare, topologyOf(registry, ["search"]))).rejects.toThrow(
-      /^search\.q exists with other arguments \(x-single-active-consumer: .*another ORDERED_SERVICES, .*Remedy: .*Nothing was changed/,
+      /^search\.q exists with other arguments \(x-single-active-consumer: .*another list of ordered services.*Remedy: .*Nothing was changed/,
     );
-    expect(() => topologyOf(registry, ["search", "kitchen"])).toThrow(
+    const env = readEnv({ ORDERED_SERVICES: "search,kitchen" });
+    expect(() => backboneMiddlewares({ env, registry })).toThrow(
       "ORDERED_SERVICES must be of",
     );
   });

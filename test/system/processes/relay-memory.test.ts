@@ -1,9 +1,10 @@
 /** The relay with the memory that `docker-compose.yml` leaves it: the largest events, more of them than fit at once. */
 import { describe, expect, it } from "@jest/globals";
 import { MAX_PAYLOAD_BYTES } from "../../../mixins/amqp/envelope.ts";
-import { ensureBackboneIndexes } from "../../../mixins/domain/backbone-indexes.ts";
+import { retentionOf } from "../../../mixins/kit/backbone.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { ON_ARRIVAL, OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
+import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { memoryOf } from "../../../proof/world/deployed.ts";
 import { startNode } from "../../../proof/world/node-process.ts";
@@ -43,7 +44,7 @@ const world = await setUp(async (defer) => {
 describe("the deployed relay", () => {
   it("sweeps a backlog of the largest events, and takes as many from the change stream", async () => {
     const db = world.client.db(`${world.env.DB_PREFIX}_tickets`);
-    await ensureBackboneIndexes(db, world.env);
+    await ensureBackboneIndexes(db, retentionOf(world.env));
     const outbox = db.collection<OutboxRow>(OUTBOX);
     const insert = async () => {
       for (let n = 0; n < ROWS; n += 50)

@@ -1,12 +1,6 @@
 /** Metrics of every service: outbox, queues, dead letters. */
 import type { Db } from "mongodb";
-import {
-  deadLetterQueueOf,
-  PARKED_QUEUE,
-  queueOf,
-  RETRY_DELAYS_S,
-  retryQueueOf,
-} from "../amqp/names.ts";
+import { deadLetterQueueOf, PARKED_QUEUE, queueOf, retryQueueOf } from "../amqp/names.ts";
 import type { Backbone } from "../backbone.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import type { Metrics } from "../metrics/metrics.ts";
@@ -52,10 +46,12 @@ async function sampleOutbox(
 }
 
 async function sampleQueues(
-  { connection, metrics }: Backbone,
+  { connection, metrics, settings }: Backbone,
   service: string,
 ): Promise<void> {
-  const retries = RETRY_DELAYS_S.map((seconds) => retryQueueOf(service, seconds));
+  const retries = settings.retryDelaysSeconds.map((seconds) =>
+    retryQueueOf(service, seconds),
+  );
   const queues = [queueOf(service), ...retries, deadLetterQueueOf(service), PARKED_QUEUE];
   if (!connection.connected) return;
   const channel = await connection.createChannel();

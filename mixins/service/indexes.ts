@@ -9,8 +9,8 @@ import {
 import { IDEMPOTENCY } from "../idempotency/answer.ts";
 import { INBOX } from "../idempotency/inbox.ts";
 import { DAY_S } from "../kit/clock.ts";
-import type { Env } from "../kit/env.ts";
 import { lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
+import type { Retention } from "../options.ts";
 import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { upgradeOutbox } from "../outbox/upgrade.ts";
@@ -18,7 +18,7 @@ import { ERASED } from "../privacy/erased-people.ts";
 
 export async function ensureBackboneIndexes(
   db: Db,
-  env: Pick<Env, "INBOX_RETENTION_DAYS" | "DEAD_LETTER_RETENTION_DAYS">,
+  { inboxDays, deadLetterDays }: Retention,
 ): Promise<void> {
   await Promise.all([
     makeIndexes(db.collection(OUTBOX), [
@@ -42,16 +42,16 @@ export async function ensureBackboneIndexes(
       { key: { at: 1 } },
     ]),
     makeIndexes(db.collection(ERASED), [
-      { key: { at: 1 }, expireAfterSeconds: env.INBOX_RETENTION_DAYS * DAY_S },
+      { key: { at: 1 }, expireAfterSeconds: inboxDays * DAY_S },
     ]),
     makeIndexes(db.collection(IDEMPOTENCY), [
       { key: { at: 1 }, expireAfterSeconds: DAY_S },
     ]),
     makeIndexes(db.collection(INBOX), [
-      { key: { at: 1 }, expireAfterSeconds: env.INBOX_RETENTION_DAYS * DAY_S },
+      { key: { at: 1 }, expireAfterSeconds: inboxDays * DAY_S },
     ]),
     makeIndexes(db.collection(ATTEMPTS), [
-      { key: { at: 1 }, expireAfterSeconds: env.INBOX_RETENTION_DAYS * DAY_S },
+      { key: { at: 1 }, expireAfterSeconds: inboxDays * DAY_S },
     ]),
     makeIndexes(db.collection(DEAD_LETTERS), [
       { key: { status: 1, consumer: 1, eventType: 1, _id: 1 } },
@@ -67,7 +67,7 @@ export async function ensureBackboneIndexes(
       {
         key: { updatedAt: 1 },
         partialFilterExpression: { status: { $in: ["resolved", "discarded"] } },
-        expireAfterSeconds: lifeOf(env.DEAD_LETTER_RETENTION_DAYS),
+        expireAfterSeconds: lifeOf(deadLetterDays),
       },
     ]),
     makeIndexes(db.collection(DEAD_LETTER_CHUNKS), [

@@ -1,7 +1,7 @@
-/** Internal actions that every domain provides for operators. */
-import type { Context, Service, ServiceSchema } from "moleculer";
+/** Actions with which operators look into the outbox of a service, and follow an event through it. */
+import type { Service } from "moleculer";
 import type { Db } from "mongodb";
-import { deadLetterActions } from "../dead-letters/actions.ts";
+import Type from "typebox";
 import {
   ATTEMPTS,
   type AttemptsEntry,
@@ -12,15 +12,7 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { resolveOne } from "../dead-letters/resolve.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
-import { type JobsOfKind, jobsState } from "../jobs/state.ts";
-import type { Actor } from "../kit/actor.ts";
-import { UnauthenticatedError } from "../kit/errors.ts";
-import { paramsOf } from "../kit/moleculer.ts";
-import {
-  type Retained,
-  RetentionParams,
-  type RetentionQuestion,
-} from "../kit/retention.ts";
+import { type Actions, checkedAction, operatorOf } from "../kit/checked-action.ts";
 import { failedRowActions } from "../outbox/failed-row-actions.ts";
 import { OPEN } from "../outbox/failed-rows.ts";
 import {
@@ -32,7 +24,6 @@ import { publicationTimes, RECEIPTS, type Receipt } from "../outbox/receipts.ts"
 import { checkInterval, republish } from "../outbox/republish.ts";
 import { OUTBOX, type OutboxRow, RETURNED } from "../outbox/row.ts";
 import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";
-import { readRetention } from "./retention.ts";
 
 /** An outbox row with the time of its publication. */
 export type TracedRow = Omit<OutboxRow, "arrived" | "publishedAt"> & {
@@ -60,60 +51,25 @@ export interface OutboxState {
   lastPublishedAt: Date | null;
 }
 
-export function backboneActions(service: string): NonNullable<ServiceSchema["actions"]> {
-  return {
-    ...deadLetterActions(service),
-    ...failedRowActions(service),
-    /** Returns what this service knows about an event: committed, published, handled, failed, dead, edited, replayed. */
-    traceEvent: {
-      params: { eventId: "string" },
-      handler(this: Service, ctx: Context<{ eventId: string }>): Promise<EventTrace> {
-        return traceEvent(this, service, ctx.params.eventId);
-      },
-    },
-    outboxState: {
-      handler(this: Service): Promise<OutboxState> {
-        return outboxState(this, service);
-      },
-    },
-    /** Called by `ops.retention` in every service. */
-    retained: {
-      params: paramsOf(RetentionParams),
-      handler(this: Service, ctx: Context<RetentionQuestion>): Promise<Retained[]> {
-        const { registry, database, clock, env } = this.broker.backbone;
-        const own = registry.contracts.find((one) => one.service === service);
-        const owner = {
-          db: database(service),
-          service,
-          expires: own?.processing?.expires ?? {},
-          outboxDays: env.OUTBOX_RETENTION_DAYS,
-        };
-        return readRetention(owner, ctx.params, clock());
-      },
-    },
-    jobsState: {
-      handler(this: Service): Promise<JobsOfKind[]> {
-        const { backbone } = this.broker;
-        return jobsState(backbone.database(service), backbone.clock());
-      },
-    },
-    /** Called by `ops.republish` in every service. */
-    republishOutbox: {
-      params: paramsOf(RepublishParams),
-      handler(
-        this: Service,
-        ctx: Context<Republish, { actor?: Actor }>,
-      ): Promise<Republished> {
-        const { actor } = ctx.meta;
-        if (!actor)
-          throw new UnauthenticatedError(
-            "Republishing requires an actor, who is recorded.",
-          );
-        return republishOf(this, service, ctx.params, actor.userId);
-      },
-    },
-  };
-}
+export const outboxActions: Actions = {
+  ...failedRowActions,
+  /** Returns what this service knows about an event: committed, published, handled, failed, dead, edited, replayed. */
+  traceEvent: checkedAction(
+    Type.Object({ eventId: Type.String() }),
+    ({ self, service, params }) => traceEvent(self, service, params.eventId),
+  ),
+  outboxState: checkedAction(Type.Object({}), ({ self, service }) =>
+    outboxState(self, service),
+  ),
+  republishOutbox: checkedAction(RepublishParams, ({ self, service, params, ctx }) =>
+    republishOf(
+      self,
+      service,
+      params,
+      operatorOf(ctx, "Republishing requires an actor, who is recorded."),
+    ),
+  ),
+};
 
 async function traceEvent(
   { broker }: Service,
@@ -179,7 +135,7 @@ async function republishOf(
 ): Promise<Republished> {
   const { backbone } = broker;
   const now = backbone.clock();
-  checkInterval(params, now, backbone.env.INBOX_RETENTION_DAYS);
+  checkInterval(params, now, backbone.settings.retention.inboxDays);
   const answer = {
     service,
     ...(await republish(backbone.database(service), params, by, now)),

@@ -1,0 +1,57 @@
+/** `jobsMixin()`: work outside MongoDB, and timers, which a transaction schedules. */
+import type { Service, ServiceSchema } from "moleculer";
+import Type from "typebox";
+import type { AnyJobKind } from "../jobs/job.ts";
+import type { PoolOptions } from "../jobs/pool.ts";
+import { JobRunner } from "../jobs/runner.ts";
+import { jobsState } from "../jobs/state.ts";
+import { type Actions, checkedAction, nameOf } from "../kit/checked-action.ts";
+import { mixinOf } from "../kit/moleculer.ts";
+import { backboneOf, toolsOf } from "./member.ts";
+import { outboxMixin } from "./outbox-mixin.ts";
+
+interface WorkingService extends Service {
+  jobs: JobRunner<string>;
+}
+
+export interface JobsOptions {
+  kinds: readonly AnyJobKind<never>[];
+  /** Pools in addition to the default one. */
+  pools?: ((deps: never) => readonly PoolOptions[]) | undefined;
+}
+
+export const jobActions: Actions = {
+  jobsState: checkedAction(Type.Object({}), ({ self, service }) => {
+    const { database, clock } = backboneOf(self);
+    return jobsState(database(service), clock());
+  }),
+};
+
+/** Runs the jobs that `tx.schedule` has written. It includes `outboxMixin()`. */
+export const jobsMixin = ({ kinds, pools }: JobsOptions): Partial<ServiceSchema> =>
+  mixinOf({
+    mixins: [outboxMixin()],
+    actions: jobActions,
+    events: {
+      // Jobs call other services, which is possible only when the broker is ready.
+      "$broker.started"(this: WorkingService) {
+        return this.jobs.start();
+      },
+    },
+    created(this: WorkingService) {
+      const tools = toolsOf(this);
+      this.jobs = new JobRunner({
+        service: nameOf(this),
+        backbone: backboneOf(this),
+        tools,
+        pools: pools?.(tools.deps) ?? [],
+      });
+      for (const kind of kinds) this.jobs.add(kind);
+    },
+    async started(this: WorkingService) {
+      if (this.broker.started) await this.jobs.start();
+    },
+    async stopped(this: WorkingService) {
+      await this.jobs.stop();
+    },
+  });

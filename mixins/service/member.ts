@@ -1,0 +1,48 @@
+/** How a Moleculer service reaches the backbone of its broker. */
+import type { Context, Service } from "moleculer";
+import type { EventMeta } from "../amqp/envelope.ts";
+import type { Backbone } from "../backbone.ts";
+import { callOf } from "../kit/call.ts";
+import { nameOf } from "../kit/checked-action.ts";
+import { partOf } from "../kit/part-of.ts";
+import { SetupError } from "../kit/setup-error.ts";
+import type { Tools } from "../kit/tools.ts";
+
+/** @throws SetupError without the middleware */
+export function backboneOf({ broker, name }: Service): Backbone {
+  if (broker.backbone) return broker.backbone;
+  throw new SetupError(
+    `The service ${name} has a mixin of the backbone, but its broker has no backbone`,
+    "new ServiceBroker({ middlewares: [backbone({ mongoUrl, amqpUrl })] })",
+  );
+}
+
+/** What handlers and jobs get. `deps` is the service's field of that name. */
+export const toolsOf = (service: Service): Tools<never> => ({
+  call: callOf(service.broker),
+  registry: backboneOf(service).registry,
+  logger: service.logger,
+  deps: partOf(service, "deps") as never,
+});
+
+/** The metadata of the events that a call publishes. Without a call, the service itself acts. */
+export function causeOf(service: Service, ctx: Context | null | undefined): EventMeta {
+  const itself = `system:${nameOf(service)}`;
+  if (!ctx) return { actorId: itself };
+  const { correlationId, traceparent } = ctx.meta as Pick<
+    EventMeta,
+    "correlationId" | "traceparent"
+  >;
+  const actorId = backboneOf(service).settings.actorOf(ctx) ?? itself;
+  return {
+    correlationId: header(correlationId) ?? header(ctx.requestID) ?? ctx.id,
+    actorId,
+    ...(header(traceparent) && { traceparent: String(traceparent) }),
+  };
+}
+
+/** Callers choose these values, and AMQP refuses a message whose correlation id is not a text of at most 255 bytes. */
+const header = (value: unknown): string | undefined =>
+  typeof value === "string" && value !== "" && Buffer.byteLength(value) <= 255
+    ? value
+    : undefined;

@@ -1,0 +1,78 @@
+/** `backbone()`: the middleware that connects before the first service starts, and disconnects after the last has stopped. */
+import type {
+  ActionSchema,
+  Context,
+  Middleware,
+  Service,
+  ServiceBroker,
+} from "moleculer";
+import { type Backbone, createBackbone } from "../backbone.ts";
+import { middlewareOf, serviceOf } from "../kit/moleculer.ts";
+import { SetupError } from "../kit/setup-error.ts";
+import { endOrphans } from "../mongo/orphans.ts";
+import { waitForMongo } from "../mongo/wait.ts";
+import type { BackboneOptions } from "../options.ts";
+import { settingsOf } from "../settings.ts";
+import { withIdempotency } from "./idempotency-mixin.ts";
+import { relayMixin } from "./relay-mixin.ts";
+import { inScope, needsScope } from "./scope.ts";
+
+type Handler = (ctx: Context) => Promise<unknown>;
+
+/**
+ * Connections, topology and relay of a broker. `broker.start()` waits until MongoDB and RabbitMQ answer.
+ * @example new ServiceBroker({ middlewares: [backbone({ mongoUrl, amqpUrl })] })
+ * @throws SetupError that names every wrong option
+ */
+export function backbone(options: BackboneOptions): Middleware {
+  const settings = settingsOf(options);
+  return middlewareOf({
+    name: "Backbone",
+    created(broker: ServiceBroker) {
+      if (broker.backbone)
+        throw new SetupError(
+          "The broker has two backbones",
+          "list backbone() once in its middlewares",
+        );
+      broker.backbone = createBackbone(options, settings, broker) as Backbone;
+      if (options.relay ?? settings.hasAmqp)
+        broker.createService(serviceOf("relay", { mixins: [relayMixin()] }));
+    },
+    async starting(broker: ServiceBroker) {
+      try {
+        await connect(broker);
+      } catch (error) {
+        // Open sockets would keep a process alive whose start has failed.
+        await disconnect(broker);
+        throw error;
+      }
+    },
+    stopped: disconnect,
+    localAction(next: Handler, action: ActionSchema & { service: Service }): Handler {
+      const { service } = action;
+      const once = withIdempotency(next, action);
+      return needsScope(service)
+        ? (ctx) => inScope({ service, ctx }, () => once(ctx))
+        : once;
+    },
+  });
+}
+
+async function connect(broker: ServiceBroker): Promise<void> {
+  const { client, connection, consuming, metrics, settings } = broker.backbone;
+  await waitForMongo(client, broker.getLogger("MONGO"));
+  // Transactions left open by an earlier process of this node would block jobs and requests.
+  await endOrphans(client);
+  if (settings.hasAmqp) {
+    await connection.start();
+    await consuming.start();
+  }
+  metrics.start();
+}
+
+async function disconnect({ backbone }: ServiceBroker): Promise<void> {
+  backbone.metrics.stop();
+  await backbone.consuming.stop();
+  await backbone.connection.stop();
+  await backbone.client.close();
+}

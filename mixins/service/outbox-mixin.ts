@@ -1,0 +1,110 @@
+/** `outboxMixin()`: a database of its own for a service, with transactions that publish events. */
+import type { Context, Service, ServiceSchema } from "moleculer";
+import { nameOf } from "../kit/checked-action.ts";
+import { mixinOf } from "../kit/moleculer.ts";
+import { partOf } from "../kit/part-of.ts";
+import { SetupError } from "../kit/setup-error.ts";
+import type { Tx } from "../outbox/transaction.ts";
+import { announce } from "../relay/outboxes.ts";
+import { storeOf } from "./idempotency-mixin.ts";
+import { ensureBackboneIndexes } from "./indexes.ts";
+import { backboneOf } from "./member.ts";
+import { outboxActions } from "./operator-actions.ts";
+import { sampleService } from "./samples.ts";
+import { inScope, needsScope } from "./scope.ts";
+
+export interface OutboxOptions {
+  /** With moleculer-db: its events are `{entity}.created`, `.updated` and `.removed`. Default: the service's name. */
+  entity?: string;
+}
+
+export interface OutboxMethods {
+  /**
+   * Commits the writes and the events of `work` together, or neither. `work` may run several times, so it must have no
+   * effect outside MongoDB.
+   * @param ctx the call, whose request id and actor the events carry; null outside of calls
+   */
+  transaction<R>(ctx: Context | null, work: (tx: Tx) => Promise<R>): Promise<R>;
+}
+
+/** Ends the samples of a started service. A mixin that is reached twice runs twice, but starts once. */
+const running = new WeakMap<Service, () => void>();
+
+export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema> {
+  const { entity, ...others } = options;
+  if (
+    Object.keys(others).length > 0 ||
+    (entity !== undefined && !/^[\w-]+$/.test(entity))
+  )
+    throw new SetupError(
+      "outboxMixin() has wrong options",
+      'its only option is one word, such as { entity: "order" }',
+    );
+  return mixinOf({
+    ...(entity && { entity }),
+    actions: outboxActions,
+    methods: {
+      transaction<R>(
+        this: Service,
+        ctx: Context | null,
+        work: (tx: Tx) => Promise<R>,
+      ): Promise<R> {
+        return transaction(this, ctx, work);
+      },
+    },
+    created(this: Service) {
+      const { declarations } = backboneOf(this);
+      checkService(this);
+      const service = nameOf(this);
+      if (!declarations.services.some((known) => known.service === service))
+        declarations.add({ service, consumes: [] });
+    },
+    async started(this: Service) {
+      if (running.has(this)) return;
+      const backbone = backboneOf(this);
+      const service = nameOf(this);
+      await ensureBackboneIndexes(
+        backbone.database(service),
+        backbone.settings.retention,
+      );
+      await announce(backbone, service);
+      const consumes = backbone
+        .services()
+        .some((known) => known.service === service && known.consumes.length > 0);
+      running.set(this, sampleService(backbone, service, consumes));
+    },
+    async stopped(this: Service) {
+      running.get(this)?.();
+      running.delete(this);
+    },
+  });
+}
+
+export async function transaction<R>(
+  service: Service,
+  ctx: Context | null | undefined,
+  work: (tx: Tx) => Promise<R>,
+): Promise<R> {
+  if (typeof work !== "function")
+    throw new TypeError(
+      `${service.name}: call this.transaction(ctx, async (tx) => …), with null as ctx outside of calls.`,
+    );
+  return storeOf(service, ctx).inTransaction((tx) =>
+    inScope({ service, ctx, tx }, () => work(tx)),
+  );
+}
+
+function checkService(service: Service): void {
+  const name = nameOf(service);
+  if (!/^[a-z][\w-]{0,47}$/i.test(name) || name === "relay")
+    throw new SetupError(
+      `${service.name} can't name a database and a queue`,
+      'name the service with at most 48 letters, digits, _ and -, and not "relay"',
+    );
+  const canWrite = typeof partOf(service, "_create") === "function";
+  if (canWrite && !needsScope(service))
+    throw new SetupError(
+      `With its adapter, moleculer-db would change the entities of ${service.name} without events`,
+      'set adapter: new OutboxAdapter(), from "@residents/backbone/db"',
+    );
+}

@@ -1,0 +1,63 @@
+/** `relayMixin()`: the relay as a service, with its state for operators. */
+import type { Service, ServiceSchema } from "moleculer";
+import { mixinOf } from "../kit/moleculer.ts";
+import type { Metrics } from "../metrics/metrics.ts";
+import { Relay, type RelayStatus } from "../relay/relay.ts";
+import { backboneOf } from "./member.ts";
+
+interface RelayService extends Service {
+  relay: Relay;
+  endSamples?: () => void;
+}
+
+function sampleRelay(metrics: Metrics, { state, epoch, tenure }: RelayStatus): void {
+  metrics.set("residents.relay.holder", state === "holder" ? 1 : 0, {});
+  metrics.set("residents.relay.epoch", epoch ?? 0, {});
+  metrics.set("residents.relay.confirms.inflight", tenure?.inFlight ?? 0, {});
+  metrics.set("residents.relay.published", tenure?.published ?? 0, {});
+  metrics.set("residents.relay.lost.places", tenure?.lostPlaces ?? 0, {});
+  metrics.set(
+    "residents.relay.stream.stalled.seconds",
+    tenure?.streamStalledSeconds ?? 0,
+    {},
+  );
+  metrics.set("residents.relay.waiting.seconds", tenure?.oldestWaitingSeconds ?? 0, {});
+  metrics.set("residents.relay.stalled", tenure?.stalled ? 1 : 0, {});
+}
+
+/** `backbone()` creates a service `relay` with it, unless its option `relay` is false. */
+export const relayMixin = (): Partial<ServiceSchema> =>
+  mixinOf({
+    actions: {
+      status: {
+        visibility: "public",
+        async handler(this: RelayService) {
+          return { nodeId: this.broker.nodeID, ...(await this.relay.status()) };
+        },
+      },
+      sweep: {
+        visibility: "public",
+        handler(this: RelayService) {
+          return { started: this.relay.sweepNow() };
+        },
+      },
+    },
+    created(this: RelayService) {
+      this.relay = new Relay({
+        backbone: backboneOf(this),
+        logger: this.logger,
+        nodeId: this.broker.nodeID,
+      });
+    },
+    async started(this: RelayService) {
+      this.relay.start();
+      const { metrics } = this.broker.backbone;
+      this.endSamples = metrics.sample(async () =>
+        sampleRelay(metrics, await this.relay.status()),
+      );
+    },
+    async stopped(this: RelayService) {
+      this.endSamples?.();
+      await this.relay.stop();
+    },
+  });

@@ -1,0 +1,142 @@
+/** Checks the options of `backbone()`, and adds their defaults. */
+import type { Context } from "moleculer";
+import { EVENTS_EXCHANGE, RETRY_DELAYS_S } from "./amqp/names.ts";
+import { partOf } from "./kit/part-of.ts";
+import { amqpFault, mongoFault } from "./kit/server-urls.ts";
+import { SetupError } from "./kit/setup-error.ts";
+import type { BackboneOptions, RelayLimits, Retention, Settings } from "./options.ts";
+
+/** Returns the end of "… must be", or undefined for a valid value. */
+type Rule = (value: unknown) => string | undefined;
+type Rules<T> = Record<keyof T, Rule | Record<string, Rule>>;
+
+const rule =
+  (wanted: string, fits: (value: unknown) => boolean): Rule =>
+  (value) =>
+    fits(value) ? undefined : wanted;
+const whole = (least: number, most: number): Rule =>
+  rule(
+    `a whole number from ${least} to ${most}`,
+    (value) => Number.isInteger(value) && Number(value) >= least && Number(value) <= most,
+  );
+const listOf = (wanted: string, fits: (item: unknown) => boolean): Rule =>
+  rule(wanted, (value) => Array.isArray(value) && value.every(fits));
+const name = (wanted: string, pattern: RegExp): Rule =>
+  rule(wanted, (value) => typeof value === "string" && pattern.test(value));
+const url =
+  (fault: (url: string) => string | undefined): Rule =>
+  (value) =>
+    typeof value === "string" ? fault(value) : "a URL";
+const hasMethod = (method: string) => (value: unknown) =>
+  typeof partOf(value, method) === "function";
+const aFunction = rule("a function", (value) => typeof value === "function");
+
+const RULES: Rules<BackboneOptions> = {
+  mongoUrl: url(mongoFault),
+  mongoClient: rule("a MongoClient", hasMethod("startSession")),
+  amqpUrl: (value) => (value === false ? undefined : url(amqpFault)(value)),
+  exchange: name("a name of letters, digits and . _ : -", /^[\w.:-]{1,200}$/),
+  database: aFunction,
+  retryDelaysSeconds: listOf(
+    "a list of seconds from 0.001 to 86400, such as [1, 2, 4, 8]",
+    (one) => typeof one === "number" && one >= 0.001 && one <= 86_400,
+  ),
+  prefetch: whole(1, 2_000),
+  ordered: listOf("a list of service names", (one) => typeof one === "string"),
+  retention: {
+    outboxDays: whole(1, 3_650),
+    inboxDays: whole(1, 3_650),
+    deadLetterDays: whole(0, 3_650),
+  } satisfies Rules<Retention>,
+  relay: rule("true or false", (value) => typeof value === "boolean"),
+  relayOptions: {
+    leaseMs: whole(500, 60_000),
+    // A round of the sweep must be larger than twice the window.
+    window: whole(1, 10_000),
+    sweepMs: whole(500, 3_600_000),
+    unrouted: name('"keep" or "drop"', /^(keep|drop)$/),
+  } satisfies Rules<RelayLimits>,
+  metricPrefix: name("a name of letters, digits and _", /^[a-z]\w*$/i),
+  metrics: rule("an instance of Metrics", hasMethod("sample")),
+  contracts: listOf(
+    "a list of contracts: { service, events, consumes }",
+    (one) =>
+      typeof partOf(one, "service") === "string" &&
+      typeof partOf(one, "events") === "object" &&
+      Array.isArray(partOf(one, "consumes")),
+  ),
+  actorOf: aFunction,
+  tenantField: name(
+    "the name of a field that ends with Id, such as tenantId",
+    /^(?!eventId$)[a-z]\w*Id$/,
+  ),
+  clock: aFunction,
+};
+
+/** Values are never repeated, because URLs contain passwords. */
+function faultsOf(options: unknown, rules: Rules<object>, path = ""): string[] {
+  if (typeof options !== "object" || options === null)
+    return [`${path.slice(0, -1) || "the options"} must be an object`];
+  return Object.entries(options).flatMap(([key, value]) => {
+    const check = Object.hasOwn(rules, key) ? partOf(rules, key) : undefined;
+    if (!check)
+      return `${path}${key} is not an option; there are ${Object.keys(rules).join(", ")}`;
+    if (value === undefined) return [];
+    if (typeof check !== "function") return faultsOf(value, check, `${path}${key}.`);
+    const wanted = (check as Rule)(value);
+    return wanted ? `${path}${key} must be ${wanted}` : [];
+  });
+}
+
+function conflictsOf(options: BackboneOptions): string[] {
+  const { mongoUrl, mongoClient, amqpUrl, contracts, ordered = [] } = options;
+  const consuming = contracts?.flatMap(({ service, consumes }) =>
+    consumes.length > 0 ? service : [],
+  );
+  return [
+    !mongoUrl &&
+      !mongoClient &&
+      "mongoUrl is missing; name a replica set, such as mongodb://localhost/?replicaSet=rs0",
+    mongoUrl && mongoClient && "give either mongoUrl or mongoClient",
+    amqpUrl === undefined &&
+      "amqpUrl is missing; name RabbitMQ, such as amqp://localhost",
+    amqpUrl === false && options.relay && "a relay needs amqpUrl",
+    consuming &&
+      !ordered.every((service) => consuming.includes(service)) &&
+      `ordered must be of ${consuming.join(", ")}`,
+  ].filter((fault) => typeof fault === "string" && fault !== "") as string[];
+}
+
+function userOf({ meta }: Context): string {
+  const id = partOf(partOf(meta, "user"), "id");
+  return id === undefined || id === null ? "system" : String(id);
+}
+
+/** @throws SetupError that names every wrong option */
+export function settingsOf(options: BackboneOptions): Settings {
+  const wrong = faultsOf(options, RULES);
+  const faults = wrong.length > 0 ? wrong : conflictsOf(options);
+  if (faults.length > 0)
+    throw new SetupError("backbone() has wrong options", faults.join("; and "));
+  const { retention = {}, relayOptions: relay = {} } = options;
+  return {
+    exchange: options.exchange ?? EVENTS_EXCHANGE,
+    retryDelaysSeconds: options.retryDelaysSeconds ?? RETRY_DELAYS_S,
+    prefetch: options.prefetch ?? 128,
+    ordered: options.ordered ?? [],
+    retention: {
+      outboxDays: retention.outboxDays ?? 7,
+      inboxDays: retention.inboxDays ?? 30,
+      deadLetterDays: retention.deadLetterDays ?? 0,
+    },
+    relay: {
+      leaseMs: relay.leaseMs ?? 5_000,
+      window: relay.window ?? 1_000,
+      sweepMs: relay.sweepMs ?? 30_000,
+      unrouted: relay.unrouted ?? "keep",
+    },
+    hasAmqp: options.amqpUrl !== false,
+    databaseOf: options.database ?? ((service) => `app_${service}`),
+    actorOf: options.actorOf ?? userOf,
+  };
+}

@@ -1,0 +1,127 @@
+/** Tests a service by itself, with MongoDB but without RabbitMQ: deliver events to it, and see what it publishes. */
+import {
+  type CallingOptions,
+  type Service,
+  ServiceBroker,
+  type ServiceSchema,
+} from "moleculer";
+import type { Db } from "mongodb";
+import { decode, type Envelope, type IncomingEvent } from "../amqp/envelope.ts";
+import { concerns, handlerFor, matches } from "../consumer/handler.ts";
+import { runTransaction } from "../consumer/work.ts";
+import type { Untyped } from "../contracts/contract.ts";
+import { isAlreadyDone } from "../idempotency/inbox.ts";
+import { nameOf } from "../kit/checked-action.ts";
+import { newId } from "../kit/ids.ts";
+import type { BackboneOptions } from "../options.ts";
+import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
+import { handlersOf } from "../service/consumes.ts";
+import { toolsOf } from "../service/member.ts";
+import { backbone } from "../service/middleware.ts";
+
+export type IsolateOptions = Omit<BackboneOptions, "amqpUrl" | "database" | "relay">;
+
+type Sent = Partial<Pick<Envelope, "eventId" | "version">>;
+type Result = "handled" | "ignored" | "duplicate";
+
+export interface Isolated {
+  /** Create stand-ins for the services that it calls here. */
+  readonly broker: ServiceBroker;
+  /** The service's database, which is new and empty. */
+  readonly db: Db;
+  call<R = Untyped>(
+    action: string,
+    params?: object,
+    options?: CallingOptions,
+  ): Promise<R>;
+  /**
+   * Runs the handler once, in a transaction with the inbox. Repeat an `eventId` to deliver a duplicate.
+   * @throws what the handler throws, or if the queue would not get the event or would refuse it
+   */
+  deliver(eventType: string, payload: object, options?: Sent): Promise<Result>;
+  /** All events that it has committed, oldest first. */
+  published(): Promise<Envelope<Untyped>[]>;
+  /** Stops the broker and drops the databases. */
+  stop(): Promise<void>;
+}
+
+export async function isolate(
+  schema: ServiceSchema,
+  options: IsolateOptions,
+): Promise<Isolated> {
+  const prefix = `test_${newId().slice(-8)}`;
+  const middleware = backbone({
+    ...options,
+    amqpUrl: false,
+    database: (service) => `${prefix}_${service}`,
+  });
+  const broker = new ServiceBroker({
+    logger: false,
+    skipProcessEventRegistration: true,
+    registry: { stopDelay: 0 },
+    middlewares: [middleware],
+  });
+  const instance = broker.createService(schema);
+  await broker.start();
+  const service = nameOf(instance);
+  const { database, services } = broker.backbone;
+  const db = database(service);
+  return {
+    broker,
+    db,
+    call: (action, params = {}, callOptions) => broker.call(action, params, callOptions),
+    deliver: async (eventType, payload, sent = {}) =>
+      deliver(instance, eventOf(instance, eventType, payload, sent)),
+    async published() {
+      const rows = await db
+        .collection<OutboxRow>(OUTBOX)
+        .find()
+        .sort({ arrived: 1, _id: 1 })
+        .toArray();
+      return rows.map(({ body }) => JSON.parse(body) as Envelope<Untyped>);
+    },
+    async stop() {
+      for (const name of ["relay", ...services().map((one) => one.service)])
+        await database(name).dropDatabase();
+      await broker.stop();
+    },
+  };
+}
+
+/** The event as it would come out of the service's queue. */
+function eventOf(
+  instance: Service,
+  eventType: string,
+  payload: object,
+  sent: Sent,
+): IncomingEvent {
+  const { services, registry, clock } = instance.broker.backbone;
+  const service = nameOf(instance);
+  const patterns = services().find((one) => one.service === service)?.consumes ?? [];
+  if (!patterns.some((pattern) => matches(pattern, eventType)))
+    throw new Error(
+      `${service} does not consume ${eventType}, but ${patterns.join(", ") || "nothing"}.`,
+    );
+  const { eventId = newId(), version = registry.event(eventType)?.def.current ?? "v1" } =
+    sent;
+  const envelope = { eventId, version, eventType, timestamp: clock(), payload };
+  const decoded = decode(Buffer.from(JSON.stringify(envelope)), {}, registry);
+  if (decoded.ok) return decoded.event;
+  throw new Error(`${decoded.refusal.code}: ${decoded.refusal.message}`);
+}
+
+async function deliver(instance: Service, event: IncomingEvent): Promise<Result> {
+  const { backbone } = instance.broker;
+  const service = nameOf(instance);
+  const db = backbone.database(service);
+  const found = handlerFor(handlersOf(instance), event.eventType);
+  const handler = found && concerns(found, event) ? found : undefined;
+  const context = { service, backbone, db, tools: toolsOf(instance) };
+  try {
+    await runTransaction(context, [{ event, handler, state: { episode: 1 } }], () => 1);
+  } catch (error) {
+    if (isAlreadyDone(error, db)) return "duplicate";
+    throw error;
+  }
+  return handler ? "handled" : "ignored";
+}
