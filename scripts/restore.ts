@@ -11,8 +11,8 @@
 import { rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { readEnv } from "../mixins/kit/env.ts";
 import { VERSION } from "../mixins/kit/version.ts";
+import { readEnv } from "../services/settings.ts";
 import { refuseWhileWorking } from "./lib/backup/at-rest.ts";
 import { filledServices } from "./lib/backup/catalog.ts";
 import { chooseBackup } from "./lib/backup/choose.ts";

@@ -3,15 +3,16 @@
  * its actions with their REST routes. One schema defines the TypeScript type, the runtime validation, OpenAPI and
  * AsyncAPI. docs/glossary.md explains the terms.
  */
-import Type, { type Static, type TObject, type TProperties, type TSchema } from "typebox";
 import type {
   Contract as EventContract,
   EventDef,
   FieldsOf,
 } from "../contracts/contract.ts";
+import type { DomainSettings, Env } from "./env.ts";
 import "./formats.ts";
+import type { Static, TObject, TProperties, TSchema } from "typebox";
+import Type from "typebox";
 import type { RetentionSetting } from "./retention.ts";
-import type { SETTINGS } from "./settings.ts";
 import type { StateMachine } from "./states.ts";
 
 export {
@@ -141,7 +142,7 @@ export interface Recipient {
   readonly who: string;
   readonly what: string;
   /** The setting that enables it. Absent: managers or residents decide. */
-  readonly setting?: keyof typeof SETTINGS;
+  readonly setting?: keyof Env;
 }
 
 /** Data that are deleted automatically. */
@@ -176,6 +177,8 @@ declare module "../contracts/contract.ts" {
     readonly states?: Readonly<Record<string, StateMachine>>;
     /** Schemas by their public names, such as `Ticket`. Each becomes a component of the OpenAPI document. */
     readonly schemas?: Readonly<Record<string, TSchema>>;
+    /** The settings that only this domain reads. */
+    readonly settings?: DomainSettings;
   }
 }
 

@@ -1,13 +1,36 @@
-/** Reads and validates the settings of settings.ts once. */
+/** Reads and validates the shared settings of settings.ts and those of the domains, once. */
 import { CRASH_POINTS, isCrashSpec } from "./crash-point.ts";
 import { plainAmqp, plainMongo } from "./server-urls.ts";
 import { fromFiles, type Source } from "./setting-files.ts";
-import { isVapidPair } from "./setting-keys.ts";
-import { SETTINGS } from "./settings.ts";
+import { SETTINGS, type Setting } from "./settings.ts";
 
-export type Env = {
-  -readonly [N in keyof typeof SETTINGS]: ReturnType<(typeof SETTINGS)[N]["read"]>;
+export type SettingTable = Readonly<Record<string, Setting>>;
+
+/** For `interface Env extends ValuesOf<typeof table> {}`. */
+export type ValuesOf<T extends SettingTable> = {
+  -readonly [N in keyof T]: ReturnType<T[N]["read"]>;
 };
+
+/** All settings. Every domain adds its own by declaration merging. */
+export interface Env extends ValuesOf<typeof SETTINGS> {}
+
+/** The `settings` of a contract. */
+export interface DomainSettings {
+  readonly table: SettingTable;
+  /** Groups of settings that require each other. */
+  readonly together?: readonly (readonly (keyof Env)[])[];
+  /** What is wrong with values that are valid one by one. A message must not show a value, which may be a secret. */
+  readonly faultsOf?: (env: Env) => readonly string[];
+  readonly requiredInProduction?: readonly (keyof Env)[];
+  /** Like `faultsOf`, for what is allowed in development only. */
+  readonly unsafeInProduction?: (env: Env, source: Source) => readonly string[];
+}
+
+/** What this file needs of a contract. */
+interface Domain {
+  readonly service: string;
+  readonly settings?: DomainSettings;
+}
 
 /** Lists all invalid settings with the reasons, but without their values, which may be secrets. */
 export class SettingsError extends Error {
@@ -23,11 +46,49 @@ export class SettingsError extends Error {
 
 export type { Source };
 
-/** @throws SettingsError */
-export function readEnv(given: Source = process.env): Env {
-  const { source, faults: ofFiles } = fromFiles(given, Object.keys(SETTINGS));
+const SHARED: DomainSettings = {
+  table: SETTINGS,
+  faultsOf: ({ CRASH_AT }) =>
+    CRASH_AT === "" || isCrashSpec(CRASH_AT)
+      ? []
+      : [
+          `CRASH_AT must be one of ${CRASH_POINTS.join(", ")}, with :pass if it is not the first`,
+        ],
+  requiredInProduction: ["MONGO_URL", "AMQP_URL"],
+  unsafeInProduction,
+};
+
+/**
+ * The shared settings, then those of each domain as a group.
+ * @throws Error if a name is declared twice
+ */
+export function settingsOf(domains: readonly Domain[]): SettingTable {
+  const all: Record<string, Setting> = { ...SETTINGS };
+  for (const { service, settings } of domains)
+    for (const [index, [name, setting]] of Object.entries(
+      settings?.table ?? {},
+    ).entries()) {
+      if (name in all)
+        throw new Error(`${service} declares the setting ${name}, which exists already.`);
+      all[name] = index === 0 ? { ...setting, begins: true } : setting;
+    }
+  return all;
+}
+
+/**
+ * The result has the shared settings and those of `domains`. `readEnv` of services/settings.ts passes all domains.
+ * @throws SettingsError
+ */
+export function readSettings(
+  domains: readonly Domain[],
+  given: Source = process.env,
+): Env {
+  const table = settingsOf(domains);
+  const { source, faults: ofFiles } = fromFiles(given, Object.keys(table));
+  // Settings whose file can't be read would otherwise also be reported as missing.
+  if (ofFiles.length > 0) throw new SettingsError(ofFiles);
   const faults: string[] = [];
-  const values = Object.entries(SETTINGS).map(([name, { read }]) => {
+  const values = Object.entries(table).map(([name, { read }]) => {
     const given = source[name]?.trim() || undefined;
     const isBlank = given === undefined && (source[name] ?? "") !== "";
     return [
@@ -41,56 +102,43 @@ export function readEnv(given: Source = process.env): Env {
   });
   const env: Env = Object.fromEntries(values);
   if (!source.TRANSPORTER_URL?.trim()) env.TRANSPORTER_URL = env.AMQP_URL;
-  if (env.CRASH_AT !== "" && !isCrashSpec(env.CRASH_AT))
-    faults.push(
-      `CRASH_AT must be one of ${CRASH_POINTS.join(", ")}, with :pass if it is not the first`,
-    );
-  faults.push(...halfSet(source));
-  const { VAPID_PUBLIC_KEY, VAPID_PRIVATE_KEY } = env;
-  if (
-    VAPID_PUBLIC_KEY &&
-    VAPID_PRIVATE_KEY &&
-    !isVapidPair(VAPID_PUBLIC_KEY, VAPID_PRIVATE_KEY)
-  )
-    faults.push("VAPID_PUBLIC_KEY must be the public part of VAPID_PRIVATE_KEY");
-  if (env.NODE_ENV === "production") faults.push(...unsafeInProduction(env, source));
-  // Settings whose file can't be read would otherwise also be reported as missing.
-  if (ofFiles.length > 0) throw new SettingsError(ofFiles);
+  const declared = [SHARED, ...domains.flatMap(({ settings }) => settings ?? [])];
+  faults.push(...brokenRules(declared, env, source));
   if (faults.length > 0) throw new SettingsError(faults);
   return env;
 }
 
-/** Settings that require each other. */
-function halfSet(source: Source): string[] {
-  const groups = [
-    ["TWILIO_ACCOUNT_SID", "TWILIO_AUTH_TOKEN", "TWILIO_FROM"],
-    ["VAPID_PUBLIC_KEY", "VAPID_PRIVATE_KEY"],
-    ["AI_BASE_URL", "AI_MODEL"],
-    ["STRIPE_SECRET_KEY", "STRIPE_WEBHOOK_SECRETS"],
-    ["SANDBOX_PAYMENTS_URL", "SANDBOX_PAYMENTS_SECRET"],
-  ] as const;
-  return groups.flatMap((group) => {
-    const missing = group.filter((name) => !source[name]?.trim());
+function brokenRules(
+  declared: readonly DomainSettings[],
+  env: Env,
+  source: Source,
+): string[] {
+  const isMissing = (name: string): boolean => !source[name]?.trim();
+  const halfSet = (group: readonly string[]): string[] => {
+    const missing = group.filter(isMissing);
     return missing.length > 0 && missing.length < group.length
       ? [`${missing.join(", ")} must be set too`]
       : [];
-  });
+  };
+  const always = declared.flatMap(({ together = [], faultsOf }) => [
+    ...together.flatMap(halfSet),
+    ...(faultsOf?.(env) ?? []),
+  ]);
+  if (env.NODE_ENV !== "production") return always;
+  return [
+    ...always,
+    ...declared
+      .flatMap(({ requiredInProduction = [] }) => requiredInProduction.filter(isMissing))
+      .map((name) => `${name} must be set when NODE_ENV=production`),
+    ...declared.flatMap((one) => one.unsafeInProduction?.(env, source) ?? []),
+  ];
 }
 
 /** Defaults that are allowed in development, but not in production. */
 function unsafeInProduction(env: Env, source: Source): string[] {
-  const faults: string[] = [];
-  const required = ["MONGO_URL", "AMQP_URL", "ADMIN_PASSWORD"];
-  for (const name of required)
-    if (!source[name]?.trim())
-      faults.push(`${name} must be set when NODE_ENV=production`);
-  faults.push(...unencrypted(env, source));
+  const faults = unencrypted(env, source);
   if (env.AMQP_URL.includes("guest:guest@"))
     faults.push("AMQP_URL must not use the guest account when NODE_ENV=production");
-  if (env.SANDBOX_PAYMENTS_URL !== "")
-    faults.push(
-      "SANDBOX_PAYMENTS_URL must not be set when NODE_ENV=production, because it moves no real money",
-    );
   if (env.CRASH_AT !== "")
     faults.push(
       "CRASH_AT kills the process and must not be set when NODE_ENV=production",
@@ -98,10 +146,6 @@ function unsafeInProduction(env: Env, source: Source): string[] {
   if (env.APP_URL && !env.APP_URL.startsWith("https://"))
     faults.push(
       "APP_URL must be an https:// URL when NODE_ENV=production, because e-mails contain links to it with tokens",
-    );
-  if (env.SMTP_URL && !env.PUBLIC_URL.startsWith("https://"))
-    faults.push(
-      "PUBLIC_URL must be an https:// URL when NODE_ENV=production and SMTP_URL is set, because e-mails link to it",
     );
   return faults;
 }

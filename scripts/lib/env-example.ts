@@ -1,6 +1,5 @@
 /** Generates .env.example from the table of settings. */
-import { readEnv } from "../../mixins/kit/env.ts";
-import { SETTINGS, type Setting } from "../../mixins/kit/settings.ts";
+import { readEnv, SETTINGS } from "../../services/settings.ts";
 
 const HEAD = [
   "# All settings with their defaults. Copy this file to .env and change what you need. An invalid value prevents the start.",
@@ -10,7 +9,7 @@ const HEAD = [
 
 export function envExample(): string {
   const defaults = new Map<string, unknown>(Object.entries(readEnv({})));
-  const lines = Object.entries<Setting>(SETTINGS).flatMap(
+  const lines = Object.entries(SETTINGS).flatMap(
     ([name, { help = [], example, begins }]) => [
       ...(begins ? [""] : []),
       ...[help].flat().map((line) => `# ${line}`),

@@ -1,8 +1,8 @@
 /** Loads the settings of a command from `.env`, the environment and files. */
 import { join } from "node:path";
-import { type Env, readEnv, SettingsError } from "../../mixins/kit/env.ts";
+import { type Env, SettingsError } from "../../mixins/kit/env.ts";
 import { fileSettingOf, fromFiles } from "../../mixins/kit/setting-files.ts";
-import { SETTINGS } from "../../mixins/kit/settings.ts";
+import { readEnv, SETTINGS } from "../../services/settings.ts";
 import { readEnvFile } from "./env-file.ts";
 
 /** Settings of the supervisor, not of a node. */

@@ -2,8 +2,8 @@
 import type { TSchema } from "typebox";
 import { BACKBONE_EXPIRES } from "../../mixins/domain/retention.ts";
 import type { Contract, Expiring, Processing } from "../../mixins/kit/contracts.ts";
-import { readEnv } from "../../mixins/kit/env.ts";
 import { catalogue } from "../../services/gateway/asyncapi.ts";
+import { readEnv } from "../../services/settings.ts";
 import { code, MADE, table } from "./domain-page.ts";
 
 type Keeping = Contract & { processing: Processing };

@@ -19,6 +19,7 @@ import {
   text,
 } from "../../mixins/kit/fields.ts";
 import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+import { settings } from "./contract-settings.ts";
 
 export const SubjectTypeSchema = oneOf("ticket", "post", "comment", "message");
 const SubjectSchema = Type.Object({ type: SubjectTypeSchema, id: Id });
@@ -86,6 +87,7 @@ const ModerationResultV1 = { subject: SubjectSchema, ...judgement };
 export const ai = defineContract({
   service: "ai",
   summary: "Moderation, triage and summaries. It advises; people decide.",
+  settings,
   processing: {
     purpose:
       "Texts are moderated, summarised and categorised so that people can decide faster.",

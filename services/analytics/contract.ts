@@ -16,6 +16,7 @@ import {
   Time,
 } from "../../mixins/kit/fields.ts";
 import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+import { settings } from "./contract-settings.ts";
 import { sagaActions, sagaEvents } from "./saga/contract.ts";
 import { InterventionSchema, SagaKindSchema, WaitSchema } from "./saga/schemas.ts";
 
@@ -135,6 +136,7 @@ const range = { from: Type.Optional(Time), to: Type.Optional(Time) };
 export const analytics = defineContract({
   service: "analytics",
   summary: "Event log, daily counts, and the history of every event.",
+  settings,
   processing: {
     purpose:
       "Operators can see how each event was handled, and what an error has affected.",

@@ -23,6 +23,7 @@ import { events } from "./contract-events.ts";
 import { internalActions } from "./contract-internal.ts";
 import { invitationActions } from "./contract-invitations.ts";
 import { PasskeySchema, passkeyActions } from "./contract-passkeys.ts";
+import { settings } from "./contract-settings.ts";
 import { staffActions } from "./contract-staff.ts";
 import {
   ActorSchema,
@@ -63,6 +64,7 @@ const ExportSchema = Type.Object({
 export const iam = defineContract({
   service: "iam",
   summary: "Accounts, sessions and roles.",
+  settings,
   processing: {
     purpose: "People have an account, log in, and get access to what concerns them.",
     data: [

@@ -9,6 +9,7 @@ import {
 import { byId, command, creation, exportPerson, Id } from "../../mixins/kit/fields.ts";
 import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
 import { ActorSchema } from "../iam/contract.ts";
+import { settings } from "./contract-settings.ts";
 import {
   ApiKeySchema,
   askedEndpoint,
@@ -31,6 +32,7 @@ const delivery = "/webhook-endpoints/{id}/deliveries";
 export const integrations = defineContract({
   service: "integrations",
   summary: "API keys and webhooks, for connecting other programs.",
+  settings,
   processing: {
     purpose: "Managers and residents connect their programs to the building.",
     afterDeletion: "A record that something was sent, without the person's texts.",

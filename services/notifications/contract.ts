@@ -18,6 +18,7 @@ import {
 import { pageOf, pagingParams, syncParams } from "../../mixins/kit/paging.ts";
 import { events } from "./contract-events.ts";
 import { houseActions } from "./contract-house.ts";
+import { settings } from "./contract-settings.ts";
 import {
   asked,
   askedSubscription,
@@ -38,6 +39,7 @@ const UNSUBSCRIBE = "/notifications/unsubscribe";
 export const notifications = defineContract({
   service: "notifications",
   summary: "Sends notifications in the app, by e-mail, text message and push.",
+  settings,
   processing: {
     purpose:
       "People are notified of what concerns them, on the channels they have chosen.",

@@ -21,6 +21,7 @@ import {
 } from "../../mixins/outbox/questions.ts";
 import { RelayStatusSchema } from "../relay/contract.ts";
 import { clusterActions } from "./contract-cluster.ts";
+import { settings } from "./contract-settings.ts";
 import * as bulk from "./schemas.ts";
 import { BULK_STATES } from "./states.ts";
 
@@ -286,6 +287,7 @@ const actions = {
 export const ops = defineContract({
   service: "ops",
   summary: "Operators' access to dead letters, queues, outboxes and the audit log",
+  settings,
   schemas: {
     DeadLetter: questions.show.result,
     BulkOperation: bulk.BulkOperation,

@@ -2,6 +2,7 @@ import Type, { type TSchema } from "typebox";
 import { type ActionsOf, action, defineContract } from "../../mixins/kit/contracts.ts";
 import { command, Id, nullable, oneOf, Time } from "../../mixins/kit/fields.ts";
 import { pagingParams } from "../../mixins/kit/paging.ts";
+import { settings } from "./contract-settings.ts";
 
 const DocumentTypeSchema = oneOf(
   "ticket",
@@ -71,6 +72,7 @@ const Passage = Type.Object({
 export const search = defineContract({
   service: "search",
   summary: "Full-text search over what the caller may see.",
+  settings,
   processing: {
     purpose: "People can search what they may see.",
     data: ["copies of texts from other domains"],

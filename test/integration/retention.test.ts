@@ -7,12 +7,12 @@ import {
 } from "../../mixins/dead-letters/dead-letter.ts";
 import { readRetention } from "../../mixins/domain/retention.ts";
 import { retentionOf } from "../../mixins/kit/backbone.ts";
-import { readEnv } from "../../mixins/kit/env.ts";
 import type { RetentionQuestion } from "../../mixins/kit/retention.ts";
 import { expirePublished } from "../../mixins/outbox/expire.ts";
 import { RECEIPTS } from "../../mixins/outbox/receipts.ts";
 import { ensureBackboneIndexes } from "../../mixins/service/indexes.ts";
 import { testServers, uniquePrefix } from "../../proof/world/servers.ts";
+import { readEnv } from "../../services/settings.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const DAY_MS = 24 * 3_600_000;

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { queueOf } from "../../mixins/amqp/names.ts";
-import { readEnv, SettingsError } from "../../mixins/kit/env.ts";
+import { SettingsError } from "../../mixins/kit/env.ts";
 import { compileCheck } from "../../mixins/kit/schema.ts";
 import { stateDiagram, stateMachine } from "../../mixins/kit/states.ts";
 import { metricsPage } from "../../mixins/metrics/page.ts";
@@ -15,6 +15,7 @@ import { declaredErrors, errorsPage } from "../../scripts/lib/errors-page.ts";
 import { privacyPage } from "../../scripts/lib/privacy-page.ts";
 import { contracts } from "../../services/contracts.ts";
 import { routesOf } from "../../services/gateway/routes.ts";
+import { readEnv } from "../../services/settings.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 

@@ -3,7 +3,6 @@ import { describe, expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
 import { decode } from "../../mixins/amqp/envelope.ts";
 import { metaOf } from "../../mixins/amqp/message.ts";
-import { readEnv } from "../../mixins/kit/env.ts";
 import {
   Email,
   Id,
@@ -19,6 +18,7 @@ import { createRegistry } from "../../mixins/kit/registry.ts";
 import { compileDoor } from "../../mixins/kit/schema.ts";
 import { FORMATS } from "../../mixins/schema/formats.ts";
 import { contracts } from "../../services/contracts.ts";
+import { readEnv } from "../../services/settings.ts";
 
 const ID = "01932b6e-7c00-7abc-8def-00000000000a";
 const UPPER = ID.toUpperCase();

@@ -8,11 +8,12 @@ import { afterAll, describe, expect, it } from "@jest/globals";
 import { parse, parseAllDocuments } from "yaml";
 import { queueOf } from "../../mixins/amqp/names.ts";
 import { topologyOf } from "../../mixins/amqp/topology.ts";
-import { type Env, readEnv } from "../../mixins/kit/env.ts";
+import type { Env } from "../../mixins/kit/env.ts";
 import { createRegistry } from "../../mixins/kit/registry.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { which } from "../../scripts/lib/processes.ts";
 import { contracts } from "../../services/contracts.ts";
+import { readEnv } from "../../services/settings.ts";
 import { all, only, PRODUCTION, secretOf } from "../support/fixtures/kubernetes.ts";
 import {
   containersOf,

@@ -7,7 +7,6 @@ import { Gauge } from "prom-client";
 import Type, { type TObject } from "typebox";
 import { type ActionDef, type Contract, event } from "../../mixins/kit/contracts.ts";
 import { integer, oneOf } from "../../mixins/kit/setting-readers.ts";
-import { SETTINGS } from "../../mixins/kit/settings.ts";
 import type { ReplCommand } from "../../repl/command.ts";
 import { dlq } from "../../repl/dlq.ts";
 import { surfaceBreaks } from "../../scripts/lib/released/breaks.ts";
@@ -45,6 +44,7 @@ import {
 } from "../../scripts/lib/released/today.ts";
 import { asyncApi } from "../../services/gateway/asyncapi.ts";
 import { openApi } from "../../services/gateway/openapi.ts";
+import { SETTINGS } from "../../services/settings.ts";
 import { tickets } from "../../services/tickets/contract.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
@@ -170,10 +170,7 @@ describe("an action", () => {
 });
 
 describe("a setting", () => {
-  const breaks = breaksBy(
-    settingSurface,
-    SETTINGS as Parameters<typeof settingSurface>[0],
-  );
+  const breaks = breaksBy(settingSurface, SETTINGS);
 
   it("keeps its name, its default and the values it accepts", async () => {
     expect(

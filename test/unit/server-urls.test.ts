@@ -5,10 +5,11 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import webPush from "web-push";
 import { targetOf, withHeartbeat } from "../../mixins/amqp/url.ts";
-import { readEnv, type SettingsError } from "../../mixins/kit/env.ts";
+import type { SettingsError } from "../../mixins/kit/env.ts";
 import { amqpUrls, tlsFilesOf } from "../../mixins/kit/server-urls.ts";
 import { AMQP_TLS, hintOfTls, MONGO_TLS, tlsFault } from "../../mixins/kit/tls-fault.ts";
 import { createMongoClient } from "../../mixins/mongo/client.ts";
+import { readEnv } from "../../services/settings.ts";
 
 /** What the start says of these settings. */
 function faultsOf(settings: Record<string, string>): readonly string[] {

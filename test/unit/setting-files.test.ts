@@ -3,8 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "@jest/globals";
-import { readEnv, SettingsError } from "../../mixins/kit/env.ts";
+import { SettingsError } from "../../mixins/kit/env.ts";
 import { readEnvFile } from "../../scripts/lib/env-file.ts";
+import { readEnv } from "../../services/settings.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "residents-settings-"));
 afterAll(() => rmSync(folder, { recursive: true }));

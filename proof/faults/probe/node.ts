@@ -7,7 +7,7 @@ import { ServiceBroker, type ServiceSchema } from "moleculer";
 import type { Db } from "mongodb";
 import type { EventMeta } from "../../../mixins/amqp/envelope.ts";
 import { brokerOptions } from "../../../mixins/broker-options.ts";
-import { readEnv } from "../../../mixins/kit/env.ts";
+import { readSettings } from "../../../mixins/kit/env.ts";
 import type { TransactionOptions } from "../../../mixins/outbox/transaction.ts";
 import { SHARED } from "./documents.ts";
 import { contractsOf, type Domain } from "./domains.ts";
@@ -18,7 +18,7 @@ import { probeServices } from "./services.ts";
 process.on("disconnect", () => process.exit(1));
 
 answerForMemory();
-const env = readEnv();
+const env = readSettings([]);
 const { FAULT_DOMAIN, FAULT_SHARED_DATABASE } = process.env;
 const broker = new ServiceBroker(brokerOptions(env, contractsOf(FAULT_DOMAIN as Domain)));
 if (FAULT_SHARED_DATABASE) shareDatabase(FAULT_SHARED_DATABASE.split(","));

@@ -5,8 +5,9 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { MongoClient } from "mongodb";
-import { type Env, readEnv } from "../../../mixins/kit/env.ts";
+import type { Env } from "../../../mixins/kit/env.ts";
 import { mongoFilesOf } from "../../../mixins/kit/server-urls.ts";
+import { readEnv } from "../../../services/settings.ts";
 import { intoEnvironment } from "../load-settings.ts";
 import { checkMongo } from "../mongo-check.ts";
 import { mongoFolder, startMongod } from "../mongod.ts";

@@ -2,12 +2,12 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Registry } from "prom-client";
-import { SETTINGS } from "../../../mixins/kit/settings.ts";
 import { Metrics } from "../../../mixins/metrics/metrics.ts";
 import { commands } from "../../../repl/index.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { asyncApi } from "../../../services/gateway/asyncapi.ts";
 import { openApi } from "../../../services/gateway/openapi.ts";
+import { SETTINGS } from "../../../services/settings.ts";
 import { declaredErrors } from "../errors-page.ts";
 import { knownServices } from "../nodes.ts";
 import { actionSurface, type ServiceLike } from "./of-actions.ts";

@@ -202,7 +202,7 @@ describe("the decisions behind a start", () => {
   });
 
   it("keeps .env.example and the settings in step", async () => {
-    const { readEnv } = await import("../../../mixins/kit/env.ts");
+    const { readEnv } = await import("../../../services/settings.ts");
     const text = readFileSync(new URL("../../../.env.example", import.meta.url), "utf8");
     const names = [...text.matchAll(/^#? ?([A-Z][A-Z0-9_]+)=/gm)].map(
       (match) => match[1],

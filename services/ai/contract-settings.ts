@@ -1,0 +1,38 @@
+/** The settings that only ai reads. */
+import type { DomainSettings, ValuesOf } from "../../mixins/kit/env.ts";
+import { integer, text, url } from "../../mixins/kit/setting-readers.ts";
+
+const table = {
+  AI_BASE_URL: {
+    read: url("", ["http:", "https:"]),
+    help: [
+      "AI provider with an OpenAI-compatible chat API: its address including /v1. Empty: built-in rules without network access.",
+      "E-mail addresses, phone numbers, bank accounts and names are masked before a text is sent.",
+    ],
+    example: "https://api.openai.com/v1",
+  },
+  AI_API_KEY: {
+    read: text(""),
+    example: "",
+  },
+  AI_MODEL: {
+    read: text(""),
+    example: "gpt-4o-mini",
+  },
+  AI_TIMEOUT_MS: {
+    read: integer(8_000, 100, 30_000),
+  },
+  AI_DAILY_TOKENS: {
+    read: integer(0, 0, 1_000_000_000),
+    help: "Tokens per day (UTC) for all nodes together; further work waits for the next day. 0: no limit.",
+  },
+};
+
+export const settings: DomainSettings = {
+  table,
+  together: [["AI_BASE_URL", "AI_MODEL"]],
+};
+
+declare module "../../mixins/kit/env.ts" {
+  interface Env extends ValuesOf<typeof table> {}
+}

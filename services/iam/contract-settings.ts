@@ -1,0 +1,84 @@
+/** The settings that only iam reads. */
+import { createPrivateKey } from "node:crypto";
+import { canonicalEmail, emailFault } from "../../mixins/kit/email.ts";
+import type { DomainSettings, ValuesOf } from "../../mixins/kit/env.ts";
+import { normalisePassword } from "../../mixins/kit/password.ts";
+import {
+  checked,
+  integer,
+  oneOf,
+  pattern,
+  text,
+} from "../../mixins/kit/setting-readers.ts";
+
+/** An Ed25519 key, as PKCS#8 PEM in base64. */
+function isSigningKey(text: string): boolean {
+  try {
+    const pem = Buffer.from(text, "base64").toString();
+    return createPrivateKey(pem).asymmetricKeyType === "ed25519";
+  } catch {
+    return false;
+  }
+}
+
+const table = {
+  ADMIN_EMAIL: {
+    read: checked(
+      "admin@example.com",
+      (text) => emailFault(canonicalEmail(text)) === undefined,
+      "an e-mail address, such as admin@example.com",
+    ),
+    help: "The first administrator, created at the first start. In development, a password is generated and printed.",
+  },
+  ADMIN_PASSWORD: {
+    read: checked(
+      "",
+      (text) => /^$|^.{12,128}$/.test(normalisePassword(text)),
+      "12 to 128 characters",
+    ),
+    example: "",
+  },
+  JWT_PRIVATE_KEY: {
+    read: checked(
+      "",
+      (text) => text === "" || isSigningKey(text),
+      "an Ed25519 private key, as `openssl genpkey -algorithm ed25519 | base64 -w0` prints it",
+    ),
+    help: [
+      "Ed25519 key for access tokens, PKCS#8 PEM in base64, the same on all nodes. Not set: a key is generated at the first start,",
+      "stored in iam's database, and can be rotated with POST /api/v1/ops/keys/rotate.",
+    ],
+    example: "",
+  },
+  SECRETS_KEY: {
+    read: pattern("", /^$|^[\w+/=-]{43,}$/, "at least 32 random bytes in base64"),
+    help: [
+      "Encrypts the secrets of authenticator apps. Generate it with `openssl rand -base64 32`; use the same on all nodes, and do not",
+      "change it while any are in use. Not set: the key is stored in iam's database, next to the secrets.",
+    ],
+    example: "",
+  },
+  SECOND_FACTOR_FOR: {
+    read: oneOf(["nobody", "managers"]),
+    help: "managers: managers, observers and administrators need a second factor before their roles take effect.",
+  },
+  JWT_ISSUER: {
+    read: text("residents"),
+  },
+  JWT_AUDIENCE: {
+    read: text("residents-api"),
+  },
+  JWT_TTL_SECONDS: {
+    read: integer(900, 30, 900),
+    help: "Lifetime of an access token, at most 900.",
+  },
+};
+
+export const settings: DomainSettings = {
+  table,
+  requiredInProduction: ["ADMIN_PASSWORD"],
+};
+
+declare module "../../mixins/kit/env.ts" {
+  interface Env extends ValuesOf<typeof table> {}
+}

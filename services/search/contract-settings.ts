@@ -1,0 +1,22 @@
+/** The settings that only search reads. */
+import type { DomainSettings, ValuesOf } from "../../mixins/kit/env.ts";
+import { words } from "../../mixins/kit/setting-readers.ts";
+
+/** Languages of MongoDB's text index. Words in other languages are found by prefixes and trigrams. */
+const TEXT_LANGUAGES = "da nl en fi fr de hu it nb pt ro ru es sv tr none".split(" ");
+
+const table = {
+  SEARCH_LANGUAGES: {
+    read: words(["en", "de"], TEXT_LANGUAGES),
+    help: [
+      'Languages whose word forms are recognised in searches ("leaks" finds "leaking"), separated by commas: da, nl, en, fi, fr, de,',
+      "hu, it, nb, pt, ro, ru, es, sv, tr, none. After a change, run POST /api/v1/ops/search/rebuild.",
+    ],
+  },
+};
+
+export const settings: DomainSettings = { table };
+
+declare module "../../mixins/kit/env.ts" {
+  interface Env extends ValuesOf<typeof table> {}
+}

@@ -1,0 +1,98 @@
+/** A domain declares its own settings, which are read and checked with the shared ones. */
+import { describe, expect, it } from "@jest/globals";
+import {
+  type DomainSettings,
+  readSettings,
+  type SettingsError,
+  type Source,
+  settingsOf,
+} from "../../mixins/kit/env.ts";
+import { integer, text } from "../../mixins/kit/setting-readers.ts";
+import { readEnv } from "../../services/settings.ts";
+
+function faultsOf(read: () => unknown): readonly string[] {
+  try {
+    read();
+    return [];
+  } catch (error) {
+    return (error as SettingsError).faults;
+  }
+}
+
+describe("the settings of a new domain", () => {
+  const settings: DomainSettings = {
+    table: { LOCKERS: { read: integer(12, 1, 99) }, CARRIER: { read: text("") } },
+  };
+  const parcels = { service: "parcels", settings };
+
+  it("are read beside the shared ones, with their defaults", () => {
+    expect(readSettings([parcels], { CARRIER: " DHL " })).toMatchObject({
+      LOCKERS: 12,
+      CARRIER: "DHL",
+      PORT: 3000,
+    });
+  });
+
+  it("are refused in one error with the shared ones", () => {
+    expect(faultsOf(() => readSettings([parcels], { LOCKERS: "0", NODES: "x" }))).toEqual(
+      [
+        "NODES must be a whole number from 1 to 32",
+        "LOCKERS must be a whole number from 1 to 99",
+      ],
+    );
+  });
+
+  it("can't take a name that exists", () => {
+    expect(() => settingsOf([parcels, { service: "mail", settings }])).toThrow(
+      "mail declares the setting LOCKERS, which exists already.",
+    );
+    const table = { PORT: { read: text("") } };
+    expect(() => settingsOf([{ service: "mail", settings: { table } }])).toThrow(
+      "mail declares the setting PORT, which exists already.",
+    );
+  });
+});
+
+describe("the rules that the product's domains declare", () => {
+  const production = {
+    NODE_ENV: "production",
+    MONGO_URL: "mongodb://127.0.0.1/?replicaSet=rs0",
+    AMQP_URL: "amqp://app:secret@127.0.0.1",
+    ADMIN_PASSWORD: "correct horse battery",
+  };
+  const sandbox = {
+    SANDBOX_PAYMENTS_URL: "http://127.0.0.1:3060",
+    SANDBOX_PAYMENTS_SECRET: "secret",
+  };
+  const smtp = { SMTP_URL: "smtp://127.0.0.1" };
+
+  it.each<[Source, string[]]>([
+    [{ AI_MODEL: "small" }, ["AI_BASE_URL must be set too"]],
+    [{ STRIPE_SECRET_KEY: "sk_test_1" }, ["STRIPE_WEBHOOK_SECRETS must be set too"]],
+    [{ TWILIO_AUTH_TOKEN: "t" }, ["TWILIO_ACCOUNT_SID, TWILIO_FROM must be set too"]],
+    [{ ...sandbox, ...smtp }, []],
+    [production, []],
+    [
+      { ...production, ADMIN_PASSWORD: "" },
+      ["ADMIN_PASSWORD must be set when NODE_ENV=production"],
+    ],
+    [
+      { ...production, ADMIN_PASSWORD: "short" },
+      ["ADMIN_PASSWORD must be 12 to 128 characters"],
+    ],
+    [
+      { ...production, ...sandbox },
+      [
+        "SANDBOX_PAYMENTS_URL must not be set when NODE_ENV=production, because it moves no real money",
+      ],
+    ],
+    [
+      { ...production, ...smtp },
+      [
+        "PUBLIC_URL must be an https:// URL when NODE_ENV=production and SMTP_URL is set, because e-mails link to it",
+      ],
+    ],
+  ])("answer %j with %j", (given, faults) => {
+    expect(faultsOf(() => readEnv(given))).toEqual(faults);
+  });
+});
