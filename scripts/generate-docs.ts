@@ -6,6 +6,7 @@
  * that programs rely on, in test/released/programs/<release>.
  */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { metricOptionsOf } from "../mixins/kit/app-metrics.ts";
 import { metricsPage } from "../mixins/metrics/page.ts";
 import { contracts } from "../services/contracts.ts";
 import { asyncApi } from "../services/gateway/asyncapi.ts";
@@ -33,7 +34,7 @@ const write = (url: URL, value: unknown): void =>
 async function writeDocs(): Promise<void> {
   mkdirSync(DOCS, { recursive: true });
   writeFileSync(new URL("api.md", DOCS), apiPage(contracts));
-  writeFileSync(new URL("metrics.md", DOCS), metricsPage());
+  writeFileSync(new URL("metrics.md", DOCS), metricsPage(metricOptionsOf(contracts)));
   writeFileSync(new URL("privacy.md", DOCS), privacyPage(contracts));
   writeFileSync(new URL("../.env.example", DOCS), envExample());
   const errors = new URL("errors.md", DOCS);

@@ -31,17 +31,15 @@ export class ConsumerMeter {
   handled(works: readonly Work[], since: number): void {
     const { metrics, clock } = this.#backbone;
     const consumer = this.#consumer;
-    metrics.observe(
-      "residents.consumer.transaction.seconds",
-      (performance.now() - since) / 1000,
-      { consumer },
-    );
+    metrics.observe("consumer.transaction.seconds", (performance.now() - since) / 1000, {
+      consumer,
+    });
     const now = clock().getTime();
     const ageOf = ({ event }: Work): number =>
       Math.max(0, now - event.timestamp.getTime()) / 1000;
     // Ignored events wait on purpose, and have no effect that could be late.
     for (const work of works.filter(({ handler }) => handler))
-      metrics.observe("residents.consumer.lag.seconds", ageOf(work), { consumer });
+      metrics.observe("consumer.lag.seconds", ageOf(work), { consumer });
     this.counts.handled += works.length;
     this.#count("handled", works.length);
   }
@@ -63,7 +61,7 @@ export class ConsumerMeter {
   }
   failed(eventType: string): void {
     const labels = { consumer: this.#consumer, event_type: eventType };
-    this.#backbone.metrics.increment("residents.consumer.attempts.failed.total", labels);
+    this.#backbone.metrics.increment("consumer.attempts.failed.total", labels);
   }
 
   /** Called when metrics are read. */
@@ -72,13 +70,13 @@ export class ConsumerMeter {
     const consumer = this.#consumer;
     const times = waiting.map(({ event }) => event.timestamp.getTime());
     const age = times.length === 0 ? 0 : (clock().getTime() - Math.min(...times)) / 1000;
-    metrics.set("residents.consumer.oldest.seconds", Math.max(0, age), { consumer });
-    metrics.set("residents.consumer.paused", paused ? 1 : 0, { consumer });
+    metrics.set("consumer.oldest.seconds", Math.max(0, age), { consumer });
+    metrics.set("consumer.paused", paused ? 1 : 0, { consumer });
   }
 
   #count(result: string, by = 1): void {
     this.#backbone.metrics.increment(
-      "residents.consumer.messages.total",
+      "consumer.messages.total",
       { consumer: this.#consumer, result },
       by,
     );

@@ -10,6 +10,7 @@ import { refuseHalfRestored } from "../mongo/unfinished-restore.ts";
 import type { BackboneOptions, Retention } from "../options.ts";
 import { backbone } from "../service/middleware.ts";
 import type { Actor } from "./actor.ts";
+import { metricOptionsOf, REQUESTS_OF_PEOPLE } from "./app-metrics.ts";
 import type { Clock } from "./clock.ts";
 import { armCrashPoint } from "./crash-point.ts";
 import { type Env, SettingsError } from "./env.ts";
@@ -38,7 +39,7 @@ export const retentionOf = (env: Env): Retention => ({
 /** @throws SettingsError if an ordered service has no queue */
 export function backboneMiddlewares(options: NodeOptions): Middleware[] {
   const { env, metricsAt } = options;
-  const metrics = new Metrics(metricsAt && env.NODE_ID);
+  const metrics = new Metrics(metricsAt && env.NODE_ID, metricOptionsOf(options.registry.contracts));
   const traffic = metricsAt && new Traffic();
   let page: MetricsServer | undefined;
   let minutes: MinuteKeeper | undefined;
@@ -53,7 +54,7 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
       const logger = broker.getLogger("METRICS");
       const onFatal = (message: string): void => broker.fatal(message);
       page = new MetricsServer({ ...metricsAt, registry, logger, onFatal });
-      serveClassicMetrics(broker, registry, traffic);
+      serveClassicMetrics(broker, metrics, traffic);
     },
     async starting() {
       page?.start();
@@ -72,7 +73,7 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
     name: "Application",
     created({ backbone }: ServiceBroker) {
       backbone.env = env;
-      minutes = new MinuteKeeper(metrics, backbone.database("ops"), backbone.clock);
+      minutes = new MinuteKeeper(metrics, backbone.database("ops"), backbone.clock, REQUESTS_OF_PEOPLE);
     },
     async starting({ backbone }: ServiceBroker) {
       await refuseHalfRestored(backbone.client, env.DB_PREFIX);

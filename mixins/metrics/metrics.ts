@@ -1,6 +1,7 @@
 /** Our metrics in a `prom-client` registry, which adds its default metrics: memory, CPU, event loop, heap. */
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
-import { type Labels, METRICS, type MetricDef, type MetricName } from "./table.ts";
+import type { Labels, MetricDef, MetricName, MetricTable } from "../kit/metric-table.ts";
+import { METRICS } from "./table.ts";
 
 export type Sampler = () => void | Promise<void>;
 const SAMPLE_MS = 5_000;
@@ -11,13 +12,29 @@ const MISNAMED = [
   "nodejs_active_resources_total",
 ];
 
-/** The name in Prometheus format. */
-export const prometheusName = (name: string): string => name.replaceAll(".", "_");
+export interface MetricsOptions {
+  /** The beginning of every name in Prometheus format. Default: `backbone_`. */
+  prefix?: string;
+  /** Metrics besides the backbone's own. Their names and labels become known to the compiler through `MetricTypes`. */
+  tables?: readonly MetricTable[];
+}
+
+function merged(tables: readonly MetricTable[]): MetricTable {
+  const all: Record<string, MetricDef> = {};
+  for (const [name, def] of tables.flatMap((table) => Object.entries(table))) {
+    if (name in all) throw new Error(`The metric ${name} is declared twice.`);
+    all[name] = def;
+  }
+  return all;
+}
 
 /** Does nothing if metrics are disabled. */
 export class Metrics {
   /** undefined: metrics are disabled. */
   readonly registry: Registry | undefined;
+  /** All declared metrics, even if metrics are disabled. */
+  readonly table: MetricTable;
+  readonly #prefix: string;
   readonly #counters = new Map<string, Counter>();
   readonly #gauges = new Map<string, Gauge>();
   readonly #histograms = new Map<string, Histogram>();
@@ -25,20 +42,31 @@ export class Metrics {
   readonly #running = new Set<Sampler>();
   #timer: NodeJS.Timeout | undefined;
 
-  /** @param node name of the node; undefined: metrics are disabled */
-  constructor(node: string | undefined) {
+  /**
+   * @param node name of the node; undefined: metrics are disabled
+   * @throws Error if the prefix is invalid or a metric is declared twice
+   */
+  constructor(
+    node: string | undefined,
+    { prefix = "backbone_", tables = [] }: MetricsOptions = {},
+  ) {
+    if (!/^([a-z_]\w*)?$/i.test(prefix))
+      throw new Error(
+        `The prefix of metrics must consist of letters, digits and _, and not begin with a digit: "${prefix}".`,
+      );
+    this.#prefix = prefix;
+    this.table = merged([METRICS, ...tables]);
     if (node === undefined) return;
     const registry = new Registry();
     registry.setDefaultLabels({ node });
     collectDefaultMetrics({ register: registry });
     for (const name of MISNAMED) registry.removeSingleMetric(name);
     const registers = [registry];
-    for (const [
-      key,
-      { type, labels, description: help, buckets },
-    ] of Object.entries<MetricDef>(METRICS)) {
+    for (const [key, { type, labels, description: help, buckets }] of Object.entries(
+      this.table,
+    )) {
       const about = {
-        name: prometheusName(key),
+        name: this.prometheusName(key),
         help,
         labelNames: [...labels],
         registers,
@@ -52,6 +80,11 @@ export class Metrics {
         );
     }
     this.registry = registry;
+  }
+
+  /** The name under which a metric of the table is served. */
+  prometheusName(name: string): string {
+    return this.#prefix + name.replaceAll(".", "_");
   }
 
   increment<N extends MetricName>(name: N, labels: Labels<N>, by = 1): void {

@@ -7,11 +7,16 @@ import type { Clock } from "../kit/clock.ts";
 import { DAY_S, MINUTE_MS } from "../kit/clock.ts";
 import { makeIndexes } from "../mongo/make-indexes.ts";
 import type { Metrics } from "./metrics.ts";
-import { type Counts, countedSince, type MinuteDoc, readingOf } from "./minute.ts";
+import {
+  type Counts,
+  countedSince,
+  type MinuteDoc,
+  type Requests,
+  readingOf,
+} from "./minute.ts";
 
 const STEP_MS = 5_000;
 
-/** In the database of `ops`, which displays them. */
 export const minutesIn = (db: Db): Collection<MinuteDoc> =>
   db.collection<MinuteDoc>("minutes");
 
@@ -22,13 +27,15 @@ export class MinuteKeeper {
   readonly #metrics: Metrics;
   readonly #minutes: Collection<MinuteDoc>;
   readonly #clock: Clock;
+  readonly #requests: Requests | undefined;
   #before: Counts | undefined;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(metrics: Metrics, db: Db, clock: Clock) {
+  constructor(metrics: Metrics, db: Db, clock: Clock, requests?: Requests) {
     this.#metrics = metrics;
     this.#minutes = minutesIn(db);
     this.#clock = clock;
+    this.#requests = requests;
   }
 
   start(): void {
@@ -47,10 +54,9 @@ export class MinuteKeeper {
 
   /** Everything counted since the last call belongs to the current minute. */
   async keep(): Promise<void> {
-    const { registry } = this.#metrics;
-    if (!registry) return;
+    if (!this.#metrics.registry) return;
     const until = new Date(Math.round(this.#clock().getTime() / STEP_MS) * STEP_MS);
-    const reading = await readingOf(registry);
+    const reading = await readingOf(this.#metrics, this.#requests);
     const { took, ...counts } = countedSince(this.#before, reading);
     this.#before = reading;
     const minute = new Date(Math.floor((until.getTime() - 1) / MINUTE_MS) * MINUTE_MS);

@@ -1,11 +1,10 @@
 /**
- * The cluster's metrics of one minute, stored in MongoDB for the console's charts. Nodes add up what they have counted
+ * The cluster's metrics of one minute, stored in MongoDB for charts. Nodes add up what they have counted
  * themselves. For values that are the same on every node, the maximum is kept. Therefore no node is counted twice, and
  * no leader is needed.
  */
-import type { Registry } from "prom-client";
-import { prometheusName } from "./metrics.ts";
-import type { MetricName } from "./table.ts";
+import type { MetricName } from "../kit/metric-table.ts";
+import type { Metrics } from "./metrics.ts";
 
 /** Counted per node and added up. */
 export interface Counts {
@@ -13,7 +12,7 @@ export interface Counts {
   retried: number;
   deadLettered: number;
   requests: number;
-  /** Requests answered with 5xx. */
+  /** Requests that have failed. */
   failures: number;
   /** Number of requests by maximum duration in microseconds, or `more`. Field names can't contain dots. */
   took: Readonly<Record<string, number>>;
@@ -43,27 +42,43 @@ export interface Sample {
   metricName?: string;
 }
 
-const samplesOf = async (registry: Registry, name: MetricName): Promise<Sample[]> =>
-  (await registry.getSingleMetric(prometheusName(name))?.get())?.values ?? [];
+/** What the application counts as requests. */
+export interface Requests {
+  /** Their durations in seconds. */
+  histogram: MetricName;
+  isCounted(labels: Sample["labels"]): boolean;
+  isFailure(labels: Sample["labels"]): boolean;
+}
+
+const samplesOf = async (metrics: Metrics, name: MetricName): Promise<Sample[]> =>
+  (await metrics.registry?.getSingleMetric(metrics.prometheusName(name))?.get())
+    ?.values ?? [];
 
 const sum = (samples: readonly Sample[]): number =>
   samples.reduce((total, { value }) => total + value, 0);
 
-/** Excludes operators' requests, because the console would otherwise measure itself. */
-const isOfPeople = ({ labels: { route = "" } }: Sample): boolean =>
-  String(route).startsWith("/api/") && !String(route).includes("/ops/");
-
-const isFailure = ({ metricName, labels }: Sample): boolean =>
-  metricName?.endsWith("_count") === true && String(labels.status).startsWith("5");
+async function requestsOf(
+  metrics: Metrics,
+  requests: Requests | undefined,
+): Promise<Pick<Counts, "requests" | "took" | "failures">> {
+  if (!requests) return { requests: 0, took: {}, failures: 0 };
+  const all = await samplesOf(metrics, requests.histogram);
+  const counted = all.filter(({ labels }) => requests.isCounted(labels));
+  const failed = counted.filter(
+    ({ metricName, labels }) =>
+      metricName?.endsWith("_count") && requests.isFailure(labels),
+  );
+  return { ...timesOf(counted), failures: sum(failed) };
+}
 
 /** Everything counted since the process started. */
-export async function readingOf(registry: Registry): Promise<Reading> {
-  const [published, handled, requests, waiting, queues] = await Promise.all([
-    samplesOf(registry, "residents.relay.published"),
-    samplesOf(registry, "residents.consumer.messages.total"),
-    samplesOf(registry, "residents.http.request.seconds"),
-    samplesOf(registry, "residents.relay.waiting.seconds"),
-    samplesOf(registry, "residents.queue.messages"),
+export async function readingOf(metrics: Metrics, requests?: Requests): Promise<Reading> {
+  const [published, handled, answered, waiting, queues] = await Promise.all([
+    samplesOf(metrics, "relay.published"),
+    samplesOf(metrics, "consumer.messages.total"),
+    requestsOf(metrics, requests),
+    samplesOf(metrics, "relay.waiting.seconds"),
+    samplesOf(metrics, "queue.messages"),
   ]);
   const resulting = (result: string): number =>
     sum(handled.filter(({ labels }) => labels.result === result));
@@ -71,8 +86,7 @@ export async function readingOf(registry: Registry): Promise<Reading> {
     published: sum(published),
     retried: resulting("retried"),
     deadLettered: resulting("dead_lettered"),
-    ...timesOf(requests.filter(isOfPeople)),
-    failures: sum(requests.filter((one) => isOfPeople(one) && isFailure(one))),
+    ...answered,
     lagSeconds: sum(waiting),
     queued: Object.fromEntries(
       queues.flatMap(({ labels: { queue }, value }) => {

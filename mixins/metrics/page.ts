@@ -1,11 +1,11 @@
 /** Generates docs/metrics.md. */
-import { prometheusName } from "./metrics.ts";
-import { METRICS, type MetricDef } from "./table.ts";
+import { Metrics, type MetricsOptions } from "./metrics.ts";
 
-export function metricsPage(): string {
-  const rows = Object.entries<MetricDef>(METRICS).map(
+export function metricsPage(options: MetricsOptions): string {
+  const metrics = new Metrics(undefined, options);
+  const rows = Object.entries(metrics.table).map(
     ([name, { type, labels, description, shared }]) =>
-      `| \`${prometheusName(name)}\` | ${type} | ${labels.join(", ") || "-"} | ${shared ? "max" : "sum"} | ${description} |`,
+      `| \`${metrics.prometheusName(name)}\` | ${type} | ${labels.join(", ") || "-"} | ${shared ? "max" : "sum"} | ${description} |`,
   );
   return `# Metrics
 

@@ -10,7 +10,7 @@ export function samplePool(metrics: Metrics, client: MongoClient): void {
   client.on("connectionCheckedOut", () => pool.used++);
   client.on("connectionCheckedIn", () => pool.used--);
   metrics.sample(() => {
-    metrics.set("residents.mongo.pool.connections", pool.open, { state: "open" });
-    metrics.set("residents.mongo.pool.connections", pool.used, { state: "in_use" });
+    metrics.set("mongo.pool.connections", pool.open, { state: "open" });
+    metrics.set("mongo.pool.connections", pool.used, { state: "in_use" });
   });
 }

@@ -14,7 +14,7 @@ export async function timeAction<R>(
   if (!metrics.registry) return call();
   const since = performance.now();
   const ended = (outcome: string): void =>
-    metrics.observe("residents.action.seconds", (performance.now() - since) / 1000, {
+    metrics.observe("action.seconds", (performance.now() - since) / 1000, {
       action,
       outcome,
     });

@@ -11,18 +11,18 @@ interface RelayService extends Service {
 }
 
 function sampleRelay(metrics: Metrics, { state, epoch, tenure }: RelayStatus): void {
-  metrics.set("residents.relay.holder", state === "holder" ? 1 : 0, {});
-  metrics.set("residents.relay.epoch", epoch ?? 0, {});
-  metrics.set("residents.relay.confirms.inflight", tenure?.inFlight ?? 0, {});
-  metrics.set("residents.relay.published", tenure?.published ?? 0, {});
-  metrics.set("residents.relay.lost.places", tenure?.lostPlaces ?? 0, {});
+  metrics.set("relay.holder", state === "holder" ? 1 : 0, {});
+  metrics.set("relay.epoch", epoch ?? 0, {});
+  metrics.set("relay.confirms.inflight", tenure?.inFlight ?? 0, {});
+  metrics.set("relay.published", tenure?.published ?? 0, {});
+  metrics.set("relay.lost.places", tenure?.lostPlaces ?? 0, {});
   metrics.set(
-    "residents.relay.stream.stalled.seconds",
+    "relay.stream.stalled.seconds",
     tenure?.streamStalledSeconds ?? 0,
     {},
   );
-  metrics.set("residents.relay.waiting.seconds", tenure?.oldestWaitingSeconds ?? 0, {});
-  metrics.set("residents.relay.stalled", tenure?.stalled ? 1 : 0, {});
+  metrics.set("relay.waiting.seconds", tenure?.oldestWaitingSeconds ?? 0, {});
+  metrics.set("relay.stalled", tenure?.stalled ? 1 : 0, {});
 }
 
 /** `backbone()` creates a service `relay` with it, unless its option `relay` is false. */

@@ -40,9 +40,9 @@ async function sampleOutbox(
     countWaiting(db, MAX_COUNT),
     oldestWaiting(db),
   ]);
-  metrics.set("residents.outbox.pending", count, { service });
+  metrics.set("outbox.pending", count, { service });
   const age = oldest ? Math.max(0, now.getTime() - oldest.getTime()) / 1000 : 0;
-  metrics.set("residents.outbox.oldest.seconds", age, { service });
+  metrics.set("outbox.oldest.seconds", age, { service });
 }
 
 async function sampleQueues(
@@ -59,7 +59,7 @@ async function sampleQueues(
   channel.on("error", () => {});
   for (const queue of queues) {
     const { messageCount } = await channel.checkQueue(queue);
-    metrics.set("residents.queue.messages", messageCount, { queue });
+    metrics.set("queue.messages", messageCount, { queue });
   }
   await channel.close();
 }
@@ -70,5 +70,5 @@ async function sampleDeadLetters(
   consumer: string,
 ): Promise<void> {
   const open = await db.collection(DEAD_LETTERS).countDocuments({ status: "open" });
-  metrics.set("residents.deadletters.open", open, { consumer });
+  metrics.set("deadletters.open", open, { consumer });
 }

@@ -7,6 +7,7 @@ import {
 } from "../../mixins/kit/contracts.ts";
 import { exportPerson } from "../../mixins/kit/fields.ts";
 import { bookActions, bookSchemas, bookStateMachines } from "./books/contract.ts";
+import { metrics } from "./contract-metrics.ts";
 import { settings } from "./contract-settings.ts";
 import {
   invoicingActions,
@@ -36,6 +37,7 @@ export const billing = defineContract({
   service: "billing",
   summary: "Payments for bookings, jobs and house fees, their refunds, and the ledger.",
   settings,
+  metrics,
   processing: {
     purpose:
       "What costs money is paid, invoiced and kept in the books, as the law wants it.",

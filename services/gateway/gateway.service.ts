@@ -116,11 +116,7 @@ export default serviceOf("api", {
     this.overview = createOverview(broker, this.logger, () => this.inFlight.stopping);
     const { metrics } = broker.backbone;
     this.endSamples = metrics.sample(() =>
-      metrics.set(
-        "residents.http.streams.open",
-        this.streams.size + this.overview.size,
-        {},
-      ),
+      metrics.set("http.streams.open", this.streams.size + this.overview.size, {}),
     );
     this.addRoute({ ...CLOSED_ROUTE, aliases: aliasesOf(this) });
     tellBusyPort(this);
@@ -219,7 +215,7 @@ function timeRequest(
     if (String(res.getHeader("Content-Type")).startsWith("text/event-stream")) return;
     const labels = { method: req.method ?? "", route, status: String(res.statusCode) };
     const ms = performance.now() - since;
-    broker.backbone.metrics.observe("residents.http.request.seconds", ms / 1000, labels);
+    broker.backbone.metrics.observe("http.request.seconds", ms / 1000, labels);
     const line = `${labels.method} ${route} ${labels.status} in ${ms.toFixed(1)} ms`;
     if (ms < SLOW_MS) logger.debug(line);
     else logger.info(line);

@@ -6,6 +6,7 @@ import {
   type EventsOf,
 } from "../../mixins/kit/contracts.ts";
 import { exportPerson } from "../../mixins/kit/fields.ts";
+import { metrics } from "./contract-metrics.ts";
 import { DocumentSchema } from "./documents/schemas.ts";
 import { jobActions, jobEvents } from "./jobs/contract.ts";
 import { JobSchema } from "./jobs/schemas.ts";
@@ -22,6 +23,7 @@ import { jobStates, listingStates, providerStates, quoteStates } from "./states.
 export const marketplace = defineContract({
   service: "marketplace",
   summary: "Home services: providers, listings, quotes, jobs and reviews.",
+  metrics,
   processing: {
     purpose: "Residents hire somebody, agree on the work, and pay.",
     afterDeletion: "Amounts, hours and reviews, without the person.",

@@ -1,6 +1,7 @@
 /** What operators see of billing: its metrics, and the REPL's `billing` command. */
 import { mock } from "node:test";
 import { describe, expect, it } from "@jest/globals";
+import { metricOptionsOf } from "../../mixins/kit/app-metrics.ts";
 import { Metrics } from "../../mixins/metrics/metrics.ts";
 import { CARD, SECRET } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
@@ -47,7 +48,7 @@ const byOutcome = (name: string, ...outcomes: string[]) =>
 
 /** Samples as a new node would, because a running one waits a minute or more between samples. */
 async function gauge(name: string): Promise<number> {
-  const metrics = new Metrics("new");
+  const metrics = new Metrics("new", metricOptionsOf(backbone.registry.contracts));
   sampleBilling(backbone.database("billing"), { ...createDeps({ backbone }), metrics });
   await metrics.sampleNow();
   return metric(name, "", metrics);

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { type BrokerOptions, type Context, ServiceBroker } from "moleculer";
 import type { Registry } from "prom-client";
+import { metricOptionsOf } from "../../mixins/kit/app-metrics.ts";
 import { middlewareOf } from "../../mixins/kit/moleculer.ts";
 import { Durations } from "../../mixins/metrics/classic/durations.ts";
 import { gauge, withRate } from "../../mixins/metrics/classic/family.ts";
@@ -17,12 +18,12 @@ interface Theirs {
 }
 
 const { metrics, registry, theirs } = await setUp(async (defer) => {
-  const metrics = new Metrics("near");
+  const metrics = new Metrics("near", metricOptionsOf([]));
   const registry = metrics.registry as Registry;
   const traffic = new Traffic();
   const ours = middlewareOf({
     ...traffic.brokerHooks(),
-    created: (broker: ServiceBroker) => serveClassicMetrics(broker, registry, traffic),
+    created: (broker: ServiceBroker) => serveClassicMetrics(broker, metrics, traffic),
   });
   const node = (nodeID: string, options: object = {}): ServiceBroker => {
     const common = {
@@ -119,9 +120,9 @@ describe("the classic metrics", () => {
 
   it("show the histograms of seconds in milliseconds", async () => {
     const labels = { consumer: "search" };
-    metrics.observe("residents.consumer.lag.seconds", 0.25, labels);
-    metrics.observe("residents.consumer.transaction.seconds", 0.25, labels);
-    metrics.observe("residents.http.request.seconds", 0.25, {
+    metrics.observe("consumer.lag.seconds", 0.25, labels);
+    metrics.observe("consumer.transaction.seconds", 0.25, labels);
+    metrics.observe("http.request.seconds", 0.25, {
       method: "GET",
       route: "/",
       status: "200",

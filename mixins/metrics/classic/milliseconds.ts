@@ -1,17 +1,15 @@
-/** Three histograms of seconds once more, in milliseconds and with names that end in `_time`. */
+/** Some histograms of seconds once more, in milliseconds and with names that end in `_time`. */
 import type { Histogram, Registry } from "prom-client";
-import { prometheusName } from "../metrics.ts";
-import type { MetricName } from "../table.ts";
+import type { Metrics } from "../metrics.ts";
 import type { Family, Labels, Sample } from "./family.ts";
 
-const IN_SECONDS: readonly MetricName[] = [
-  "residents.consumer.transaction.seconds",
-  "residents.consumer.lag.seconds",
-  "residents.http.request.seconds",
-];
+const namesInSeconds = (metrics: Metrics): string[] =>
+  Object.entries(metrics.table).flatMap(([name, { alsoInMilliseconds }]) =>
+    alsoInMilliseconds ? metrics.prometheusName(name) : [],
+  );
 
-export const millisecondFamilies = (registry: Registry): Family[] =>
-  IN_SECONDS.map(prometheusName).map((source) => ({
+export const millisecondFamilies = (metrics: Metrics, registry: Registry): Family[] =>
+  namesInSeconds(metrics).map((source) => ({
     name: source.replace(/seconds$/, "time"),
     help: `${source} in milliseconds.`,
     suffixes: ["_bucket", "_sum", "_count"],

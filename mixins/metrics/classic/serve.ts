@@ -1,7 +1,7 @@
 /** Puts the classic metrics (family.ts) on a node's page. */
 import type { ServiceBroker } from "moleculer";
-import type { Registry } from "prom-client";
 import { middlewareOf } from "../../kit/moleculer.ts";
+import type { Metrics } from "../metrics.ts";
 import { brokerFamilies } from "./broker.ts";
 import { addFamily } from "./family.ts";
 import { osFamilies, processFamilies } from "./machine.ts";
@@ -11,16 +11,18 @@ import type { Traffic } from "./traffic.ts";
 /** Call it when the broker is created: Moleculer's own middlewares are in place then, and no service yet. */
 export function serveClassicMetrics(
   broker: ServiceBroker,
-  registry: Registry,
+  metrics: Metrics,
   traffic: Traffic,
 ): void {
+  const { registry } = metrics;
+  if (!registry) return;
   broker.middlewares.add(middlewareOf({ name: "Traffic", ...traffic.handlerHooks() }));
   const families = [
     ...traffic.families(),
     ...brokerFamilies(broker),
     ...processFamilies(),
     ...osFamilies(),
-    ...millisecondFamilies(registry),
+    ...millisecondFamilies(metrics, registry),
   ];
   for (const family of families)
     addFamily(registry, family, { namespace: broker.namespace });

@@ -2,6 +2,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Registry } from "prom-client";
+import { metricOptionsOf } from "../../../mixins/kit/app-metrics.ts";
 import { Metrics } from "../../../mixins/metrics/metrics.ts";
 import { commands } from "../../../repl/index.ts";
 import { contracts } from "../../../services/contracts.ts";
@@ -35,7 +36,8 @@ export const services: ServiceLike[] = await Promise.all(
   ),
 );
 
-export const newRegistry = (): Registry => new Metrics("node").registry as Registry;
+export const newRegistry = (): Registry =>
+  new Metrics("node", metricOptionsOf(contracts)).registry as Registry;
 
 /** Errors without a status never reach a client. */
 async function errorSurface(): Promise<Surface> {

@@ -18,17 +18,17 @@ export function sampleBilling(db: Db, deps: BillingDeps): void {
       (sum, { amount }) => sum + Math.abs(amount),
       0,
     );
-    metrics.set("residents.ledger.imbalance", imbalance, {});
+    metrics.set("ledger.imbalance", imbalance, {});
     const unknown = lines.filter(({ account }) => account.startsWith(unallocated("")));
     const waiting = unknown.reduce((sum, { balance }) => sum - balance, 0);
-    metrics.set("residents.ledger.unallocated", waiting, {});
+    metrics.set("ledger.unallocated", waiting, {});
     metrics.set(
-      "residents.payments.stuck",
+      "payments.stuck",
       await payments(db).countDocuments(stuckAt(clock())),
       {},
     );
     metrics.set(
-      "residents.refunds.failed",
+      "refunds.failed",
       await refunds(db).countDocuments({ status: "failed" }),
       {},
     );

@@ -26,6 +26,6 @@ export function sampleUnreconciled(db: Db, deps: BillingDeps): void {
         sum + Math.abs(netOf(payment, refunded) - netOf(seen, seen.refundedAmount)),
       0,
     );
-    deps.metrics.set("residents.payments.unreconciled", amount, {});
+    deps.metrics.set("payments.unreconciled", amount, {});
   });
 }

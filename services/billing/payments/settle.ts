@@ -55,9 +55,7 @@ export async function settle(
   }
   if (isOver(after) && failure) publishFailed(tx, after, failure);
   if (isOver(after))
-    tx.afterCommit(() =>
-      metrics.increment("residents.payments.total", { outcome: status }),
-    );
+    tx.afterCommit(() => metrics.increment("payments.total", { outcome: status }));
 }
 
 /** Posts the provider's fee once, whenever it becomes known. */

@@ -20,10 +20,10 @@ export async function sampleMarketplace({
     ): number => counts.find((one) => one.status === status)?.count ?? 0;
     // Includes statuses whose count has dropped to 0.
     for (const status of Object.keys(quoteStates.steps))
-      metrics.set("residents.marketplace.quotes", countIn(quotes, status), { status });
+      metrics.set("marketplace.quotes", countIn(quotes, status), { status });
     for (const status of Object.keys(jobStates.steps))
-      metrics.set("residents.marketplace.jobs", countIn(jobs, status), { status });
-    metrics.set("residents.marketplace.jobs.stuck", stuckJobs, {});
-    metrics.set("residents.marketplace.first.offer.seconds", firstOfferSeconds ?? 0, {});
+      metrics.set("marketplace.jobs", countIn(jobs, status), { status });
+    metrics.set("marketplace.jobs.stuck", stuckJobs, {});
+    metrics.set("marketplace.first.offer.seconds", firstOfferSeconds ?? 0, {});
   });
 }

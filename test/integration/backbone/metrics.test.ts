@@ -1,34 +1,32 @@
 /** What a node tells Prometheus: every metric of the table, and what happened. */
 import { hostname, networkInterfaces, userInfo } from "node:os";
 import { describe, expect, it } from "@jest/globals";
-import { prometheusName } from "../../../mixins/metrics/metrics.ts";
-import { METRICS } from "../../../mixins/metrics/table.ts";
+import type { MetricName } from "../../../mixins/kit/metric-table.ts";
 import { createProductWorld, startProduct } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { freePort } from "../../../scripts/lib/ports.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const { port, sampleNow } = await setUp(async (defer) => {
+const { port, metrics } = await setUp(async (defer) => {
   const world = await createProductWorld();
   defer(() => world.dispose());
   const port = await freePort(3_800);
   const product = await startProduct(world, { metricsAt: { host: "127.0.0.1", port } });
   const rest = product.rest;
   const { metrics } = product.broker.backbone;
-  const sampleNow = () => metrics.sampleNow();
   const admin = await rest.admin();
   const { unitId, manager } = await rest.newBuilding(admin, "Lime");
   const ann = await rest.newPerson(admin, "Ann");
   await rest.moveIn(ann, manager, unitId);
   const about = { unitId, category: "other", title: "A tap", description: "It drips." };
   await rest.ok(201, rest.as(ann).post("/tickets", about));
-  return { port, sampleNow };
+  return { port, metrics };
 });
 
 describe("metrics", () => {
   /** The page, as lines by name. */
   const scrape = async (): Promise<Map<string, string[]>> => {
-    await sampleNow();
+    await metrics.sampleNow();
     const text = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
     const lines = text.split("\n").filter((line) => line !== "" && !line.startsWith("#"));
     const names = lines.map((line) =>
@@ -40,10 +38,10 @@ describe("metrics", () => {
   };
   const value = (
     page: Map<string, string[]>,
-    name: keyof typeof METRICS,
+    name: MetricName,
     ...labels: string[]
   ): number => {
-    const lines = page.get(prometheusName(name)) ?? [];
+    const lines = page.get(metrics.prometheusName(name)) ?? [];
     const line = lines.find((one) => labels.every((label) => one.includes(label)));
     return Number(line?.split(" ").at(-1) ?? Number.NaN);
   };
@@ -52,20 +50,20 @@ describe("metrics", () => {
     const page = await waitFor(
       async () => {
         const found = await scrape();
-        return value(found, "residents.outbox.pending", 'service="tickets"') === 0
+        return value(found, "outbox.pending", 'service="tickets"') === 0
           ? found
           : undefined;
       },
       { message: "an empty outbox" },
     );
-    const missing = Object.keys(METRICS).filter(
-      (name) => !page.has(prometheusName(name)),
+    const missing = Object.keys(metrics.table).filter(
+      (name) => !page.has(metrics.prometheusName(name)),
     );
     expect(missing).toEqual([
-      "residents.consumer.attempts.failed.total",
-      "residents.payments.total",
-      "residents.webhooks.lag.seconds",
-      "residents.webhooks.total",
+      "consumer.attempts.failed.total",
+      "payments.total",
+      "webhooks.lag.seconds",
+      "webhooks.total",
     ]);
   });
 
@@ -107,29 +105,25 @@ describe("metrics", () => {
         const found = await scrape();
         const handled = value(
           found,
-          "residents.consumer.messages.total",
+          "consumer.messages.total",
           'consumer="search"',
           'result="handled"',
         );
         // A test's lease lasts 1 s, so the relay may have to take it again after a pause of the machine.
-        return handled >= 1 && value(found, "residents.relay.holder") === 1
-          ? found
-          : undefined;
+        return handled >= 1 && value(found, "relay.holder") === 1 ? found : undefined;
       },
       { message: "a handled message, and a relay that holds the lease" },
     );
-    expect(value(page, "residents.relay.holder")).toBe(1);
-    expect(value(page, "residents.relay.epoch")).toBeGreaterThan(0);
-    expect(value(page, "residents.queue.messages", 'queue="tickets.dlq"')).toBe(0);
-    expect(value(page, "residents.deadletters.open", 'consumer="search"')).toBe(0);
-    expect(value(page, "residents.consumer.paused", 'consumer="ai"')).toBe(0);
-    const routes = (
-      page.get(prometheusName("residents.http.request.seconds")) ?? []
-    ).join("\n");
+    expect(value(page, "relay.holder")).toBe(1);
+    expect(value(page, "relay.epoch")).toBeGreaterThan(0);
+    expect(value(page, "queue.messages", 'queue="tickets.dlq"')).toBe(0);
+    expect(value(page, "deadletters.open", 'consumer="search"')).toBe(0);
+    expect(value(page, "consumer.paused", 'consumer="ai"')).toBe(0);
+    const routes = (page.get(metrics.prometheusName("http.request.seconds")) ?? []).join(
+      "\n",
+    );
     expect(routes).toContain('route="/api/v1/units/:id/codes"');
     expect(routes).not.toMatch(/route="[^"]*[0-9a-f]{8}-[0-9a-f]{4}/);
-    expect(
-      value(page, "residents.mongo.pool.connections", 'state="open"'),
-    ).toBeGreaterThan(0);
+    expect(value(page, "mongo.pool.connections", 'state="open"')).toBeGreaterThan(0);
   });
 });

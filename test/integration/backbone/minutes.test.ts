@@ -1,6 +1,7 @@
 /** The console draws figures per minute. Nodes add their own counts, and shared figures are stored once. */
 import { afterAll, beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { metricOptionsOf, REQUESTS_OF_PEOPLE } from "../../../mixins/kit/app-metrics.ts";
 import { Metrics } from "../../../mixins/metrics/metrics.ts";
 import {
   ensureMinuteIndexes,
@@ -17,15 +18,18 @@ describe("the minutes of a cluster", () => {
   const db = client.db(uniquePrefix());
   const time = { now: at("00:05") };
   const nodeOf = (name: string) => {
-    const metrics = new Metrics(name);
-    return { metrics, keeper: new MinuteKeeper(metrics, db, () => time.now) };
+    const metrics = new Metrics(name, metricOptionsOf([]));
+    return {
+      metrics,
+      keeper: new MinuteKeeper(metrics, db, () => time.now, REQUESTS_OF_PEOPLE),
+    };
   };
   const asked = (
     metrics: Metrics,
     seconds: number,
     { route = "/api/v1/tickets", status = "200" } = {},
   ) =>
-    metrics.observe("residents.http.request.seconds", seconds, {
+    metrics.observe("http.request.seconds", seconds, {
       method: "GET",
       route,
       status,
@@ -45,20 +49,16 @@ describe("the minutes of a cluster", () => {
   it("add up what each node has counted, and hold once what all of them see", async () => {
     const [one, two] = [nodeOf("one"), nodeOf("two")];
     for (const { metrics } of [one, two]) {
-      metrics.set("residents.queue.messages", 7, { queue: "search.q" });
-      metrics.set("residents.queue.messages", 99, { queue: "search.dlq" });
+      metrics.set("queue.messages", 7, { queue: "search.q" });
+      metrics.set("queue.messages", 99, { queue: "search.dlq" });
       const handled = { consumer: "search", result: "handled" };
-      metrics.increment("residents.consumer.messages.total", handled, 50);
-      metrics.increment(
-        "residents.consumer.messages.total",
-        { ...handled, result: "retried" },
-        2,
-      );
+      metrics.increment("consumer.messages.total", handled, 50);
+      metrics.increment("consumer.messages.total", { ...handled, result: "retried" }, 2);
       asked(metrics, 0.02);
     }
-    one.metrics.set("residents.relay.published", 100, {});
-    one.metrics.set("residents.relay.waiting.seconds", 3, {});
-    two.metrics.increment("residents.consumer.messages.total", {
+    one.metrics.set("relay.published", 100, {});
+    one.metrics.set("relay.waiting.seconds", 3, {});
+    two.metrics.increment("consumer.messages.total", {
       consumer: "ai",
       result: "dead_lettered",
     });
@@ -83,13 +83,13 @@ describe("the minutes of a cluster", () => {
 
   it("each hold what was counted in them, also when a relay has begun anew", async () => {
     const { metrics, keeper } = nodeOf("one");
-    metrics.set("residents.relay.published", 100, {});
+    metrics.set("relay.published", 100, {});
     await keeper.keep();
     time.now = at("01:00");
-    metrics.set("residents.relay.published", 160, {});
+    metrics.set("relay.published", 160, {});
     await keeper.keep();
     time.now = at("01:05");
-    metrics.set("residents.relay.published", 5, {});
+    metrics.set("relay.published", 5, {});
     await keeper.keep();
     expect(
       (await shown()).map(({ seconds, eventsPerSecond }) => seconds * eventsPerSecond),

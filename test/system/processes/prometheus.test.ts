@@ -4,13 +4,14 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { prometheusName } from "../../../mixins/metrics/metrics.ts";
-import { METRICS } from "../../../mixins/metrics/table.ts";
+import { metricOptionsOf } from "../../../mixins/kit/app-metrics.ts";
+import { Metrics } from "../../../mixins/metrics/metrics.ts";
 import { createProductWorld, startProduct } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { freePort } from "../../../scripts/lib/ports.ts";
 import { prometheusBinary } from "../../../scripts/lib/prometheus.ts";
+import { contracts } from "../../../services/contracts.ts";
 import { type Defer, setUp } from "../../support/fixtures/set-up.ts";
 
 const DEPLOY = join(ROOT, "deploy");
@@ -45,7 +46,10 @@ describe("the alerts", () => {
     const named = [...`${rules}${dashboard}`.matchAll(/residents_\w+/g)].map(
       ([name]) => name,
     );
-    const known = new Set(Object.keys(METRICS).map(prometheusName));
+    const metrics = new Metrics(undefined, metricOptionsOf(contracts));
+    const known = new Set(
+      Object.keys(metrics.table).map((name) => metrics.prometheusName(name)),
+    );
     const strange = named.filter(
       (name) => !known.has(name) && !known.has(name.replace(/_(bucket|count|sum)$/, "")),
     );

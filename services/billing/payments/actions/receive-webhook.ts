@@ -11,7 +11,7 @@ type Context = Pick<
 
 async function receive(name: ProviderName, { params, now, store, deps }: Context) {
   const count = (outcome: string) =>
-    deps.metrics.increment("residents.webhooks.total", { provider: name, outcome });
+    deps.metrics.increment("webhooks.total", { provider: name, outcome });
   try {
     const notice = deps.providerOf(name).notice(params.body, params.signature ?? "", now);
     const isNew = await store.inTransaction((tx) => keepWebhook(tx, name, notice));

@@ -9,9 +9,7 @@ export const onWebhookReceived = {
   "webhook.received": async ({ payload }, tx, { deps }) => {
     const { webhookId, provider, paymentId, ref, createdAt } = payload;
     const lag = Math.max(0, tx.now.getTime() - Date.parse(createdAt)) / 1000;
-    tx.afterCommit(() =>
-      deps.metrics.observe("residents.webhooks.lag.seconds", lag, { provider }),
-    );
+    tx.afterCommit(() => deps.metrics.observe("webhooks.lag.seconds", lag, { provider }));
     const payments = tx.collection<PaymentDoc>(PAYMENTS);
     const byRef = ref !== null && (await payments.findOne({ "provider.ref": ref }));
     const payment =

@@ -1,0 +1,41 @@
+/** What the application adds to the backbone's metrics. */
+import type { Contract } from "./contracts.ts";
+import { type MetricsOf, type MetricTable, SECONDS } from "./metric-table.ts";
+
+const HTTP_METRICS = {
+  "http.streams.open": {
+    type: "gauge",
+    labels: [],
+    description: "Open change streams on this gateway.",
+  },
+  "http.request.seconds": {
+    type: "histogram",
+    labels: ["method", "route", "status"],
+    description:
+      "Duration of a request until the last byte of the response. `route` is the pattern of the path.",
+    buckets: SECONDS,
+    alsoInMilliseconds: true,
+  },
+} as const satisfies MetricTable;
+
+declare module "./metric-table.ts" {
+  interface MetricTypes extends MetricsOf<typeof HTTP_METRICS> {}
+}
+
+/** The options of `Metrics` for a node with these contracts. */
+export const metricOptionsOf = (
+  contracts: readonly Contract[],
+): { prefix: string; tables: MetricTable[] } => ({
+  prefix: "residents_",
+  tables: [HTTP_METRICS, ...contracts.flatMap(({ metrics }) => metrics ?? [])],
+});
+
+type RequestLabels = Readonly<Partial<Record<string, string | number>>>;
+
+/** The requests in the console's charts. Those of operators are left out, or the console would measure itself. */
+export const REQUESTS_OF_PEOPLE = {
+  histogram: "http.request.seconds",
+  isCounted: ({ route = "" }: RequestLabels): boolean =>
+    String(route).startsWith("/api/") && !String(route).includes("/ops/"),
+  isFailure: ({ status }: RequestLabels): boolean => String(status).startsWith("5"),
+} as const;

@@ -1,0 +1,34 @@
+/** The metrics of marketplace. */
+import type { MetricsOf, MetricTable } from "../../mixins/kit/metric-table.ts";
+
+export const metrics = {
+  "marketplace.quotes": {
+    type: "gauge",
+    shared: true,
+    labels: ["status"],
+    description: "Quotes by status.",
+  },
+  "marketplace.jobs": {
+    type: "gauge",
+    shared: true,
+    labels: ["status"],
+    description: "Marketplace jobs by status.",
+  },
+  "marketplace.jobs.stuck": {
+    type: "gauge",
+    shared: true,
+    labels: [],
+    description: "Jobs whose next automatic step is overdue; see GET /ops/sagas.",
+  },
+  "marketplace.first.offer.seconds": {
+    type: "gauge",
+    shared: true,
+    labels: [],
+    description:
+      "Median time from a request to its first offer in the last 30 days. 0: there was none.",
+  },
+} as const satisfies MetricTable;
+
+declare module "../../mixins/kit/metric-table.ts" {
+  interface MetricTypes extends MetricsOf<typeof metrics> {}
+}

@@ -1,0 +1,44 @@
+/** An application names the metrics with its prefix, and adds its own to the backbone's. */
+import { describe, expect, it } from "@jest/globals";
+import type { MetricsOf, MetricTable } from "../../mixins/kit/metric-table.ts";
+import { Metrics } from "../../mixins/metrics/metrics.ts";
+import { readingOf } from "../../mixins/metrics/minute.ts";
+
+const table = {
+  "orders.total": { type: "counter", labels: ["shop"], description: "Placed orders." },
+} as const satisfies MetricTable;
+
+declare module "../../mixins/kit/metric-table.ts" {
+  interface MetricTypes extends MetricsOf<typeof table> {}
+}
+
+describe("metrics with options", () => {
+  it("serve the backbone's and further tables under the prefix", async () => {
+    const metrics = new Metrics("one", { prefix: "shop_", tables: [table] });
+    metrics.increment("orders.total", { shop: "north" }, 2);
+    metrics.set("outbox.pending", 3, { service: "orders" });
+    const page = await metrics.registry?.metrics();
+    expect(page).toContain('shop_orders_total{shop="north",node="one"} 2');
+    expect(page).toContain('shop_outbox_pending{service="orders",node="one"} 3');
+    expect(page).not.toMatch(/residents|payments|http_/);
+  });
+
+  it("give a reading without requests if the application names none", async () => {
+    const metrics = new Metrics("one");
+    metrics.set("relay.published", 5, {});
+    expect(await readingOf(metrics)).toMatchObject({
+      published: 5,
+      requests: 0,
+      failures: 0,
+    });
+  });
+
+  it("refuse a name that is declared twice, and a prefix that Prometheus can't read", () => {
+    expect(() => new Metrics(undefined, { tables: [table, table] })).toThrow(
+      "The metric orders.total is declared twice.",
+    );
+    expect(() => new Metrics(undefined, { prefix: "my-shop" })).toThrow(
+      /prefix of metrics must consist of letters/,
+    );
+  });
+});
