@@ -9,7 +9,8 @@ import { createRegistry, type Registry } from "./contracts/registry.ts";
 import { Activity } from "./kit/activity.ts";
 import { BackgroundSlots } from "./kit/background-slots.ts";
 import { type Clock, systemClock } from "./kit/clock.ts";
-import { Metrics } from "./metrics/metrics.ts";
+import type { Metrics } from "./metrics/metrics.ts";
+import { metricsOf } from "./metrics/of-broker.ts";
 import { samplePool } from "./metrics/pool.ts";
 import { borrowed, createMongoClient } from "./mongo/client.ts";
 import { withTimedReads } from "./mongo/timed-reads.ts";
@@ -75,7 +76,7 @@ export function createBackbone(
   const client = mongoClient
     ? borrowed(mongoClient)
     : createMongoClient(mongoUrl, broker.nodeID);
-  const metrics = options.metrics ?? new Metrics(undefined);
+  const metrics = options.metrics ?? metricsOf(broker, options.metricPrefix);
   samplePool(metrics, client);
   const amqp = { url: options.amqpUrl || "", logger: broker.getLogger("EVENTS") };
   const declarations = new Declarations(registry.contracts, settings, amqp.logger);

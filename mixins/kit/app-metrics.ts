@@ -1,8 +1,15 @@
 /** What the application adds to the backbone's metrics. */
-import type { Contract } from "./contracts.ts";
+import type { Contract } from "../contracts/contract.ts";
 import { type MetricsOf, type MetricTable, SECONDS } from "./metric-table.ts";
 
-const HTTP_METRICS = {
+const REQUEST_METRICS = {
+  "action.seconds": {
+    type: "histogram",
+    labels: ["action", "outcome"],
+    description:
+      "Duration of an action call: ok, refused (an error of the caller), failed.",
+    buckets: SECONDS,
+  },
   "http.streams.open": {
     type: "gauge",
     labels: [],
@@ -19,7 +26,7 @@ const HTTP_METRICS = {
 } as const satisfies MetricTable;
 
 declare module "./metric-table.ts" {
-  interface MetricTypes extends MetricsOf<typeof HTTP_METRICS> {}
+  interface MetricTypes extends MetricsOf<typeof REQUEST_METRICS> {}
 }
 
 /** The options of `Metrics` for a node with these contracts. */
@@ -27,7 +34,7 @@ export const metricOptionsOf = (
   contracts: readonly Contract[],
 ): { prefix: string; tables: MetricTable[] } => ({
   prefix: "residents_",
-  tables: [HTTP_METRICS, ...contracts.flatMap(({ metrics }) => metrics ?? [])],
+  tables: [REQUEST_METRICS, ...contracts.flatMap(({ metrics }) => (metrics ? [metrics] : []))],
 });
 
 type RequestLabels = Readonly<Partial<Record<string, string | number>>>;

@@ -3,8 +3,8 @@ import type { Context, Middleware, ServiceBroker } from "moleculer";
 import type { Registry } from "../contracts/registry.ts";
 import { serveClassicMetrics } from "../metrics/classic/serve.ts";
 import { Traffic } from "../metrics/classic/traffic.ts";
-import { Metrics } from "../metrics/metrics.ts";
 import { MinuteKeeper } from "../metrics/minute-keeper.ts";
+import { PrometheusMetrics } from "../metrics/prometheus.ts";
 import { type MetricsAddress, MetricsServer } from "../metrics/server.ts";
 import { refuseHalfRestored } from "../mongo/unfinished-restore.ts";
 import type { BackboneOptions, Retention } from "../options.ts";
@@ -39,7 +39,10 @@ export const retentionOf = (env: Env): Retention => ({
 /** @throws SettingsError if an ordered service has no queue */
 export function backboneMiddlewares(options: NodeOptions): Middleware[] {
   const { env, metricsAt } = options;
-  const metrics = new Metrics(metricsAt && env.NODE_ID, metricOptionsOf(options.registry.contracts));
+  const metrics = new PrometheusMetrics(
+    metricsAt && env.NODE_ID,
+    metricOptionsOf(options.registry.contracts),
+  );
   const traffic = metricsAt && new Traffic();
   let page: MetricsServer | undefined;
   let minutes: MinuteKeeper | undefined;
@@ -73,7 +76,12 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
     name: "Application",
     created({ backbone }: ServiceBroker) {
       backbone.env = env;
-      minutes = new MinuteKeeper(metrics, backbone.database("ops"), backbone.clock, REQUESTS_OF_PEOPLE);
+      minutes = new MinuteKeeper(
+        metrics,
+        backbone.database("ops"),
+        backbone.clock,
+        REQUESTS_OF_PEOPLE,
+      );
     },
     async starting({ backbone }: ServiceBroker) {
       await refuseHalfRestored(backbone.client, env.DB_PREFIX);

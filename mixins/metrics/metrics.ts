@@ -1,16 +1,14 @@
-/** Our metrics in a `prom-client` registry, which adds its default metrics: memory, CPU, event loop, heap. */
-import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
+/** The metrics of a node, and the samplers that keep its gauges up to date. `serveThrough` says where they go. */
 import type { Labels, MetricDef, MetricName, MetricTable } from "../kit/metric-table.ts";
 import { METRICS } from "./table.ts";
 
 export type Sampler = () => void | Promise<void>;
+/** Adds to a counter, sets a gauge, or records a value in a histogram. */
+export type Instrument = (
+  value: number,
+  labels: Readonly<Record<string, string>>,
+) => void;
 const SAMPLE_MS = 5_000;
-/** Default gauges that are named like counters. Other metrics contain the same data. */
-const MISNAMED = [
-  "nodejs_active_handles_total",
-  "nodejs_active_requests_total",
-  "nodejs_active_resources_total",
-];
 
 export interface MetricsOptions {
   /** The beginning of every name in Prometheus format. Default: `backbone_`. */
@@ -30,56 +28,32 @@ function merged(tables: readonly MetricTable[]): MetricTable {
 
 /** Does nothing if metrics are disabled. */
 export class Metrics {
-  /** undefined: metrics are disabled. */
-  readonly registry: Registry | undefined;
   /** All declared metrics, even if metrics are disabled. */
   readonly table: MetricTable;
   readonly #prefix: string;
-  readonly #counters = new Map<string, Counter>();
-  readonly #gauges = new Map<string, Gauge>();
-  readonly #histograms = new Map<string, Histogram>();
+  readonly #instruments = new Map<string, Instrument>();
   readonly #samplers = new Set<Sampler>();
   readonly #running = new Set<Sampler>();
   #timer: NodeJS.Timeout | undefined;
 
-  /**
-   * @param node name of the node; undefined: metrics are disabled
-   * @throws Error if the prefix is invalid or a metric is declared twice
-   */
-  constructor(
-    node: string | undefined,
-    { prefix = "backbone_", tables = [] }: MetricsOptions = {},
-  ) {
+  /** @throws Error if the prefix is invalid or a metric is declared twice */
+  constructor({ prefix = "backbone_", tables = [] }: MetricsOptions = {}) {
     if (!/^([a-z_]\w*)?$/i.test(prefix))
       throw new Error(
         `The prefix of metrics must consist of letters, digits and _, and not begin with a digit: "${prefix}".`,
       );
     this.#prefix = prefix;
     this.table = merged([METRICS, ...tables]);
-    if (node === undefined) return;
-    const registry = new Registry();
-    registry.setDefaultLabels({ node });
-    collectDefaultMetrics({ register: registry });
-    for (const name of MISNAMED) registry.removeSingleMetric(name);
-    const registers = [registry];
-    for (const [key, { type, labels, description: help, buckets }] of Object.entries(
-      this.table,
-    )) {
-      const about = {
-        name: this.prometheusName(key),
-        help,
-        labelNames: [...labels],
-        registers,
-      };
-      if (type === "counter") this.#counters.set(key, new Counter(about));
-      else if (type === "gauge") this.#gauges.set(key, new Gauge(about));
-      else
-        this.#histograms.set(
-          key,
-          new Histogram({ ...about, ...(buckets && { buckets: [...buckets] }) }),
-        );
-    }
-    this.registry = registry;
+  }
+
+  /** Enables the metrics. @param create registers one under its full name */
+  serveThrough(create: (name: string, def: MetricDef) => Instrument): void {
+    for (const [name, def] of Object.entries(this.table))
+      this.#instruments.set(name, create(this.prometheusName(name), def));
+  }
+
+  get isEnabled(): boolean {
+    return this.#instruments.size > 0;
   }
 
   /** The name under which a metric of the table is served. */
@@ -88,14 +62,14 @@ export class Metrics {
   }
 
   increment<N extends MetricName>(name: N, labels: Labels<N>, by = 1): void {
-    this.#counters.get(name)?.inc(labels, by);
+    this.#instruments.get(name)?.(by, labels);
   }
   set<N extends MetricName>(name: N, value: number, labels: Labels<N>): void {
-    this.#gauges.get(name)?.set(labels, value);
+    this.#instruments.get(name)?.(value, labels);
   }
   /** @param value in the unit at the end of the name: seconds */
   observe<N extends MetricName>(name: N, value: number, labels: Labels<N>): void {
-    this.#histograms.get(name)?.observe(labels, value);
+    this.#instruments.get(name)?.(value, labels);
   }
 
   /** Calls `sampler` every 5 s while the broker is running, even after errors. @returns a function that ends it */
@@ -116,7 +90,7 @@ export class Metrics {
 
   /** Starts sampling. */
   start(): void {
-    if (!this.registry) return;
+    if (!this.isEnabled) return;
     this.#timer ??= setInterval(() => void this.sampleNow(), SAMPLE_MS).unref();
   }
 

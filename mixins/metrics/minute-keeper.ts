@@ -6,7 +6,6 @@ import type { Collection, Db } from "mongodb";
 import type { Clock } from "../kit/clock.ts";
 import { DAY_S, MINUTE_MS } from "../kit/clock.ts";
 import { makeIndexes } from "../mongo/make-indexes.ts";
-import type { Metrics } from "./metrics.ts";
 import {
   type Counts,
   countedSince,
@@ -14,6 +13,7 @@ import {
   type Requests,
   readingOf,
 } from "./minute.ts";
+import type { PrometheusMetrics } from "./prometheus.ts";
 
 const STEP_MS = 5_000;
 
@@ -24,14 +24,14 @@ export const ensureMinuteIndexes = (db: Db, days: number): Promise<void> =>
   makeIndexes(minutesIn(db), [{ key: { until: 1 }, expireAfterSeconds: days * DAY_S }]);
 
 export class MinuteKeeper {
-  readonly #metrics: Metrics;
+  readonly #metrics: PrometheusMetrics;
   readonly #minutes: Collection<MinuteDoc>;
   readonly #clock: Clock;
   readonly #requests: Requests | undefined;
   #before: Counts | undefined;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(metrics: Metrics, db: Db, clock: Clock, requests?: Requests) {
+  constructor(metrics: PrometheusMetrics, db: Db, clock: Clock, requests?: Requests) {
     this.#metrics = metrics;
     this.#minutes = minutesIn(db);
     this.#clock = clock;

@@ -4,7 +4,7 @@
  * no leader is needed.
  */
 import type { MetricName } from "../kit/metric-table.ts";
-import type { Metrics } from "./metrics.ts";
+import type { PrometheusMetrics } from "./prometheus.ts";
 
 /** Counted per node and added up. */
 export interface Counts {
@@ -50,7 +50,10 @@ export interface Requests {
   isFailure(labels: Sample["labels"]): boolean;
 }
 
-const samplesOf = async (metrics: Metrics, name: MetricName): Promise<Sample[]> =>
+const samplesOf = async (
+  metrics: PrometheusMetrics,
+  name: MetricName,
+): Promise<Sample[]> =>
   (await metrics.registry?.getSingleMetric(metrics.prometheusName(name))?.get())
     ?.values ?? [];
 
@@ -58,7 +61,7 @@ const sum = (samples: readonly Sample[]): number =>
   samples.reduce((total, { value }) => total + value, 0);
 
 async function requestsOf(
-  metrics: Metrics,
+  metrics: PrometheusMetrics,
   requests: Requests | undefined,
 ): Promise<Pick<Counts, "requests" | "took" | "failures">> {
   if (!requests) return { requests: 0, took: {}, failures: 0 };
@@ -72,7 +75,10 @@ async function requestsOf(
 }
 
 /** Everything counted since the process started. */
-export async function readingOf(metrics: Metrics, requests?: Requests): Promise<Reading> {
+export async function readingOf(
+  metrics: PrometheusMetrics,
+  requests?: Requests,
+): Promise<Reading> {
   const [published, handled, answered, waiting, queues] = await Promise.all([
     samplesOf(metrics, "relay.published"),
     samplesOf(metrics, "consumer.messages.total"),

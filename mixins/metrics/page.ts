@@ -1,8 +1,9 @@
 /** Generates docs/metrics.md. */
-import { Metrics, type MetricsOptions } from "./metrics.ts";
+import type { MetricsOptions } from "./metrics.ts";
+import { PrometheusMetrics } from "./prometheus.ts";
 
 export function metricsPage(options: MetricsOptions): string {
-  const metrics = new Metrics(undefined, options);
+  const metrics = new PrometheusMetrics(undefined, options);
   const rows = Object.entries(metrics.table).map(
     ([name, { type, labels, description, shared }]) =>
       `| \`${metrics.prometheusName(name)}\` | ${type} | ${labels.join(", ") || "-"} | ${shared ? "max" : "sum"} | ${description} |`,

@@ -3,7 +3,7 @@ import type { MongoClient } from "mongodb";
 import type { Metrics } from "./metrics.ts";
 
 export function samplePool(metrics: Metrics, client: MongoClient): void {
-  if (!metrics.registry) return;
+  if (!metrics.isEnabled) return;
   const pool = { open: 0, used: 0 };
   client.on("connectionCreated", () => pool.open++);
   client.on("connectionClosed", () => pool.open--);

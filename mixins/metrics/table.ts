@@ -112,13 +112,6 @@ export const METRICS = {
     labels: ["state"],
     description: "Connections to MongoDB: open, and in use.",
   },
-  "action.seconds": {
-    type: "histogram",
-    labels: ["action", "outcome"],
-    description:
-      "Duration of an action call: ok, refused (an error of the caller), failed.",
-    buckets: SECONDS,
-  },
 } as const satisfies MetricTable;
 
 declare module "../kit/metric-table.ts" {

@@ -11,7 +11,7 @@ export async function timeAction<R>(
   action: string,
   call: () => Promise<R>,
 ): Promise<R> {
-  if (!metrics.registry) return call();
+  if (!metrics.isEnabled) return call();
   const since = performance.now();
   const ended = (outcome: string): void =>
     metrics.observe("action.seconds", (performance.now() - since) / 1000, {

@@ -2,7 +2,7 @@
 import { mock } from "node:test";
 import { describe, expect, it } from "@jest/globals";
 import { metricOptionsOf } from "../../mixins/kit/app-metrics.ts";
-import { Metrics } from "../../mixins/metrics/metrics.ts";
+import { PrometheusMetrics } from "../../mixins/metrics/prometheus.ts";
 import { CARD, SECRET } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -48,7 +48,10 @@ const byOutcome = (name: string, ...outcomes: string[]) =>
 
 /** Samples as a new node would, because a running one waits a minute or more between samples. */
 async function gauge(name: string): Promise<number> {
-  const metrics = new Metrics("new", metricOptionsOf(backbone.registry.contracts));
+  const metrics = new PrometheusMetrics(
+    "new",
+    metricOptionsOf(backbone.registry.contracts),
+  );
   sampleBilling(backbone.database("billing"), { ...createDeps({ backbone }), metrics });
   await metrics.sampleNow();
   return metric(name, "", metrics);

@@ -8,7 +8,7 @@ import { Durations } from "../../mixins/metrics/classic/durations.ts";
 import { gauge, withRate } from "../../mixins/metrics/classic/family.ts";
 import { serveClassicMetrics } from "../../mixins/metrics/classic/serve.ts";
 import { Traffic } from "../../mixins/metrics/classic/traffic.ts";
-import { Metrics } from "../../mixins/metrics/metrics.ts";
+import { PrometheusMetrics } from "../../mixins/metrics/prometheus.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 interface Theirs {
@@ -18,7 +18,7 @@ interface Theirs {
 }
 
 const { metrics, registry, theirs } = await setUp(async (defer) => {
-  const metrics = new Metrics("near", metricOptionsOf([]));
+  const metrics = new PrometheusMetrics("near", metricOptionsOf([]));
   const registry = metrics.registry as Registry;
   const traffic = new Traffic();
   const ours = middlewareOf({

@@ -1,8 +1,8 @@
 /** An application names the metrics with its prefix, and adds its own to the backbone's. */
 import { describe, expect, it } from "@jest/globals";
 import type { MetricsOf, MetricTable } from "../../mixins/kit/metric-table.ts";
-import { Metrics } from "../../mixins/metrics/metrics.ts";
 import { readingOf } from "../../mixins/metrics/minute.ts";
+import { PrometheusMetrics } from "../../mixins/metrics/prometheus.ts";
 
 const table = {
   "orders.total": { type: "counter", labels: ["shop"], description: "Placed orders." },
@@ -14,7 +14,7 @@ declare module "../../mixins/kit/metric-table.ts" {
 
 describe("metrics with options", () => {
   it("serve the backbone's and further tables under the prefix", async () => {
-    const metrics = new Metrics("one", { prefix: "shop_", tables: [table] });
+    const metrics = new PrometheusMetrics("one", { prefix: "shop_", tables: [table] });
     metrics.increment("orders.total", { shop: "north" }, 2);
     metrics.set("outbox.pending", 3, { service: "orders" });
     const page = await metrics.registry?.metrics();
@@ -24,7 +24,7 @@ describe("metrics with options", () => {
   });
 
   it("give a reading without requests if the application names none", async () => {
-    const metrics = new Metrics("one");
+    const metrics = new PrometheusMetrics("one");
     metrics.set("relay.published", 5, {});
     expect(await readingOf(metrics)).toMatchObject({
       published: 5,
@@ -34,10 +34,10 @@ describe("metrics with options", () => {
   });
 
   it("refuse a name that is declared twice, and a prefix that Prometheus can't read", () => {
-    expect(() => new Metrics(undefined, { tables: [table, table] })).toThrow(
+    expect(() => new PrometheusMetrics(undefined, { tables: [table, table] })).toThrow(
       "The metric orders.total is declared twice.",
     );
-    expect(() => new Metrics(undefined, { prefix: "my-shop" })).toThrow(
+    expect(() => new PrometheusMetrics(undefined, { prefix: "my-shop" })).toThrow(
       /prefix of metrics must consist of letters/,
     );
   });

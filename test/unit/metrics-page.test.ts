@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, it } from "@jest/globals";
-import { Metrics } from "../../mixins/metrics/metrics.ts";
+import { PrometheusMetrics } from "../../mixins/metrics/prometheus.ts";
 import { type MetricsAddress, MetricsServer } from "../../mixins/metrics/server.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { freePorts, randomPort } from "../../scripts/lib/ports.ts";
@@ -15,7 +15,7 @@ describe("the page of metrics", () => {
     address: MetricsAddress,
     warn: (text: unknown) => void = () => {},
   ): MetricsServer => {
-    const { registry } = new Metrics("node-2");
+    const { registry } = new PrometheusMetrics("node-2");
     if (!registry) throw new Error("no metrics are kept");
     const onFatal = (message: string): never => {
       throw new Error(message);

@@ -1,14 +1,17 @@
 /** Some histograms of seconds once more, in milliseconds and with names that end in `_time`. */
 import type { Histogram, Registry } from "prom-client";
-import type { Metrics } from "../metrics.ts";
+import type { PrometheusMetrics } from "../prometheus.ts";
 import type { Family, Labels, Sample } from "./family.ts";
 
-const namesInSeconds = (metrics: Metrics): string[] =>
+const namesInSeconds = (metrics: PrometheusMetrics): string[] =>
   Object.entries(metrics.table).flatMap(([name, { alsoInMilliseconds }]) =>
     alsoInMilliseconds ? metrics.prometheusName(name) : [],
   );
 
-export const millisecondFamilies = (metrics: Metrics, registry: Registry): Family[] =>
+export const millisecondFamilies = (
+  metrics: PrometheusMetrics,
+  registry: Registry,
+): Family[] =>
   namesInSeconds(metrics).map((source) => ({
     name: source.replace(/seconds$/, "time"),
     help: `${source} in milliseconds.`,

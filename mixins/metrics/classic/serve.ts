@@ -1,7 +1,7 @@
 /** Puts the classic metrics (family.ts) on a node's page. */
 import type { ServiceBroker } from "moleculer";
 import { middlewareOf } from "../../kit/moleculer.ts";
-import type { Metrics } from "../metrics.ts";
+import type { PrometheusMetrics } from "../prometheus.ts";
 import { brokerFamilies } from "./broker.ts";
 import { addFamily } from "./family.ts";
 import { osFamilies, processFamilies } from "./machine.ts";
@@ -11,7 +11,7 @@ import type { Traffic } from "./traffic.ts";
 /** Call it when the broker is created: Moleculer's own middlewares are in place then, and no service yet. */
 export function serveClassicMetrics(
   broker: ServiceBroker,
-  metrics: Metrics,
+  metrics: PrometheusMetrics,
   traffic: Traffic,
 ): void {
   const { registry } = metrics;

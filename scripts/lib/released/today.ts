@@ -3,7 +3,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Registry } from "prom-client";
 import { metricOptionsOf } from "../../../mixins/kit/app-metrics.ts";
-import { Metrics } from "../../../mixins/metrics/metrics.ts";
+import { PrometheusMetrics } from "../../../mixins/metrics/prometheus.ts";
 import { commands } from "../../../repl/index.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { asyncApi } from "../../../services/gateway/asyncapi.ts";
@@ -37,7 +37,7 @@ export const services: ServiceLike[] = await Promise.all(
 );
 
 export const newRegistry = (): Registry =>
-  new Metrics("node", metricOptionsOf(contracts)).registry as Registry;
+  new PrometheusMetrics("node", metricOptionsOf(contracts)).registry as Registry;
 
 /** Errors without a status never reach a client. */
 async function errorSurface(): Promise<Surface> {

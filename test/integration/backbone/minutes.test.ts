@@ -2,12 +2,12 @@
 import { afterAll, beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { metricOptionsOf, REQUESTS_OF_PEOPLE } from "../../../mixins/kit/app-metrics.ts";
-import { Metrics } from "../../../mixins/metrics/metrics.ts";
 import {
   ensureMinuteIndexes,
   MinuteKeeper,
   minutesIn,
 } from "../../../mixins/metrics/minute-keeper.ts";
+import { PrometheusMetrics } from "../../../mixins/metrics/prometheus.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { viewMinute } from "../../../services/ops/minutes.ts";
 
@@ -18,14 +18,14 @@ describe("the minutes of a cluster", () => {
   const db = client.db(uniquePrefix());
   const time = { now: at("00:05") };
   const nodeOf = (name: string) => {
-    const metrics = new Metrics(name, metricOptionsOf([]));
+    const metrics = new PrometheusMetrics(name, metricOptionsOf([]));
     return {
       metrics,
       keeper: new MinuteKeeper(metrics, db, () => time.now, REQUESTS_OF_PEOPLE),
     };
   };
   const asked = (
-    metrics: Metrics,
+    metrics: PrometheusMetrics,
     seconds: number,
     { route = "/api/v1/tickets", status = "200" } = {},
   ) =>

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { metricOptionsOf } from "../../../mixins/kit/app-metrics.ts";
-import { Metrics } from "../../../mixins/metrics/metrics.ts";
+import { PrometheusMetrics } from "../../../mixins/metrics/prometheus.ts";
 import { createProductWorld, startProduct } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -46,7 +46,7 @@ describe("the alerts", () => {
     const named = [...`${rules}${dashboard}`.matchAll(/residents_\w+/g)].map(
       ([name]) => name,
     );
-    const metrics = new Metrics(undefined, metricOptionsOf(contracts));
+    const metrics = new PrometheusMetrics(undefined, metricOptionsOf(contracts));
     const known = new Set(
       Object.keys(metrics.table).map((name) => metrics.prometheusName(name)),
     );
