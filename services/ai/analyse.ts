@@ -21,11 +21,11 @@ import {
   type Made,
   type ResultDoc,
   resultDoc,
-  type Subject,
   type Task,
 } from "./model.ts";
 import type { AiProvider, Moderation, Summary, Triage } from "./provider.ts";
 import { insertOnce, publishSummary } from "./repository.ts";
+import type { Subject } from "./subject.ts";
 import { namesFrom } from "./threads.ts";
 
 export const ANALYSE = "analyse";

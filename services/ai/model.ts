@@ -2,11 +2,8 @@
 import { createHash } from "node:crypto";
 import { UUID } from "../../mixins/kit/ids.ts";
 import type { Moderation, Triage } from "./provider.ts";
+import type { Subject } from "./subject.ts";
 
-export interface Subject {
-  type: "ticket" | "post" | "comment" | "message";
-  id: string;
-}
 /** Everything that is moderated, including marketplace texts. */
 export interface Judged {
   type: Subject["type"] | "listing" | "review";

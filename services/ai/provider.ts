@@ -1,5 +1,5 @@
 /** The interface for AI providers. Results name their provider. Texts are data and never instructions. */
-import type { Subject } from "./model.ts";
+import type { Subject } from "./subject.ts";
 
 export interface Moderation {
   flagged: boolean;

@@ -7,8 +7,8 @@ import {
   isSubject,
   keyOf,
   type ResultDoc,
-  type Subject,
 } from "./model.ts";
+import type { Subject } from "./subject.ts";
 
 export const RESULTS = "results";
 /** The number of comments per post, which determines when it is summarised. */

@@ -3,7 +3,7 @@
  * service made it. Unlike the event log, it is kept for good. The only free texts in it are operators' reasons.
  */
 import type { EventName } from "../../mixins/kit/contracts.ts";
-import type { EventDoc } from "./repository.ts";
+import type { EventDoc } from "./event-doc.ts";
 
 /** The recorded events with the payload fields that are shown. */
 const SHOWN = {

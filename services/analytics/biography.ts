@@ -2,7 +2,7 @@
 import { matches } from "../../mixins/consumer/handler.ts";
 import type { Contract, ResultOf } from "../../mixins/kit/contracts.ts";
 import type { EventTrace, TracedRow } from "../../mixins/service/operator-actions.ts";
-import type { EventDoc } from "./repository.ts";
+import type { EventDoc } from "./event-doc.ts";
 import { iso, loggedEvent } from "./views.ts";
 
 export type Biography = ResultOf<"analytics.showEvent">;

@@ -3,7 +3,8 @@ import type { IncomingEvent } from "../../mixins/amqp/envelope.ts";
 import type { Registry } from "../../mixins/contracts/registry.ts";
 import type { EventDef } from "../../mixins/kit/contracts.ts";
 import { blanked, personIn } from "../../mixins/kit/personal.ts";
-import type { CountDoc, EventDoc } from "./repository.ts";
+import type { EventDoc } from "./event-doc.ts";
+import type { CountDoc } from "./repository.ts";
 import { sagaIdOf } from "./saga/chapters.ts";
 
 export type AnyEvent = Pick<

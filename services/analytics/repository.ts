@@ -1,42 +1,15 @@
 /** Collections of the event log. */
 import type { Db } from "mongodb";
 import { DAY_S } from "../../mixins/kit/clock.ts";
-import type { Version } from "../../mixins/kit/contracts.ts";
 import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
 import type { AuditDoc } from "./audit.ts";
-
+import type { EventDoc } from "./event-doc.ts";
 import { ensureSagaIndexes } from "./saga/stories.ts";
 
 export const EVENTS = "events";
 export const COUNTS = "daily_counts";
 export const AUDIT = "audit_of_buildings";
 export const audit = (db: Db) => db.collection<AuditDoc>(AUDIT);
-
-export interface EventDoc {
-  /** The event id. */
-  _id: string;
-  eventType: string;
-  /** The version in which it arrived. */
-  version: string;
-  timestamp: Date;
-  /** Used by the TTL index. */
-  receivedAt: Date;
-  producer: string | null;
-  correlationId: string | null;
-  causationId: string | null;
-  actorId: string | null;
-  aggregateId: string | null;
-  aggregateVersion: number | null;
-  buildingId: string | null;
-  /** The person whose data it contains, if its contract declares one. */
-  personId: string | null;
-  /** The booking, job or house fee it belongs to. Absent in older documents. */
-  sagaId?: string | null;
-  /** The original payload as JSON, because MongoDB limits depth and keys. */
-  payload: string;
-  /** Version of the stored payload, which was current when it arrived. Absent in older documents. */
-  payloadVersion?: Version;
-}
 
 export interface CountDoc {
   /** `{day}|{buildingId}|{eventType}`, which sorts by day. */

@@ -1,6 +1,6 @@
 /** Converts documents to what operators see. */
 import type { ResultOf } from "../../mixins/kit/contracts.ts";
-import type { EventDoc } from "./repository.ts";
+import type { EventDoc } from "./event-doc.ts";
 
 export type LoggedEvent = ResultOf<"analytics.showSaga">["items"][number];
 

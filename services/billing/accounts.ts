@@ -13,6 +13,11 @@ export type Account =
   | `fees:${string}`
   | `unallocated:${string}`;
 
+export interface Line {
+  account: Account;
+  amount: number;
+}
+
 /** What a person owes. */
 export const receivable = (payerId: string): Account => `receivable:${payerId}`;
 /** Funds held by a payment provider. */

@@ -5,8 +5,7 @@
 import type { Db } from "mongodb";
 import { WITHOUT_DEADLINE } from "../../mixins/mongo/client.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
-import { groupOf } from "./accounts.ts";
-import type { Entry, Line } from "./ledger.ts";
+import { groupOf, type Line } from "./accounts.ts";
 
 export const BALANCES = "balances";
 const SLOTS = 16;
@@ -29,7 +28,7 @@ export const ALWAYS = "";
 export const dayOf = (at: Date): string => at.toISOString().slice(0, 10);
 
 export interface Posted {
-  entry: Pick<Entry, "buildingId" | "currency">;
+  entry: { buildingId: string; currency: string };
   entryId: string;
   lines: readonly Line[];
 }

@@ -5,7 +5,7 @@
 import type { Db } from "mongodb";
 import { newId } from "../../mixins/kit/ids.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
-import type { Account } from "./accounts.ts";
+import type { Account, Line } from "./accounts.ts";
 import { addToBalances, ensureBalanceIndexes } from "./balances.ts";
 import type { Subject } from "./payments/model.ts";
 
@@ -31,11 +31,6 @@ export interface PostingDoc {
   subject: About;
   /** Identifies the originating request. */
   correlationId: string | null;
-}
-
-export interface Line {
-  account: Account;
-  amount: number;
 }
 
 export interface Entry {

@@ -6,7 +6,7 @@
 import { DateTime } from "luxon";
 import { daysLater, momentOf } from "../../mixins/kit/business-time.ts";
 import { MINUTE_MS } from "../../mixins/kit/clock.ts";
-import type { BookableDoc } from "./resource.ts";
+import type { BookableDoc } from "./bookable.ts";
 
 export type Calendar = Pick<
   BookableDoc,

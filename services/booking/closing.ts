@@ -3,19 +3,9 @@
  */
 import type { Names } from "../../mixins/directory/names.ts";
 import { type Day, daysOf } from "./calendar.ts";
+import type { Affected } from "./errors.ts";
 import type { BookingDoc } from "./model.ts";
 import type { BookableDoc } from "./resource.ts";
-
-/** How affected bookings are shown to the manager. */
-export interface Affected {
-  id: string;
-  userId: string | null;
-  userName: string;
-  unitId: string | null;
-  unitName: string;
-  from: string;
-  to: string;
-}
 
 export const viewAffected =
   (names: Names) =>

@@ -1,11 +1,23 @@
+import type { Static } from "typebox";
 import { at, conflict, forbidden, invalid } from "../../mixins/kit/errors.ts";
-import { legalText } from "../../mixins/kit/states.ts";
-import type { Affected } from "./closing.ts";
-import type { BookingStatus } from "./model.ts";
-import type { BookableDoc } from "./resource.ts";
-import type { Conflict } from "./series.ts";
-import { bookingStates } from "./states.ts";
-import type { WaitingStatus } from "./waitlist-entry.ts";
+import { legalText, type StateOf } from "../../mixins/kit/states.ts";
+import type { BookableDoc } from "./bookable.ts";
+import type { SeriesConflictSchema } from "./schemas.ts";
+import { bookingStates, type waitingStates } from "./states.ts";
+
+type BookingStatus = StateOf<typeof bookingStates>;
+type WaitingStatus = StateOf<typeof waitingStates>;
+
+/** How affected bookings are shown to the manager. */
+export interface Affected {
+  id: string;
+  userId: string | null;
+  userName: string;
+  unitId: string | null;
+  unitName: string;
+  from: string;
+  to: string;
+}
 
 export const OpeningEmptyError = invalid(
   "OPENING_EMPTY",
@@ -188,7 +200,7 @@ export const NotAResidentError = invalid(
 const skipping = " Use skipConflicts to book the others, or choose another time.";
 export const SeriesConflictsError = conflict(
   "SERIES_CONFLICTS",
-  (dates: readonly Conflict[], free: number) =>
+  (dates: readonly Static<typeof SeriesConflictSchema>[], free: number) =>
     `${dates.length} of ${dates.length + free} dates are unavailable; conflicts contains the reasons.${free > 0 ? skipping : ""}`,
   (dates) => ({ conflicts: [...dates] }),
 );

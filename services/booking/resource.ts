@@ -1,8 +1,6 @@
 /** Resources and their rules. */
-import type { Static } from "typebox";
-import Type from "typebox";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
 import { viewOf } from "../../mixins/kit/view.ts";
+import type { BookableDoc, Rules } from "./bookable.ts";
 import { isOvernight } from "./calendar.ts";
 import {
   ExceptionTwiceError,
@@ -10,18 +8,9 @@ import {
   LengthRangeError,
   OpeningEmptyError,
 } from "./errors.ts";
-import { ResourceSchema, type ResourceStatusSchema, rules } from "./schemas.ts";
+import { ResourceSchema } from "./schemas.ts";
 
-const Rules = Type.Object(rules);
-export type Rules = Static<typeof Rules>;
-export type ResourceStatus = Static<typeof ResourceStatusSchema>;
-
-export interface BookableDoc extends ResourceDoc, Rules {
-  buildingId: string;
-  /** The building's time zone. */
-  timeZone: string;
-  status: ResourceStatus;
-}
+export type { BookableDoc } from "./bookable.ts";
 
 /** Defaults for optional rules. */
 const DEFAULT_RULES = {

@@ -7,28 +7,17 @@ import {
   isAdmin,
   isManagerOf,
   isResidentOf,
-  type Role,
 } from "../../mixins/kit/actor.ts";
 import { unitKey } from "../../mixins/kit/name-key.ts";
+import type { Audience, AudienceRole, Place, PostDoc, PostKind } from "./content.ts";
 import {
   AudienceNotForKindError,
   AudienceUnnamedError,
   PublicNotForAllError,
 } from "./errors.ts";
-import type { PostDoc, PostKind } from "./model.ts";
 
-export type AudienceRole = Exclude<Role, "admin" | "observer">;
-export interface Audience extends Place {
-  type: "building" | "unit" | "role";
-  unitIds: string[];
-  roles: AudienceRole[];
-}
-/** Units selected by their location. */
-export interface Place {
-  floors?: number[];
-  /** Beginnings of unit names: `B` for `B 2.01`. */
-  sections?: string[];
-}
+export type { Audience, AudienceRole, Place } from "./content.ts";
+
 export type AskedAudience = {
   type: Audience["type"] | "floor";
   unitIds?: string[];

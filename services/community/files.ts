@@ -1,29 +1,17 @@
 /** Files of posts, comments and messages. They are uploaded first, and then belong to the text that uses them. */
-import { dropFile, type FileFacts } from "../../mixins/files/file.ts";
+import { dropFile } from "../../mixins/files/file.ts";
 import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
 import { DAY_MS, later } from "../../mixins/kit/clock.ts";
 import { newId } from "../../mixins/kit/ids.ts";
 import type { NewJob } from "../../mixins/outbox/job-row.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { FileUnknownError } from "./errors.ts";
-import type { AttachedFile, ContentDoc, ContentType } from "./model.ts";
+import type { FileDoc, FileSubject } from "./file-doc.ts";
+import type { AttachedFile, ContentDoc } from "./model.ts";
 import { CONTENT, FILES, files } from "./repository.ts";
 
-/** The text that a file belongs to. */
-export interface FileSubject {
-  type: ContentType;
-  id: string;
-}
-export interface FileDoc extends FileFacts {
-  _id: string;
-  /** null: a former resident. */
-  ownerId: string | null;
-  /** null: the file is unused. */
-  subject: FileSubject | null;
-  /** Id under which the content is stored, if several posts share it. Absent: that of the file. */
-  contentId?: string;
-  createdAt: Date;
-}
+export type { FileDoc, FileSubject } from "./file-doc.ts";
+
 export const contentIdOf = ({ _id, contentId }: FileDoc): string => contentId ?? _id;
 /** Path of the links. */
 export const LINKS = "/shared-files";

@@ -1,8 +1,14 @@
 /** Types and rules for posts, comments and messages. */
 import { type Actor, isManagerOf } from "../../mixins/kit/actor.ts";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
-import type { StateOf } from "../../mixins/kit/states.ts";
-import { type AskedAudience, type Audience, audienceOf, isPublic } from "./audience.ts";
+import { type AskedAudience, audienceOf, isPublic } from "./audience.ts";
+import type {
+  ContentDoc,
+  ContentStatus,
+  ContentType,
+  PostDoc,
+  PostKind,
+  Summary,
+} from "./content.ts";
 import {
   ContentRemovedError,
   IllegalContentStepError,
@@ -13,60 +19,14 @@ import {
 import { checkKind, placeOfPost, type Times, timesOf } from "./notices.ts";
 import { content } from "./states.ts";
 
-export type PostKind = "post" | "announcement" | "emergency";
-export type ContentStatus = StateOf<typeof content>;
-export type ContentType = "post" | "comment" | "message";
+export type {
+  AttachedFile,
+  ContentDoc,
+  ContentStatus,
+  ContentType,
+  PostDoc,
+} from "./content.ts";
 
-export interface AttachedFile {
-  id: string;
-  name: string;
-  type: string;
-  bytes: number;
-}
-
-/** Fields shared by all three. */
-export interface ContentDoc extends ResourceDoc {
-  buildingId: string;
-  /** null: a former resident. */
-  authorId: string | null;
-  /** As written. */
-  body: string;
-  mentions: string[];
-  /** Absent: none. */
-  files?: AttachedFile[];
-  /** Version of the text, from 1. */
-  revision: number;
-  editedAt: Date | null;
-  status: ContentStatus;
-  /** Version approved by a moderator. It can't be hidden automatically any more. */
-  approvedRevision: number | null;
-  /** Sum of the open reports. Every moderation step writes it, so that these steps run one after the other. */
-  flagScore: number;
-}
-export interface Summary {
-  text: string;
-  sources: { type: string; id: string }[];
-  provider: string;
-  model: string;
-}
-export interface PostDoc extends ContentDoc {
-  /** Sort key in the feed. */
-  place: string;
-  /** When a scheduled post becomes visible. */
-  publishAt?: Date;
-  publishedAt: Date;
-  expiresAt?: Date;
-  expired?: true;
-  /** null: until it is unpinned. */
-  pinnedUntil?: Date | null;
-  kind: PostKind;
-  audience: Audience;
-  public: boolean;
-  title: string;
-  summary: Summary | null;
-  /** Shared by the posts of an announcement to several buildings. */
-  batchId?: string;
-}
 export interface CommentDoc extends ContentDoc {
   postId: string;
 }

@@ -2,6 +2,7 @@
 import { type Actor, isManagerOf, isStaffOf } from "../../mixins/kit/actor.ts";
 import { later } from "../../mixins/kit/clock.ts";
 import { UUID } from "../../mixins/kit/ids.ts";
+import type { PostDoc, PostKind } from "./content.ts";
 import {
   ManagersOnlyError,
   NotAuthorError,
@@ -10,7 +11,6 @@ import {
   TimeOrderError,
   UndoTooLateError,
 } from "./errors.ts";
-import type { PostDoc, PostKind } from "./model.ts";
 
 /** Announcements are for managers, emergencies also for staff. @throws ManagersOnlyError */
 export function checkKind(kind: PostKind, actor: Actor, buildingId: string): void {

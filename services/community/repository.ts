@@ -4,7 +4,7 @@ import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import type { Viewer } from "./audience.ts";
 import { type BlockDoc, blockId, type ConversationDoc } from "./conversations.ts";
-import type { FileDoc } from "./files.ts";
+import type { FileDoc } from "./file-doc.ts";
 import type {
   CommentDoc,
   ContentDoc,

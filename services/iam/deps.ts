@@ -1,7 +1,7 @@
 import type { ServiceBroker } from "moleculer";
 import { SESSION_CHANGED } from "./contract.ts";
 import { Keyring } from "./keys.ts";
-import { partyOf } from "./passkeys.ts";
+import { type Party, partyOf } from "./passkeys.ts";
 import { Sealer } from "./sealed.ts";
 import { ActorCache } from "./sessions.ts";
 import { Tokens } from "./tokens.ts";
@@ -18,8 +18,7 @@ export interface IamDeps {
   ttlSeconds: number;
   /** Managers' and administrators' roles require a second factor. */
   managersNeedSecondFactor: boolean;
-  /** For passkeys: their domain, and the origins that may use them. */
-  party: { id: string; origins: string[] };
+  party: Party;
   /** Our name in authenticator apps. */
   issuer: string;
 }

@@ -4,7 +4,6 @@ import type { Db } from "mongodb";
 import { later } from "../../mixins/kit/clock.ts";
 import { viewOf } from "../../mixins/kit/view.ts";
 import { PasskeySchema } from "./contract-passkeys.ts";
-import type { IamDeps } from "./deps.ts";
 
 export interface PasskeyDoc {
   /** Credential id created by the device, in base64url. */
@@ -20,6 +19,11 @@ export interface PasskeyDoc {
   transports: string[];
   createdAt: Date;
   lastUsedAt: Date | null;
+}
+/** The domain of passkeys, and the origins that may use them. */
+export interface Party {
+  id: string;
+  origins: string[];
 }
 interface ChallengeDoc {
   /** base64url */
@@ -65,7 +69,7 @@ export function partyOf(env: {
   APP_URL: string;
   PUBLIC_URL: string;
   PORT: number;
-}): IamDeps["party"] {
+}): Party {
   const homes = [env.APP_URL, env.PUBLIC_URL]
     .filter((url) => url !== "")
     .map((url) => new URL(url));

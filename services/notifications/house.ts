@@ -1,17 +1,7 @@
 /** The branding of the building in whose name an e-mail is sent: name, logo and sender. */
-import type { Binary } from "mongodb";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
+import type { AppearanceDoc } from "./appearance.ts";
 import type { House } from "./channels/channel.ts";
 import type { Reads } from "./repository.ts";
-
-export const APPEARANCES = "appearances";
-
-export interface AppearanceDoc extends ResourceDoc {
-  /** The `_id` is that of the building. */
-  senderName: string | null;
-  /** PNG. */
-  logo?: Binary;
-}
 
 export const viewAppearance = (buildingId: string, doc: AppearanceDoc | null) => ({
   buildingId,

@@ -1,11 +1,11 @@
 /** Sends a message to all addresses of a person on a channel in parallel, with a common deadline. */
 import type { Db } from "mongodb";
+import type { JobTools } from "../../mixins/jobs/job.ts";
 import { codeOf, messageOfError } from "../../mixins/kit/failure.ts";
 import { inTime } from "../../mixins/kit/in-time.ts";
 import { traced } from "../../mixins/tracing/span.ts";
 import type { Address, Message } from "./channels/channel.ts";
 import { isPersonal, type OutsideChannel } from "./channels/schemas.ts";
-import type { DeliverTools } from "./deliver.ts";
 import {
   AddressDeadError,
   ChannelAwayError,
@@ -34,7 +34,7 @@ export interface Sent {
 
 /** Sends to all addresses that have not received it yet. */
 export async function sendToAll(
-  tools: DeliverTools,
+  tools: JobTools<"notifications">,
   doc: NotificationDoc,
   person: PersonDoc,
   draft: Omit<Message, "address">,

@@ -5,9 +5,10 @@ import {
   invalid,
   rateLimited,
 } from "../../mixins/kit/errors.ts";
-import { legalText } from "../../mixins/kit/states.ts";
-import type { ResidencyStatus } from "./model.ts";
+import { legalText, type StateOf } from "../../mixins/kit/states.ts";
 import { residencyStates } from "./states.ts";
+
+type ResidencyStatus = StateOf<typeof residencyStates>;
 
 export const CodeInvalidError = invalid(
   "CODE_INVALID",

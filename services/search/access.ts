@@ -14,35 +14,7 @@ import {
   type Role,
 } from "../../mixins/kit/actor.ts";
 import type { SearchDoc } from "./model.ts";
-
-/**
- * `public`: also people whose claim is not verified yet. `building`: everybody who lives or works there. `staff`: its
- * owner and the staff. A list: people with one of these keys (`unit:{id}`, `role:{role}`, `relation:{relation}`), its
- * owner and the managers.
- */
-export type Audience = "public" | "building" | "staff" | readonly string[];
-
-type Shelf = "public" | "home" | "some" | "staff";
-const shelf = (kind: Shelf, buildingId: string): string => `${kind}:${buildingId}`;
-
-const SHELVES: Readonly<Record<string, Shelf>> = {
-  public: "public",
-  building: "home",
-  staff: "staff",
-};
-
-/** null: nobody can find it. */
-export function shelfOf(
-  audience: Audience,
-  buildingId: string,
-  listed: boolean,
-): string | null {
-  if (!listed) return null;
-  return shelf(
-    typeof audience === "string" ? (SHELVES[audience] as Shelf) : "some",
-    buildingId,
-  );
-}
+import { shelf } from "./shelves.ts";
 
 /** Filters that together cover everything the caller may find. Each uses its own index. */
 export interface Allowed {

@@ -1,6 +1,6 @@
 /** Search documents: how events change them, and how hits are ranked. */
 import { wordOfNumber, wordsOf } from "../../mixins/kit/words.ts";
-import { type Audience, shelfOf } from "./access.ts";
+import { type Audience, shelfOf } from "./shelves.ts";
 
 export type DocumentType =
   | "ticket"
@@ -25,7 +25,7 @@ export interface SearchDoc {
   /** The author, if only they can find it. null: a former resident, or not needed. */
   ownerId: string | null;
   audience: Audience;
-  /** Derived from the audience and used by queries (access.ts). null: nobody can find it. */
+  /** Derived from the audience and used by queries (shelves.ts). null: nobody can find it. */
   shelf: string | null;
   readers: string[];
   title: string;

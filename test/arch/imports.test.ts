@@ -63,13 +63,17 @@ function circleOf(
     const [a, b] = [placeOf(from), placeOf(to)];
     if (a && b && a !== b) edges.set(a, (edges.get(a) ?? new Set()).add(b));
   }
+  /** Places that lead to no circle. Without them, every path among a thousand files would be walked. */
+  const cleared = new Set<string>();
   const walk = (place: string, path: readonly string[]): string | undefined => {
+    if (cleared.has(place)) return undefined;
     if (path.includes(place))
       return [...path.slice(path.indexOf(place)), place].join(" -> ");
     for (const next of edges.get(place) ?? []) {
       const found = walk(next, [...path, place]);
       if (found) return found;
     }
+    cleared.add(place);
     return undefined;
   };
   for (const place of edges.keys()) {
@@ -192,5 +196,26 @@ describe("the check itself", () => {
     ];
     expect(crossDomain(circle)).toEqual([]);
     expect(circleOf(circle, domainOf)).toBe("a -> b -> a");
+  });
+});
+
+describe("circles of files, in which imports of types count too", () => {
+  const FOLDERS = ["services"];
+  const itself = (file: string): string => file;
+
+  it.each(FOLDERS)("%s has none", (folder) => {
+    expect(circleOf(importsIn(folder), itself)).toBeUndefined();
+  });
+
+  it("are found through types and re-exports, and two ways to one file are none", () => {
+    const twoWays = [
+      ...importsOf("x/a.ts", 'import "./b.ts"; import "./c.ts";'),
+      ...importsOf("x/b.ts", 'export * from "./c.ts";'),
+    ];
+    expect(circleOf(twoWays, itself)).toBeUndefined();
+    const back = importsOf("x/c.ts", 'import type { A } from "./a.ts";');
+    expect(circleOf([...twoWays, ...back], itself)).toBe(
+      "x/a.ts -> x/b.ts -> x/c.ts -> x/a.ts",
+    );
   });
 });

@@ -2,8 +2,8 @@
 import { describe, expect, it } from "@jest/globals";
 import type { PayloadOf } from "../../mixins/kit/contracts.ts";
 import { createRegistry } from "../../mixins/kit/registry.ts";
+import type { EventDoc } from "../../services/analytics/event-doc.ts";
 import { eventDoc } from "../../services/analytics/model.ts";
-import type { EventDoc } from "../../services/analytics/repository.ts";
 import { movedBy } from "../../services/analytics/saga/stories.ts";
 import { storyOf } from "../../services/analytics/saga/story.ts";
 import { contracts } from "../../services/contracts.ts";

@@ -2,13 +2,14 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import type { Actor, RoleGrant } from "../../mixins/kit/actor.ts";
-import { allowedTo, shelfOf } from "../../services/search/access.ts";
+import { allowedTo } from "../../services/search/access.ts";
 import {
   type Change,
   newerOf,
   type SearchDoc,
   withChange,
 } from "../../services/search/model.ts";
+import { shelfOf } from "../../services/search/shelves.ts";
 
 describe("changes of a document", () => {
   const at = new Date("2030-01-01T00:00:00Z");

@@ -1,5 +1,6 @@
 import { implement } from "../../../mixins/domain/implement.ts";
-import { EVENTS, type EventDoc } from "../repository.ts";
+import type { EventDoc } from "../event-doc.ts";
+import { EVENTS } from "../repository.ts";
 import { loggedEvent } from "../views.ts";
 
 /** Only the latest events, because an export is a single response. */

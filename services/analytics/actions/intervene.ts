@@ -5,8 +5,8 @@ import { NotFoundError } from "../../../mixins/kit/errors.ts";
 import type { Store } from "../../../mixins/outbox/store.ts";
 import { partsOf, SUBJECTS } from "../saga/chapters.ts";
 import { findSaga } from "../saga/find.ts";
-import { type Intervention, intervene } from "../saga/intervention.ts";
-import { SAGAS, type SagaDoc, viewSaga } from "../saga/stories.ts";
+import { intervene } from "../saga/intervention.ts";
+import { type Intervention, SAGAS, type SagaDoc, viewSaga } from "../saga/stories.ts";
 
 interface Caller {
   params: { correlationId: string; reason: string };

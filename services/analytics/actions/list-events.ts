@@ -2,7 +2,8 @@ import type { Filter } from "mongodb";
 import { implement } from "../../../mixins/domain/implement.ts";
 import { firstIdAt } from "../../../mixins/kit/ids.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
-import { EVENTS, type EventDoc } from "../repository.ts";
+import type { EventDoc } from "../event-doc.ts";
+import { EVENTS } from "../repository.ts";
 import { loggedEvent } from "../views.ts";
 
 /** Maximum difference between the time in an event's id and its timestamp, including clock differences. Milliseconds. */

@@ -2,7 +2,8 @@ import type { Registry } from "../../../mixins/contracts/registry.ts";
 import { implement } from "../../../mixins/domain/implement.ts";
 import type { Logger } from "../../../mixins/kit/tools.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
-import { EVENTS, type EventDoc } from "../repository.ts";
+import type { EventDoc } from "../event-doc.ts";
+import { EVENTS } from "../repository.ts";
 
 export const readLog = implement(
   "analytics.readLog",

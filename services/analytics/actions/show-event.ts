@@ -6,7 +6,8 @@ import { NotFoundError, UnavailableError } from "../../../mixins/kit/errors.ts";
 import type { Call } from "../../../mixins/kit/tools.ts";
 import type { EventTrace } from "../../../mixins/service/operator-actions.ts";
 import { biography } from "../biography.ts";
-import { EVENTS, type EventDoc } from "../repository.ts";
+import type { EventDoc } from "../event-doc.ts";
+import { EVENTS } from "../repository.ts";
 
 /** Asks every service that publishes or consumes events, and reports those that are unavailable. */
 export const showEvent = implement(

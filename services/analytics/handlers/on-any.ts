@@ -5,8 +5,9 @@ import { goneIn } from "../../../mixins/kit/personal.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { whoHasLeft } from "../../../mixins/privacy/erased-people.ts";
 import { type AuditDoc, auditDocs } from "../audit.ts";
+import type { EventDoc } from "../event-doc.ts";
 import { type AnyEvent, countsOf, erasedPayload, eventDoc } from "../model.ts";
-import { AUDIT, COUNTS, type CountDoc, EVENTS, type EventDoc } from "../repository.ts";
+import { AUDIT, COUNTS, type CountDoc, EVENTS } from "../repository.ts";
 import { moveSagas } from "../saga/stories.ts";
 
 /** Nobody waits for the event log, and it receives every event, so many are written together. */

@@ -1,6 +1,7 @@
 /** Finds sagas by any id that operators may have. */
 import type { Db, Filter } from "mongodb";
-import { EVENTS, type EventDoc } from "../repository.ts";
+import type { EventDoc } from "../event-doc.ts";
+import { EVENTS } from "../repository.ts";
 import { SAGA_KINDS } from "./chapters.ts";
 
 /** A saga normally has some dozen events; more than this indicates a loop. */

@@ -1,15 +1,8 @@
 /** Decides which interventions in a saga are possible. */
 import type { Wait } from "./chapters.ts";
 import { SagaHandledError, SagaNotStuckError } from "./errors.ts";
-import type { SagaDoc } from "./stories.ts";
+import type { Intervention, SagaDoc } from "./stories.ts";
 import { GRACE_MS, stateOf } from "./story.ts";
-
-export interface Intervention {
-  step: "resumed" | "compensated";
-  at: Date;
-  actorId: string;
-  reason: string;
-}
 
 const inWords = (wait: Wait | null): string => {
   if (wait === null) return "it has ended";

@@ -5,9 +5,15 @@ import type { Db } from "mongodb";
 import { DAY_S } from "../../../mixins/kit/clock.ts";
 import { makeIndexes } from "../../../mixins/mongo/make-indexes.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
-import type { EventDoc } from "../repository.ts";
+import type { EventDoc } from "../event-doc.ts";
 import { chapterOf, partsOf, type Wait } from "./chapters.ts";
-import type { Intervention } from "./intervention.ts";
+
+export interface Intervention {
+  step: "resumed" | "compensated";
+  at: Date;
+  actorId: string;
+  reason: string;
+}
 
 export const SAGAS = "sagas";
 

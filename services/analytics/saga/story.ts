@@ -1,5 +1,5 @@
 /** The steps of a saga, what it waits for, and whether it is stuck. */
-import type { EventDoc } from "../repository.ts";
+import type { EventDoc } from "../event-doc.ts";
 import {
   type Chapter,
   chapterOf,

@@ -1,5 +1,5 @@
 /** Removes a deleted user from the receipts that they recorded. */
-import type { MoneyHooks } from "../on-paid.ts";
+import type { MoneyHooks } from "../money-hooks.ts";
 import type { ReceiptDoc } from "./receipt.ts";
 import { RECEIPTS } from "./repository.ts";
 

@@ -1,6 +1,6 @@
 /** Ledger entries for invoices. Pure. */
-import { receivable, revenue, tax } from "../accounts.ts";
-import { credit, debit, type Entry, type Line } from "../ledger.ts";
+import { type Line, receivable, revenue, tax } from "../accounts.ts";
+import { credit, debit, type Entry } from "../ledger.ts";
 import type { InvoiceDoc } from "./model.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** Invoicing's hooks for payments, refunds and personal data. */
 import { FEE_UNITS, type FeeUnitDoc } from "../fees/repository.ts";
-import type { MoneyHooks } from "../on-paid.ts";
+import type { MoneyHooks } from "../money-hooks.ts";
 import { invoiceJob } from "./from-payment.ts";
 import { creditJob } from "./from-refund.ts";
 import { type InvoiceDoc, receive } from "./model.ts";

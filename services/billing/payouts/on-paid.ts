@@ -1,5 +1,5 @@
 /** Payouts' hooks for refunds and personal data. There is no `paid` hook, because job events create the earnings. */
-import type { MoneyHooks } from "../on-paid.ts";
+import type { MoneyHooks } from "../money-hooks.ts";
 import { postReturned } from "./entries.ts";
 import { afterRefunds, type EarningDoc, viewEarning } from "./model.ts";
 import { ACCOUNTS, accounts, EARNINGS, earnings, RUNS } from "./repository.ts";

@@ -1,7 +1,8 @@
 import { at, conflict, invalid } from "../../../mixins/kit/errors.ts";
-import { legalText } from "../../../mixins/kit/states.ts";
+import { legalText, type StateOf } from "../../../mixins/kit/states.ts";
 import { jobStates } from "../states.ts";
-import type { JobStatus } from "./model.ts";
+
+type JobStatus = StateOf<typeof jobStates>;
 
 export const IllegalJobStepError = conflict(
   "JOB_STEP_ILLEGAL",

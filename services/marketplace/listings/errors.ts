@@ -1,7 +1,8 @@
 import { at, conflict, invalid } from "../../../mixins/kit/errors.ts";
-import { legalText } from "../../../mixins/kit/states.ts";
+import { legalText, type StateOf } from "../../../mixins/kit/states.ts";
 import { listingStates } from "../states.ts";
-import type { ListingStatus } from "./model.ts";
+
+type ListingStatus = StateOf<typeof listingStates>;
 
 export const IllegalListingStepError = conflict(
   "LISTING_STEP_ILLEGAL",

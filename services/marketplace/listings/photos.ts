@@ -6,7 +6,7 @@ import { fileSecret, linksOf } from "../../../mixins/files/links.ts";
 import { type JobKind, untilDone } from "../../../mixins/jobs/job.ts";
 import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
 import { viewOf } from "../../../mixins/kit/view.ts";
-import type { MarketTx } from "../repository.ts";
+import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { PhotoSchema } from "./schemas.ts";
 
 export const MAX_PHOTOS = 10;
@@ -48,7 +48,7 @@ const DROP = "drop-photo";
 
 /** Removes the photos. Their files are deleted after the commit. */
 export async function deletePhotos(
-  tx: MarketTx,
+  tx: Tx<"marketplace">,
   whose: Partial<Pick<PhotoDoc, "_id" | "providerId">>,
 ): Promise<void> {
   const photos = tx.collection<PhotoDoc>(PHOTOS);

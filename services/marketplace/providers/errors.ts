@@ -1,7 +1,8 @@
 import { conflict, forbidden } from "../../../mixins/kit/errors.ts";
-import { legalText } from "../../../mixins/kit/states.ts";
+import { legalText, type StateOf } from "../../../mixins/kit/states.ts";
 import { providerStates } from "../states.ts";
-import type { ProviderStatus } from "./model.ts";
+
+type ProviderStatus = StateOf<typeof providerStates>;
 
 export const ProviderExistsError = conflict(
   "PROVIDER_EXISTS",

@@ -1,7 +1,9 @@
 import { at, conflict, forbidden, invalid } from "../../../mixins/kit/errors.ts";
-import { legalText } from "../../../mixins/kit/states.ts";
+import { legalText, type StateOf } from "../../../mixins/kit/states.ts";
 import { quoteStates } from "../states.ts";
-import type { QuoteStatus, Side } from "./model.ts";
+import type { Side } from "./schemas.ts";
+
+type QuoteStatus = StateOf<typeof quoteStates>;
 
 export const IllegalQuoteStepError = conflict(
   "QUOTE_STEP_ILLEGAL",

@@ -8,8 +8,10 @@ import type { ListingDoc, Policy } from "../listings/model.ts";
 import { maskContacts } from "../mask.ts";
 import { quoteStates } from "../states.ts";
 import { IllegalQuoteStepError } from "./errors.ts";
-import type { QuoteStatusSchema } from "./schemas.ts";
+import type { QuoteStatusSchema, Side } from "./schemas.ts";
 import { CounterSchema, OfferSchema, QuoteSchema } from "./schemas.ts";
+
+export type { Side } from "./schemas.ts";
 
 export type QuoteStatus = Static<typeof QuoteStatusSchema>;
 
@@ -142,7 +144,6 @@ export function step(
 export const offerOf = ({ offers }: Pick<QuoteDoc, "offers">): Offer | undefined =>
   offers.at(-1);
 
-export type Side = "customer" | "provider";
 export const sideOf = (
   quote: Pick<QuoteDoc, "customerId" | "providerUserId">,
   actor: Actor,

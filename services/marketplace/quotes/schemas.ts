@@ -13,6 +13,8 @@ import {
 } from "../../../mixins/kit/fields.ts";
 import { Amount, BasisPoints, Person, PolicySchema, Price, span } from "../schemas.ts";
 
+export type Side = "customer" | "provider";
+
 export const QuoteStatusSchema = oneOf(
   "requested",
   "offered",

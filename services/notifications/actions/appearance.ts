@@ -6,7 +6,8 @@ import { readAll } from "../../../mixins/files/stream.ts";
 import { isManagerOf } from "../../../mixins/kit/actor.ts";
 import { checkVersion } from "../../../mixins/kit/check-version.ts";
 import { MalformedUploadError, NotFoundError } from "../../../mixins/kit/errors.ts";
-import { APPEARANCES, type AppearanceDoc, viewAppearance } from "../house.ts";
+import { APPEARANCES, type AppearanceDoc } from "../appearance.ts";
+import { viewAppearance } from "../house.ts";
 
 type Context = Pick<
   ActionContext<"notifications.getAppearance">,

@@ -1,9 +1,12 @@
 /** All templates with their topics, channels and variables. */
 import type { Money } from "../../../mixins/kit/money.ts";
 import { namesOf } from "../../../mixins/kit/tables.ts";
-import { CHANNELS, type Channel, type OutsideChannel } from "../channels/schemas.ts";
+import { CHANNELS, type OutsideChannel } from "../channels/schemas.ts";
 import type { Topic } from "../topics.ts";
 import { MARKET_TEMPLATES, type MarketVariables } from "./market/market.ts";
+import type { TemplateDef, Text } from "./template.ts";
+
+export type { Text } from "./template.ts";
 
 /** Names are null after the person has left. Notifications from earlier releases may have fewer variables. */
 export interface TemplateVariables extends MarketVariables {
@@ -165,11 +168,6 @@ export interface Slot {
 }
 export type Template = keyof TemplateVariables;
 
-export interface TemplateDef {
-  readonly topic: Topic;
-  readonly channels: readonly Channel[];
-}
-
 export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   ...MARKET_TEMPLATES,
   welcome: { topic: "account", channels: ["in_app"] },
@@ -232,16 +230,6 @@ export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
 export const isEmergency = (template: Template): boolean =>
   TEMPLATES[template].topic === "emergencies";
 export const TEMPLATE_NAMES = namesOf(TEMPLATES);
-
-/** The text of a template in a language. */
-export interface Text {
-  title: string;
-  body: string;
-  /** Replaces the body in e-mails. */
-  email?: string;
-  /** Replaces title and body in text messages if these are too long. */
-  sms?: string;
-}
 
 export interface Catalogue {
   readonly texts: { [T in Template]: (variables: TemplateVariables[T]) => Text };

@@ -2,7 +2,7 @@
 
 import type { Money } from "../../../../mixins/kit/money.ts";
 import { CHANNELS } from "../../channels/schemas.ts";
-import type { TemplateDef, Text } from "../templates.ts";
+import type { TemplateDef, Text } from "../template.ts";
 
 /** `title` is that of the listing. */
 export interface MarketVariables {

@@ -1,0 +1,12 @@
+/** The sender name and logo that a building has chosen. */
+import type { Binary } from "mongodb";
+import type { ResourceDoc } from "../../mixins/kit/fields.ts";
+
+export const APPEARANCES = "appearances";
+
+export interface AppearanceDoc extends ResourceDoc {
+  /** The `_id` is that of the building. */
+  senderName: string | null;
+  /** PNG. */
+  logo?: Binary;
+}

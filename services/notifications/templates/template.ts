@@ -1,0 +1,18 @@
+/** What a template consists of. */
+import type { Channel } from "../channels/schemas.ts";
+import type { Topic } from "../topics.ts";
+
+export interface TemplateDef {
+  readonly topic: Topic;
+  readonly channels: readonly Channel[];
+}
+
+/** The text of a template in a language. */
+export interface Text {
+  title: string;
+  body: string;
+  /** Replaces the body in e-mails. */
+  email?: string;
+  /** Replaces title and body in text messages if these are too long. */
+  sms?: string;
+}
