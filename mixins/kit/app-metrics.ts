@@ -1,6 +1,6 @@
 /** What the application adds to the backbone's metrics. */
 import type { Contract } from "../contracts/contract.ts";
-import { type MetricsOf, type MetricTable, SECONDS } from "./metric-table.ts";
+import { SECONDS, type MetricTable, type MetricsOf } from "./metric-table.ts";
 
 const REQUEST_METRICS = {
   "action.seconds": {

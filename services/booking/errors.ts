@@ -2,7 +2,7 @@ import type { Static } from "typebox";
 import { at, conflict, forbidden, invalid } from "../../mixins/kit/errors.ts";
 import { legalText, type StateOf } from "../../mixins/kit/states.ts";
 import type { BookableDoc } from "./bookable.ts";
-import type { SeriesConflictSchema } from "./schemas.ts";
+import type { SeriesConflictSchema } from "./contract-series.ts";
 import { bookingStates, type waitingStates } from "./states.ts";
 
 type BookingStatus = StateOf<typeof bookingStates>;

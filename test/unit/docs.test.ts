@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { queueOf } from "../../mixins/amqp/names.ts";
+import { metricOptionsOf } from "../../mixins/kit/app-metrics.ts";
 import { SettingsError } from "../../mixins/kit/env.ts";
 import { compileCheck } from "../../mixins/kit/schema.ts";
 import { stateDiagram, stateMachine } from "../../mixins/kit/states.ts";
@@ -110,7 +111,7 @@ describe("docs/privacy.md", () => {
 
 describe("docs/metrics.md", () => {
   it("is what the table of the code makes it", () =>
-    expect(read("docs/metrics.md")).toBe(metricsPage()));
+    expect(read("docs/metrics.md")).toBe(metricsPage(metricOptionsOf(contracts))));
 });
 
 describe("docs/api.md", () => {
