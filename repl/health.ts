@@ -19,7 +19,7 @@ interface Line {
 interface Relay {
   state: string;
   holder: string | null;
-  tenure?: { stalled?: boolean } | null;
+  tenure?: { stalled?: boolean; refusedKeys?: string[] } | null;
 }
 
 export const health = replCommand({
@@ -59,8 +59,8 @@ export const health = replCommand({
         },
       ),
       look("relay", ask, "relay.status", ({ state, holder, tenure }: Relay) => ({
-        fine: holder !== null && !tenure?.stalled,
-        detail: `${state}, lease held by ${holder ?? "nobody"}${tenure?.stalled ? "; rows are waiting, but nothing is published" : ""}`,
+        fine: holder !== null && !tenure?.stalled && !tenure?.refusedKeys?.length,
+        detail: `${state}, lease held by ${holder ?? "nobody"}${tenure?.stalled ? "; rows are waiting, but nothing is published" : ""}${tenure?.refusedKeys?.length ? `; a full queue refuses ${tenure.refusedKeys.join(", ")}` : ""}`,
       })),
       look(
         "queues",

@@ -24,7 +24,10 @@ export function stateOf(message: ConsumeMessage): DeliveryState {
     attempts: count(headers[HEADER.attempt], 0),
     episode: count(headers[HEADER.episode], 1),
     deliveryCount: deliveryCountOf(message),
-    firstFailedAt: typeof firstFailedAt === "string" ? firstFailedAt : undefined,
+    firstFailedAt:
+      typeof firstFailedAt === "string" && isPlain(firstFailedAt)
+        ? firstFailedAt
+        : undefined,
     rounds: count(headers[HEADER.rounds], 0),
   };
 }
@@ -64,17 +67,21 @@ export const failureHeaders = (failure: Failure): Record<string, unknown> => ({
   [HEADER.consumer]: failure.consumer,
   [HEADER.attempt]: failure.attempt,
   [HEADER.firstFailedAt]: failure.firstFailedAt,
-  [HEADER.errorCode]: failure.code,
+  [HEADER.errorCode]: failure.code.slice(0, MAX_ERROR_TEXT),
   [HEADER.errorMessage]: failure.message.slice(0, MAX_ERROR_TEXT),
 });
 
-/** A copy with all properties of the original, sent to one queue through the default exchange. */
+/**
+ * A copy of the original, sent to one queue through the default exchange. It has no `user_id`, which the broker accepts
+ * from that login only, and no `expiration`, which would cut its delay short or take it out of the dead letters.
+ */
 export function copyTo(
   queue: string,
-  message: ConsumeMessage,
+  message: Pick<ConsumeMessage, "content" | "properties">,
   added: Readonly<Record<string, unknown>> = {},
 ): OutgoingMessage {
-  const { headers = {}, ...properties } = message.properties;
+  const { headers = {}, userId, expiration: _, ...properties } = message.properties;
+  const sender = userId === undefined ? {} : { [HEADER.senderLogin]: userId };
   const kept = Object.fromEntries(
     Object.entries(headers).filter(([name]) => !BROKER_HEADERS.includes(name)),
   );
@@ -89,7 +96,37 @@ export function copyTo(
       ...options,
       deliveryMode: 2,
       mandatory: true,
-      headers: { ...kept, ...added },
+      headers: { ...kept, ...sender, ...added },
     },
   };
+}
+
+/** AMQP's limit for a property. */
+const SHORT_BYTES = 255;
+const isPlain = (value: unknown): boolean =>
+  Number.isSafeInteger(value) ||
+  (typeof value === "string" && Buffer.byteLength(value) <= SHORT_BYTES);
+
+const plainOf = (from: object, names: readonly string[]): Record<string, unknown> =>
+  Object.fromEntries(
+    Object.entries(from).filter(([name, one]) => names.includes(name) && isPlain(one)),
+  );
+
+/** For a message whose copy can't be sent: only the properties and headers that we read, if they are simple values. */
+export function plainCopyTo(
+  queue: string,
+  { content, properties }: Pick<ConsumeMessage, "content" | "properties">,
+  reason: string,
+  added: Readonly<Record<string, unknown>> = {},
+): OutgoingMessage {
+  const read = ["messageId", "type", "correlationId", "appId", "contentType", "userId"];
+  const plain = {
+    ...plainOf(properties, read),
+    headers: plainOf(properties.headers ?? {}, Object.values(HEADER)),
+  };
+  return copyTo(
+    queue,
+    { content, properties: plain as ConsumeMessage["properties"] },
+    { ...added, [HEADER.headersDropped]: reason.slice(0, MAX_ERROR_TEXT) },
+  );
 }

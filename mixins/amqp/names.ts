@@ -49,4 +49,8 @@ export const HEADER = {
   acquiredCount: "x-acquired-count",
   /** How often this message has paused its consumer while other messages succeeded. */
   rounds: "x-rounds",
+  /** In copies: the `user_id` of the original. */
+  senderLogin: "x-sender-login",
+  /** In copies without the sender's own headers: why those could not be sent again. */
+  headersDropped: "x-headers-dropped",
 } as const;

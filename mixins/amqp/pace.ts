@@ -44,8 +44,8 @@ export class Pace {
     this.#limit += 1;
   }
 
-  isOverdue(now: number): boolean {
-    return now - this.#progressAt > this.timeoutMs;
+  isOverdue(now: number, timeoutMs = this.timeoutMs): boolean {
+    return now - this.#progressAt > timeoutMs;
   }
 
   /** A channel was abandoned because the broker was silent. @param sent number of messages on it */

@@ -1,5 +1,5 @@
 /**
- * Publishes messages with confirms, and reports the result of each exactly once. After a nack, a lost channel or a long
+ * Publishes messages with confirms, and reports the result of each exactly once. After a lost channel or a long
  * silence it opens a new channel and sends everything unconfirmed again in order: this can duplicate messages, but not
  * lose them. While the broker is blocked or unavailable, callers wait; nothing times out or is dropped.
  */
@@ -29,6 +29,12 @@ export interface PublisherOptions {
 }
 
 const CHECK_MS = 250;
+/** Share of the confirm timeout for which a channel may be silent after a nack. */
+const AFTER_NACK = 0.1;
+/** The broker objects to a message itself, such as its size or its `user_id`. */
+const PRECONDITION_FAILED = 406;
+/** What amqplib throws for values that it can't encode. */
+const ENCODING_ERRORS: readonly unknown[] = ["TypeError", "RangeError", "SyntaxError"];
 const FIRST_BACKOFF_MS = 50;
 const MAX_BACKOFF_MS = 2_000;
 
@@ -43,6 +49,11 @@ export class ConfirmedPublisher {
   #backlog: InFlight[] = [];
   /** Rejections for callers of `published`. */
   readonly #abandon = new Set<(error: Error) => void>();
+  /**
+   * A channel that has lost a quorum leader gives a nack and then falls silent. So after a nack it is replaced: at the
+   * next check it gets no more messages, and it is closed once it has answered the others, so that none is sent twice.
+   */
+  #wear: "none" | "nacked" | "draining" = "none";
   #opening = false;
   #stopped = true;
   #timer: NodeJS.Timeout | undefined;
@@ -125,6 +136,8 @@ export class ConfirmedPublisher {
     while (
       channel &&
       channel === this.#unconfirmed.channel &&
+      this.#wear !== "draining" &&
+      this.#unconfirmed.maySend &&
       this.#onTheWire < this.#pace.limit
     ) {
       const entry = this.#backlog.shift();
@@ -145,17 +158,16 @@ export class ConfirmedPublisher {
             ? "closed"
             : "nack";
         const meaning = this.#unconfirmed.answered(entry, channel, answer);
-        if (meaning === "reopen")
-          this.#reopen(`the broker refused a publish to ${routingKey}`);
-        else if (meaning !== "ignore") this.#settle(entry, meaning);
+        if (meaning === "ignore") return;
+        if (answer === "nack" && this.#wear === "none") this.#wear = "nacked";
+        this.#settle(entry, meaning);
+        this.#replaceIfDrained();
       });
     } catch (error) {
       // amqplib throws synchronously if it can't encode a message. A closed channel is handled by its 'close' event.
-      if (error instanceof TypeError || error instanceof RangeError) {
-        this.#settle(entry, { kind: "failed", reason: error.message });
-      } else if (channel === this.#unconfirmed.channel) {
-        this.#reopen(error instanceof Error ? error.message : String(error));
-      }
+      const { name, message: reason } = error as Error;
+      if (ENCODING_ERRORS.includes(name)) this.#settle(entry, { kind: "failed", reason });
+      else if (channel === this.#unconfirmed.channel) this.#reopen(reason);
     }
   }
 
@@ -171,13 +183,25 @@ export class ConfirmedPublisher {
   #checkTimeouts(): void {
     const { connection } = this.#options;
     const now = performance.now();
+    if (this.#wear === "nacked") this.#wear = "draining";
+    this.#replaceIfDrained();
     // The timeout does not run while the broker is unable to respond.
     if (connection.blocked || !connection.connected || this.#onTheWire === 0)
       return this.#pace.begin(now);
+    const afterNackMs = this.#pace.timeoutMs * AFTER_NACK;
+    if (this.#wear === "draining" && this.#pace.isOverdue(now, afterNackMs))
+      return this.#reopen("silence after a nack");
     if (!this.#unconfirmed.channel || !this.#pace.isOverdue(now)) return;
     const silentMs = this.#pace.timeoutMs;
     this.#pace.gaveUp(this.#onTheWire);
     this.#reopen(`no confirm for ${silentMs} ms`);
+  }
+
+  #replaceIfDrained(): void {
+    if (this.#wear !== "draining" || this.#onTheWire > 0 || !this.#unconfirmed.channel)
+      return;
+    void this.#closeChannel();
+    void this.#open();
   }
 
   #reopen(reason: string): void {
@@ -207,6 +231,7 @@ export class ConfirmedPublisher {
       const channel = await this.#options.connection.createConfirmChannel();
       if (this.#stopped) return void closeChannel(channel);
       this.#watch(channel);
+      this.#wear = "none";
       this.#backlog = this.#unconfirmed.opened(channel);
       this.#sendBacklog();
     } catch (error) {
@@ -226,16 +251,26 @@ export class ConfirmedPublisher {
       reason = error.message;
       // 404: the exchange was deleted. Declare it again; otherwise every publish would close the next channel too.
       if (error.code === 404) void this.#options.connection.repair();
+      if (error.code !== PRECONDITION_FAILED || channel !== this.#unconfirmed.channel)
+        return;
+      const cause = this.#unconfirmed.blame();
+      this.#unconfirmed.closed();
+      if (cause) this.#settle(cause, { kind: "failed", reason });
+      this.#lost(reason);
     });
     channel.on("close", () => {
       if (channel !== this.#unconfirmed.channel) return;
       this.#unconfirmed.closed();
-      if (this.#stopped) return;
-      this.#options.logger.warn(
-        `Publishing channel: ${reason}; ${this.#unconfirmed.size} unconfirmed messages will be sent again.`,
-      );
-      void this.#open();
+      this.#lost(reason);
     });
+  }
+
+  #lost(reason: string): void {
+    if (this.#stopped) return;
+    this.#options.logger.warn(
+      `Publishing channel: ${reason}; ${this.#unconfirmed.size} unconfirmed messages will be sent again.`,
+    );
+    void this.#open();
   }
 
   async #closeChannel(): Promise<void> {

@@ -2,11 +2,19 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConsumeMessage } from "amqplib";
 import { backOff } from "../kit/back-off.ts";
-import { copyTo } from "./delivery.ts";
+import { type CopyStep, copySteps } from "./copy-steps.ts";
 import type { ConfirmedPublisher } from "./publisher.ts";
 
 /** Pause before declaring a missing queue again, initial and maximum, in milliseconds. */
 const REPAIR_MS = { first: 1_000, longest: 30_000 };
+
+/** The queue does not take the copy. The original must not be acked. */
+export class CopyRefusedError extends Error {
+  constructor(queue: string, reason: string) {
+    super(`${queue} does not take a copy: ${reason}`);
+    this.name = "CopyRefusedError";
+  }
+}
 
 export class CopySender {
   readonly #publisher: ConfirmedPublisher;
@@ -19,22 +27,23 @@ export class CopySender {
 
   /**
    * @param headers added to those of the message
-   * @throws Error if the publisher is stopped or the message can't be encoded
+   * @throws CopyRefusedError, or Error if the publisher is stopped
    */
   async send(
     queue: string,
     message: ConsumeMessage,
     headers?: Readonly<Record<string, unknown>>,
   ): Promise<void> {
-    const copy = copyTo(queue, message, headers);
-    for (let tries = 0; ; tries++) {
-      const outcome = await this.#publisher.published(copy);
-      if (outcome.kind === "routed") return;
-      if (outcome.kind === "failed")
-        throw new Error(`No copy for ${queue} could be made: ${outcome.reason}`);
-      // The queue was deleted: declare it and send again.
-      await this.#repair();
-      await delay(backOff(tries, REPAIR_MS.first, REPAIR_MS.longest));
-    }
+    const steps = copySteps(queue, message, headers);
+    let next = steps.next();
+    while (!next.done) next = steps.next(await this.#carryOut(next.value));
+    if (next.value !== undefined) throw new CopyRefusedError(queue, next.value);
+  }
+
+  async #carryOut(step: CopyStep): Promise<unknown> {
+    if (step.do === "publish") return this.#publisher.published(step.copy);
+    if (step.do === "wait") return delay(backOff(step.tries));
+    await this.#repair();
+    return delay(backOff(step.tries, REPAIR_MS.first, REPAIR_MS.longest));
   }
 }

@@ -9,7 +9,9 @@ export type Outcome =
   | { kind: "routed" }
   /** Confirmed, but returned because no queue was bound. */
   | { kind: "unroutable" }
-  /** The message can never be sent: not serialisable, or its headers are too large. */
+  /** A queue did not take it, because it is full or has lost its leader. Other queues may have it. */
+  | { kind: "refused"; routingKey: string }
+  /** The message can never be sent: it can't be encoded, or the broker closes the channel because of it. */
   | { kind: "failed"; reason: string };
 
 export interface InFlight {
@@ -24,6 +26,10 @@ export type BrokerAnswer = "ack" | "nack" | "closed";
 export class Unconfirmed<C> {
   /** In sending order. */
   readonly #inFlight = new Set<InFlight>();
+  /** Those sent on the current channel. */
+  readonly #sent = new Set<InFlight>();
+  /** One of these made the broker close a channel. */
+  readonly #suspects = new Set<InFlight>();
   #channel: C | undefined;
   #bytes = 0;
 
@@ -47,6 +53,7 @@ export class Unconfirmed<C> {
   /** @returns what must be sent on the new channel, in the original order */
   opened(channel: C): InFlight[] {
     this.#channel = channel;
+    this.#sent.clear();
     return [...this.#inFlight];
   }
 
@@ -55,8 +62,25 @@ export class Unconfirmed<C> {
     this.#channel = undefined;
   }
 
+  /** Suspects are sent one at a time, so that the next closed channel shows which one is the cause. */
+  get maySend(): boolean {
+    return this.#suspects.size === 0 || this.#sent.size === 0;
+  }
+
   sent(entry: InFlight): void {
     entry.returned = false;
+    this.#sent.add(entry);
+  }
+
+  /**
+   * The broker is closing the channel because of a message, and does not say which one.
+   * @returns that message, if it was the only one without an answer
+   */
+  blame(): InFlight | undefined {
+    const [first] = this.#sent;
+    if (this.#sent.size === 1) return first;
+    for (const entry of this.#sent) this.#suspects.add(entry);
+    return undefined;
   }
 
   /**
@@ -74,28 +98,29 @@ export class Unconfirmed<C> {
   }
 
   /**
-   * After a nack it is unknown which queues have the message, so everything is sent again on a new channel. Answers
-   * from abandoned channels are ignored for the same reason.
+   * A nack concerns its own message only; the caller decides when to try that again. Answers from abandoned channels
+   * are ignored, because their messages are sent again.
    */
-  answered(
-    entry: InFlight,
-    channel: C,
-    answer: BrokerAnswer,
-  ): Outcome | "reopen" | "ignore" {
+  answered(entry: InFlight, channel: C, answer: BrokerAnswer): Outcome | "ignore" {
     if (channel !== this.#channel || answer === "closed") return "ignore";
-    if (answer === "nack") return "reopen";
+    if (answer === "nack")
+      return { kind: "refused", routingKey: entry.message.routingKey };
     return { kind: entry.returned ? "unroutable" : "routed" };
   }
 
   /** @returns false if it was already settled */
   settle(entry: InFlight): boolean {
     if (!this.#inFlight.delete(entry)) return false;
+    this.#sent.delete(entry);
+    this.#suspects.delete(entry);
     this.#bytes -= entry.message.content.length;
     return true;
   }
 
   clear(): void {
     this.#inFlight.clear();
+    this.#sent.clear();
+    this.#suspects.clear();
     this.#bytes = 0;
   }
 }

@@ -1,6 +1,7 @@
 /** Carries out the `deliverySteps` of one message, using MongoDB and RabbitMQ. */
 import type { Refusal } from "../amqp/envelope.ts";
 import { MAX_ROUNDS } from "../amqp/pausing.ts";
+import { CopyRefusedError } from "../amqp/send-copy.ts";
 import type { Delivery } from "../amqp/subscription.ts";
 import { doneOf, isAlreadyDone } from "../idempotency/inbox.ts";
 import {
@@ -169,7 +170,10 @@ export class Attempts {
     return failures.requeueAtEnd(delivery.message);
   }
 
-  async #moveOn(work: Work, { step, attempt, error }: Step<"move on">): Promise<void> {
+  async #moveOn(
+    work: Work,
+    { step, attempt, error }: Step<"move on">,
+  ): Promise<"refused" | undefined> {
     const { context, logger, failures, meter } = this.#options;
     const next = step.kind === "delay" ? `again in ${step.seconds} s` : "dead letter";
     logger.warn(
@@ -177,7 +181,14 @@ export class Attempts {
     );
     const { tracer, clock } = context.backbone;
     const move = () => failures.moveOn(work, step, attempt, error, clock());
-    await (tracer ? traceMove(tracer, context.service, work, step, move) : move());
+    try {
+      await (tracer ? traceMove(tracer, context.service, work, step, move) : move());
+    } catch (refusal) {
+      if (!(refusal instanceof CopyRefusedError) || step.kind !== "delay") throw refusal;
+      logger.warn(`${context.service}: ${refusal.message}.`);
+      return "refused";
+    }
     meter.movedOn(step.kind);
+    return undefined;
   }
 }

@@ -13,7 +13,10 @@ export type DeliveryStep =
   | { do: "attempt"; attempt: number }
   /** Records the failed attempt. The answer is the number of recorded failures in this episode. */
   | { do: "record"; attempt: number; error: unknown }
-  /** Sends a copy to a retry queue or the dead letters and waits for its confirm. */
+  /**
+   * Sends a copy to a retry queue or the dead letters and waits for its confirm. The answer is "refused" if a retry
+   * queue does not take it.
+   */
   | {
       do: "move on";
       step: Exclude<NextStep, { kind: "again" }>;
@@ -77,6 +80,7 @@ function* movedOn(
   attempt: number,
   error: unknown,
 ): DeliverySteps {
-  yield { do: "move on", step, attempt, error };
+  if ((yield { do: "move on", step, attempt, error }) === "refused")
+    yield { do: "move on", step: { kind: "dead-letter" }, attempt, error };
   yield { do: "ack", result: "moved on" };
 }

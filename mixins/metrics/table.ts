@@ -1,5 +1,5 @@
 /** The backbone's own metrics. */
-import { type MetricsOf, type MetricTable, SECONDS } from "../kit/metric-table.ts";
+import { SECONDS, type MetricTable, type MetricsOf } from "../kit/metric-table.ts";
 
 export const METRICS = {
   "consumer.messages.total": {
@@ -7,6 +7,12 @@ export const METRICS = {
     labels: ["consumer", "result"],
     description:
       "Deliveries by result: handled, duplicate, retried (moved to a retry queue), dead_lettered, refused.",
+  },
+  "consumer.foreign.total": {
+    type: "counter",
+    labels: ["consumer"],
+    description:
+      "Events of other teams that match a wildcard and have no contract here. They are skipped; the event log keeps them.",
   },
   "consumer.attempts.failed.total": {
     type: "counter",
@@ -74,6 +80,12 @@ export const METRICS = {
     type: "gauge",
     labels: [],
     description: "1 while rows are waiting and nothing was published for 15 s.",
+  },
+  "relay.refused.keys": {
+    type: "gauge",
+    labels: [],
+    description:
+      "Routing keys whose events wait because a full queue refuses them. The relay's log names them.",
   },
   "outbox.pending": {
     type: "gauge",

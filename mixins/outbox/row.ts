@@ -19,10 +19,12 @@ export interface OutboxRow extends Sendable {
   version: Version;
   /** The cluster's time when it was inserted, set by MongoDB. It orders rows without relying on the nodes' clocks. */
   arrived: Timestamp;
-  /** Since then the sweep has to publish it: no queue was bound for it, or an operator has requested it again. */
+  /** Since then the sweep has to publish it: no queue was bound for it, one has refused it, or an operator has requested it again. */
   waits?: Date;
   /** There was no queue for it at the last attempt. The sweep tries again. */
   unroutable?: { since: Date; lastTriedAt: Date; count: number };
+  /** A queue did not take it at the last attempt; other queues may have it. The sweep tries again. */
+  refused?: { routingKey: string; lastTriedAt: Date; count: number };
   /** It can't be published; shown to operators. */
   failed?: { at: Date; reason: string };
   /** Discarded by an operator, with a reason. It can still be sent again. */
@@ -54,10 +56,16 @@ export const RETURNED: Filter<OutboxRow> = {
   ...LEFT_TO_SWEEP,
   unroutable: { $exists: true },
 };
+/** Those that a queue refused at the last attempt. */
+export const REFUSED: Filter<OutboxRow> = {
+  ...LEFT_TO_SWEEP,
+  refused: { $exists: true },
+};
 /** The others, which an operator has requested again. */
 export const REQUESTED: Filter<OutboxRow> = {
   ...LEFT_TO_SWEEP,
   unroutable: { $exists: false },
+  refused: { $exists: false },
 };
 
 /** Since when it should have been published. */

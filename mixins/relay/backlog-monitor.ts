@@ -14,6 +14,8 @@ export const STANDSTILL_MS = 15_000;
 export interface RelayReport {
   stalled: boolean;
   oldestWaitingSeconds: number;
+  /** Routing keys of rows that wait because a queue refuses them. */
+  refusedKeys?: string[];
 }
 
 export interface BacklogMonitorOptions {

@@ -1,6 +1,6 @@
 /**
  * Records the results of rows in batches, separately from publishing: one receipt for all published rows, a mark in each
- * row that is unroutable or has failed. Databases are independent of each other.
+ * row that is unroutable, was refused or has failed. Databases are independent of each other.
  */
 import type { MongoClient } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";

@@ -15,24 +15,40 @@ export interface RowChange {
  */
 export const nowPublished = (id: string, waits: Date): RowChange => ({
   filter: { _id: id, waits },
-  update: { $unset: { waits: "", unroutable: "" } },
+  update: { $unset: { waits: "", unroutable: "", refused: "" } },
 });
 
-/** For rows that were returned by the broker or can't be published. */
+/** For rows that were returned or refused by the broker, or can't be published. */
 export function notPublished(
   id: string,
   outcome: Exclude<Outcome, { kind: "routed" }>,
   now: Date,
 ): RowChange {
-  const update =
-    outcome.kind === "failed"
-      ? { $set: { failed: { at: now, reason: outcome.reason } }, $unset: { waits: "" } }
-      : {
-          $set: { "unroutable.lastTriedAt": now },
-          $min: { "unroutable.since": now, waits: now },
-          $inc: { "unroutable.count": 1 },
-        };
-  return { filter: { _id: id }, update: update as UpdateFilter<OutboxRow> };
+  return { filter: { _id: id }, update: markOf(outcome, now) as UpdateFilter<OutboxRow> };
+}
+
+function markOf(outcome: Exclude<Outcome, { kind: "routed" }>, now: Date): object {
+  switch (outcome.kind) {
+    case "failed":
+      return {
+        $set: { failed: { at: now, reason: outcome.reason } },
+        $unset: { waits: "", refused: "" },
+      };
+    case "unroutable":
+      return {
+        $set: { "unroutable.lastTriedAt": now },
+        $min: { "unroutable.since": now, waits: now },
+        $inc: { "unroutable.count": 1 },
+        $unset: { refused: "" },
+      };
+    case "refused":
+      return {
+        $set: { "refused.routingKey": outcome.routingKey, "refused.lastTriedAt": now },
+        $min: { waits: now },
+        $inc: { "refused.count": 1 },
+        $unset: { unroutable: "" },
+      };
+  }
 }
 
 export const inBulk = ({

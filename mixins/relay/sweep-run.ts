@@ -3,7 +3,7 @@ import type { Db, Filter, FindCursor, MongoClient, WithId } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
 import { newId } from "../kit/ids.ts";
 import { publicationTimes } from "../outbox/receipts.ts";
-import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
+import { OUTBOX, type OutboxRow, REFUSED } from "../outbox/row.ts";
 import { clusterTime, readPlace, savePlace, scan } from "./scan.ts";
 import {
   type FenceRow,
@@ -69,6 +69,10 @@ export class SweepRun {
         return this.#rows(step.database, step.ids);
       case "types":
         return this.#outbox(step.database).distinct("eventType", step.filter);
+      case "refused keys":
+        return this.#outbox(step.database).distinct("refused.routingKey", REFUSED);
+      case "now":
+        return Date.now();
       case "fence":
         return this.#fence();
       case "publishing":

@@ -7,7 +7,8 @@
  */
 import type { Filter } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
-import { type OutboxRow, REQUESTED, RETURNED } from "../outbox/row.ts";
+import { type OutboxRow, REFUSED, REQUESTED, RETURNED } from "../outbox/row.ts";
+import { FIRST_PAUSE_MS, pauseAfter, type StillRefused, waitOf } from "./refusals.ts";
 import type { Progress } from "./verified.ts";
 
 /** A row that shows the sweep how far the live path has read. Stored in the relay's own database. */
@@ -26,6 +27,8 @@ export interface FenceRow {
 const ROUND = 25_000;
 /** Rows read at once; with the largest events this is 12 MB. */
 const CHUNK = 50;
+/** Maximum number of refused rows that are sent again before the next result is awaited. */
+const BURST = 64;
 
 /** How far an outbox has been read, by the cluster's time. */
 export interface Place {
@@ -64,6 +67,10 @@ interface Answers {
   rows: OutboxRow[];
   /** Distinct event types. */
   types: string[];
+  /** Distinct routing keys of refused rows. */
+  "refused keys": string[];
+  /** The time by the clock that dates the marks, in milliseconds. */
+  now: number;
   /** Inserts a fence and waits until the live path has read it or has stalled. */
   fence: undefined;
   /** Marks the start or end of publishing. Rows marked in between must not be sent again. */
@@ -84,6 +91,8 @@ export type SweepStep =
   | { do: "ids"; database: string; filter: Filter<OutboxRow>; limit: number }
   | { do: "rows"; database: string; ids: readonly string[] }
   | { do: "types"; database: string; filter: Filter<OutboxRow> }
+  | { do: "refused keys"; database: string }
+  | { do: "now" }
   | { do: "fence" }
   | { do: "publishing"; on: boolean }
   | { do: "publish"; database: string; row: OutboxRow }
@@ -103,6 +112,7 @@ export interface Swept {
   sent: number;
   /** False: the sweep was interrupted, so rows may remain. */
   isComplete: boolean;
+  refused: StillRefused[];
 }
 
 export type Sweep = Generator<SweepStep, Swept, unknown>;
@@ -133,7 +143,17 @@ export function* sweep(given: SweepView): Sweep {
     if (published === 0 || !mayGoOn()) break;
   }
   sent += yield* retryReturned(view);
-  return { sent, isComplete };
+  const refused: StillRefused[] = [];
+  for (const database of view.databases)
+    for (const routingKey of yield* ask<"refused keys">({
+      do: "refused keys",
+      database,
+    })) {
+      const { published, waitMs } = yield* retryRefused(view, database, routingKey);
+      sent += published;
+      if (waitMs !== undefined) refused.push({ routingKey, waitMs });
+    }
+  return { sent, isComplete, refused };
 }
 
 interface Candidates {
@@ -239,3 +259,48 @@ function* retryType(
     published++;
   }
 }
+
+/**
+ * Tries the first row when it is due. The others follow in bursts that double, until one is refused again: a queue with
+ * room for a few must not cause another copy of all.
+ * @returns `waitMs` if rows are left
+ */
+function* retryRefused(
+  view: SweepView,
+  database: string,
+  routingKey: string,
+): Generator<SweepStep, { published: number; waitMs?: number }, unknown> {
+  const filter = { ...REFUSED, "refused.routingKey": routingKey };
+  let published = 0;
+  for (let unawaited = 0; ; ) {
+    const row = yield* ask<"next">({ do: "next", database, filter });
+    if (!row || !view.mayGoOn()) return { published };
+    const isFirst = published === 0;
+    const waitMs = isFirst ? waitOf(row, yield* ask<"now">({ do: "now" })) : 0;
+    if (waitMs > 0) return { published, waitMs };
+    const result = yield* sendAgain(database, row, unawaited-- <= 0);
+    if (result === "left") return { published, waitMs: pauseAfterAnother(row, isFirst) };
+    // A row that is given up says nothing about the queue.
+    if (result === "given up") continue;
+    if (result === "taken") unawaited = Math.min(published, BURST - 1);
+    published++;
+  }
+}
+
+function* sendAgain(
+  database: string,
+  row: OutboxRow,
+  awaitsResult: boolean,
+): Generator<SweepStep, "on its way" | "taken" | "left" | "given up", unknown> {
+  if (!awaitsResult) {
+    const { sent } = yield* ask<"publish">({ do: "publish", database, row });
+    return sent ? "on its way" : "left";
+  }
+  const { outcome } = yield* ask<"probe">({ do: "probe", database, row });
+  if (!outcome || outcome.kind === "refused") return "left";
+  return outcome.kind === "failed" ? "given up" : "taken";
+}
+
+/** If others were taken before it, the queue is being emptied. */
+const pauseAfterAnother = ({ refused }: OutboxRow, isFirst: boolean): number =>
+  isFirst ? pauseAfter((refused?.count ?? 0) + 1) : FIRST_PAUSE_MS;

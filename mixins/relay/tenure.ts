@@ -4,8 +4,10 @@ import type { ResumeToken } from "mongodb";
 import { messageOf, type OutgoingMessage } from "../amqp/message.ts";
 import { ConfirmedPublisher, type Outcome } from "../amqp/publisher.ts";
 import type { Backbone } from "../backbone.ts";
+import { DAY_MS } from "../kit/clock.ts";
 import { crashPoint } from "../kit/crash-point.ts";
 import { messageOfError } from "../kit/failure.ts";
+import { Seldom } from "../kit/repeats.ts";
 import type { Logger } from "../kit/tools.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import { traceSend } from "../tracing/messages.ts";
@@ -16,6 +18,7 @@ import type { Lease } from "./lease.ts";
 import { type Insert, isFromBackup, LivePath } from "./live-path.ts";
 import { type MarkedRow, Marker } from "./marker.ts";
 import { type Command, Pipeline } from "./pipeline.ts";
+import { isRefusedTooLong, Refusals } from "./refusals.ts";
 import { SweepRun } from "./sweep-run.ts";
 import { Horizon, Progress } from "./verified.ts";
 
@@ -39,6 +42,8 @@ export interface TenureStatus {
   returned: number;
   failed: number;
   swept: number;
+  /** Routing keys of rows that wait because a queue refuses them. */
+  refusedKeys: string[];
   /** Positions of the change stream that were skipped after repeated failures. */
   lostPlaces: number;
   /** Seconds since the change stream last made progress. */
@@ -54,8 +59,13 @@ export interface TenureStatus {
 const SAVE_MS = 250;
 /** Interval for checking waiting rows. */
 const WAITING_MS = 5_000;
+/** Interval for checking whether refused rows are due. */
+const REFUSED_MS = 500;
 /** Maximum wait for confirms and marks at the end of a tenure. Shorter than the lease. */
 const FINISH_MS = 3_000;
+
+const REFUSED_TOO_LONG =
+  "A queue has refused it for so long that consumers which have handled it may not recognise another copy.";
 
 export class Tenure {
   readonly #options: TenureOptions;
@@ -68,6 +78,8 @@ export class Tenure {
   readonly #probes = new Map<string, PromiseWithResolvers<Outcome>>();
   readonly #fences = new Fences(() => this.#live.stalledMs);
   readonly #backlog: BacklogMonitor;
+  readonly #refusals = new Refusals();
+  readonly #tellingRefusals = new Seldom();
   /** Waiting until more rows are marked. */
   #markWaiters: (() => void)[] = [];
   readonly #live: LivePath;
@@ -145,6 +157,7 @@ export class Tenure {
       setInterval(() => void this.#save(), SAVE_MS),
       setInterval(() => void this.#runSweep(), backbone.settings.relay.sweepMs),
       setInterval(() => void this.#sweepWhereStalled(), STALLED_MS / 2),
+      setInterval(() => void this.#sweepWhereRefused(), REFUSED_MS),
       setInterval(() => void this.#backlog.look(), WAITING_MS),
       setInterval(() => void this.#expiry.run(), EXPIRY_MS),
     ];
@@ -181,6 +194,7 @@ export class Tenure {
       unmarked: this.#marker.pending,
       pending: this.#pipeline.pending,
       ...this.#counts,
+      refusedKeys: this.#refusals.routingKeys,
       lostPlaces: this.#live.lostPlaces,
       streamStalledSeconds: Math.round(this.#live.stalledMs / 1000),
       oldestWaitingSeconds: this.#backlog.oldestSeconds,
@@ -285,6 +299,9 @@ export class Tenure {
       for (const command of this.#pipeline.settled(id, outcome))
         this.#mark(database, marked, command.outcome);
     };
+    const retentionMs = this.#options.backbone.settings.retention.inboxDays * DAY_MS;
+    if (isRefusedTooLong(row, Date.now(), retentionMs))
+      return onSettled({ kind: "failed", reason: REFUSED_TOO_LONG });
     let message: OutgoingMessage;
     try {
       message = messageOf(row, settings.exchange);
@@ -300,6 +317,7 @@ export class Tenure {
   #mark(database: string, row: MarkedRow, outcome: Outcome): void {
     const onMarked = (): void => {
       this.#pipeline.marked(row._id);
+      if (outcome.kind === "refused") this.#onRefused(outcome.routingKey);
       this.#options.backbone.activity.rows?.marked(database, row._id);
       if (this.#markWaiters.length > 0 && this.#hasRoom) this.#wake();
     };
@@ -311,6 +329,7 @@ export class Tenure {
     outcome: Outcome,
   ): void {
     this.#backlog.progressed();
+    if (outcome.kind === "refused") return;
     if (outcome.kind === "routed") this.#counts.published++;
     else if (outcome.kind === "unroutable") this.#counts.returned++;
     else this.#counts.failed++;
@@ -318,6 +337,17 @@ export class Tenure {
     const reason = outcome.kind === "failed" ? ` (${outcome.reason})` : "";
     this.#options.logger.warn(
       `Relay: ${eventType} ${eventId} is ${outcome.kind}${reason}.`,
+    );
+  }
+
+  #onRefused(routingKey: string): void {
+    const isNew = !this.#refusals.routingKeys.includes(routingKey);
+    this.#refusals.marked(routingKey, performance.now());
+    if (!this.#tellingRefusals.isDue(isNew)) return;
+    this.#options.logger.warn(
+      `Relay: RabbitMQ refuses ${this.#refusals.routingKeys.join(", ")}: a queue that receives it is full ` +
+        "(x-overflow reject-publish) or has no leader. These events wait in their outbox and are tried again; others " +
+        "are not delayed. See OutboxOld in docs/operations.md.",
     );
   }
 
@@ -335,6 +365,10 @@ export class Tenure {
     return this.#live.stalledMs >= STALLED_MS ? this.#runSweep() : undefined;
   }
 
+  #sweepWhereRefused(): Promise<void> | undefined {
+    return this.#refusals.isDue(performance.now()) ? this.#runSweep() : undefined;
+  }
+
   #runSweep(): Promise<void> {
     if (!this.#isSweeping && this.#mayGoOn) this.#sweeping = this.#sweepOnce();
     return this.#sweeping;
@@ -345,12 +379,15 @@ export class Tenure {
     try {
       const gaps = this.#pipeline.sweepBegins();
       this.#sweepLeftOut = false;
-      const { sent: swept, isComplete } = await this.#sweep.run();
+      this.#refusals.sweepBegins();
+      const { sent: swept, isComplete, refused } = await this.#sweep.run();
+      this.#refusals.sweepEnds(refused, performance.now());
       if (isComplete && !this.#sweepLeftOut) this.#pipeline.sweepEnds(gaps);
       this.#counts.swept += swept;
       if (swept > 0)
         this.#options.logger.info(`Relay: the sweep published ${swept} rows.`);
     } catch (error) {
+      this.#refusals.sweepFailed(performance.now());
       if (this.#mayGoOn)
         this.#options.logger.warn(
           `Relay: sweep not finished (${messageOfError(error)}).`,
@@ -363,8 +400,9 @@ export class Tenure {
   async #renew(): Promise<void> {
     const { lease, logger } = this.#options;
     const token = this.#pipeline.safeToken(this.#live.idleToken);
+    const report = { ...this.#backlog.report, refusedKeys: this.#refusals.routingKeys };
     try {
-      if (await lease.renew(token, this.#backlog.report)) return;
+      if (await lease.renew(token, report)) return;
       logger.warn("Relay: another replica holds the lease now.");
     } catch (error) {
       if (lease.valid) return;

@@ -22,6 +22,7 @@ function sampleRelay(metrics: Metrics, { state, epoch, tenure }: RelayStatus): v
     {},
   );
   metrics.set("relay.waiting.seconds", tenure?.oldestWaitingSeconds ?? 0, {});
+  metrics.set("relay.refused.keys", tenure?.refusedKeys.length ?? 0, {});
   metrics.set("relay.stalled", tenure?.stalled ? 1 : 0, {});
 }
 

@@ -20,7 +20,24 @@ export interface Stored {
 /** A notification from the broker to a publisher. They arrive in order. */
 export type Told =
   | { kind: "return"; message: OutgoingMessage }
-  | { kind: "ack" | "nack"; tag: object };
+  | { kind: "ack" | "nack"; tag: object }
+  /** The channel is closed because of a message (406). */
+  | { kind: "objection" };
+
+const BAD_HEADER = "x-not-from-us";
+
+const isForbidden = ({ options }: OutgoingMessage): boolean =>
+  options.userId !== undefined || options.headers?.[BAD_HEADER] !== undefined;
+
+/** As another team's login would have sent it. */
+const signed = ({ options, ...message }: OutgoingMessage): OutgoingMessage => ({
+  ...message,
+  options: {
+    ...options,
+    userId: "partner",
+    headers: { ...options.headers, [BAD_HEADER]: 1 },
+  },
+});
 
 export interface PublishChannel {
   /** On the way to the broker. */
@@ -33,6 +50,8 @@ export class Broker {
   readonly queues = new Map<string, Stored[]>();
   /** Are the service queues bound to the exchange? */
   bound = true;
+  /** The routing key of another team's queue that is full and rejects publishes. */
+  fullFor: string | undefined;
   /** Called for every message that is enqueued. */
   readonly onArrival: (queue: string, message: OutgoingMessage) => void;
   /** Called for every message that is confirmed and routed. */
@@ -63,14 +82,23 @@ export class Broker {
   /** Processes a channel's next message. `fault` injects a nack, before or after routing. */
   take(channel: PublishChannel, fault: "none" | "nack" | "nack after routing"): void {
     const next = channel.toBroker.shift();
-    if (!next) return;
+    if (!next || !channel.open) return;
     const { message, tag } = next;
+    if (isForbidden(message)) {
+      channel.open = false;
+      // Confirms that are still due are lost with the channel.
+      channel.toClient = [{ kind: "objection" }];
+      return;
+    }
+    const isFull = this.bound && message.routingKey === this.fullFor;
+    const isTaken = fault === "none" && !isFull;
+    const stored = message.routingKey === "thing.signed" ? signed(message) : message;
     const targets = this.#targets(message);
-    if (fault !== "nack") for (const name of targets) this.#arrive(name, message);
+    if (fault !== "nack") for (const name of targets) this.#arrive(name, stored);
     if (targets.length === 0 && message.options.mandatory)
       channel.toClient.push({ kind: "return", message });
-    if (fault === "none" && targets.length > 0) this.onConfirmed(message);
-    channel.toClient.push({ kind: fault === "none" ? "ack" : "nack", tag });
+    if (isTaken && targets.length > 0) this.onConfirmed(message);
+    channel.toClient.push({ kind: isTaken ? "ack" : "nack", tag });
   }
 
   #targets({ exchange, routingKey }: OutgoingMessage): string[] {

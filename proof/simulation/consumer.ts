@@ -35,6 +35,8 @@ interface Item extends Candidate {
 
 /** MongoDB did not answer. */
 const AWAY = Symbol("away");
+/** No queue takes the copy, so the delivery returns to its own. */
+const REJECTED = Symbol("rejected");
 
 export function deliveredOf({ options }: OutgoingMessage): Delivered {
   const headers = (options.headers ?? {}) as Record<string, unknown>;
@@ -45,21 +47,6 @@ export function deliveredOf({ options }: OutgoingMessage): Delivered {
     attempts: (headers[HEADER.attempt] as number | undefined) ?? 0,
     firstFailedAt: headers[HEADER.firstFailedAt] as string | undefined,
     deadLetter: headers[HEADER.deadLetter] as string | undefined,
-  };
-}
-
-function copyOf(
-  { stored }: Item,
-  queue: string,
-  failure: Record<string, unknown> = {},
-): OutgoingMessage {
-  const { content, options } = stored.message;
-  const headers = { ...options.headers, ...failure };
-  return {
-    exchange: "",
-    routingKey: queue,
-    content,
-    options: { ...options, mandatory: true, headers },
   };
 }
 
@@ -278,9 +265,11 @@ export class SimConsumer implements Caller {
   ): void {
     const next = steps.next(answer);
     if (next.done) return end(false);
-    this.#carryOut(item, next.value, (result) =>
-      result === AWAY ? end(true) : this.#follow(item, steps, result, end),
-    );
+    this.#carryOut(item, next.value, (result) => {
+      if (result === REJECTED) this.#giveBack(item);
+      if (result === AWAY || result === REJECTED) end(result === AWAY);
+      else this.#follow(item, steps, result, end);
+    });
   }
 
   #carryOut(item: Item, step: DeliveryStep, answer: (result: unknown) => void): void {
@@ -314,7 +303,9 @@ export class SimConsumer implements Caller {
         return this.#moveOn(item, step, answer);
       case "put back":
         item.isRetried = true;
-        return this.#publishing.publish(copyOf(item, queueOf(this.#service)), answer);
+        return this.#copy(item, queueOf(this.#service), {}, (isTaken) =>
+          answer(isTaken ? undefined : REJECTED),
+        );
       case "ack":
         this.#ack(item);
         return answer(undefined);
@@ -335,7 +326,26 @@ export class SimConsumer implements Caller {
       [HEADER.attempt]: attempt,
       [HEADER.firstFailedAt]: new Date(0).toISOString(),
     };
-    this.#publishing.publish(copyOf(item, queue, failure), answer);
+    const refusal = isRetry ? "refused" : REJECTED;
+    this.#copy(item, queue, failure, (isTaken) => answer(isTaken ? undefined : refusal));
+  }
+
+  #copy(
+    { stored: { message } }: Item,
+    queue: string,
+    headers: Record<string, unknown>,
+    end: (isTaken: boolean) => void,
+  ): void {
+    const delivery = { content: message.content, properties: message.options as never };
+    const steps = this.#world.parts.copySteps(queue, delivery, headers);
+    const follow = (answer?: unknown): void => {
+      const next = steps.next(answer);
+      if (next.done) end(next.value === undefined);
+      else if (next.value.do === "publish")
+        this.#publishing.publish(next.value.copy, follow);
+      else follow();
+    };
+    follow();
   }
 
   /** Keeps one delivery as the probe and requeues the rest. */

@@ -1,4 +1,6 @@
 /** The decisions under test: the real ones, and mutants of them that the invariants have to catch. */
+import { type CopySteps, copySteps } from "../../mixins/amqp/copy-steps.ts";
+import { copyTo } from "../../mixins/amqp/delivery.ts";
 import { messageOf } from "../../mixins/amqp/message.ts";
 import {
   type BrokerAnswer,
@@ -33,6 +35,7 @@ export interface Parts {
   horizon: () => Horizon;
   sweep: typeof sweep;
   deliverySteps: typeof deliverySteps;
+  copySteps: typeof copySteps;
   inboxKey: typeof inboxKey;
   /** Whether the inbox entry rolls back with the handler's effects. */
   inboxInTransaction: boolean;
@@ -48,6 +51,7 @@ export const realParts: Parts = {
   horizon: () => new Horizon(LONGEST_TRANSACTION_MS),
   sweep,
   deliverySteps,
+  copySteps,
   inboxKey,
   inboxInTransaction: true,
 };
@@ -78,6 +82,17 @@ class OnlyOpenedAgain extends Place<Position> {
 class NackTakenForAck extends Unconfirmed<object> {
   override answered(entry: InFlight, channel: object, answer: BrokerAnswer) {
     return super.answered(entry, channel, answer === "nack" ? "ack" : answer);
+  }
+}
+
+class NobodyBlamed extends Unconfirmed<object> {
+  override blame(): undefined {}
+}
+
+/** The refused row stays in progress, and holds back the checkpoint. */
+class RefusalHeld extends Pipeline<Position> {
+  override settled(...[id, outcome]: Parameters<Pipeline<Position>["settled"]>) {
+    return outcome.kind === "refused" ? [] : super.settled(id, outcome);
   }
 }
 
@@ -122,9 +137,22 @@ function* forEver(...given: Parameters<typeof deliverySteps>): DeliverySteps {
   }
 }
 
+function* anyAnswerWillDo(...given: Parameters<typeof copySteps>): CopySteps {
+  yield { do: "publish", copy: copyTo(...given) };
+  return undefined;
+}
+
+function* refusedForgotten(...given: Parameters<typeof sweep>): Sweep {
+  const steps = sweep(...given);
+  let next = steps.next();
+  while (!next.done)
+    next = steps.next(next.value.do === "refused keys" ? [] : yield next.value);
+  return next.value;
+}
+
 // biome-ignore lint/correctness/useYield: a sweep that finds nothing
 function* blindSweep(): Sweep {
-  return { sent: 0, isComplete: true };
+  return { sent: 0, isComplete: true, refused: [] };
 }
 
 const withoutMandatory: typeof messageOf = (row) => {
@@ -147,4 +175,8 @@ export const mutants: Readonly<Record<string, Partial<Parts>>> = {
   "ack before the copy is confirmed": { deliverySteps: ackBeforeCopy },
   "retries without an end": { deliverySteps: forEver },
   "a sweep that finds nothing": { sweep: blindSweep },
+  "a copy that closes every channel": { unconfirmed: () => new NobodyBlamed() },
+  "ack although the copy was refused": { copySteps: anyAnswerWillDo },
+  "a refused row that stays in progress": { pipeline: () => new RefusalHeld() },
+  "refused rows that are never tried again": { sweep: refusedForgotten },
 };

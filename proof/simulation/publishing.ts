@@ -9,6 +9,7 @@ export class Publishing {
   readonly #unconfirmed: Unconfirmed<object>;
   readonly #window: number;
   #channel: PublishChannel | undefined;
+  #backlog: InFlight[] = [];
 
   constructor(broker: Broker, unconfirmed: Unconfirmed<object>, window: number) {
     this.#broker = broker;
@@ -21,8 +22,8 @@ export class Publishing {
   }
 
   publish(message: OutgoingMessage, onSettled: (outcome: Outcome) => void): void {
-    const entry = this.#unconfirmed.add(message, onSettled);
-    if (this.#channel) this.#send(this.#channel, entry);
+    this.#backlog.push(this.#unconfirmed.add(message, onSettled));
+    this.#sendBacklog();
   }
 
   /** Called when the process dies or stops publishing. */
@@ -74,7 +75,16 @@ export class Publishing {
   #open(): void {
     const channel: PublishChannel = { toBroker: [], toClient: [], open: true };
     this.#channel = channel;
-    for (const entry of this.#unconfirmed.opened(channel)) this.#send(channel, entry);
+    this.#backlog = this.#unconfirmed.opened(channel);
+    this.#sendBacklog();
+  }
+
+  #sendBacklog(): void {
+    while (this.#channel && this.#unconfirmed.maySend) {
+      const entry = this.#backlog.shift();
+      if (!entry) return;
+      this.#send(this.#channel, entry);
+    }
   }
 
   #drop(arrived: number): void {
@@ -97,9 +107,20 @@ export class Publishing {
         told.message.routingKey,
         told.message.options.messageId,
       );
+    if (told.kind === "objection") {
+      const cause = this.#unconfirmed.blame();
+      this.#drop(0);
+      if (cause) this.#settle(cause, { kind: "failed", reason: "406" });
+      return;
+    }
     const entry = told.tag as InFlight;
     const meaning = this.#unconfirmed.answered(entry, channel, told.kind);
-    if (meaning === "reopen") return this.#drop(0);
-    if (meaning !== "ignore" && this.#unconfirmed.settle(entry)) entry.onSettled(meaning);
+    if (meaning !== "ignore") this.#settle(entry, meaning);
+  }
+
+  #settle(entry: InFlight, outcome: Outcome): void {
+    if (!this.#unconfirmed.settle(entry)) return;
+    this.#sendBacklog();
+    entry.onSettled(outcome);
   }
 }

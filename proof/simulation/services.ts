@@ -52,7 +52,7 @@ export class Services {
   }
 
   #fails(service: string, { kind, eventId, episode }: Delivered): boolean {
-    if (kind === "poison") return episode === 1;
+    if (kind === "poison" || kind === "signed") return episode === 1;
     return kind === "flaky" && this.recorded(service, eventId, episode) < 2;
   }
 

@@ -1,6 +1,6 @@
 /** One tenure of a simulated relay: what it reads, publishes, marks, sweeps and saves while it holds the lease. */
 import type { Outcome } from "../../mixins/amqp/unconfirmed.ts";
-import type { OutboxRow } from "../../mixins/outbox/row.ts";
+import { type OutboxRow, REFUSED } from "../../mixins/outbox/row.ts";
 import {
   FORGOTTEN_TOKEN,
   heldBy,
@@ -21,6 +21,8 @@ import type { World } from "./world.ts";
 export const LEASE_MS = 100;
 const WINDOW = 3;
 const MARK_BATCH = 2;
+/** The clock of the marks runs faster, so that a run covers several pauses of refused rows. */
+const FASTER = 500;
 
 interface Mark {
   row: OutboxRow;
@@ -216,10 +218,14 @@ export class Tenure {
     world.network.request(caller, () => world.store.receive(published), change, fail);
   }
 
+  get #markTime(): number {
+    return this.#options.world.store.now * FASTER;
+  }
+
   #changeOf({ row, outcome }: Mark): RowChange | undefined {
-    const { store, parts } = this.#options.world;
+    const { parts } = this.#options.world;
     if (outcome.kind !== "routed")
-      return parts.notPublished(row._id, outcome, new Date(store.now));
+      return parts.notPublished(row._id, outcome, new Date(this.#markTime));
     return row.waits && parts.nowPublished(row._id, row.waits);
   }
 
@@ -357,6 +363,12 @@ export class Tenure {
         return this.#ask(() => [
           ...new Set(store.find(step.filter).map(({ eventType }) => eventType)),
         ]);
+      case "refused keys":
+        return this.#ask(() => [
+          ...new Set(store.find(REFUSED).map(({ refused }) => refused?.routingKey)),
+        ]);
+      case "now":
+        return this.#answerSweep(this.#markTime);
       case "fence":
         return this.#sendFence();
       case "publishing":

@@ -16,7 +16,7 @@ import { Services } from "./services.ts";
 import { Store } from "./store.ts";
 import { LEASE_MS } from "./tenure.ts";
 
-const KINDS: readonly Kind[] = ["fine", "poison", "flaky", "chain"];
+const KINDS: readonly Kind[] = ["fine", "poison", "flaky", "chain", "signed"];
 const MAX_FACTS = 4;
 const MAX_REPLAYS = 2;
 const MAX_FOREIGN = 2;
@@ -89,7 +89,10 @@ export class World {
   /** @throws Violation */
   run(): void {
     while (this.#at < this.#tape.length) this.#step();
-    this.#rest();
+    // All else has to get done while the other team's queue is still full.
+    if (this.broker.fullFor) this.#rest(0);
+    this.broker.fullFor = undefined;
+    this.#rest(QUIET_ROUNDS);
     this.ledger.atRest(this);
   }
 
@@ -128,6 +131,12 @@ export class World {
       { name: "history lost", weight: 1, fault: true, run: () => this.#loseHistory() },
       { name: "bindings gone", weight: 1, fault: true, run: () => this.#bind(false) },
     ];
+    found.push({
+      name: this.broker.fullFor ? "foreign queue has room" : "foreign queue full",
+      weight: 2,
+      fault: true,
+      run: () => this.#fillOrDrain(),
+    });
     if (this.#foreign < MAX_FOREIGN)
       found.push({
         name: "foreign document",
@@ -166,6 +175,10 @@ export class World {
   #bind(bound: boolean): void {
     this.broker.bound = bound;
   }
+  #fillOrDrain(): void {
+    const kind = KINDS[this.roll(KINDS.length)];
+    this.broker.fullFor = this.broker.fullFor ? undefined : `thing.${kind}`;
+  }
   #insertForeign(): void {
     this.store.insert({ _id: `foreign ${this.#foreign++}`, foreign: true });
   }
@@ -201,7 +214,7 @@ export class World {
   }
 
   /** Lets the system settle: actors take turns, without faults, until no work is left. */
-  #rest(): void {
+  #rest(quietRounds: number): void {
     this.log.push("-- rest --");
     for (let round = 0, still = 0; round < MAX_ROUNDS; round++) {
       for (const actor of this.#actors) {
@@ -214,7 +227,7 @@ export class World {
       this.services.settle();
       still = this.#isQuiet() ? still + 1 : 0;
       // Long enough for a sweep that finds nothing.
-      if (still > QUIET_ROUNDS) return;
+      if (still > quietRounds) return;
     }
     throw new Violation(`I10: still pending: ${this.#pending().join(", ")}`);
   }
@@ -226,8 +239,11 @@ export class World {
   }
 
   #pending(): string[] {
+    const { fullFor } = this.broker;
+    // Rows for the full queue may wait in their outbox.
+    const mayWait = (row: OutboxRow): boolean => row.eventType === fullFor && !row.target;
     const rows = [...this.store.outbox.values()].filter(
-      (row) => this.store.isOpen(row) || row.waits,
+      (row) => this.store.isOpen(row) || (row.waits && !mayWait(row)),
     );
     const queues = [...this.broker.queues].filter(([, messages]) => messages.length > 0);
     const replaying = [...this.services.letters.values()].filter(

@@ -123,6 +123,8 @@ function publishedOf(
   if (row?.failed) return { state: "failed", at: null, reason: row.failed.reason };
   if (row?.unroutable)
     return { state: "unroutable", at: null, reason: "No queue is bound for it." };
+  if (row?.refused)
+    return { state: "pending", at: null, reason: "A full queue refuses it." };
   // The event was received, so it was published. Its row has expired or is not marked yet.
   if (logged) return { state: "published", at: null, reason: null };
   return row

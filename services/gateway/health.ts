@@ -22,6 +22,8 @@ export interface Readiness {
       state: DependencyState;
       holder: string | null;
       oldestWaitingSeconds: number | null;
+      /** Set while a full queue refuses events with these routing keys. */
+      refusedKeys?: string[];
     };
     services: Record<string, { state: DependencyState }>;
   };
@@ -95,6 +97,7 @@ async function relayState(
     state: report?.stalled ? "stalled" : "up",
     holder,
     oldestWaitingSeconds: report?.oldestWaitingSeconds ?? null,
+    ...(report?.refusedKeys?.length ? { refusedKeys: report.refusedKeys } : {}),
   };
 }
 

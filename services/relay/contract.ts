@@ -17,6 +17,11 @@ export const RelayStatusSchema = Type.Object({
       returned: Type.Integer(),
       failed: Type.Integer(),
       swept: Type.Integer(),
+      refusedKeys: Type.Optional(
+        Type.Array(Type.String(), {
+          description: "Routing keys of rows that wait because a queue refuses them.",
+        }),
+      ),
       lostPlaces: Type.Integer({
         description:
           "Number of times the change stream failed again at the same position, which was then skipped.",

@@ -27,6 +27,7 @@ describe("the simulated backbone", () => {
         "bindings gone",
         "broker nacks late",
         "confirm timeout",
+        "foreign queue full",
         "replay",
         "contested",
       ];

@@ -53,19 +53,41 @@ describe("publishing with confirms", () => {
     return made;
   };
 
-  it("a message that a queue refuses (nack) is sent again until there is room; its channel is a new one", async () => {
+  it("a message that a queue refuses (nack) is reported alone, and its neighbours are sent once", async () => {
     await channel.assertQueue("full.q", {
       arguments: { "x-max-length": 1, "x-overflow": "reject-publish" },
     });
-    const publishing = publisher();
+    const publishing = publisher({ confirmTimeoutMs: 300_000 });
     expect(await publishing.published(message("full.q", 1))).toEqual({ kind: "routed" });
-    const second = publishing.published(message("full.q", 2));
-    await waitFor(() => warnings.some((line) => line.includes("refused a publish")), {
-      message: "the nack",
-    });
-    expect(publishing.inFlight).toBe(1);
+    await channel.assertQueue("roomy.q");
+    const outcomes = await Promise.all(
+      Array.from({ length: 100 }, (_, n) =>
+        publishing.published(message(n % 10 === 0 ? "full.q" : "roomy.q", n)),
+      ),
+    );
+    expect(outcomes.filter(({ kind }) => kind !== "routed")).toEqual(
+      Array(10).fill({ kind: "refused", routingKey: "full.q" }),
+    );
+    expect((await channel.checkQueue("roomy.q")).messageCount).toBe(90);
     await channel.purgeQueue("full.q");
-    expect(await second).toEqual({ kind: "routed" });
+    expect(await publishing.published(message("full.q", 2))).toEqual({ kind: "routed" });
+    await publishing.stop();
+  });
+
+  it("a message that makes the broker close the channel fails alone", async () => {
+    await channel.assertQueue("strict.q");
+    const publishing = publisher();
+    const outcomes = await Promise.all(
+      Array.from({ length: 20 }, (_, n) => {
+        const { options, ...rest } = message("strict.q", n);
+        const sender = n === 7 && { userId: "somebody-else" };
+        return publishing.published({ ...rest, options: { ...options, ...sender } });
+      }),
+    );
+    expect(outcomes.splice(7, 1)).toEqual([
+      { kind: "failed", reason: expect.stringContaining("user_id") },
+    ]);
+    expect(outcomes).toEqual(Array(19).fill({ kind: "routed" }));
     await publishing.stop();
   });
 

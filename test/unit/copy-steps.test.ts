@@ -1,0 +1,85 @@
+import { describe, expect, it } from "@jest/globals";
+import type { ConsumeMessage } from "amqplib";
+import { type CopyStep, copySteps, MAX_REFUSALS } from "../../mixins/amqp/copy-steps.ts";
+import type { Outcome } from "../../mixins/amqp/publisher.ts";
+import { deliverySteps } from "../../mixins/consumer/delivery-steps.ts";
+
+const message = {
+  content: Buffer.from("{}"),
+  properties: {
+    messageId: "1",
+    userId: "partner",
+    expiration: "5",
+    correlationId: "\ufffd".repeat(200),
+    headers: { odd: Number.NaN, "x-episode": 2, "x-actor-id": { "!": "nothing" } },
+  },
+} as unknown as ConsumeMessage;
+
+/** The last outcome is repeated. */
+function run(...outcomes: Outcome[]) {
+  const steps = copySteps("search.dlq", message, { "x-error-code": "REAL" });
+  const taken: CopyStep[] = [];
+  let next = steps.next();
+  while (!next.done) {
+    taken.push(next.value);
+    const isUsedUp = next.value.do === "publish" && outcomes.length > 1;
+    next = steps.next(isUsedUp ? outcomes.shift() : outcomes[0]);
+  }
+  const copies = taken.flatMap((step) =>
+    step.do === "publish" ? step.copy.options : [],
+  );
+  return { copies, waits: taken.length - copies.length, refusal: next.value };
+}
+
+describe("a copy", () => {
+  it("has neither the sender's user_id nor its expiration", () => {
+    const [copy] = run({ kind: "routed" }).copies;
+    expect(copy).not.toHaveProperty("userId");
+    expect(copy).not.toHaveProperty("expiration");
+    expect(copy?.headers).toMatchObject({ "x-sender-login": "partner", odd: Number.NaN });
+  });
+
+  it("that can't be sent is made again from simple values, and keeps the cause", () => {
+    const { copies, refusal } = run(
+      { kind: "failed", reason: "NaN" },
+      { kind: "routed" },
+    );
+    expect(refusal).toBeUndefined();
+    expect(copies[1]).toEqual({
+      messageId: "1",
+      deliveryMode: 2,
+      mandatory: true,
+      headers: {
+        "x-episode": 2,
+        "x-sender-login": "partner",
+        "x-error-code": "REAL",
+        "x-headers-dropped": "NaN",
+      },
+    });
+  });
+
+  it("is given up if that fails too", () => {
+    expect(run({ kind: "failed", reason: "too large" }).refusal).toBe("too large");
+  });
+
+  it("that its queue refuses is tried with pauses, then given up", () => {
+    const { copies, waits, refusal } = run({ kind: "refused", routingKey: "search.dlq" });
+    expect([copies.length, waits]).toEqual([MAX_REFUSALS, MAX_REFUSALS - 1]);
+    expect(refusal).toContain("full");
+  });
+
+  it("that a retry queue refuses goes to the dead letters with the handler's error", () => {
+    const error = new Error("the real cause");
+    const steps = deliverySteps({ attempts: 0, deliveryCount: 0 });
+    steps.next();
+    steps.next({ kind: "failed", error });
+    expect(steps.next(2).value).toMatchObject({ step: { kind: "delay" } });
+    expect(steps.next("refused").value).toEqual({
+      do: "move on",
+      step: { kind: "dead-letter" },
+      attempt: 2,
+      error,
+    });
+    expect(steps.next().value).toEqual({ do: "ack", result: "moved on" });
+  });
+});

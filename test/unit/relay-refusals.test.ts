@@ -1,0 +1,95 @@
+import { describe, expect, it } from "@jest/globals";
+import type { OutboxRow } from "../../mixins/outbox/row.ts";
+import { Refusals, waitOf } from "../../mixins/relay/refusals.ts";
+import { sweep } from "../../mixins/relay/sweep.ts";
+import { Horizon, Progress } from "../../mixins/relay/verified.ts";
+
+const routingKey = "thing.made";
+const refused = (count: number) =>
+  ({ refused: { routingKey, count, lastTriedAt: new Date(0) } }) as OutboxRow;
+
+/** Sweeps 1,000 refused rows while their queue has room for some. */
+function sweepWith(room: number, now: number) {
+  const steps = sweep({
+    databases: ["a"],
+    progress: new Progress(new Horizon(), () => 0, true),
+    isKnown: () => false,
+    mayGoOn: () => true,
+  });
+  let [left, copies] = [1_000, 0];
+  const send = () => ({
+    sent: true,
+    outcome: ++copies > room ? { kind: "refused", routingKey } : { kind: "routed" },
+  });
+  const answers: Record<string, () => unknown> = {
+    time: () => 0n,
+    ids: () => [],
+    place: () => ({ verified: 0n, read: 0n }),
+    scan: () => ({ ids: [], upTo: 0n }),
+    types: () => [],
+    "refused keys": () => [routingKey],
+    now: () => now,
+    next: () => (left-- > 0 ? refused(1) : undefined),
+    publish: () => ({ sent: send().sent }),
+    probe: send,
+  };
+  let next = steps.next();
+  while (!next.done) next = steps.next(answers[next.value.do]?.());
+  return { copies, left: next.value.refused };
+}
+
+describe("refused rows", () => {
+  it("wait twice as long after each refusal, five minutes at most", () => {
+    expect([1, 2, 3, 1_000].map((count) => waitOf(refused(count), 0))).toEqual([
+      1_000, 2_000, 4_000, 300_000,
+    ]);
+  });
+
+  it("do not wait for an attempt that another clock has dated in the future", () => {
+    expect(waitOf(refused(9), -3_600_000)).toBe(0);
+  });
+
+  it("are not sent before the first one is due", () => {
+    expect(sweepWith(0, 400)).toEqual({ copies: 0, left: [{ routingKey, waitMs: 600 }] });
+  });
+
+  it("cost one copy while the queue is full", () => {
+    expect(sweepWith(0, 1_000)).toEqual({
+      copies: 1,
+      left: [{ routingKey, waitMs: 2_000 }],
+    });
+  });
+
+  it.each([1, 5, 300])(
+    "cost few needless copies if the queue has room for %i",
+    (room) => {
+      const { copies, left } = sweepWith(room, 1_000);
+      expect(copies - room).toBeLessThanOrEqual(Math.min(room, 64));
+      expect(left).toHaveLength(1);
+    },
+  );
+
+  it("are all sent once the queue has room", () => {
+    expect(sweepWith(1_000, 1_000)).toEqual({ copies: 1_000, left: [] });
+  });
+});
+
+describe("the sweep for refused rows", () => {
+  it("is not brought forward by more rows of the same routing key", () => {
+    const refusals = new Refusals();
+    refusals.sweepEnds([{ routingKey, waitMs: 8_000 }], 0);
+    refusals.marked(routingKey, 10);
+    expect([refusals.isDue(7_999), refusals.isDue(8_000)]).toEqual([false, true]);
+  });
+
+  it("runs again for a row that was marked behind it, and then no more", () => {
+    const refusals = new Refusals();
+    refusals.sweepBegins();
+    refusals.marked(routingKey, 0);
+    refusals.sweepEnds([], 0);
+    expect(refusals.isDue(1_000)).toBe(true);
+    refusals.sweepBegins();
+    refusals.sweepEnds([], 1_000);
+    expect(refusals.routingKeys).toEqual([]);
+  });
+});
