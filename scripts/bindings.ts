@@ -9,7 +9,7 @@
  */
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { staleIn } from "../mixins/amqp/bindings.ts";
+import { type FoundQueue, staleIn } from "../mixins/amqp/bindings.ts";
 import { EVENTS_EXCHANGE } from "../mixins/amqp/names.ts";
 import { type BindingSpec, topologyOf } from "../mixins/amqp/topology.ts";
 import { createRegistry } from "../mixins/kit/registry.ts";
@@ -41,11 +41,13 @@ run(async () => {
     `exchanges/${vhost}/${EVENTS_EXCHANGE}/bindings/source`,
   )) as Binding[];
   const bindings = found.filter(({ destination_type }) => destination_type === "queue");
-  const queues = (await ask(management, "GET", `queues/${vhost}?columns=name`)) as {
-    name: string;
-  }[];
+  const queues = (await ask(
+    management,
+    "GET",
+    `queues/${vhost}?columns=name,arguments,consumers`,
+  )) as FoundQueue[];
   const stale = staleIn(
-    { queues: queues.map(({ name }) => name), bindings: bindings.map(specOf) },
+    { queues, bindings: bindings.map(specOf) },
     topologyOf(createRegistry(contracts)),
   );
   for (const queue of stale.queues)

@@ -1,10 +1,17 @@
 /** Finds bindings that were declared by an earlier version and are no longer in any contract. */
-import { deadLetterQueueOf, queueOf, RETRY_DELAYS_S, retryQueueOf } from "./names.ts";
-import type { BindingSpec, Topology } from "./topology.ts";
+import { isDeepStrictEqual } from "node:util";
+import { type BindingSpec, queuesOf, type Topology } from "./topology.ts";
+
+export interface FoundQueue {
+  readonly name: string;
+  readonly arguments: object;
+  /** Absent until the broker has statistics for the queue. */
+  readonly consumers?: number;
+}
 
 /** The broker's current state. */
 export interface Found {
-  readonly queues: readonly string[];
+  readonly queues: readonly FoundQueue[];
   /** Bindings of our exchange. */
   readonly bindings: readonly BindingSpec[];
 }
@@ -18,27 +25,33 @@ export interface Stale {
 
 /** Ignores queues that somebody else has created and bound. */
 export function staleIn({ queues, bindings }: Found, topology: Topology): Stale {
-  const known = new Set(queues);
+  const known = new Map(queues.map((queue) => [queue.name, queue]));
   const named = new Set(topology.queues.map(({ name }) => name));
   const wanted = new Set(topology.bindings.map(textOf));
   const isOurs = (queue: string): boolean =>
-    named.has(queue) || familyOf(queue)?.every((name) => known.has(name)) === true;
+    named.has(queue) || isAbandoned(queue, known);
   return {
     bindings: bindings.filter(
       (binding) => isOurs(binding.queue) && !wanted.has(textOf(binding)),
     ),
-    queues: queues.filter((queue) => isOurs(queue) && !named.has(queue)),
+    queues: [...known.keys()].filter((queue) => isOurs(queue) && !named.has(queue)),
   };
 }
 
 const textOf = ({ queue, pattern }: BindingSpec): string => `${queue} ${pattern}`;
 
-/** All queues of a service. undefined: the queue is not one of ours. */
-function familyOf(queue: string): string[] | undefined {
+/**
+ * Whether it is the queue of a service that we no longer have. Other teams follow the same naming rules, so names prove
+ * nothing: all its queues must have exactly the arguments that we declare, and nobody may consume any of them.
+ */
+function isAbandoned(queue: string, known: ReadonlyMap<string, FoundQueue>): boolean {
   const [, service] = /^([a-z]+)\.q$/.exec(queue) ?? [];
-  if (!service || queueOf(service) !== queue) return undefined;
-  return [
-    deadLetterQueueOf(service),
-    ...RETRY_DELAYS_S.map((seconds) => retryQueueOf(service, seconds)),
-  ];
+  if (!service) return false;
+  return [false, true].some((isOrdered) =>
+    queuesOf(service, isOrdered).every(({ name, arguments: current, earlier }) => {
+      const found = known.get(name);
+      if (!found || found.consumers) return false;
+      return [current, earlier].some((ours) => isDeepStrictEqual(found.arguments, ours));
+    }),
+  );
 }

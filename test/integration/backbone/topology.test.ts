@@ -81,7 +81,11 @@ describe("the topology", () => {
     );
     for (const [name, options] of gone) await channel.assertQueue(name, options);
     await channel.assertQueue("reports.q", { durable: true });
+    // Another team's service, which follows the same naming rules.
+    for (const { name } of queuesOf("parcels"))
+      await channel.assertQueue(name, { durable: true });
     const bound = [
+      ["parcels.q", "ticket.created"],
       ["search.q", "post.vanished"],
       ["gone.q", "#"],
       ["reports.q", "post.*"],
@@ -104,6 +108,7 @@ describe("the topology", () => {
       .filter(({ source }) => source === "app.events")
       .map(({ destination }) => destination);
     expect(ofEvents).toContain("reports.q");
+    expect(ofEvents).toContain("parcels.q");
     expect(ofEvents).not.toContain("gone.q");
     expect(new Set(ofEvents).size).toBeGreaterThan(8);
   });
