@@ -6,6 +6,7 @@
 import type { EventName, PayloadOf, Version } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { canonicalIds, isId } from "../kit/ids.ts";
+import { textOf, timeOf } from "./body-text.ts";
 
 /** Maximum payload in the outbox, in bytes of UTF-8 JSON. */
 export const MAX_PAYLOAD_BYTES = 256 * 1024;
@@ -78,8 +79,16 @@ const refuse = (
   },
 });
 
+/** Selects the types without a contract that are accepted as they are, unvalidated. */
+export type TakesUnknown = (envelope: Envelope, meta: EventMeta) => boolean;
+
 /** Decodes a message into an event of the current version, or a refusal. Never throws. */
-export function decode(content: Buffer, meta: EventMeta, registry: Registry): Decoded {
+export function decode(
+  content: Buffer,
+  meta: EventMeta,
+  registry: Registry,
+  takesUnknown?: TakesUnknown,
+): Decoded {
   if (content.length > MAX_BODY_BYTES)
     return refuse(
       "TOO_LARGE",
@@ -87,7 +96,7 @@ export function decode(content: Buffer, meta: EventMeta, registry: Registry): De
     );
   let body: unknown;
   try {
-    body = JSON.parse(content.toString("utf8"));
+    body = JSON.parse(textOf(content));
   } catch {
     return refuse("NOT_JSON", "The body is not JSON.");
   }
@@ -96,39 +105,43 @@ export function decode(content: Buffer, meta: EventMeta, registry: Registry): De
   const envelope = body as Partial<Envelope>;
   const missing = envelopeFault(envelope);
   if (missing) return refuse("NO_ENVELOPE", missing, envelope);
-  return checked(envelope as Envelope, meta, registry);
+  return checked(envelope as Envelope, meta, registry, takesUnknown);
 }
 
 function envelopeFault(envelope: Partial<Envelope>): string | undefined {
   if (!isId(envelope.eventId)) return "eventId is not a UUID.";
   if (typeof envelope.eventType !== "string") return "eventType is missing.";
   if (typeof envelope.version !== "string") return "version is missing.";
-  if (
-    typeof envelope.timestamp !== "string" ||
-    Number.isNaN(Date.parse(envelope.timestamp))
-  )
-    return "timestamp is not an ISO 8601 time.";
+  if (!timeOf(envelope.timestamp)) return "timestamp is not an ISO 8601 time.";
   if (typeof envelope.payload !== "object" || envelope.payload === null)
     return "payload is missing.";
   return undefined;
 }
 
-function checked(envelope: Envelope, meta: EventMeta, registry: Registry): Decoded {
+function checked(
+  envelope: Envelope,
+  meta: EventMeta,
+  registry: Registry,
+  takesUnknown?: TakesUnknown,
+): Decoded {
   const known = registry.event(envelope.eventType);
-  if (!known)
+  if (!known && !takesUnknown?.(envelope, meta))
     return refuse(
       "UNKNOWN_TYPE",
       `No contract declares ${envelope.eventType}.`,
       envelope,
     );
-  const result = known.read(envelope.version, envelope.payload);
+  const result = known?.read(envelope.version, envelope.payload) ?? {
+    ok: true,
+    payload: envelope.payload,
+  };
   if (!result.ok) return refuse(result.code, result.message, envelope);
   const { version, timestamp } = envelope;
   const event = {
     eventId: canonicalIds(envelope.eventId),
     eventType: envelope.eventType as EventName,
     version,
-    timestamp: new Date(timestamp),
+    timestamp: timeOf(timestamp) as Date,
     payload: result.payload as never,
     meta,
   };

@@ -12,7 +12,12 @@
  * therefore waits out short outages without a pause, and a stop returns all its messages at once.
  */
 import { stateOf } from "../amqp/delivery.ts";
-import { decode, type IncomingEvent, type Refusal } from "../amqp/envelope.ts";
+import {
+  decode,
+  type IncomingEvent,
+  type Refusal,
+  type TakesUnknown,
+} from "../amqp/envelope.ts";
 import { metaOf } from "../amqp/message.ts";
 import { queueOf } from "../amqp/names.ts";
 import type { ConsumerState } from "../amqp/pausing.ts";
@@ -30,6 +35,7 @@ import type { Tools } from "../kit/tools.ts";
 import { Attempts } from "./attempts.ts";
 import { type Limits, lingerOf, type Plan, takeNext } from "./buffer.ts";
 import { Failures } from "./failures.ts";
+import { foreignEventsOf } from "./foreign.ts";
 import { concerns, type EventHandler, type Handlers, handlerFor } from "./handler.ts";
 import { ConsumerMeter } from "./meter.ts";
 import type { Work } from "./work.ts";
@@ -54,6 +60,7 @@ export class Consumer implements Worker {
   readonly #publisher: ConfirmedPublisher;
   readonly #failures: Failures;
   readonly #handlers = new Map<string, EventHandler | undefined>();
+  readonly #isForeign: TakesUnknown;
   #buffer: Work[] = [];
   /** Running work that a stop waits for: transactions, refusals, the probe. */
   #active = 0;
@@ -74,6 +81,7 @@ export class Consumer implements Worker {
     const { connection, consuming } = backbone;
     const db = backbone.database(service);
     this.#options = options;
+    this.#isForeign = foreignEventsOf(service, backbone.registry);
     this.#meter = new ConsumerMeter(backbone, service);
     this.#isOrdered = backbone.settings.ordered.includes(service);
     this.#publisher = new ConfirmedPublisher({ connection, logger });
@@ -179,7 +187,12 @@ export class Consumer implements Worker {
     const state = stateOf(delivery.message);
     this.#meter.received(state);
     const { registry } = this.#options.backbone;
-    const decoded = decode(delivery.message.content, metaOf(delivery.message), registry);
+    const decoded = decode(
+      delivery.message.content,
+      metaOf(delivery.message),
+      registry,
+      this.#isForeign,
+    );
     if (!decoded.ok)
       return void this.#track(() => this.#refuse(delivery, decoded.refusal));
     const { event } = decoded;
@@ -196,6 +209,11 @@ export class Consumer implements Worker {
 
   #handlerOf(event: IncomingEvent): EventHandler | undefined {
     const { eventType } = event;
+    if (!this.#options.backbone.registry.event(eventType)) {
+      // Not cached, because there is no limit to the number of such types.
+      const handler = handlerFor(this.#options.handlers, eventType);
+      return handler?.foreign && concerns(handler, event) ? handler : undefined;
+    }
     if (!this.#handlers.has(eventType))
       this.#handlers.set(eventType, handlerFor(this.#options.handlers, eventType));
     const handler = this.#handlers.get(eventType);
@@ -308,7 +326,8 @@ export class Consumer implements Worker {
     try {
       await this.#attempts.refuse(delivery, refusal);
     } catch (error) {
-      this.#subscription.giveBack(delivery);
+      // The delivery limit bounds the repetitions.
+      this.#subscription.reject(delivery);
       throw error;
     }
   }

@@ -16,6 +16,11 @@ interface HandlerOptions {
   readonly lingerMs?: number;
   /** Somebody is watching for the effect, so it does not wait for the transactions of the node's other services. */
   readonly interactive?: boolean;
+  /**
+   * The handler of a wildcard also receives other teams' events that no contract declares. Their payloads are not
+   * validated. By default they are skipped.
+   */
+  readonly foreign?: boolean;
 }
 
 /** A delay that nobody notices, but that allows several events to be handled together at little extra cost. */
@@ -83,7 +88,7 @@ export type HandlersOf<O extends string> = {
  */
 export function onTogether<K extends EventName, O extends string>(
   handleAll: HandleAll<K, O>,
-  options: Pick<HandlerOptions, "lingerMs" | "interactive"> = {},
+  options: Pick<HandlerOptions, "lingerMs" | "interactive" | "foreign"> = {},
 ): EventHandler<K, O> {
   const handle: Handle<K, O> = (event, tx, tools) => handleAll([{ event, tx }], tools);
   return { handle, handleAll, ...options };

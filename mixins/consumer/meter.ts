@@ -12,6 +12,7 @@ export class ConsumerMeter {
     retried: 0,
     deadLettered: 0,
     refused: 0,
+    foreign: 0,
     pauses: 0,
     fallbacks: 0,
   };
@@ -29,7 +30,7 @@ export class ConsumerMeter {
 
   /** A transaction was committed. @param since monotonic milliseconds */
   handled(works: readonly Work[], since: number): void {
-    const { metrics, clock } = this.#backbone;
+    const { metrics, clock, registry } = this.#backbone;
     const consumer = this.#consumer;
     metrics.observe("consumer.transaction.seconds", (performance.now() - since) / 1000, {
       consumer,
@@ -42,6 +43,10 @@ export class ConsumerMeter {
       metrics.observe("consumer.lag.seconds", ageOf(work), { consumer });
     this.counts.handled += works.length;
     this.#count("handled", works.length);
+    const foreign = works.filter(({ event }) => !registry.event(event.eventType)).length;
+    this.counts.foreign += foreign;
+    if (foreign > 0)
+      metrics.increment("residents.consumer.foreign.total", { consumer }, foreign);
   }
 
   duplicate(): void {

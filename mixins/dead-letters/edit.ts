@@ -1,10 +1,11 @@
 /** Decides which changes an operator may make to the body of a dead letter. */
-import { decode, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
+import { MAX_PAYLOAD_BYTES, decode } from "../amqp/envelope.ts";
 import type { Version } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
+import { canonicalIds, isId } from "../kit/ids.ts";
 import { EditRefusedError } from "./errors.ts";
-import { buildingOf, type Readable, readable } from "./incoming.ts";
-import { type Change, jsonDiff } from "./json-diff.ts";
+import { buildingOf, readable, type Readable } from "./incoming.ts";
+import { jsonDiff, type Change } from "./json-diff.ts";
 import type { Verdict } from "./model.ts";
 
 /** `payload` replaces the payload of a readable envelope. `body` replaces a body without one. */
@@ -53,7 +54,7 @@ function editPayload(before: Readable, payload: object, registry: Registry): Edi
     );
   const reading = known.read(version as Version, payload);
   if (!reading.ok) throw new EditRefusedError(reading.message);
-  const buildingId = sameBuilding(before, payload);
+  const buildingId = sameBuilding(before, { ...before, payload }, registry);
   const body = JSON.stringify({
     eventId,
     version,
@@ -78,7 +79,8 @@ function editBody(
   registry: Registry,
 ): Edited {
   const text = JSON.stringify(body);
-  const after = body as Readable;
+  let after = body as Readable;
+  if (isId(after.eventId)) after = { ...after, eventId: canonicalIds(after.eventId) };
   for (const field of ["eventId", "eventType"] as const) {
     if (before[field] !== undefined && after[field] !== before[field]) {
       throw new EditRefusedError(
@@ -94,7 +96,7 @@ function editBody(
       `The body is not a valid event: ${verdict.message}`,
       "/body",
     );
-  const buildingId = sameBuilding(before, after.payload);
+  const buildingId = sameBuilding(before, after, registry);
   const { eventId, eventType } = after as Required<Readable>;
   const was: unknown =
     Object.keys(before).length > 0
@@ -110,12 +112,21 @@ function editBody(
 }
 
 /**
- * The building must stay the same, because effects belong to it. If the old body named none, any building is allowed.
+ * The building must stay the same, because effects belong to it. If the old body named none, or a value that the
+ * contract refuses, any building is allowed.
+ * @param after accepted by its contract
  */
-function sameBuilding(before: Readable, payload: unknown): string | null {
+function sameBuilding(
+  before: Readable,
+  after: Readable,
+  registry: Registry,
+): string | null {
   const from = buildingOf(before.payload);
-  const to = buildingOf(payload);
-  if (from !== null && to !== from)
+  const to = buildingOf(after.payload);
+  if (from === null || canonicalIds(to ?? "") === canonicalIds(from)) return to;
+  const { eventType = "", version, payload } = after;
+  const withOld = { ...(payload as object), buildingId: from };
+  if (isId(from) || registry.event(eventType)?.read(version as Version, withOld).ok)
     throw new EditRefusedError(
       `The building can't be edited: it is ${from}.`,
       "/payload/buildingId",

@@ -2,6 +2,7 @@
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import type { ConsumeMessage } from "amqplib";
+import { textOf } from "../amqp/body-text.ts";
 import { decode } from "../amqp/envelope.ts";
 import { DELIVERY_LIMIT, HEADER } from "../amqp/names.ts";
 import type { Registry } from "../contracts/registry.ts";
@@ -41,7 +42,7 @@ export interface Readable {
 export function readable(content: Buffer): Readable {
   if (content.length > MAX_PARSED_BYTES) return {};
   try {
-    const body: unknown = JSON.parse(content.toString("utf8"));
+    const body: unknown = JSON.parse(textOf(content));
     if (typeof body !== "object" || body === null || Array.isArray(body)) return {};
     const { eventId, eventType, version, timestamp, payload } = body as Readable;
     return {

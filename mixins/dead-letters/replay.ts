@@ -1,4 +1,5 @@
 /** Creates the outbox row that sends a dead letter again, only to the queue of its own consumer. */
+import { textOf, timeOf } from "../amqp/body-text.ts";
 import { metaOf } from "../amqp/message.ts";
 import { HEADER, queueOf } from "../amqp/names.ts";
 import type { Version } from "../contracts/contract.ts";
@@ -24,16 +25,14 @@ export function replayOf(
 ): Replay {
   const envelope = readable(content) as Required<Readable>;
   const eventId = withNewId ? newId() : envelope.eventId;
-  const body = withNewId
-    ? JSON.stringify({ ...envelope, eventId })
-    : content.toString("utf8");
+  const body = withNewId ? JSON.stringify({ ...envelope, eventId }) : textOf(content);
   const episode = letter.episode + 1;
   const row: OutboxRow = {
     _id: newId(),
     eventId,
     eventType: envelope.eventType,
     version: envelope.version as Version,
-    timestamp: new Date(envelope.timestamp),
+    timestamp: timeOf(envelope.timestamp) as Date,
     body,
     // The original cause of the event is kept. The audit names the operator.
     meta: metaOf({ properties: letter.properties as never }),

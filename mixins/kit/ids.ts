@@ -1,14 +1,16 @@
-import { v7, validate } from "uuid";
+import { v7 } from "uuid";
 
 /** Creates a UUIDv7, which sorts by time of creation. Used for every `_id` and `eventId`. */
 export const newId = (): string => v7();
 
-export const isId = (value: unknown): value is string =>
-  typeof value === "string" && validate(value);
-
 /** Regular expression for a UUID in canonical form. */
 export const UUID = "[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}";
 const ANY_CASE = new RegExp(UUID, "gi");
+const WHOLE = new RegExp(`^${UUID}$`, "i");
+
+/** Version and variant are not checked, because the GUIDs of .NET and SQL Server need not have them. */
+export const isId = (value: unknown): value is string =>
+  typeof value === "string" && WHOLE.test(value);
 
 /**
  * UUIDs are not case-sensitive (RFC 9562, 4), but we compare them as texts. This converts them to lower case, also

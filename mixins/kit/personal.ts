@@ -34,7 +34,8 @@ export function goneIn(def: EventDef | undefined, payload: unknown): string | un
 /** Removes the person's data from the body of an event. An unreadable body is emptied. */
 export function blankedBody(body: string, registry: Registry): string {
   try {
-    const { payload, ...head } = JSON.parse(body) as {
+    // Trimming removes a byte order mark.
+    const { payload, ...head } = JSON.parse(body.trimStart()) as {
       eventType: string;
       payload: object;
     };

@@ -51,7 +51,7 @@ export const auditDocs = (docs: readonly EventDoc[]): AuditDoc[] =>
     const shown: readonly string[] | undefined = (
       SHOWN as Record<string, readonly string[]>
     )[eventType];
-    if (!shown || buildingId === null) return [];
+    if (!Array.isArray(shown) || buildingId === null) return [];
     const all = JSON.parse(payload) as Record<string, unknown>;
     const detail = Object.fromEntries(
       shown.filter((field) => field in all).map((field) => [field, all[field]]),

@@ -2,6 +2,7 @@
 import type { IncomingEvent } from "../../mixins/amqp/envelope.ts";
 import type { Registry } from "../../mixins/contracts/registry.ts";
 import type { EventDef } from "../../mixins/kit/contracts.ts";
+import { canonicalIds, isId } from "../../mixins/kit/ids.ts";
 import { blanked, personIn } from "../../mixins/kit/personal.ts";
 import type { EventDoc } from "./event-doc.ts";
 import type { CountDoc } from "./repository.ts";
@@ -29,9 +30,18 @@ const textOf = (payload: unknown, field: string): string | null => {
   return typeof value === "string" && value.length <= 200 ? value : null;
 };
 
+const idOf = (payload: unknown, field: string): string | null => {
+  const value = textOf(payload, field);
+  return isId(value) ? canonicalIds(value) : null;
+};
+
+/**
+ * @param def undefined for another team's event. Nothing declares its personal data, so the whole payload is erased
+ * with the account that its `userId` names.
+ */
 export function eventDoc(
   { eventId, eventType, version, timestamp, payload, meta }: AnyEvent,
-  def: EventDef,
+  def: EventDef | undefined,
   now: Date,
 ): EventDoc {
   return {
@@ -46,11 +56,11 @@ export function eventDoc(
     actorId: meta.actorId ?? null,
     aggregateId: meta.aggregateId ?? null,
     aggregateVersion: meta.aggregateVersion ?? null,
-    buildingId: textOf(payload, "buildingId"),
-    personId: personIn(def, payload) ?? null,
-    sagaId: sagaIdOf(eventType, payload),
+    buildingId: (def ? textOf : idOf)(payload, "buildingId"),
+    personId: def ? (personIn(def, payload) ?? null) : idOf(payload, "userId"),
+    sagaId: def ? sagaIdOf(eventType, payload) : null,
     payload: JSON.stringify(payload),
-    payloadVersion: def.current,
+    payloadVersion: def?.current ?? version,
   };
 }
 

@@ -15,17 +15,16 @@ const LINGER_MS = 200;
 /** Number of events processed at once when a person's data are erased. Long-term residents have some thousands. */
 const PORTION = 1_000;
 
-/** Stores and counts every event, and erases the data of deleted accounts. */
+/** Stores and counts every event, also those of other teams, and erases the data of deleted accounts. */
 export const onAny = onTogether<EventName, "analytics">(
   async (arrivals, { registry }) => {
     const [{ tx }] = arrivals;
-    const known = arrivals.flatMap(({ event }) => {
-      const { def } = registry.event(event.eventType) ?? {};
-      return def ? { event, def } : [];
-    });
-    if (known.length === 0) return;
-    const docs = known.map(({ event, def }) => eventDoc(event as AnyEvent, def, tx.now));
-    const gone = known.flatMap(({ event, def }) => goneIn(def, event.payload) ?? []);
+    const all = arrivals.map(({ event }) => ({
+      event,
+      def: registry.event(event.eventType)?.def,
+    }));
+    const docs = all.map(({ event, def }) => eventDoc(event as AnyEvent, def, tx.now));
+    const gone = all.flatMap(({ event, def }) => goneIn(def, event.payload) ?? []);
     const named = docs.flatMap(({ personId }) => personId ?? []);
     const left = new Set([...gone, ...(await whoHasLeft(tx, named))]);
     for (const doc of docs)
@@ -38,7 +37,7 @@ export const onAny = onTogether<EventName, "analytics">(
     await moveSagas(tx, docs);
     await forget(tx, registry, gone);
   },
-  { lingerMs: LINGER_MS },
+  { lingerMs: LINGER_MS, foreign: true },
 );
 
 async function count(tx: Tx<"analytics">, docs: readonly EventDoc[]): Promise<void> {

@@ -1,0 +1,21 @@
+/** Decides which events without a contract are another team's, and no fault. */
+import type { TakesUnknown } from "../amqp/envelope.ts";
+import type { Registry } from "../kit/registry.ts";
+import { matches } from "./handler.ts";
+
+/** The limit of a routing key. */
+const MAX_NAME = 255;
+
+/**
+ * Other teams add event types without telling anybody, and a wildcard binding receives them. An unknown type from one
+ * of our own services comes from a newer release instead: it becomes a dead letter, which is replayed after the upgrade.
+ */
+export function foreignEventsOf(service: string, registry: Registry): TakesUnknown {
+  const patterns = registry.contract(service)?.consumes ?? [];
+  return ({ eventType, version }, { producer = "" }) =>
+    eventType.length <= MAX_NAME &&
+    version.length <= MAX_NAME &&
+    !registry.contract(producer) &&
+    !patterns.includes(eventType) &&
+    patterns.some((pattern) => matches(pattern, eventType));
+}

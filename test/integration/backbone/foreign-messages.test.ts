@@ -1,0 +1,97 @@
+/** Messages of another team: their own event types, and properties that a copy can't keep. */
+import { describe, expect, it } from "@jest/globals";
+import amqp, { type Options } from "amqplib";
+import type { ConsumingService } from "../../../mixins/domain/consumer-mixin.ts";
+import { newId } from "../../../mixins/kit/ids.ts";
+import { createWorld } from "../../../proof/world/cluster.ts";
+import {
+  consumerContract,
+  consumerService,
+  handler,
+  producer,
+} from "../../../proof/world/probe-domain.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import analyticsService from "../../../services/analytics/analytics.service.ts";
+import { analytics } from "../../../services/analytics/contract.ts";
+import { envelope } from "../../support/fixtures/consumer.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const WILDCARD = "*.created";
+const seen: string[] = [];
+
+const { world, broker, channel } = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const note = handler(async ({ eventId }) => void seen.push(eventId), {
+    pattern: WILDCARD,
+  });
+  const broker = await world.startBroker({
+    contracts: [producer, analytics, consumerContract("search", [WILDCARD])],
+    services: [analyticsService, consumerService("search", [note], [WILDCARD])],
+  });
+  const connection = await amqp.connect(world.env.AMQP_URL);
+  defer(() => connection.close());
+  return { world, broker, channel: await connection.createChannel() };
+});
+
+const stored = (service: string, name: string, filter: object) =>
+  waitFor(
+    () =>
+      world.client
+        .db(`${world.env.DB_PREFIX}_${service}`)
+        .collection(name)
+        .findOne(filter),
+    {
+      message: `an entry in ${name} of ${service}`,
+    },
+  );
+const publish = (event: { eventType: string }, options: Options.Publish = {}) =>
+  channel.publish(
+    "app.events",
+    event.eventType,
+    Buffer.from(JSON.stringify(event)),
+    options,
+  );
+
+describe("another team's event type that matches a wildcard", () => {
+  it("is skipped and counted, and the event log keeps it", async () => {
+    const userId = newId();
+    const parcel = envelope(1, { eventType: "parcel.created" }, { userId });
+    const { eventId } = parcel;
+    publish(parcel, { appId: "parcels" });
+    expect(await stored("search", "inbox", { eventId })).toMatchObject({
+      result: "ignored",
+    });
+    expect(await stored("analytics", "events", { _id: eventId })).toMatchObject({
+      eventType: "parcel.created",
+      producer: "parcels",
+      personId: userId,
+      payload: JSON.stringify(parcel.payload),
+    });
+    const { consumer } = broker.getLocalService("search") as ConsumingService;
+    await waitFor(() => consumer.counts.foreign === 1, { message: "the count" });
+    expect(seen).not.toContain(eventId);
+  });
+});
+
+describe("a message that can't be copied as it is", () => {
+  // amqplib reads a table with the key "!" as it is, but writes it as a value of that type.
+  const table = (value: object) => ({ "!": "object", value });
+  it.each<[string, Options.Publish]>([
+    ["an unknown type", { headers: { odd: table({ "!": "nothing" }) } }],
+    ["a number that is none", { headers: { odd: table({ "!": "long", value: "x" }) } }],
+    ["no room for ours", { headers: { large: "x".repeat(65_500) } }],
+  ])("becomes a dead letter with its real cause: headers with %s", async (_, options) => {
+    const event = envelope(2, { version: "v9" });
+    publish(event, { ...options, correlationId: "request-1" });
+    expect(
+      await stored("search", "dead_letters", { eventId: event.eventId }),
+    ).toMatchObject({
+      code: "UNKNOWN_VERSION",
+      properties: {
+        correlationId: "request-1",
+        headers: { "x-headers-dropped": expect.any(String) },
+      },
+    });
+  });
+});

@@ -1,0 +1,108 @@
+/** Envelopes as other teams write them. */
+import { describe, expect, it } from "@jest/globals";
+import { decode } from "../../mixins/amqp/envelope.ts";
+import { foreignEventsOf } from "../../mixins/consumer/foreign.ts";
+import { decideEdit } from "../../mixins/dead-letters/edit.ts";
+import { readable } from "../../mixins/dead-letters/incoming.ts";
+import { defineContract, event } from "../../mixins/kit/contracts.ts";
+import { Id } from "../../mixins/kit/fields.ts";
+import { createRegistry } from "../../mixins/kit/registry.ts";
+
+const registry = createRegistry([
+  defineContract({
+    service: "things",
+    summary: "",
+    events: { "thing.created": event({ buildingId: Id }) },
+    consumes: ["*.created", "named.created"],
+    actions: {},
+  }),
+]);
+const GUID = "0F8FAD5B-D9CB-F011-0165-70867728950E";
+const buildingId = "0198c0de-0000-7000-8000-00000000000a";
+const envelope = {
+  eventId: GUID,
+  version: "v1",
+  eventType: "thing.created",
+  timestamp: "2026-03-01T12:00:00Z",
+  payload: { buildingId },
+};
+const bytes = (fields: object = {}, before = "") =>
+  Buffer.from(before + JSON.stringify({ ...envelope, ...fields }));
+const read = (content: Buffer, meta = {}) => {
+  const decoded = decode(content, meta, registry, foreignEventsOf("things", registry));
+  return decoded.ok ? decoded.event : decoded.refusal.code;
+};
+
+describe("an envelope", () => {
+  it("may have a byte order mark and a GUID without version bits, also as a dead letter", () => {
+    const content = bytes({}, "\ufeff");
+    expect(read(content)).toMatchObject({ eventId: GUID.toLowerCase() });
+    expect(readable(content).eventId).toBe(GUID.toLowerCase());
+  });
+
+  it.each([
+    ["2026-03-01T12:00:00.1234567+00:00", "2026-03-01T12:00:00.123Z"],
+    ["2026-03-01T12:00:00.5", "2026-03-01T12:00:00.500Z"],
+    ["2026-03-01 13:00:00+01", "2026-03-01T12:00:00.000Z"],
+    ["2026-03-01T06:30:00-0530", "2026-03-01T12:00:00.000Z"],
+    ["2026-03-01T13:00+01:00[Europe/Berlin]", "2026-03-01T12:00:00.000Z"],
+    ["2026-03-01", "2026-03-01T00:00:00.000Z"],
+  ])("with the timestamp %s is of %s", (timestamp, meant) => {
+    expect(read(bytes({ timestamp }))).toMatchObject({ timestamp: new Date(meant) });
+  });
+
+  it.each([
+    "1",
+    "2026",
+    "March 1",
+    "03/01/2026",
+    "2026-02-30T12:00:00Z",
+    "2026-03-01T25:00:00Z",
+    1,
+  ])("with the timestamp %p is refused", (timestamp) => {
+    expect(read(bytes({ timestamp }))).toBe("NO_ENVELOPE");
+  });
+});
+
+describe("a type without a contract", () => {
+  it("is accepted as it is where a wildcard matches it", () => {
+    const parcel = { eventType: "parcel.created", version: "v7", payload: { any: 1 } };
+    expect(read(bytes(parcel), { producer: "parcels" })).toMatchObject(parcel);
+  });
+
+  it.each([
+    ["no binding matches it", "parcel.lost", {}],
+    ["the service names it", "named.created", {}],
+    [
+      "a newer release of our own service sent it",
+      "part.created",
+      { producer: "things" },
+    ],
+    ["it can't be a routing key", `${"x".repeat(300)}.created`, {}],
+  ])("is refused if %s", (_, eventType, meta) => {
+    expect(read(bytes({ eventType }), meta)).toBe("UNKNOWN_TYPE");
+  });
+
+  it("differs from an unknown version of a known type", () => {
+    expect(read(bytes({ version: "v7" }))).toBe("UNKNOWN_VERSION");
+  });
+});
+
+describe.each([
+  ["payload", { payload: envelope.payload }],
+  ["body", { body: envelope }],
+])("editing the %s of a dead letter", (_, edit) => {
+  const from = (old: string) =>
+    decideEdit(bytes({ payload: { buildingId: old } }), edit, registry);
+
+  it.each(["rose-house", "", buildingId.toUpperCase()])(
+    "corrects the building %p",
+    (old) => {
+      expect(from(old)).toMatchObject({ buildingId, eventId: GUID.toLowerCase() });
+    },
+  );
+
+  it("does not move it from one building to another", () => {
+    expect(() => from(GUID)).toThrow("The building can't be edited");
+  });
+});
