@@ -36,10 +36,6 @@ export const brokerOptions = (env: Env, contracts: readonly Contract[]) =>
         timeout: 5_000,
         clientProperties: { connection_name: `transporter ${env.NODE_ID}` },
       },
-      autoDeleteQueues: true,
-      // If a node of RabbitMQ is down, its durable queues can't be declared on the others. Their messages are lost in
-      // any case.
-      queueOptions: { durable: false },
     }) as never,
     requestTimeout: env.REQUEST_TIMEOUT_MS,
     validator: new TypeBoxValidator(),

@@ -2,8 +2,9 @@
  * Moleculer's transporter can lose its channel without recovering (measured). A process that does not receive its own
  * pings through the transporter for `limitMs` therefore exits, and its supervisor restarts it.
  *
- * It does not exit if a restart would not help: the broker is unavailable or blocks publishers, or the process itself
- * was suspended. It then keeps serving what needs no other node, and the transporter recovers by itself.
+ * It does not exit if a restart would not help: the broker is unavailable or blocks publishers, it still holds the node's
+ * previous connection, or the process itself was suspended. It then keeps serving what needs no other node, and the
+ * transporter recovers by itself.
  */
 import { type ChannelModel, connect } from "amqplib";
 import type { Middleware, ServiceBroker } from "moleculer";
@@ -34,6 +35,7 @@ interface Packet {
 /** The fields of Moleculer's AMQP transporter that are used. */
 interface Transporter {
   connected: boolean;
+  waitsForQueues?: boolean;
   connection: ChannelModel | null;
 }
 
@@ -109,7 +111,7 @@ class Watchdog {
     const now = performance.now();
     const slept = now - this.#lookedAt > limitMs / 2;
     this.#lookedAt = now;
-    if (slept || this.#blocked) this.hear();
+    if (slept || this.#blocked || this.#transporter.waitsForQueues) this.hear();
     if (this.#transporter.connected) {
       if (this.#looks++ % (LOOKS / PINGS) === 0) void ping(this.#broker);
     } else {

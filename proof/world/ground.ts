@@ -70,7 +70,8 @@ async function deleteOrphans(client: MongoClient, servers: TestServers): Promise
 
 interface Queue {
   name: string;
-  durable: boolean;
+  auto_delete: boolean;
+  exclusive: boolean;
 }
 
 async function emptyQueues(
@@ -78,7 +79,7 @@ async function emptyQueues(
   amqpUrl: string,
   servers: TestServers,
 ): Promise<void> {
-  const path = `/api/queues/${vhost}?columns=name,durable`;
+  const path = `/api/queues/${vhost}?columns=name,auto_delete,exclusive`;
   const queues: Queue[] = await management("GET", path, undefined, servers);
   const isRetry = ({ name }: Queue): boolean => name.includes(".retry.");
   const connection = await amqp.connect(amqpUrl);
@@ -87,9 +88,11 @@ async function emptyQueues(
   queues.sort((a, b) => Number(isRetry(b)) - Number(isRetry(a)));
   // The transporter's queues may expire at any moment. Purging a missing queue fails; deleting it does not.
   await Promise.all(
-    queues.map(({ name, durable }) =>
-      durable ? channel.purgeQueue(name) : channel.deleteQueue(name),
-    ),
+    queues
+      .filter(({ exclusive }) => !exclusive)
+      .map(({ name, auto_delete }) =>
+        auto_delete ? channel.deleteQueue(name) : channel.purgeQueue(name),
+      ),
   );
   await connection.close();
 }

@@ -18,7 +18,7 @@ it("what a world has released is empty when the next one takes it", async () => 
     await channel.assertQueue(queue, { arguments: { "x-queue-type": "quorum" } });
     channel.sendToQueue(queue, Buffer.from("left"));
   }
-  await channel.assertQueue("transporter", { durable: false });
+  await channel.assertQueue("transporter", { autoDelete: true });
   await channel.waitForConfirms();
   await ground.release();
 

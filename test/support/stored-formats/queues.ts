@@ -30,14 +30,17 @@ export async function topologyAt(
   amqpUrl: string,
 ): Promise<Omit<StoredQueues, "messages">> {
   const vhost = new URL(amqpUrl).pathname;
-  const queues: (StoredQueues["queues"][number] & { durable: boolean })[] =
-    await management("GET", `/api/queues${vhost}?columns=name,arguments,durable`);
+  const queues: StoredQueues["queues"] = await management(
+    "GET",
+    `/api/queues${vhost}?columns=name,arguments,durable`,
+  );
   const bindings: StoredQueues["bindings"] = await management(
     "GET",
     `/api/bindings${vhost}?columns=source,destination,routing_key`,
   );
   return {
-    queues: queues.filter(({ durable }) => durable),
+    // The transporter's queues hold nothing that has to last.
+    queues: queues.filter(({ name }) => !name.startsWith("MOL")),
     // Those of the default exchange exist by themselves.
     bindings: bindings.filter(({ source }) => source !== ""),
   };

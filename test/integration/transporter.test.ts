@@ -1,0 +1,151 @@
+/** Nodes that come and go on the transporter, beside each other and beside nodes of earlier releases. */
+import { describe, expect, it } from "@jest/globals";
+import { type BrokerOptions, ServiceBroker } from "moleculer";
+import { queueOptionsFor, RequestsOnce } from "../../mixins/transporter.ts";
+import { TcpProxy } from "../../proof/world/proxy.ts";
+import { createVhost, management, uniquePrefix } from "../../proof/world/servers.ts";
+import { waitFor } from "../../proof/world/waits.ts";
+import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
+
+const vhost = await setUp(async (defer) => {
+  const vhost = await createVhost();
+  defer(vhost.dispose);
+  return vhost;
+});
+const afterTest = deferPerTest();
+const { rabbitmq_version } = await management("GET", "/api/overview");
+
+const ours = (url = vhost.amqpUrl): RequestsOnce =>
+  new RequestsOnce({ url: [url], socketOptions: {} });
+/** As earlier releases declared them. The test server of version 4 refuses them unless they are durable. */
+const earlierTransporter = () => ({
+  type: "AMQP",
+  options: {
+    url: vhost.amqpUrl,
+    queueOptions: { durable: !rabbitmq_version.startsWith("3.") },
+  },
+});
+
+/** A node whose action `{nodeID}.name` returns `name`. */
+function nodeOf(
+  namespace: string,
+  nodeID: string,
+  transporter: object,
+  name = nodeID,
+): ServiceBroker {
+  const broker = new ServiceBroker({
+    namespace,
+    nodeID,
+    transporter,
+    logger: false,
+    skipProcessEventRegistration: true,
+    transit: { disableReconnect: true },
+    // Nothing here may depend on a heartbeat.
+    heartbeatInterval: 3_600,
+    heartbeatTimeout: 3_600,
+    registry: { stopDelay: 0 },
+  } as BrokerOptions);
+  broker.createService({ name: nodeID, actions: { name: () => name } });
+  afterTest(() => broker.stop());
+  return broker;
+}
+
+async function start(...args: Parameters<typeof nodeOf>): Promise<ServiceBroker> {
+  const broker = nodeOf(...args);
+  await broker.start();
+  return broker;
+}
+
+async function nameOf(caller: ServiceBroker, nodeID: string): Promise<unknown> {
+  await caller.waitForServices(nodeID, 30_000, 20);
+  return caller.call(`${nodeID}.name`);
+}
+
+async function proxied(): Promise<{ proxy: TcpProxy; transporter: RequestsOnce }> {
+  const proxy = await TcpProxy.to(vhost.amqpUrl);
+  afterTest(() => proxy.close());
+  return { proxy, transporter: ours(proxy.through(vhost.amqpUrl)) };
+}
+
+async function queuesOf(namespace: string, nodeID: string) {
+  const all: { name: string; durable: boolean; exclusive: boolean }[] = await management(
+    "GET",
+    `/api/queues/${vhost.name}?columns=name,durable,exclusive`,
+  );
+  return all.filter(
+    ({ name }) => name.includes(namespace) && name.endsWith(`.${nodeID}`),
+  );
+}
+
+describe("the transporter", () => {
+  it("connects three nodes by queues that RabbitMQ 4.3 permits", async () => {
+    const namespace = uniquePrefix();
+    const ids = ["a", "b", "c"];
+    const nodes = await Promise.all(ids.map((id) => start(namespace, id, ours())));
+    for (const node of nodes)
+      expect(await Promise.all(ids.map((id) => nameOf(node, id)))).toEqual(ids);
+    const queues = await queuesOf(namespace, "a");
+    expect(new Set(queues.map(({ durable, exclusive }) => durable || exclusive))).toEqual(
+      new Set([true]),
+    );
+  });
+
+  it.each([
+    ["3.10.8", false],
+    ["4.1.3", false],
+    ["4.2.5", true],
+    ["4.10.0", true],
+    ["5.0.0-rc.1", true],
+  ])("has queues on %s that are durable instead of exclusive: %s", (version, durable) => {
+    expect(queueOptionsFor(version)).toMatchObject({ durable, exclusive: !durable });
+  });
+
+  it("fails a call to a dead node without a timeout, and finds the node when it is back", async () => {
+    const namespace = uniquePrefix();
+    const { proxy, transporter } = await proxied();
+    const [caller] = await Promise.all([
+      start(namespace, "a", ours()),
+      start(namespace, "b", transporter),
+    ]);
+    expect(await nameOf(caller, "b")).toBe("b");
+    proxy.cut();
+    await waitFor(async () => (await queuesOf(namespace, "b")).length === 0, {
+      message: "the end of its queues",
+    });
+    await expect(caller.call("b.name")).rejects.toMatchObject({
+      type: "REQUEST_REJECTED",
+      code: 503,
+    });
+    await start(namespace, "b", ours(), "again");
+    expect(await nameOf(caller, "b")).toBe("again");
+  });
+
+  it("lets a node return while RabbitMQ still holds its previous connection", async () => {
+    const namespace = uniquePrefix();
+    const { proxy, transporter } = await proxied();
+    await start(namespace, "b", transporter);
+    proxy.swallow();
+    const returning = ours();
+    const starting = start(namespace, "b", returning, "again");
+    await waitFor(() => returning.waitsForQueues, { message: "the wait" });
+    proxy.cut();
+    await starting;
+    expect(returning.waitsForQueues).toBe(false);
+    expect(await nameOf(await start(namespace, "a", ours()), "b")).toBe("again");
+  });
+
+  it("works beside nodes of earlier releases, and takes over their names in a rolling update", async () => {
+    const namespace = uniquePrefix();
+    const [earlier, replaced] = await Promise.all([
+      start(namespace, "a", earlierTransporter()),
+      start(namespace, "b", earlierTransporter()),
+    ]);
+    const transporter = ours();
+    const starting = start(namespace, "b", transporter, "updated");
+    await waitFor(() => transporter.waitsForQueues, { message: "the wait" });
+    expect(await nameOf(earlier, "b")).toBe("b");
+    await replaced.stop();
+    expect(await nameOf(await starting, "a")).toBe("a");
+    expect(await nameOf(earlier, "b")).toBe("updated");
+  });
+});
