@@ -16,6 +16,7 @@ import { blankAnswers } from "../idempotency/blank-answers.ts";
 import { concernsAll, messageOfError } from "../kit/failure.ts";
 import type { Logger } from "../kit/tools.ts";
 import { deleteOrphanedChunks } from "./body.ts";
+import { brokerCauseHeaders } from "./incoming.ts";
 import { type Letter, LetterWriter } from "./letter-writer.ts";
 import { resolveHandled, resolveReplays } from "./resolve.ts";
 
@@ -168,7 +169,9 @@ export class DeadLetterArchiver {
     { message }: Delivery,
     headers?: Readonly<Record<string, unknown>>,
   ): Promise<void> {
-    return this.#sender.send(deadLetterQueueOf(this.#options.service), message, headers);
+    const { service } = this.#options;
+    const added = { ...brokerCauseHeaders(message, service), ...headers };
+    return this.#sender.send(deadLetterQueueOf(service), message, added);
   }
 
   get #isWorking(): boolean {

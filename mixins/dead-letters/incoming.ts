@@ -105,6 +105,29 @@ function idOf(
 
 type Cause = Pick<Incoming, "code" | "message" | "attempts">;
 
+/** The attempts are not taken from the header, which also counts deliveries from the dead-letter queue. */
+const LIMIT_CAUSE: Cause = {
+  code: "delivery_limit",
+  message: `Delivered ${DELIVERY_LIMIT} times without a result: the process died or lost its channel each time.`,
+  attempts: DELIVERY_LIMIT,
+};
+
+/**
+ * A copy loses `x-death`, so it needs the broker's cause in our own headers. RabbitMQ 4 keeps the delivery count when it
+ * dead-letters a message, so the archiver copies every such letter.
+ */
+export const brokerCauseHeaders = (
+  { properties }: ConsumeMessage,
+  consumer: string,
+): Record<string, unknown> =>
+  hitDeliveryLimit(properties.headers ?? {}, consumer)
+    ? {
+        [HEADER.errorCode]: LIMIT_CAUSE.code,
+        [HEADER.errorMessage]: LIMIT_CAUSE.message,
+        [HEADER.attempt]: LIMIT_CAUSE.attempts,
+      }
+    : {};
+
 /** In this order: the broker's delivery limit, the consumer's headers, the content, unknown. */
 function causeOf(
   message: ConsumeMessage,
@@ -112,15 +135,7 @@ function causeOf(
   consumer: string,
   registry: Registry,
 ): Cause {
-  if (hitDeliveryLimit(headers, consumer)) {
-    // The header can't be used: it counts deliveries from the dead-letter queue.
-    const attempts = DELIVERY_LIMIT;
-    return {
-      code: "delivery_limit",
-      message: `Delivered ${attempts} times without a result: the process died or lost its channel each time.`,
-      attempts,
-    };
-  }
+  if (hitDeliveryLimit(headers, consumer)) return LIMIT_CAUSE;
   const attempts = count(headers[HEADER.attempt]) ?? 1;
   const code = text(headers[HEADER.errorCode]);
   if (code)

@@ -1,6 +1,7 @@
 /** Which messages become dead letters, with which cause, and only once. */
 
 import { describe, expect, it } from "@jest/globals";
+import { DELIVERY_LIMIT } from "../../../mixins/amqp/names.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUpArchive } from "../../support/fixtures/archive.ts";
 import { envelope, type Shown } from "./lab.ts";
@@ -117,6 +118,27 @@ describe("what the consumer gave up on", () => {
       attempts: 20,
     });
     await channel.close();
+  });
+
+  it("that kills every process that takes it is archived as delivery_limit", async () => {
+    const body = envelope({ size: 6 });
+    const { connection } = lab.broker.backbone;
+    let losses = 0;
+    // Consumers of a higher priority get the message first. The next one waits before this one loses its channel.
+    const takeAndDie = async (): Promise<void> => {
+      const channel = await connection.createChannel();
+      const die = async (): Promise<void> => {
+        if (++losses <= DELIVERY_LIMIT) await takeAndDie();
+        await channel.close();
+      };
+      await channel.consume("lab.q", () => void die(), { priority: 10 });
+    };
+    await takeAndDie();
+    await lab.put("lab.q", body);
+    expect(await lab.letter(`lab:${body.eventId}`)).toMatchObject({
+      code: "delivery_limit",
+      attempts: DELIVERY_LIMIT,
+    });
   });
 });
 
