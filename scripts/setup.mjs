@@ -7,6 +7,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { withLock } from "./lib/lock.mjs";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const stamp = join(root, "node_modules", ".residents-stamp");
@@ -26,8 +27,9 @@ if (major < OLDEST_NODE)
 const lock = createHash("sha256")
   .update(readFileSync(join(root, "package-lock.json")))
   .digest("hex");
-const installed = existsSync(stamp) && readFileSync(stamp, "utf8") === lock;
-if (!installed) {
+const isInstalled = () => existsSync(stamp) && readFileSync(stamp, "utf8") === lock;
+
+function installPackages() {
   console.log("• dependencies: npm ci (about a minute for the first start)");
   const { status, error } = spawnSync(
     "npm",
@@ -58,7 +60,8 @@ const node24 = () =>
       encoding: "utf8",
     }).stdout ?? "",
   );
-if (!node24()) {
+
+function installNode() {
   console.log(
     "• Node 24: npm has skipped the install script of the package `node`, running it now",
   );
@@ -67,8 +70,18 @@ if (!node24()) {
     stdio: ["ignore", "inherit", "inherit"],
   });
 }
-if (!node24()) {
-  stop(
-    "Node 24 is missing in node_modules; remedy: npm must be allowed to run the install script of the package `node` (allowScripts in package.json).",
-  );
+
+function install() {
+  if (!isInstalled()) installPackages();
+  if (!node24()) installNode();
+  if (!node24())
+    stop(
+      "Node 24 is missing in node_modules; remedy: npm must be allowed to run the install script of the package `node` (allowScripts in package.json).",
+    );
 }
+
+// `npm ci` first deletes node_modules, including what another one has just written.
+if (!isInstalled() || !node24())
+  await withLock(join(root, ".data", "setup.lock"), install, (holder) =>
+    console.log(`• dependencies: waiting for the installation by process ${holder}`),
+  ).catch((error) => stop(error.message));

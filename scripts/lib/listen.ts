@@ -1,15 +1,15 @@
 /** Checks addresses and ports before anything is started. */
 import { isIP } from "node:net";
 import type { Env } from "../../mixins/kit/env.ts";
-import { freePort, isFree, isOwnAddress } from "./ports.ts";
+import { claim, claimPort, isFree, isOwnAddress } from "./ports.ts";
 import { StartError } from "./say.ts";
 
 /** A configured port must be free; the default port may be replaced by the next one. */
 export async function portOf(env: Env): Promise<number> {
   const asked = process.env.PORT !== undefined && process.env.PORT !== "";
-  if (env.PORT === 0) return freePort(3_000 + Math.floor(Math.random() * 20_000));
-  if (!asked) return freePort(env.PORT);
-  if (await isFree(env.PORT, env.HOST)) return env.PORT;
+  if (env.PORT === 0) return claimPort(3_000 + Math.floor(Math.random() * 20_000));
+  if (!asked) return claimPort(env.PORT);
+  if ((await isFree(env.PORT, env.HOST)) && (await claim(env.PORT))) return env.PORT;
   throw new StartError(
     `Port ${env.PORT} is busy`,
     "stop what listens there, or set PORT to a free one",

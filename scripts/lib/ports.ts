@@ -1,4 +1,5 @@
 import { randomInt } from "node:crypto";
+import { createSocket } from "node:dgram";
 import { connect, createServer } from "node:net";
 
 /** True if nobody listens on this port. 0: any port. */
@@ -37,13 +38,48 @@ export async function freePort(
   throw new Error(`No free port from ${wanted} to ${wanted + 500}.`);
 }
 
+const claims = new Map<number, Promise<boolean>>();
+
+/**
+ * A server binds its port many seconds after it was chosen, and another start may choose the same one meanwhile. So a
+ * start binds the UDP port of that number: the server is not hindered, and the system releases it when the process ends.
+ * @returns false if another process has claimed the port
+ */
+export async function claim(port: number): Promise<boolean> {
+  const attempt = claims.get(port) ?? bindUdp(port);
+  claims.set(port, attempt);
+  const isOurs = await attempt;
+  if (!isOurs) claims.delete(port);
+  return isOurs;
+}
+
+function bindUdp(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = createSocket("udp4").unref();
+    socket.once("error", (error: NodeJS.ErrnoException) =>
+      socket.close(() => resolve(error.code !== "EADDRINUSE")),
+    );
+    socket.bind(port, "127.0.0.1", () => resolve(true));
+  });
+}
+
+/** Like `freePort`, but no other process gets this port from `claimPort` as long as this one lives. */
+export async function claimPort(
+  wanted: number,
+  taken: readonly number[] = [],
+  host?: string,
+): Promise<number> {
+  const port = await freePort(wanted, taken, host);
+  return (await claim(port)) ? port : claimPort(wanted, [...taken, port], host);
+}
+
 /**
  * A free port for a process that starts later. Parallel callers are unlikely to get the same one, and Linux gives
  * outgoing connections only ports from 32,768.
  */
 export const randomPort = (): Promise<number> => freePort(randomInt(10_000, 20_000));
 
-/** Returns several free ports. 0 lets the system choose any. */
+/** Claims several free ports. 0 lets the system choose any. */
 export async function freePorts(
   count: number,
   wanted: number,
@@ -53,6 +89,6 @@ export async function freePorts(
   if (wanted === 0) return Array.from({ length: count }, () => 0);
   const ports: number[] = [];
   while (ports.length < count)
-    ports.push(await freePort((ports.at(-1) ?? wanted - 1) + 1, taken, host));
+    ports.push(await claimPort((ports.at(-1) ?? wanted - 1) + 1, taken, host));
   return ports;
 }

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Env } from "../../mixins/kit/env.ts";
 import { startSandbox } from "../../sandbox/server.ts";
-import { freePort } from "./ports.ts";
+import { claimPort } from "./ports.ts";
 
 export interface StartedSandbox {
   url: string;
@@ -26,7 +26,7 @@ export async function sandboxOf(
   )
     return undefined;
   const secret = secretOf(dataDir);
-  const port = await freePort(env.SANDBOX_PAYMENTS_PORT);
+  const port = await claimPort(env.SANDBOX_PAYMENTS_PORT);
   const webhookUrl = `${api}/api/v1/webhooks/sandbox`;
   const { url, close } = await startSandbox({
     port,
