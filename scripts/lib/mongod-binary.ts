@@ -1,6 +1,7 @@
 /** Finds a mongod: in PATH, from an earlier download, from MongoDB's download site, or from conda-forge. */
-import { existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
+import { existsSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { condaInstall, installAlone } from "./install.ts";
 import { lastLine, runToEnd, which } from "./processes.ts";
 import { StartError, say } from "./say.ts";
 
@@ -14,8 +15,9 @@ export async function findMongod(bin: string): Promise<string> {
   if (onPath) return onPath;
   const own = join(bin, "mongod");
   if (existsSync(own)) return own;
-  mkdirSync(bin, { recursive: true });
-  return (await downloaded(bin)) ?? (await fromCondaForge(bin, own));
+  return installAlone(bin, async () =>
+    existsSync(own) ? own : ((await downloaded(bin)) ?? (await fromCondaForge(bin, own))),
+  );
 }
 
 async function downloaded(bin: string): Promise<string | undefined> {
@@ -33,36 +35,28 @@ async function downloaded(bin: string): Promise<string | undefined> {
 
 /** `bin/mongod` is linked last, so that the next start never finds an incomplete installation. */
 async function fromCondaForge(bin: string, link: string): Promise<string> {
-  const micromamba = which("micromamba");
-  if (!micromamba)
+  if (!which("micromamba"))
     throw new StartError(
       "mongod was not found, and MongoDB's download site does not respond",
-      "install MongoDB 7 or 8 (or micromamba, which can download it), or set MONGO_URL to a replica set",
+      `${process.platform === "darwin" ? "brew install mongodb/brew/mongodb-community" : "install MongoDB 7 or 8 (or micromamba, which can download it)"}, or set MONGO_URL to a replica set`,
     );
   say(
     `mongod: using ${CONDA_PACKAGE} from conda-forge (about 150 MB), because the download site does not respond`,
   );
   const prefix = join(bin, "conda");
-  rmSync(prefix, { recursive: true, force: true });
-  const made = await runToEnd(micromamba, [
-    "create",
-    "--yes",
-    "--quiet",
-    "--prefix",
-    prefix,
-    "--override-channels",
-    "--channel",
-    "conda-forge",
-    CONDA_PACKAGE,
-  ]);
   const mongod = join(prefix, "bin", "mongod");
-  const works = made.code === 0 ? await runToEnd(mongod, ["--version"]) : made;
-  if (works.code !== 0)
+  const reason = (await condaInstall(prefix, CONDA_PACKAGE)) ?? (await whyBroken(mongod));
+  if (reason !== undefined)
     throw new StartError(
-      `micromamba could not install ${CONDA_PACKAGE} (${lastLine(works.output)})`,
+      `micromamba could not install ${CONDA_PACKAGE} (${reason})`,
       "check that conda-forge is reachable, or install MongoDB 7 or 8, or set MONGO_URL",
     );
   rmSync(link, { force: true });
   symlinkSync(mongod, link);
   return link;
+}
+
+async function whyBroken(mongod: string): Promise<string | undefined> {
+  const { code, output } = await runToEnd(mongod, ["--version"]);
+  return code === 0 ? undefined : lastLine(output);
 }

@@ -8,8 +8,8 @@ import { MongoClient, MongoServerError } from "mongodb";
 import { Kept } from "./kept.ts";
 import { holds, stopLeftOver } from "./left-over.ts";
 import { findMongod } from "./mongod-binary.ts";
-import { freePort } from "./ports.ts";
-import { isAlive, lastLines, startServer } from "./processes.ts";
+import { claimPort } from "./ports.ts";
+import { isAlive, lastLines, runToEnd, startServer } from "./processes.ts";
 import { StartError, say, seconds } from "./say.ts";
 
 export interface RunningServer {
@@ -53,7 +53,7 @@ export async function startMongod({
   const dbPath = mongoFolder(dataDir);
   mkdirSync(dbPath, { recursive: true });
   await stopLeftOver(dbPath, LEFT_OVER_STOP_MS, "mongod");
-  const port = await freePort(wanted);
+  const port = await claimPort(wanted);
   const log = join(dataDir, "mongod.log");
   const spec = { binary, dbPath, port, log, cacheGb: forTests ? 0.5 : 1, forTests };
   const server = new Kept({
@@ -73,7 +73,9 @@ export async function startMongod({
     await stop();
     throw error;
   }
-  say(`mongod: ready on port ${port}, ${seconds(since)} (${binary})`);
+  const { output } = await runToEnd(binary, ["--version"]);
+  const version = /db version v(\S+)/.exec(output)?.[1] ?? "unknown";
+  say(`mongod: ready on port ${port}, ${seconds(since)} (version ${version}, ${binary})`);
   return {
     url: `mongodb://127.0.0.1:${port}/?replicaSet=rs0`,
     get pid() {

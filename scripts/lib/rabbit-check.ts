@@ -7,8 +7,8 @@ import { StartError, warnOnce } from "./say.ts";
 
 const RETRY_MS = 2_000;
 
-/** Waits until one of the hosts answers. Fails if waiting can't help. */
-export async function checkRabbit(text: string, name = "AMQP_URL"): Promise<void> {
+/** Waits until one of the hosts answers. Fails if waiting can't help. @returns its version */
+export async function checkRabbit(text: string, name = "AMQP_URL"): Promise<string> {
   const urls = amqpUrls(text);
   for (let turn = 0; ; turn++) {
     const url = urls[turn % urls.length] as string;
@@ -16,7 +16,7 @@ export async function checkRabbit(text: string, name = "AMQP_URL"): Promise<void
       const connection = await connect(url, { timeout: 3_000, ...tlsFilesOf(url) });
       connection.on("error", () => {});
       await connection.close();
-      return;
+      return connection.connection.serverProperties.version;
     } catch (error) {
       const final = finalErrorOf(error, name);
       if (final) throw final;

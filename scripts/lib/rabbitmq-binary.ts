@@ -1,174 +1,143 @@
-/** Finds RabbitMQ: in PATH, from an earlier download, from apt as root, or from `apt-get download` without root. */
-import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { aptInstall } from "./apt.ts";
-import { lastLine, runToEnd, which } from "./processes.ts";
-import { StartError, say } from "./say.ts";
+/** Chooses the RabbitMQ to run: the one in PATH, then version 4 from conda-forge, then Debian's. */
+import { existsSync, realpathSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { condaInstall, installAlone } from "./install.ts";
+import { which } from "./processes.ts";
+import { debianRabbit, systemRabbit, unpackedRabbit } from "./rabbitmq-debian.ts";
+import { OR_ELSEWHERE, type Rabbit, rabbitAt, seriesOf } from "./rabbitmq-program.ts";
+import { StartError, say, warn } from "./say.ts";
 
-export interface Rabbit {
-  /** Path of the real `rabbitmq-server` script, because Debian's wrapper in PATH changes to the user `rabbitmq`. */
-  server: string;
-  epmd: string;
-  env: NodeJS.ProcessEnv;
+const SERIES = "4.2";
+
+/** Data of a RabbitMQ that has run before. */
+export interface RabbitData {
+  folder: string;
+  /** The series that wrote them. undefined: it was not recorded. */
+  series: string | undefined;
 }
 
-export interface RabbitFacts {
-  onPath: string | undefined;
-  unpacked: boolean;
-  debian: boolean;
-  root: boolean;
+/** Each returns undefined if this machine can't get RabbitMQ in that way. */
+export interface RabbitSources {
+  /** In PATH, unless that is the system's package. */
+  path: () => Rabbit | undefined;
+  system: () => Rabbit | undefined;
+  unpacked: () => Rabbit | undefined;
+  conda: (series: string) => Promise<Rabbit | undefined>;
+  debian: () => Promise<Rabbit | undefined>;
 }
 
-export type RabbitPlan = "path" | "unpacked" | "install" | "unpack" | "none";
-
-const DOCKER_LINE =
-  "docker run -d -p 5672:5672 -p 15672:15672 rabbitmq:3-management, then AMQP_URL=amqp://guest:guest@127.0.0.1:5672 npm start";
-
-/** Decides how to get RabbitMQ on this machine. */
-export function rabbitPlan({ onPath, unpacked, debian, root }: RabbitFacts): RabbitPlan {
-  if (onPath) return "path";
-  if (unpacked) return "unpacked";
-  if (!debian) return "none";
-  return root ? "install" : "unpack";
-}
-
-export async function findRabbit(binDir: string): Promise<Rabbit> {
-  const tree = join(binDir, "rabbitmq");
-  const facts: RabbitFacts = {
-    onPath:
-      which("rabbitmq-server") ??
-      (existsSync("/usr/sbin/rabbitmq-server") ? "/usr/sbin/rabbitmq-server" : undefined),
-    unpacked: existsSync(join(tree, ".complete")),
-    debian: which("apt-get") !== undefined,
-    root: process.getuid?.() === 0,
-  };
-  const plan = rabbitPlan(facts);
-  if (plan === "path") return installed(facts.onPath as string);
-  if (plan === "install") return install();
-  if (plan === "unpack") await unpack(tree);
-  if (plan === "none") throw nothingFound();
-  return unpackedAt(tree);
-}
-
-const nothingFound = (): StartError =>
-  new StartError(
-    "RabbitMQ was not found, and it can be downloaded automatically only on Debian",
-    `install rabbitmq-server, or set AMQP_URL, or: ${DOCKER_LINE}`,
+/** @param binDir folder for downloads @throws StartError */
+export const findRabbit = (binDir: string, data?: RabbitData): Promise<Rabbit> =>
+  chooseRabbit(
+    {
+      path: onPath,
+      system: systemRabbit,
+      unpacked: () => unpackedRabbit(binDir),
+      conda: (series) => fromCondaForge(binDir, series),
+      debian: () => debianRabbit(binDir),
+    },
+    { data, version: process.env.RABBITMQ_VERSION, platform: process.platform },
   );
 
-/** Debian's /usr/sbin/rabbitmq-server changes the user, but our node must own its files. */
-function installed(onPath: string): Rabbit {
-  const real = "/usr/lib/rabbitmq/bin/rabbitmq-server";
-  return {
-    server: existsSync(real) ? real : onPath,
-    epmd: which("epmd") ?? "epmd",
-    env: {},
-  };
+export interface RabbitNeeds {
+  data?: RabbitData | undefined;
+  /** RABBITMQ_VERSION. Existing data take precedence. */
+  version?: string | undefined;
+  platform: NodeJS.Platform;
 }
 
-async function install(): Promise<Rabbit> {
-  say("RabbitMQ: not installed, apt-get install rabbitmq-server (about a minute)");
-  // Prevents Debian from starting its own node on port 5672 during the installation (exit code 101).
-  const policy = "/usr/sbin/policy-rc.d";
-  const ours = !existsSync(policy);
-  if (ours) writeFileSync(policy, "#!/bin/sh\nexit 101\n", { mode: 0o755 });
-  try {
-    const reason = await aptInstall("rabbitmq-server");
-    if (reason !== undefined) {
-      throw new StartError(
-        `apt-get could not install rabbitmq-server (${reason})`,
-        `install it by hand, or set AMQP_URL, or: ${DOCKER_LINE}`,
-      );
-    }
-  } finally {
-    if (ours) rmSync(policy, { force: true });
-  }
-  return installed("/usr/sbin/rabbitmq-server");
-}
-
-/** Without root: unpacks the same packages in the data directory. */
-async function unpack(tree: string): Promise<void> {
-  say(
-    "RabbitMQ: not installed and not running as root, unpacking Debian's packages in the data directory",
-  );
-  rmSync(tree, { recursive: true, force: true });
-  mkdirSync(tree, { recursive: true });
-  const names = await packages();
-  const download = await runToEnd("apt-get", ["download", ...names], { cwd: tree });
-  if (download.code !== 0)
+/** @throws StartError */
+export async function chooseRabbit(
+  sources: RabbitSources,
+  { data, version, platform }: RabbitNeeds,
+): Promise<Rabbit> {
+  const series = data ? data.series : askedSeries(version);
+  const rabbit = series
+    ? await ofSeries(sources, series)
+    : await (data ? ofUnrecordedData(sources) : preferred(sources));
+  if (rabbit) return rabbit;
+  if (data && series)
     throw new StartError(
-      `apt-get download failed (${lastLine(download.output)})`,
-      `ask an administrator for rabbitmq-server, or set AMQP_URL, or: ${DOCKER_LINE}`,
+      `RabbitMQ ${series}, which wrote ${data.folder}, was not found`,
+      "put it first in PATH, or move that folder away and send its events again (docs/upgrades.md)",
     );
-  for (const name of readdirSync(tree).filter((file) => file.endsWith(".deb"))) {
-    const result = await runToEnd("dpkg-deb", ["-x", join(tree, name), tree]);
-    if (result.code !== 0)
-      throw new StartError(
-        `${name} could not be unpacked (${lastLine(result.output)})`,
-        "free some disk space and try again",
-      );
-    rmSync(join(tree, name));
-  }
-  await relocate(tree);
-  writeFileSync(join(tree, ".complete"), "");
-}
-
-/** RabbitMQ and its Erlang dependencies. */
-async function packages(): Promise<string[]> {
-  const { output } = await runToEnd("apt-cache", [
-    "depends",
-    "--recurse",
-    "--no-recommends",
-    "--no-suggests",
-    "--no-conflicts",
-    "--no-breaks",
-    "--no-replaces",
-    "--no-enhances",
-    "rabbitmq-server",
-  ]);
-  const names = output
-    .split("\n")
-    .filter((line) => /^(erlang-|rabbitmq-server|libsctp1|libtinfo6)/.test(line));
-  if (names.length === 0)
-    throw new StartError(
-      "apt does not know the package rabbitmq-server",
-      `run apt-get update as root once, or set AMQP_URL, or: ${DOCKER_LINE}`,
-    );
-  return [...new Set(names)].filter(
-    (name) => !name.includes(":") && !name.startsWith("erlang-base-hipe"),
+  const install =
+    platform === "darwin"
+      ? "brew install rabbitmq"
+      : "install rabbitmq-server (or micromamba, which can download it)";
+  throw new StartError(
+    `RabbitMQ ${series ? `${series} ` : ""}was not found`,
+    `${install}, ${OR_ELSEWHERE}`,
   );
 }
 
-/** Replaces absolute paths in Debian's scripts by those of the unpacked files. */
-async function relocate(tree: string): Promise<void> {
-  const erl = join(tree, "usr/lib/erlang");
-  await runToEnd("sed", [
-    "-i",
-    `s#^ROOTDIR=.*#ROOTDIR="${erl}"#`,
-    join(erl, "bin/erl"),
-    ...existing(join(erl, "bin/start_erl")),
-  ]);
+function askedSeries(version: string | undefined): string | undefined {
+  if (!version) return undefined;
+  const series = seriesOf(version);
+  if (series) return series;
+  throw new StartError(
+    `RABBITMQ_VERSION is ${version}`,
+    `set it to a major and minor version, such as 3.10 or ${SERIES}`,
+  );
 }
 
-const existing = (file: string): string[] => (existsSync(file) ? [file] : []);
+const isOld = (series: string | undefined): boolean => series?.startsWith("3.") ?? false;
 
-function unpackedAt(tree: string): Rabbit {
-  const erlangRoot = join(tree, "usr/lib/erlang");
-  const version =
-    readdirSync(join(tree, "usr/lib/rabbitmq/lib")).find((name) =>
-      name.startsWith("rabbitmq_server"),
-    ) ?? "";
-  const home = join(tree, "usr/lib/rabbitmq/lib", version);
-  const env = {
-    ERL_ROOTDIR: erlangRoot,
-    ROOTDIR: erlangRoot,
-    RABBITMQ_HOME: home,
-    PATH: `${join(erlangRoot, "bin")}:${process.env.PATH}`,
-  };
-  const epmd = readdirSync(erlangRoot).find((name) => name.startsWith("erts-")) ?? "";
-  return {
-    server: join(home, "sbin/rabbitmq-server"),
-    epmd: join(erlangRoot, epmd, "bin/epmd"),
-    env,
-  };
+async function preferred(sources: RabbitSources): Promise<Rabbit | undefined> {
+  const system = sources.system();
+  return (
+    sources.path() ??
+    (isOld(system?.series) ? undefined : system) ??
+    (await sources.conda(SERIES)) ??
+    (await sources.debian())
+  );
+}
+
+async function ofSeries(
+  sources: RabbitSources,
+  series: string,
+): Promise<Rabbit | undefined> {
+  const fits = (rabbit: Rabbit | undefined): boolean => rabbit?.series === series;
+  const path = sources.path();
+  const present = [path, sources.system(), sources.unpacked()].find(fits);
+  if (present) return present;
+  const fetched = await (isOld(series) ? sources.debian() : sources.conda(series));
+  if (fits(fetched)) return fetched;
+  // One that doesn't tell its version may be the right one.
+  return path?.series === undefined ? path : undefined;
+}
+
+/** The releases that recorded no version chose in this order. */
+const ofUnrecordedData = async (sources: RabbitSources): Promise<Rabbit | undefined> =>
+  sources.system() ?? sources.path() ?? (await sources.debian());
+
+function onPath(): Rabbit | undefined {
+  const found = which("rabbitmq-server");
+  if (!found) return undefined;
+  const real = realpathSync(found);
+  if (/^\/usr\/(sbin|lib\/rabbitmq)\//.test(real) && systemRabbit()) return undefined;
+  // conda-forge's wrapper stands beside the real script, and its Erlang beside the link to it.
+  return basename(real) === "rabbitmq-script-wrapper"
+    ? rabbitAt(join(dirname(real), "rabbitmq-server"), dirname(found))
+    : rabbitAt(found);
+}
+
+async function fromCondaForge(
+  binDir: string,
+  series: string,
+): Promise<Rabbit | undefined> {
+  const prefix = join(binDir, `rabbitmq-${series}`);
+  // Written last, so that the next start never finds an incomplete installation.
+  const complete = join(prefix, ".complete");
+  if (!existsSync(complete) && which("micromamba"))
+    await installAlone(binDir, async () => {
+      if (existsSync(complete)) return;
+      say(`RabbitMQ: getting ${series} from conda-forge (about 150 MB)`);
+      const reason = await condaInstall(prefix, `rabbitmq-server=${series}`);
+      if (reason === undefined) writeFileSync(complete, "");
+      else warn(`micromamba could not install RabbitMQ ${series} (${reason})`);
+    });
+  return existsSync(complete)
+    ? rabbitAt(join(prefix, "lib/rabbitmq/sbin/rabbitmq-server"), join(prefix, "bin"))
+    : undefined;
 }

@@ -7,7 +7,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { holds } from "./left-over.ts";
 import { isListening } from "./ports.ts";
 import { isAlive, lastLines, runToEnd, startServer } from "./processes.ts";
-import type { Rabbit } from "./rabbitmq-binary.ts";
+import type { Rabbit } from "./rabbitmq-program.ts";
 import { StartError } from "./say.ts";
 
 export interface RabbitPorts {
@@ -33,6 +33,18 @@ export interface RabbitNodeSpec {
 
 export const RABBIT_USER = "residents";
 const READY_MS = 120_000;
+/**
+ * What later versions will refuse is refused today. `management_metrics_collection` is the exception: the product does
+ * not need it, but without it the management page and API show neither queue lengths nor connections.
+ */
+const DENIED_FEATURES = [
+  "amqp_address_v1",
+  "amqp_filter_set_bug",
+  "global_qos",
+  "queue_master_locator",
+  "ram_node_type",
+  "transient_nonexcl_queues",
+];
 
 /** Writes the configuration files. Existing data are kept. */
 export function writeRabbitFiles({
@@ -49,12 +61,20 @@ export function writeRabbitFiles({
     `load_definitions = ${join(dir, "definitions.json")}`,
     "vm_memory_high_watermark.relative = 0.4",
     "disk_free_limit.absolute = 200MB",
+    // As in 3.10. Since 4.0 the default is 16 MiB, and a larger answer would close the transporter's channel.
+    "max_message_size = 134217728",
     "log.console = true",
     "log.console.level = warning",
     "log.file = false",
     ...settings,
   ];
   writeFileSync(join(dir, "rabbitmq.conf"), `${lines.join("\n")}\n`);
+  // Not in rabbitmq.conf, where 3.10 refuses a key that it does not know.
+  const denied = DENIED_FEATURES.map((name) => `${name} => false`).join(", ");
+  writeFileSync(
+    join(dir, "advanced.config"),
+    `[{rabbit, [{permit_deprecated_features, #{${denied}}}]}].\n`,
+  );
   writeFileSync(join(dir, "enabled_plugins"), "[rabbitmq_management].\n");
   const vhosts = ["events", "transporter"];
   const permissions = vhosts.map((vhost) => ({
@@ -129,7 +149,8 @@ function environment({ rabbit, dir, name, ports }: RabbitNodeSpec): NodeJS.Proce
     RABBITMQ_NODENAME: name,
     RABBITMQ_MNESIA_BASE: join(dir, "mnesia"),
     RABBITMQ_LOG_BASE: join(dir, "log"),
-    RABBITMQ_CONFIG_FILE: join(dir, "rabbitmq"),
+    RABBITMQ_CONFIG_FILE: join(dir, "rabbitmq.conf"),
+    RABBITMQ_ADVANCED_CONFIG_FILE: join(dir, "advanced.config"),
     RABBITMQ_CONF_ENV_FILE: join(dir, "no-env-file.conf"),
     RABBITMQ_ENABLED_PLUGINS_FILE: join(dir, "enabled_plugins"),
     RABBITMQ_NODE_IP_ADDRESS: "127.0.0.1",

@@ -5,8 +5,9 @@ import { join } from "node:path";
 import { Kept } from "./kept.ts";
 import { stopLeftOver } from "./left-over.ts";
 import { type RunningServer, SERVER_STOP_MS } from "./mongod.ts";
-import { freePort } from "./ports.ts";
-import { findRabbit } from "./rabbitmq-binary.ts";
+import { claimPort } from "./ports.ts";
+import { checkRabbit } from "./rabbit-check.ts";
+import { findRabbit, type RabbitData } from "./rabbitmq-binary.ts";
 import {
   RABBIT_USER,
   type RabbitNodeSpec,
@@ -15,6 +16,7 @@ import {
   spawnRabbit,
   writeRabbitFiles,
 } from "./rabbitmq-node.ts";
+import { seriesOf } from "./rabbitmq-program.ts";
 import { StartError, say, seconds } from "./say.ts";
 
 export interface RunningRabbit extends RunningServer {
@@ -50,9 +52,12 @@ export async function startRabbit({
   onChange,
 }: RabbitOptions): Promise<RunningRabbit> {
   const since = performance.now();
-  const rabbit = await findRabbit(binDir);
   const dir = rabbitFolder(base);
+  const data = dataIn(dir);
+  const rabbit = await findRabbit(binDir, data);
   mkdirSync(dir, { recursive: true, mode: 0o700 });
+  // Before the first data, because this start may be interrupted.
+  if (!data) writeFileSync(versionFile(dir), rabbit.series ?? "");
   await stopLeftOver(dir, LEFT_OVER_STOP_MS, "RabbitMQ");
   const ports = await freeRabbitPorts(port);
   const password = secret(dir);
@@ -86,8 +91,10 @@ export async function startRabbit({
     await stop();
     throw error;
   }
-  say(`RabbitMQ: ready on port ${ports.amqp}, ${seconds(since)}`);
   const url = `amqp://${RABBIT_USER}:${password}@127.0.0.1:${ports.amqp}`;
+  const version = await checkRabbit(`${url}/events`);
+  writeFileSync(versionFile(dir), version);
+  say(`RabbitMQ: ready on port ${ports.amqp}, ${seconds(since)} (version ${version})`);
   return {
     url: `${url}/events`,
     transporterUrl: `${url}/transporter`,
@@ -101,6 +108,16 @@ export async function startRabbit({
   };
 }
 
+const versionFile = (dir: string): string => join(dir, "version");
+
+/** RabbitMQ can neither skip versions nor go back, so data stay with the series that wrote them. */
+function dataIn(folder: string): RabbitData | undefined {
+  if (!existsSync(join(folder, "mnesia"))) return undefined;
+  const file = versionFile(folder);
+  const version = existsSync(file) ? readFileSync(file, "utf8") : "";
+  return { folder, series: seriesOf(version) };
+}
+
 function notStarted(file: string): never {
   throw new StartError(
     `RabbitMQ could not be started (${file})`,
@@ -109,14 +126,14 @@ function notStarted(file: string): never {
 }
 
 async function freeRabbitPorts(port: number): Promise<RabbitPorts> {
-  const amqp = await freePort(port);
-  const management = await freePort(port + 10_000, [amqp]);
-  const distribution = await freePort(port + 20_000, [amqp, management]);
+  const amqp = await claimPort(port);
+  const management = await claimPort(port + 10_000, [amqp]);
+  const distribution = await claimPort(port + 20_000, [amqp, management]);
   return {
     amqp,
     management,
     distribution,
-    epmd: await freePort(port - 1_300, [amqp, management, distribution]),
+    epmd: await claimPort(port - 1_300, [amqp, management, distribution]),
   };
 }
 

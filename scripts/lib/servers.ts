@@ -103,7 +103,7 @@ async function mongoOf({
     return { url: server.url, server };
   }
   const { version, setName } = await checkMongo(mongoUrl);
-  say(`MongoDB: ${version}, set ${setName ?? "behind mongos"}, from MONGO_URL`);
+  say(`MongoDB: ${version}, set ${setName}, from MONGO_URL`);
   return { url: mongoUrl };
 }
 
@@ -127,9 +127,9 @@ async function rabbitOf({
     const { url, transporterUrl, managementUrl } = server;
     return { urls: { amqpUrl: url, transporterUrl, managementUrl }, server };
   }
-  await checkRabbit(amqpUrl);
+  const version = await checkRabbit(amqpUrl);
   if (transporterUrl !== amqpUrl) await checkRabbit(transporterUrl, "TRANSPORTER_URL");
-  say("RabbitMQ: from AMQP_URL");
+  say(`RabbitMQ: ${version}, from AMQP_URL`);
   return { urls: { amqpUrl, transporterUrl, managementUrl } };
 }
 

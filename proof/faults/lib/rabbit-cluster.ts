@@ -161,12 +161,16 @@ async function specs(
   const cookie = randomBytes(20).toString("hex").toUpperCase();
   const epmd = await freePort(4_500);
   const names = Array.from({ length: count }, (_, at) => `residents-${at}@localhost`);
-  const settings = [
+  // The first node seeks no peers, because RabbitMQ 4 would wait minutes for them.
+  const settingsOf = (name: string): string[] => [
     "collect_statistics_interval = 500",
-    "cluster_formation.peer_discovery_backend = classic_config",
-    ...names.map(
-      (name, at) => `cluster_formation.classic_config.nodes.${at + 1} = ${name}`,
-    ),
+    ...(name === names[0]
+      ? []
+      : [
+          "cluster_formation.peer_discovery_backend = classic_config",
+          `cluster_formation.classic_config.nodes.1 = ${names[0]}`,
+          `cluster_formation.classic_config.nodes.2 = ${name}`,
+        ]),
   ];
   const taken: number[] = [epmd];
   const free = async (wanted: number): Promise<number> => {
@@ -190,7 +194,7 @@ async function specs(
       name,
       ports,
       password,
-      settings,
+      settings: settingsOf(name),
     };
     writeRabbitFiles(spec);
     writeCookie(dir, cookie);

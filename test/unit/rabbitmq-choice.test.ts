@@ -1,0 +1,97 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it } from "@jest/globals";
+import { chooseRabbit, type RabbitNeeds } from "../../scripts/lib/rabbitmq-binary.ts";
+import { type Rabbit, rabbitAt } from "../../scripts/lib/rabbitmq-program.ts";
+
+/** The series that each source has. `?`: one that doesn't tell. */
+interface Machine {
+  path?: string;
+  system?: string;
+  unpacked?: string;
+  apt?: string;
+  conda?: true;
+}
+
+async function chosen(machine: Machine, needs: Partial<RabbitNeeds> = {}) {
+  const from = (server: string, series: string | undefined): Rabbit | undefined =>
+    series ? { server, series: series === "?" ? undefined : series, env: {} } : undefined;
+  const system = () => from("system", machine.system);
+  const unpacked = () => from("unpacked", machine.unpacked);
+  const { server, series } = await chooseRabbit(
+    {
+      path: () => from("path", machine.path),
+      system,
+      unpacked,
+      conda: async (series) => from("conda", machine.conda && series),
+      debian: async () => system() ?? unpacked() ?? from("apt", machine.apt),
+    },
+    { platform: "linux", ...needs },
+  );
+  return `${server} ${series ?? "?"}`;
+}
+
+const writtenBy = (series?: string) => ({ data: { folder: "/data/rabbitmq", series } });
+
+describe("the RabbitMQ of a start", () => {
+  it.each<[Machine, string]>([
+    [{ path: "?", system: "3.10", conda: true }, "path ?"],
+    [{ path: "3.13", system: "4.0", conda: true }, "path 3.13"],
+    [{ system: "4.0", conda: true }, "system 4.0"],
+    [{ system: "3.10", conda: true }, "conda 4.2"],
+    [{ system: "3.10" }, "system 3.10"],
+    [{ unpacked: "3.10", apt: "3.10" }, "unpacked 3.10"],
+    [{ apt: "3.10" }, "apt 3.10"],
+  ])("on %o is: %s", async (machine, expected) => {
+    expect(await chosen(machine)).toBe(expected);
+  });
+
+  it.each<[string | undefined, Machine, string]>([
+    ["3.10", { path: "4.2", system: "3.10", conda: true }, "system 3.10"],
+    ["4.2", { path: "4.3", system: "3.10", conda: true }, "conda 4.2"],
+    ["4.2", { path: "?" }, "path ?"],
+    [undefined, { path: "4.2", system: "3.10", conda: true }, "system 3.10"],
+    [undefined, { apt: "3.10", conda: true }, "apt 3.10"],
+  ])("for data of %s on %o is: %s", async (series, machine, expected) => {
+    expect(await chosen(machine, { ...writtenBy(series), version: "4.1" })).toBe(
+      expected,
+    );
+  });
+
+  it("follows RABBITMQ_VERSION", async () => {
+    const machine: Machine = { apt: "3.10", conda: true };
+    expect(await chosen(machine, { version: "3.10" })).toBe("apt 3.10");
+    expect(await chosen(machine, { version: "4.1.3" })).toBe("conda 4.1");
+    await expect(chosen(machine, { version: "new" })).rejects.toThrow(
+      "RABBITMQ_VERSION is new; remedy",
+    );
+  });
+
+  it("is never another version than the one that wrote the data", async () => {
+    await expect(chosen({ system: "3.10" }, writtenBy("4.2"))).rejects.toThrow(
+      "RabbitMQ 4.2, which wrote /data/rabbitmq, was not found; remedy",
+    );
+  });
+
+  it("comes with the system's remedy if there is none", async () => {
+    await expect(chosen({})).rejects.toThrow("remedy: install rabbitmq-server");
+    await expect(chosen({}, { platform: "darwin" })).rejects.toThrow(
+      "remedy: brew install rabbitmq",
+    );
+  });
+
+  it("tells its version by its files", () => {
+    const home = mkdtempSync(join(tmpdir(), "residents-rabbit-"));
+    const server = join(home, "sbin/rabbitmq-server");
+    try {
+      mkdirSync(join(home, "sbin"));
+      writeFileSync(server, "");
+      expect(rabbitAt(server).series).toBeUndefined();
+      mkdirSync(join(home, "plugins/rabbit_common-3.10.8"), { recursive: true });
+      expect(rabbitAt(server).series).toBe("3.10");
+    } finally {
+      rmSync(home, { recursive: true });
+    }
+  });
+});
