@@ -15,6 +15,8 @@ export interface BackboneOptions {
    * writes to outboxes, and neither relays nor consumes.
    */
   amqpUrl: string | false | undefined;
+  /** RabbitMQ's management API. With it, the metrics also count the retries that RabbitMQ holds after a crash. */
+  managementUrl?: string | undefined;
   /** The topic exchange for all events. Default: `app.events`. */
   exchange?: string | undefined;
   /** Names the database of a service, and of the relay as `relay`. Default: `app_{service}`. */

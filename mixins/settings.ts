@@ -35,6 +35,7 @@ const RULES: Rules<BackboneOptions> = {
   mongoUrl: url(mongoFault),
   mongoClient: rule("a MongoClient", hasMethod("startSession")),
   amqpUrl: (value) => (value === false ? undefined : url(amqpFault)(value)),
+  managementUrl: name("a URL that begins with http:// or https://", /^(https?:\/\/|$)/),
   exchange: name("a name of letters, digits and . _ : -", /^[\w.:-]{1,200}$/),
   database: aFunction,
   retryDelaysSeconds: listOf(

@@ -164,6 +164,7 @@ function nodeEnv(
     MONGO_URL: servers.mongoUrl,
     AMQP_URL: servers.amqpUrl,
     TRANSPORTER_URL: servers.transporterUrl,
+    RABBITMQ_MANAGEMENT_URL: servers.managementUrl ?? "",
     ADMIN_PASSWORD: node.adminPassword,
     ...node.payments,
   };

@@ -104,6 +104,7 @@ function optionsOf({ env, registry, clock }: NodeOptions): BackboneOptions {
   return {
     mongoUrl: env.MONGO_URL,
     amqpUrl: env.AMQP_URL,
+    managementUrl: env.RABBITMQ_MANAGEMENT_URL,
     database: (service) => `${env.DB_PREFIX}_${service}`,
     prefetch: env.CONSUMER_PREFETCH,
     ordered: env.ORDERED_SERVICES,

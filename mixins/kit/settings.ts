@@ -121,17 +121,21 @@ export const SETTINGS = {
     read: flag(false),
     help: "Production requires TLS to MongoDB and RabbitMQ on other machines. true: permit plain connections in a private network.",
   },
+  RABBITMQ_MANAGEMENT_URL: {
+    read: text(""),
+    help: [
+      "RabbitMQ's management URL, if AMQP_URL is set. With it, queue lengths include the retries that RabbitMQ holds.",
+      "The login of AMQP_URL is used, and needs the tag `management`.",
+    ],
+    example: "http://host:15672",
+  },
   DB_PREFIX: {
     read: pattern(
       "app",
       /^[a-z][a-z0-9_]{0,24}$/,
       "lower-case letters, digits and _, at most 25",
     ),
-    help: [
-      "RabbitMQ's management URL, if AMQP_URL is set. It is only passed to other programs in .data/run.json.",
-      "RABBITMQ_MANAGEMENT_URL=http://host:15672",
-      "Prefix of the databases, {DB_PREFIX}_{service}, and namespace of the transporter.",
-    ],
+    help: "Prefix of the databases, {DB_PREFIX}_{service}, and namespace of the transporter.",
   },
   SERVICES: {
     read: list(),

@@ -51,7 +51,7 @@ export const METRICS = {
     shared: true,
     labels: ["queue"],
     description:
-      "Messages ready in the queues of the services on this node, including retry and dead-letter queues.",
+      "Messages waiting in the queues of the services on this node, including retry and dead-letter queues. Retries that RabbitMQ holds count if RABBITMQ_MANAGEMENT_URL is set.",
   },
   "deadletters.open": {
     type: "gauge",

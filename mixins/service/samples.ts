@@ -1,10 +1,10 @@
 /** Metrics of every service: outbox, queues, dead letters. */
-import type { Db } from "mongodb";
-import { deadLetterQueueOf, PARKED_QUEUE, queueOf, retryQueueOf } from "../amqp/names.ts";
+import { PARKED_QUEUE, deadLetterQueueOf, queueOf, retryQueueOf } from "../amqp/names.ts";
 import type { Backbone } from "../backbone.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import type { Metrics } from "../metrics/metrics.ts";
 import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";
+import type { Db } from "mongodb";
 
 /** Counting stops here, to limit its cost. */
 const MAX_COUNT = 100_000;
@@ -46,7 +46,7 @@ async function sampleOutbox(
 }
 
 async function sampleQueues(
-  { connection, metrics, settings }: Backbone,
+  { connection, metrics, settings, heldMessages }: Backbone,
   service: string,
 ): Promise<void> {
   const retries = settings.retryDelaysSeconds.map((seconds) =>
@@ -54,12 +54,15 @@ async function sampleQueues(
   );
   const queues = [queueOf(service), ...retries, deadLetterQueueOf(service), PARKED_QUEUE];
   if (!connection.connected) return;
+  const held = await heldMessages();
   const channel = await connection.createChannel();
   // A missing queue closes the channel. The next sample opens a new one.
   channel.on("error", () => {});
   for (const queue of queues) {
     const { messageCount } = await channel.checkQueue(queue);
-    metrics.set("queue.messages", messageCount, { queue });
+    metrics.set("queue.messages", messageCount + (held.get(queue) ?? 0), {
+      queue,
+    });
   }
   await channel.close();
 }

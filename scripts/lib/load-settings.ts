@@ -5,9 +5,7 @@ import { fileSettingOf, fromFiles } from "../../mixins/kit/setting-files.ts";
 import { readEnv, SETTINGS } from "../../services/settings.ts";
 import { readEnvFile } from "./env-file.ts";
 
-/** Settings of the supervisor, not of a node. */
-const OWN = ["RABBITMQ_MANAGEMENT_URL"];
-const KNOWN = [...Object.keys(SETTINGS), ...OWN];
+const KNOWN = Object.keys(SETTINGS);
 
 /** @throws SettingsError */
 export function loadSettings(root: string): Env {

@@ -27,10 +27,11 @@ const service = domain(ops, {
 /** Internal action that asks the broker, whichever services are running. */
 const askQueueDepths = {
   handler(this: Service) {
-    const { connection, registry } = this.broker.backbone;
+    const { connection, registry, heldMessages } = this.broker.backbone;
     return queueDepths(
       connection,
       topologyOf(registry).queues.map((queue) => queue.name),
+      heldMessages,
     );
   },
 };

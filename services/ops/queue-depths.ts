@@ -2,6 +2,7 @@
 import type { Channel } from "amqplib";
 import { closeChannel } from "../../mixins/amqp/close-channel.ts";
 import type { EventConnection } from "../../mixins/amqp/connection.ts";
+import type { HeldMessages } from "../../mixins/amqp/held-messages.ts";
 import { inTime } from "../../mixins/kit/in-time.ts";
 import { partOf } from "../../mixins/kit/part-of.ts";
 import { BrokerAwayError } from "./errors.ts";
@@ -13,7 +14,7 @@ type Connection = Pick<EventConnection, "createChannel" | "connected">;
 
 export interface QueueDepth {
   name: string;
-  /** Ready for delivery. null: the queue does not exist. */
+  /** Ready for delivery, or held on their way back from a retry. null: the queue does not exist. */
   messages: number | null;
   consumers: number | null;
 }
@@ -25,13 +26,22 @@ const late = () =>
 export async function queueDepths(
   connection: Connection,
   names: readonly string[],
+  heldMessages?: HeldMessages,
 ): Promise<QueueDepth[]> {
   // Requesting a channel now would wait for the connection.
   if (!connection.connected)
     throw new BrokerAwayError("RabbitMQ is currently not connected.");
   const asking = new Asking(connection);
   try {
-    return await inTime(PATIENCE_MS, asking.depths(names), late);
+    const [depths, held] = await Promise.all([
+      inTime(PATIENCE_MS, asking.depths(names), late),
+      heldMessages?.(),
+    ]);
+    return depths.map(({ name, messages, consumers }) => ({
+      name,
+      messages: messages === null ? null : messages + (held?.get(name) ?? 0),
+      consumers,
+    }));
   } finally {
     asking.end();
   }

@@ -184,11 +184,7 @@ describe(".env.example", () => {
   it("is what the table of settings makes it", () => expect(example).toBe(envExample()));
 
   it("names every setting, and no other", () => {
-    // Settings of the supervisor, not of a node.
-    const others = ["RABBITMQ_MANAGEMENT_URL"];
-    expect(names.filter((name) => !others.includes(name)).sort()).toEqual(
-      Object.keys(readEnv({})).sort(),
-    );
+    expect([...names].sort()).toEqual(Object.keys(readEnv({})).sort());
   });
 
   it("shows the defaults", () => {

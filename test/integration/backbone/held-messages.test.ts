@@ -1,0 +1,61 @@
+import { describe, expect, it } from "@jest/globals";
+import amqp from "amqplib";
+import { heldMessages } from "../../../mixins/amqp/held-messages.ts";
+import { createVhost, testServers } from "../../../proof/world/servers.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { queueDepths } from "../../../services/ops/queue-depths.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const { amqpUrl, connection } = await setUp(async (defer) => {
+  const { amqpUrl, dispose } = await createVhost();
+  defer(dispose);
+  const connection = await amqp.connect(amqpUrl);
+  defer(() => connection.close());
+  return { amqpUrl, connection };
+});
+const { managementUrl } = testServers();
+
+describe("a retry that RabbitMQ holds", () => {
+  it("counts in the length of its queue", async () => {
+    const channel = await connection.createConfirmChannel();
+    // RabbitMQ holds the message because its target is missing.
+    await channel.assertQueue("lab.retry.1s", {
+      arguments: {
+        "x-queue-type": "quorum",
+        "x-message-ttl": 1,
+        "x-overflow": "reject-publish",
+        "x-dead-letter-strategy": "at-least-once",
+        "x-dead-letter-exchange": "",
+        "x-dead-letter-routing-key": "lab.q",
+      },
+    });
+    channel.sendToQueue("lab.retry.1s", Buffer.from("held"));
+    await channel.waitForConfirms();
+    const held = () => heldMessages({ managementUrl, amqpUrl, logger: console })();
+    await waitFor(async () => (await held()).get("lab.retry.1s") === 1, {
+      message: "RabbitMQ's next statistics",
+      everyMs: 250,
+    });
+    const asking = { connected: true, createChannel: () => connection.createChannel() };
+    expect(await queueDepths(asking, ["lab.retry.1s"])).toMatchObject([{ messages: 0 }]);
+    expect(await queueDepths(asking, ["lab.retry.1s", "lab.q"], held)).toMatchObject([
+      { messages: 1 },
+      { messages: null },
+    ]);
+  });
+
+  it.each([
+    ["responds with 401", managementUrl.replace("//", "//nobody:wrong@"), amqpUrl],
+    ["must use https", managementUrl, amqpUrl.replace("amqp:", "amqps:")],
+    ["is not a URL", "rabbit", amqpUrl],
+  ])(
+    "is left out, with a warning, if the address %s",
+    async (why, managementUrl, amqpUrl) => {
+      const warnings: unknown[] = [];
+      const logger = { warn: (line: unknown) => void warnings.push(line) };
+      const held = heldMessages({ managementUrl, amqpUrl, logger });
+      expect([(await held()).size, (await held()).size]).toEqual([0, 0]);
+      expect(warnings).toEqual([expect.stringContaining(why)]);
+    },
+  );
+});
