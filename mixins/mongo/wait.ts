@@ -9,7 +9,7 @@ const FINAL_CODES = new Set<unknown>([18, 13]);
 
 /**
  * Connects, and waits until a primary answers. Throws immediately after a refused login, for an invalid certificate and
- * for a standalone server.
+ * for a server that is no replica set.
  */
 export async function waitForMongo(client: MongoClient, logger: Logger): Promise<void> {
   for (;;) {
@@ -17,7 +17,7 @@ export async function waitForMongo(client: MongoClient, logger: Logger): Promise
       await client.connect();
       const hello = await client.db("admin").command({ hello: 1 });
       if (!hello.setName) {
-        throw new MongoNotReplicaSetError();
+        throw new MongoNotReplicaSetError(hello.msg === "isdbgrid");
       }
       return;
     } catch (error) {
@@ -42,10 +42,12 @@ function finalErrorOf(error: unknown): Error | undefined {
 }
 
 class MongoNotReplicaSetError extends Error {
-  constructor() {
+  constructor(isMongos: boolean) {
     super(
-      "MongoDB at MONGO_URL is a standalone server, but transactions and change streams require a replica set. " +
-        "Remedy: start it with --replSet rs0 and run rs.initiate() once.",
+      isMongos
+        ? "MongoDB at MONGO_URL is the router of a sharded cluster (mongos), which is not supported. Remedy: use a replica set."
+        : "MongoDB at MONGO_URL is a standalone server, but transactions and change streams require a replica set. " +
+            "Remedy: start it with --replSet rs0 and run rs.initiate() once.",
     );
     this.name = "MongoNotReplicaSetError";
   }

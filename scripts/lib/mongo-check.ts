@@ -26,7 +26,14 @@ export function mongoVerdict({ version, setName, isMongos }: MongoFacts): Verdic
       reason: `MongoDB ${version} is too old`,
       remedy: "use MongoDB 7.0.32, 8.0.21 or later",
     };
-  if (!setName && !isMongos) {
+  if (isMongos)
+    return {
+      ok: false,
+      reason:
+        "MongoDB is the router of a sharded cluster (mongos), which is not supported",
+      remedy: "put a replica set into MONGO_URL",
+    };
+  if (!setName) {
     return {
       ok: false,
       reason: "MongoDB is a standalone server, without transactions and change streams",

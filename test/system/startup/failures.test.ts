@@ -9,7 +9,6 @@ import { testServers } from "../../../proof/world/servers.ts";
 import { mongoVerdict } from "../../../scripts/lib/mongo-check.ts";
 import { freePort } from "../../../scripts/lib/ports.ts";
 import { startServer, stopProcess } from "../../../scripts/lib/processes.ts";
-import { rabbitPlan } from "../../../scripts/lib/rabbitmq-binary.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
 /** Expects one sentence with its remedy, exit code 1, and no stack trace. */
@@ -171,6 +170,7 @@ describe("the decisions behind a start", () => {
     ["5.0.30", "rs0", false, "is too old"],
     ["4.4.1", "rs0", false, "is too old"],
     ["8.0.21", undefined, false, "standalone"],
+    ["8.0.21", undefined, true, "sharded cluster"],
   ])("refuses MongoDB %s (set %s)", (version, setName, isMongos, reason) => {
     const verdict = mongoVerdict({ version, setName, isMongos });
     expect(verdict).toMatchObject({ ok: false, reason: expect.stringContaining(reason) });
@@ -188,27 +188,12 @@ describe("the decisions behind a start", () => {
     expect(verdict.ok && verdict.warning !== undefined).toBe(warned);
   });
 
-  it.each([
-    [
-      { onPath: "/usr/sbin/rabbitmq-server", unpacked: false, debian: true, root: true },
-      "path",
-    ],
-    [{ onPath: undefined, unpacked: true, debian: true, root: false }, "unpacked"],
-    [{ onPath: undefined, unpacked: false, debian: true, root: true }, "install"],
-    [{ onPath: undefined, unpacked: false, debian: true, root: false }, "unpack"],
-    [{ onPath: undefined, unpacked: false, debian: false, root: false }, "none"],
-  ] as const)("gets RabbitMQ on %o by: %s", (facts, plan) => {
-    expect(rabbitPlan(facts)).toBe(plan);
-  });
-
   it("keeps .env.example and the settings in step", async () => {
     const { readEnv } = await import("../../../services/settings.ts");
     const text = readFileSync(new URL("../../../.env.example", import.meta.url), "utf8");
     const names = [...text.matchAll(/^#? ?([A-Z][A-Z0-9_]+)=/gm)].map(
       (match) => match[1],
     );
-    expect(names.sort()).toEqual(
-      [...Object.keys(readEnv({})), "RABBITMQ_MANAGEMENT_URL"].sort(),
-    );
+    expect(names.sort()).toEqual(Object.keys(readEnv({})).sort());
   });
 });
