@@ -5,9 +5,18 @@ x-node: &node
   build: .
   image: residents
   restart: unless-stopped
+  # Every setting in .env reaches the nodes, except those that `environment` fixes.
+  env_file: .env
   environment: &environment
     NODE_ENV: production
     DB_PREFIX: app
+    HOST: 0.0.0.0
+    PORT: 3000
+    # Empty: each container has its own.
+    NODE_ID: ""
+    # The administrators' passwords are for `setup` only.
+    MONGO_ROOT_PASSWORD: ""
+    RABBITMQ_ROOT_PASSWORD: ""
     # Reached from the network of the containers only: no port of it is published.
     METRICS_HOST: 0.0.0.0
     # MongoDB and RabbitMQ are in that network too.
@@ -15,11 +24,8 @@ x-node: &node
     MONGO_URL: mongodb://app-node:${MONGO_NODE_PASSWORD:?}@mongo:27017/?replicaSet=rs0&authSource=admin
     AMQP_URL: amqp://residents-events:${EVENTS_PASSWORD:?}@rabbitmq:5672/events
     TRANSPORTER_URL: amqp://residents-transporter:${TRANSPORTER_PASSWORD:?}@rabbitmq:5672/transporter
-    ADMIN_EMAIL: ${ADMIN_EMAIL:-admin@example.com}
+    RABBITMQ_MANAGEMENT_URL: http://rabbitmq:15672
     ADMIN_PASSWORD: ${ADMIN_PASSWORD:?}
-    SMTP_URL: ${SMTP_URL:-}
-    STRIPE_SECRET_KEY: ${STRIPE_SECRET_KEY:-}
-    STRIPE_WEBHOOK_SECRETS: ${STRIPE_WEBHOOK_SECRETS:-}
   depends_on:
     setup: { condition: service_completed_successfully }
   stop_grace_period: 20s
@@ -51,11 +57,12 @@ services:
       retries: 12
 
   rabbitmq:
-    image: rabbitmq:4-management
+    image: rabbitmq:4.2.5-management
     hostname: rabbitmq
     environment:
       RABBITMQ_DEFAULT_USER: root
       RABBITMQ_DEFAULT_PASS: ${RABBITMQ_ROOT_PASSWORD:?}
+      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: -rabbit max_message_size 134217728
     volumes: [rabbitmq:/var/lib/rabbitmq]
     healthcheck:
       test: [CMD, rabbitmq-diagnostics, -q, check_port_connectivity]

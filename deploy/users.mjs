@@ -63,6 +63,8 @@ async function makeRabbitUsers(root) {
       vhost: events,
       name: `residents-${events}${suffix}`,
       password: required("EVENTS_PASSWORD"),
+      // Shows the figures of this vhost, among them the retries that RabbitMQ holds.
+      tags: "management",
       configure: `^(app\\.events|${queues})$`,
       write: `^(app\\.events|amq\\.default|${queues})$`,
       read: `^(app\\.events|${queues})$`,
@@ -77,9 +79,9 @@ async function makeRabbitUsers(root) {
       read: "^MOL.*$",
     },
   ];
-  for (const { vhost, name, password, ...permissions } of users) {
+  for (const { vhost, name, password, tags = "", ...permissions } of users) {
     await put(`vhosts/${encodeURIComponent(vhost)}`, {});
-    await put(`users/${encodeURIComponent(name)}`, { password, tags: "" });
+    await put(`users/${encodeURIComponent(name)}`, { password, tags });
     await put(
       `permissions/${encodeURIComponent(vhost)}/${encodeURIComponent(name)}`,
       permissions,
@@ -103,6 +105,11 @@ async function makeMongoUsers(url) {
     role: "readWrite",
     db: `${prefix}_${service}`,
   }));
+  // A changed retention changes the lifetime of an index, which readWrite does not permit.
+  const privileges = roles.map(({ db }) => ({
+    resource: { db, collection: "" },
+    actions: ["collMod"],
+  }));
   const everywhere = {
     resource: { db: "", collection: "" },
     actions: ["find", "changeStream"],
@@ -112,8 +119,11 @@ async function makeMongoUsers(url) {
     const verb = found[`${kind}s`].length > 0 ? "update" : "create";
     await admin.command({ [`${verb}${kind === "role" ? "Role" : "User"}`]: id, ...body });
   };
-  await make("role", `${prefix}_node`, { privileges: [], roles });
-  await make("role", `${prefix}_relay`, { privileges: [everywhere], roles });
+  await make("role", `${prefix}_node`, { privileges, roles });
+  await make("role", `${prefix}_relay`, {
+    privileges: [...privileges, everywhere],
+    roles,
+  });
   for (const kind of ["node", "relay"]) {
     const name = `${prefix}-${kind}${suffix}`;
     await make("user", name, {

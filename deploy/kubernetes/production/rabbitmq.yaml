@@ -5,6 +5,8 @@ metadata:
   name: rabbitmq
 spec:
   replicas: 3
+  # Without it, an update of the operator may change the version.
+  image: rabbitmq:4.2.5-management
   secretBackend:
     externalSecret: { name: rabbitmq-root }
   tls:
@@ -13,6 +15,7 @@ spec:
   rabbitmq:
     additionalConfig: |
       cluster_partition_handling = pause_minority
+      max_message_size = 134217728
   persistence: { storage: 20Gi }
   resources:
     requests: { cpu: "1", memory: 2Gi }

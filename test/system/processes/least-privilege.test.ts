@@ -1,0 +1,177 @@
+/** The product with the users of `deploy/users.mjs`, on a mongod that enforces their permissions. */
+import { execFile } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { describe, expect, it } from "@jest/globals";
+import { MongoClient } from "mongodb";
+import { createWorld } from "../../../proof/world/cluster.ts";
+import { READY_MS, startNode } from "../../../proof/world/node-process.ts";
+import { allServices } from "../../../proof/world/product.ts";
+import { ROOT } from "../../../proof/world/root.ts";
+import { createVhost, management, testServers } from "../../../proof/world/servers.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { mongoFolder, spawnMongod, startMongod } from "../../../scripts/lib/mongod.ts";
+import { findMongod } from "../../../scripts/lib/mongod-binary.ts";
+import { randomPort } from "../../../scripts/lib/ports.ts";
+import { pidOf, stopProcess } from "../../../scripts/lib/processes.ts";
+import { type Defer, deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
+
+const PASSWORD = "least-secret";
+const DAY_S = 24 * 3600;
+
+/** A replica set with the administrator `root`, which is created before logins are required. */
+async function guardedMongod(defer: Defer) {
+  const dataDir = mkdtempSync(join(tmpdir(), "residents-privileges-"));
+  defer(() => rmSync(dataDir, { recursive: true }));
+  const binDir = join(ROOT, ".data", "bin");
+  const open = await startMongod({
+    dataDir,
+    binDir,
+    port: await randomPort(),
+    forTests: true,
+  });
+  const client = new MongoClient(open.url);
+  await client
+    .db("admin")
+    .command({ createUser: "root", pwd: PASSWORD, roles: ["root"] })
+    .finally(() => client.close())
+    .finally(() => open.stop());
+  const key = join(dataDir, "key");
+  writeFileSync(key, randomBytes(48).toString("base64"), { mode: 0o600 });
+  const log = join(dataDir, "guarded.log");
+  const child = spawnMongod({
+    binary: await findMongod(binDir),
+    dbPath: mongoFolder(dataDir),
+    port: Number(new URL(open.url).port),
+    log,
+    cacheGb: 0.5,
+    forTests: true,
+    extra: ["--keyFile", key],
+  });
+  defer(() => stopProcess(pidOf(child), 0, "SIGKILL"));
+  return {
+    urlOf: (user: string) =>
+      `${open.url.replace("//", `//${user}:${PASSWORD}@`)}&authSource=admin`,
+    refusals: () =>
+      readFileSync(log, "utf8")
+        .split("\n")
+        .filter((line) => line.includes("not authorized")),
+  };
+}
+
+const { world, mongo, settingsOf } = await setUp(async (defer) => {
+  const mongo = await guardedMongod(defer);
+  const servers = { ...testServers(), mongoUrl: mongo.urlOf("root") };
+  const world = await createWorld({}, servers);
+  defer(() => world.dispose());
+  const transporter = await createVhost();
+  defer(transporter.dispose);
+  const prefix = world.env.DB_PREFIX;
+  const { username, password, host } = new URL(servers.amqpUrl);
+  await promisify(execFile)(process.execPath, ["deploy/users.mjs"], {
+    cwd: ROOT,
+    env: {
+      DB_PREFIX: prefix,
+      MONGO_ROOT_URL: servers.mongoUrl,
+      RABBITMQ_ROOT_URL: servers.managementUrl.replace(
+        "//",
+        `//${username}:${password}@`,
+      ),
+      EVENTS_VHOST: prefix,
+      TRANSPORTER_VHOST: transporter.name,
+      MONGO_NODE_PASSWORD: PASSWORD,
+      EVENTS_PASSWORD: PASSWORD,
+      TRANSPORTER_PASSWORD: PASSWORD,
+    },
+  });
+  for (const vhost of [prefix, transporter.name])
+    defer(() => management("DELETE", `/api/users/residents-${vhost}`));
+  const amqpUrlOf = (vhost: string) =>
+    `amqp://residents-${vhost}:${PASSWORD}@${host}/${vhost}`;
+  const settingsOf = (kind: "node" | "relay", services: readonly string[]) => ({
+    NODE_ID: `${prefix}-${kind}`,
+    SERVICES: services.join(","),
+    MONGO_URL: mongo.urlOf(`${prefix}-${kind}`),
+    AMQP_URL: amqpUrlOf(prefix),
+    TRANSPORTER_URL: amqpUrlOf(transporter.name),
+    RABBITMQ_MANAGEMENT_URL: servers.managementUrl,
+  });
+  return { world, mongo, settingsOf };
+});
+
+const afterTest = deferPerTest();
+
+async function start(settings: Record<string, string>) {
+  const node = await startNode(world, settings);
+  afterTest(() => node.stop());
+  return node;
+}
+
+describe("with the least-privilege users", () => {
+  it(
+    "the whole product runs, and no server refuses it anything",
+    async () => {
+      const others = allServices.filter((name) => name !== "relay");
+      const relay = await start(settingsOf("relay", ["relay"]));
+      const node = await start(settingsOf("node", others));
+      await node.ready();
+      const { rest } = node;
+      const admin = await rest.admin();
+      const person = await rest.newPerson(admin, "Cora");
+      const { unitId, manager } = await rest.newBuilding(admin, "Lime");
+      await rest.moveIn(person, manager, unitId);
+      const about = {
+        unitId,
+        category: "other",
+        title: "A tap",
+        description: "It drips.",
+      };
+      await rest.ok(201, rest.as(person).post("/tickets", about));
+      await rest.ok(200, rest.as(admin).get("/ops/queues"));
+      expect(mongo.refusals()).toEqual([]);
+      expect(relay.logs() + node.logs()).not.toMatch(
+        /ACCESS.REFUSED|RABBITMQ_MANAGEMENT_URL/,
+      );
+    },
+    2 * READY_MS,
+  );
+
+  it(
+    "a node starts with another retention",
+    async () => {
+      const inbox = world.client.db(`${world.env.DB_PREFIX}_tickets`).collection("inbox");
+      for (const days of [30, 45]) {
+        const node = await start({
+          ...settingsOf("node", ["tickets"]),
+          INBOX_RETENTION_DAYS: String(days),
+        });
+        await waitFor(
+          () =>
+            node.child.exitCode !== null ||
+            /ServiceBroker with \d+ service/.test(node.logs()),
+          { deadlineMs: READY_MS, message: node.logs },
+        );
+        expect(mongo.refusals()).toEqual([]);
+        const lives = (await inbox.indexes()).flatMap(
+          (one) => one.expireAfterSeconds ?? [],
+        );
+        expect(lives).toEqual([days * DAY_S]);
+        await node.stop();
+      }
+    },
+    2 * READY_MS,
+  );
+
+  it("a node can't read another program's database", async () => {
+    const client = new MongoClient(settingsOf("node", []).MONGO_URL);
+    afterTest(() => client.close());
+    await expect(client.db("other").collection("things").findOne()).rejects.toMatchObject(
+      {
+        codeName: "Unauthorized",
+      },
+    );
+  });
+});
