@@ -1,13 +1,16 @@
 /** What the services of a node share: one MongoClient, two RabbitMQ connections, the contracts and the settings. */
+
+import type { ServiceBroker } from "moleculer";
+import type { Db, MongoClient } from "mongodb";
 import { EventConnection } from "./amqp/connection.ts";
 import { Declarations } from "./amqp/declarations.ts";
 import type { EventMeta } from "./amqp/envelope.ts";
-import { heldMessages, type HeldMessages } from "./amqp/held-messages.ts";
-import { TopologyMismatchError, type Subscriber } from "./amqp/topology.ts";
+import { type HeldMessages, heldMessages } from "./amqp/held-messages.ts";
+import { type Subscriber, TopologyMismatchError } from "./amqp/topology.ts";
 import { createRegistry, type Registry } from "./contracts/registry.ts";
 import { Activity } from "./kit/activity.ts";
 import { BackgroundSlots } from "./kit/background-slots.ts";
-import { systemClock, type Clock } from "./kit/clock.ts";
+import { type Clock, systemClock } from "./kit/clock.ts";
 import type { Metrics } from "./metrics/metrics.ts";
 import { metricsOf } from "./metrics/of-broker.ts";
 import { samplePool } from "./metrics/pool.ts";
@@ -16,10 +19,13 @@ import { withTimedReads } from "./mongo/timed-reads.ts";
 import type { BackboneOptions, Settings } from "./options.ts";
 import { GroupCommit } from "./outbox/group-commit.ts";
 import type { BackgroundStore, GroupOptions } from "./outbox/store.ts";
-import { inTransaction, type TransactionOptions, type Tx, type WakerOf } from "./outbox/transaction.ts";
+import {
+  inTransaction,
+  type TransactionOptions,
+  type Tx,
+  type WakerOf,
+} from "./outbox/transaction.ts";
 import { inActiveTrace, type Tracer } from "./tracing/span.ts";
-import type { ServiceBroker } from "moleculer";
-import type { Db, MongoClient } from "mongodb";
 
 /** What an application adds to `broker.backbone`, filled by declaration merging. */
 // biome-ignore lint/suspicious/noEmptyInterface: filled by declaration merging

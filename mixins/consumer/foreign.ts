@@ -1,6 +1,6 @@
 /** Decides which events without a contract are another team's, and no fault. */
 import type { TakesUnknown } from "../amqp/envelope.ts";
-import type { Registry } from "../kit/registry.ts";
+import type { Registry } from "../contracts/registry.ts";
 import { matches } from "./handler.ts";
 
 /** The limit of a routing key. */

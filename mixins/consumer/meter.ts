@@ -45,8 +45,7 @@ export class ConsumerMeter {
     this.#count("handled", works.length);
     const foreign = works.filter(({ event }) => !registry.event(event.eventType)).length;
     this.counts.foreign += foreign;
-    if (foreign > 0)
-      metrics.increment("residents.consumer.foreign.total", { consumer }, foreign);
+    if (foreign > 0) metrics.increment("consumer.foreign.total", { consumer }, foreign);
   }
 
   duplicate(): void {

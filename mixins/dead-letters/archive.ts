@@ -57,7 +57,7 @@ function newDocument(incoming: Incoming, stored: Stored, now: Date): DeadLetter 
     status: "open",
     reason: null,
     version: 1,
-    buildingId: incoming.buildingId,
+    ...incoming.tenant,
     createdAt: now,
   };
 }

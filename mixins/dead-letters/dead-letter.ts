@@ -72,8 +72,6 @@ export interface DeadLetter {
   operationId?: string;
   /** For optimistic concurrency: prevents two operators from replaying it twice. */
   version: number;
-  /** The building named in the event's payload, if any. Can't be edited. */
-  buildingId: string | null;
   createdAt: Date;
   updatedAt: Date;
 }

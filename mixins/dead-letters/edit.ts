@@ -1,12 +1,13 @@
 /** Decides which changes an operator may make to the body of a dead letter. */
-import { MAX_PAYLOAD_BYTES, decode } from "../amqp/envelope.ts";
+import { decode, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
 import type { Version } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { canonicalIds, isId } from "../kit/ids.ts";
 import { EditRefusedError } from "./errors.ts";
-import { buildingOf, readable, type Readable } from "./incoming.ts";
-import { jsonDiff, type Change } from "./json-diff.ts";
+import { type Readable, readable } from "./incoming.ts";
+import { type Change, jsonDiff } from "./json-diff.ts";
 import type { Verdict } from "./model.ts";
+import { type Tenant, tenantOf } from "./tenant.ts";
 
 /** `payload` replaces the payload of a readable envelope. `body` replaces a body without one. */
 export type Edit = { payload: object } | { body: object };
@@ -15,7 +16,7 @@ export interface Edited {
   body: string;
   eventId: string;
   eventType: string;
-  buildingId: string | null;
+  tenant: Tenant;
   /** Stored in the audit. */
   diff: Change[];
 }
@@ -54,7 +55,7 @@ function editPayload(before: Readable, payload: object, registry: Registry): Edi
     );
   const reading = known.read(version as Version, payload);
   if (!reading.ok) throw new EditRefusedError(reading.message);
-  const buildingId = sameBuilding(before, { ...before, payload }, registry);
+  const tenant = sameTenant(before, { ...before, payload }, registry);
   const body = JSON.stringify({
     eventId,
     version,
@@ -67,7 +68,7 @@ function editPayload(before: Readable, payload: object, registry: Registry): Edi
     body,
     eventId,
     eventType,
-    buildingId,
+    tenant,
     diff: jsonDiff(before.payload, payload, "/payload"),
   };
 }
@@ -96,7 +97,7 @@ function editBody(
       `The body is not a valid event: ${verdict.message}`,
       "/body",
     );
-  const buildingId = sameBuilding(before, after, registry);
+  const tenant = sameTenant(before, after, registry);
   const { eventId, eventType } = after as Required<Readable>;
   const was: unknown =
     Object.keys(before).length > 0
@@ -106,32 +107,30 @@ function editBody(
     body: text,
     eventId,
     eventType,
-    buildingId,
+    tenant,
     diff: jsonDiff(was, body),
   };
 }
 
 /**
- * The building must stay the same, because effects belong to it. If the old body named none, or a value that the
- * contract refuses, any building is allowed.
+ * The tenant must stay the same, because effects belong to it. If the old body named none, or a value that the contract
+ * refuses, any tenant is allowed.
  * @param after accepted by its contract
  */
-function sameBuilding(
-  before: Readable,
-  after: Readable,
-  registry: Registry,
-): string | null {
-  const from = buildingOf(before.payload);
-  const to = buildingOf(after.payload);
-  if (from === null || canonicalIds(to ?? "") === canonicalIds(from)) return to;
+function sameTenant(before: Readable, after: Readable, registry: Registry): Tenant {
+  const { tenantField: field = "" } = registry;
+  const tenant = tenantOf(after.payload, registry);
+  const from = tenantOf(before.payload, registry)[field] ?? null;
+  if (from === null || canonicalIds(tenant[field] ?? "") === canonicalIds(from))
+    return tenant;
   const { eventType = "", version, payload } = after;
-  const withOld = { ...(payload as object), buildingId: from };
+  const withOld = { ...(payload as object), [field]: from };
   if (isId(from) || registry.event(eventType)?.read(version as Version, withOld).ok)
     throw new EditRefusedError(
-      `The building can't be edited: it is ${from}.`,
-      "/payload/buildingId",
+      `The ${field.replace(/Id$/, "")} can't be edited: it is ${from}.`,
+      `/payload/${field}`,
     );
-  return to;
+  return tenant;
 }
 
 function checkSize(payload: unknown): void {

@@ -9,6 +9,7 @@ import type { Registry } from "../contracts/registry.ts";
 import { canonicalIds, isId } from "../kit/ids.ts";
 import { consumerOf, deadLetterId } from "./dead-letter.ts";
 import { jsonSafe, type SafeHeaders } from "./json-safe.ts";
+import { type Tenant, tenantOf } from "./tenant.ts";
 
 /** Larger bodies are not parsed, in bytes. */
 const MAX_PARSED_BYTES = 4 * 1024 * 1024;
@@ -20,7 +21,7 @@ export interface Incoming {
   consumer: string;
   eventId: string | null;
   eventType: string;
-  buildingId: string | null;
+  tenant: Tenant;
   code: string;
   message: string;
   attempts: number;
@@ -57,11 +58,6 @@ export function readable(content: Buffer): Readable {
   }
 }
 
-export function buildingOf(payload: unknown): string | null {
-  const buildingId = (payload as { buildingId?: unknown } | null | undefined)?.buildingId;
-  return typeof buildingId === "string" ? buildingId : null;
-}
-
 export function incomingOf(
   message: ConsumeMessage,
   consumer: string,
@@ -80,7 +76,7 @@ export function incomingOf(
     consumer,
     eventId: known.eventId ?? null,
     eventType: known.eventType?.slice(0, MAX_TEXT) ?? text(properties.type) ?? "unknown",
-    buildingId: buildingOf(known.payload),
+    tenant: tenantOf(known.payload, registry),
     ...cause,
     episode: count(headers[HEADER.episode]) ?? 1,
     firstFailedAt: dateOf(headers[HEADER.firstFailedAt]) ?? now,

@@ -46,7 +46,7 @@ export class DeadLetterOperations {
     return this.#step(id, async (letter) => {
       next(letter.status, "edit");
       const edited = decideEdit(await contentOf(db, letter), edit, backbone.registry);
-      const { diff, eventId, eventType, buildingId } = edited;
+      const { diff, eventId, eventType, tenant } = edited;
       // A repaired envelope contains its own event id; the letter keeps its id.
       const repaired =
         eventId === letter.eventId || letter.replayedAs.includes(eventId)
@@ -56,7 +56,7 @@ export class DeadLetterOperations {
         ...storedForm(Buffer.from(edited.body)),
         edited: true,
         eventType,
-        buildingId,
+        ...tenant,
         replayedAs: [...letter.replayedAs, ...repaired],
       };
       const { def } = backbone.registry.event(eventType) ?? {};

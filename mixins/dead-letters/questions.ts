@@ -1,6 +1,6 @@
 /**
- * Schemas of the actions on dead letters, used by the owners' internal actions (`{service}.deadLetters.*`), the REST
- * API (services/ops) and the REPL.
+ * Schemas of the actions on dead letters, used by the owners' internal actions (`{service}.deadLetters.*`) and by
+ * those who call them. A letter also has the field of its tenant, if there is one (`tenant.ts`).
  */
 import Type, { type Static } from "typebox";
 import type { FieldsOf } from "../contracts/contract.ts";
@@ -42,7 +42,6 @@ export const Item = Type.Object({
   episode: Type.Integer(),
   bytes: Type.Integer(),
   edited: Type.Boolean(),
-  buildingId: nullable(Type.String()),
   reason: nullable(Type.String()),
   firstFailedAt: Time,
   deadAt: Time,

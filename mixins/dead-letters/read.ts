@@ -59,13 +59,20 @@ export async function list(
     .sort({ deadAt: -1, _id: -1 })
     .limit(limit + 1)
     .toArray();
-  return pageOf(found.map(itemView), limit);
+  return pageOf(
+    found.map((letter) => itemView(letter, archive.backbone.registry)),
+    limit,
+  );
 }
 
 type ListItem = Answer<"list">["items"][number];
 
 /** The first `limit` items and the cursor of the next page. `more`: further items exist. */
-export function pageOf(sorted: ListItem[], limit: number, more = false): Answer<"list"> {
+export function pageOf<I extends ListItem>(
+  sorted: I[],
+  limit: number,
+  more = false,
+): { items: I[]; nextCursor: string | null } {
   const items = sorted.slice(0, limit);
   const last = items.at(-1);
   const nextCursor =
@@ -164,12 +171,16 @@ export async function show(archive: Archive, { id }: Asked<"show">): Promise<Det
   const failures = attempts
     .flatMap((entry) => entry.failures)
     .sort((a, b) => a.at.getTime() - b.at.getTime());
-  return detailView(letter, {
-    content,
-    failures,
-    audit,
-    contract: contractVerdict(content, backbone.registry),
-  });
+  return detailView(
+    letter,
+    {
+      content,
+      failures,
+      audit,
+      contract: contractVerdict(content, backbone.registry),
+    },
+    backbone.registry,
+  );
 }
 
 /** Newest first. */

@@ -1,8 +1,11 @@
 /** Converts documents to what operators see. Lists contain no bodies, because these hold personal data. */
+
+import type { Registry } from "../contracts/registry.ts";
 import type { AuditEntry, DeadLetter, FailedAttempt } from "./dead-letter.ts";
 import { readable } from "./incoming.ts";
 import { legalVerbs, type Verdict } from "./model.ts";
 import type { Answer } from "./questions.ts";
+import { tenantOf } from "./tenant.ts";
 
 type ItemView = Answer<"list">["items"][number];
 type AuditView = Answer<"audit">["items"][number];
@@ -11,7 +14,10 @@ export type DetailView = Answer<"show">;
 /** Limit for the shown body, in bytes. */
 const MAX_SHOWN_BYTES = 256 * 1024;
 
-export const itemView = (letter: Omit<DeadLetter, "body" | "properties">): ItemView => ({
+export const itemView = (
+  letter: Omit<DeadLetter, "body" | "properties">,
+  registry: Registry,
+): ItemView => ({
   id: letter._id,
   version: letter.version,
   status: letter.status,
@@ -25,7 +31,7 @@ export const itemView = (letter: Omit<DeadLetter, "body" | "properties">): ItemV
   episode: letter.episode,
   bytes: letter.bytes,
   edited: letter.edited,
-  buildingId: letter.buildingId,
+  ...tenantOf(letter, registry),
   reason: letter.reason,
   firstFailedAt: letter.firstFailedAt.toISOString(),
   deadAt: letter.deadAt.toISOString(),
@@ -49,10 +55,11 @@ export interface DetailParts {
 export function detailView(
   letter: DeadLetter,
   { content, failures, audit, contract }: DetailParts,
+  registry: Registry,
 ): DetailView {
   const bodyEncoding = letter.bodyEncoding === "chunks" ? "base64" : letter.bodyEncoding;
   return {
-    ...itemView(letter),
+    ...itemView(letter, registry),
     replayedAs: letter.replayedAs,
     body: content.subarray(0, MAX_SHOWN_BYTES).toString(bodyEncoding),
     bodyEncoding,

@@ -1,6 +1,6 @@
 /** What the application adds to the backbone's metrics. */
 import type { Contract } from "../contracts/contract.ts";
-import { SECONDS, type MetricTable, type MetricsOf } from "./metric-table.ts";
+import { type MetricsOf, type MetricTable, SECONDS } from "./metric-table.ts";
 
 const REQUEST_METRICS = {
   "action.seconds": {
@@ -34,7 +34,10 @@ export const metricOptionsOf = (
   contracts: readonly Contract[],
 ): { prefix: string; tables: MetricTable[] } => ({
   prefix: "residents_",
-  tables: [REQUEST_METRICS, ...contracts.flatMap(({ metrics }) => (metrics ? [metrics] : []))],
+  tables: [
+    REQUEST_METRICS,
+    ...contracts.flatMap(({ metrics }) => (metrics ? [metrics] : [])),
+  ],
 });
 
 type RequestLabels = Readonly<Partial<Record<string, string | number>>>;

@@ -3,14 +3,18 @@
  * its actions with their REST routes. One schema defines the TypeScript type, the runtime validation, OpenAPI and
  * AsyncAPI. docs/glossary.md explains the terms.
  */
-import type { Contract as EventContract, EventDef, FieldsOf } from "../contracts/contract.ts";
+import type {
+  Contract as EventContract,
+  EventDef,
+  FieldsOf,
+} from "../contracts/contract.ts";
 import type { DomainSettings, Env } from "./env.ts";
 import "./formats.ts";
+import type { Static, TObject, TProperties, TSchema } from "typebox";
+import Type from "typebox";
 import type { MetricTable } from "./metric-table.ts";
 import type { RetentionSetting } from "./retention.ts";
 import type { StateMachine } from "./states.ts";
-import Type from "typebox";
-import type { Static, TObject, TProperties, TSchema } from "typebox";
 
 export {
   type ActionName,

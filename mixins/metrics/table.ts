@@ -1,5 +1,5 @@
 /** The backbone's own metrics. */
-import { SECONDS, type MetricTable, type MetricsOf } from "../kit/metric-table.ts";
+import { type MetricsOf, type MetricTable, SECONDS } from "../kit/metric-table.ts";
 
 export const METRICS = {
   "consumer.messages.total": {

@@ -1,6 +1,6 @@
 /**
- * Schemas of the actions on an outbox, used by the owners' internal action (`{service}.republishOutbox`), the REST API
- * (services/ops) and the REPL.
+ * Schemas of the actions on an outbox, used by the owners' internal action (`{service}.republishOutbox`) and by
+ * those who call them.
  */
 import Type, { type Static } from "typebox";
 import { closed, Id, nullable, oneOf, Time, text } from "../schema/fields.ts";
@@ -34,7 +34,7 @@ export const RepublishedSchema = Type.Object({
 export type Republish = Static<typeof RepublishParams>;
 export type Republished = Static<typeof RepublishedSchema>;
 
-/** For one service; `services/ops` adds its name. */
+/** For one service; a caller that asks several adds its name. */
 export const listFailedFields = {
   state: Type.Optional(oneOf("failed", "discarded")),
   limit: Type.Optional(

@@ -16,11 +16,7 @@ function sampleRelay(metrics: Metrics, { state, epoch, tenure }: RelayStatus): v
   metrics.set("relay.confirms.inflight", tenure?.inFlight ?? 0, {});
   metrics.set("relay.published", tenure?.published ?? 0, {});
   metrics.set("relay.lost.places", tenure?.lostPlaces ?? 0, {});
-  metrics.set(
-    "relay.stream.stalled.seconds",
-    tenure?.streamStalledSeconds ?? 0,
-    {},
-  );
+  metrics.set("relay.stream.stalled.seconds", tenure?.streamStalledSeconds ?? 0, {});
   metrics.set("relay.waiting.seconds", tenure?.oldestWaitingSeconds ?? 0, {});
   metrics.set("relay.refused.keys", tenure?.refusedKeys.length ?? 0, {});
   metrics.set("relay.stalled", tenure?.stalled ? 1 : 0, {});

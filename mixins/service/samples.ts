@@ -1,10 +1,11 @@
 /** Metrics of every service: outbox, queues, dead letters. */
-import { PARKED_QUEUE, deadLetterQueueOf, queueOf, retryQueueOf } from "../amqp/names.ts";
+
+import type { Db } from "mongodb";
+import { deadLetterQueueOf, PARKED_QUEUE, queueOf, retryQueueOf } from "../amqp/names.ts";
 import type { Backbone } from "../backbone.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import type { Metrics } from "../metrics/metrics.ts";
 import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";
-import type { Db } from "mongodb";
 
 /** Counting stops here, to limit its cost. */
 const MAX_COUNT = 100_000;

@@ -55,7 +55,7 @@ describe("a message on a dead-letter queue", () => {
       id: `lab:${eventId}`,
       eventId,
       eventType: "thing.made",
-      buildingId: "b1",
+      tenant: { buildingId: "b1" },
       code: "BROKEN",
       message: "no",
       attempts: 6,

@@ -86,7 +86,7 @@ describe("editing a whole body", () => {
     expect(edit(Buffer.from([0xff, 0x00]), { body: valid })).toMatchObject({
       eventId,
       eventType: "thing.made",
-      buildingId: "b1",
+      tenant: { buildingId: "b1" },
       diff: [{ path: "", from: "(2 bytes without a readable envelope)", to: valid }],
     });
   });
