@@ -87,7 +87,7 @@ export class Services {
       consumer: service,
       eventId,
       eventType: `thing.${kind}`,
-      buildingId: null,
+      tenant: {},
       code: "BROKEN",
       message: "",
       attempts,

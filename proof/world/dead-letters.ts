@@ -5,6 +5,8 @@ import {
 } from "../../mixins/dead-letters/dead-letter.ts";
 
 /** A dead letter as the archiver would have written it. */
+const tenant = { buildingId: null };
+
 export function openLetter<E extends { eventId: string; eventType: string }>(
   consumer: string,
   code: string,
@@ -34,7 +36,7 @@ export function openLetter<E extends { eventId: string; eventType: string }>(
     status: "open",
     reason: null,
     version: 1,
-    buildingId: null,
+    ...tenant,
     createdAt: now,
     updatedAt: now,
   };
