@@ -5,16 +5,15 @@
  *   --keep N        delete all but the latest N backups afterwards
  *   MONGO_URL       default: the server of `npm start`, or its data if nothing is running
  */
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { VERSION } from "../mixins/kit/version.ts";
 import { removeEarlier } from "./lib/backup/choose.ts";
 import { reachMongo } from "./lib/backup/reach.ts";
 import { takeBackup } from "./lib/backup/take.ts";
+import { commandLine } from "./lib/command-line.ts";
 import { onInterrupt } from "./lib/interrupt.ts";
 import { run, StartError, say } from "./lib/say.ts";
-
-const root = join(import.meta.dirname, "..");
 
 run(async () => {
   const { to, keep } = readArguments();
@@ -31,7 +30,7 @@ run(async () => {
 });
 
 async function backUp(to: string, signal: AbortSignal): Promise<void> {
-  const { client, prefix, close } = await reachMongo(root, { mayBeNew: false });
+  const { client, prefix, close } = await reachMongo({ mayBeNew: false });
   try {
     await takeBackup({ client, prefix, to, product: VERSION, signal });
   } finally {
@@ -44,7 +43,7 @@ function readArguments(): { to: string; keep: number | undefined } {
     options: { to: { type: "string" }, keep: { type: "string" } },
   });
   if (!values.to)
-    throw new StartError("--to is missing", "npm run backup -- --to FOLDER");
+    throw new StartError("--to is missing", commandLine("backup", "--to FOLDER"));
   if (values.keep === undefined) return { to: values.to, keep: undefined };
   if (!/^[1-9]\d{0,4}$/.test(values.keep))
     throw new StartError(

@@ -14,6 +14,8 @@ import { EVENTS_EXCHANGE } from "../mixins/amqp/names.ts";
 import { type BindingSpec, topologyOf } from "../mixins/amqp/topology.ts";
 import { createRegistry } from "../mixins/kit/registry.ts";
 import { contracts } from "../services/contracts.ts";
+import { commandLine } from "./lib/command-line.ts";
+import { WORK_DIR } from "./lib/folders.ts";
 import { readRunFile } from "./lib/run-file.ts";
 import { run, StartError, say } from "./lib/say.ts";
 
@@ -67,7 +69,7 @@ run(async () => {
     say("every binding is in the contracts of this version");
   else if (!values.remove)
     say(
-      "to remove them, once no node of an earlier version runs: npm run bindings -- --remove",
+      `to remove them, once no node of an earlier version runs: ${commandLine("bindings", "--remove")}`,
     );
 });
 
@@ -85,13 +87,13 @@ function unbind(
 }
 
 function managementOf(env: NodeJS.ProcessEnv): Management {
-  const running = readRunFile(env.DATA_DIR ?? join(import.meta.dirname, "..", ".data"));
+  const running = readRunFile(env.DATA_DIR ?? join(WORK_DIR, ".data"));
   const { RABBITMQ_ROOT_URL, EVENTS_VHOST } = env;
   const address = RABBITMQ_ROOT_URL ?? running?.managementUrl;
   if (!address)
     throw new StartError(
       "no RabbitMQ is known",
-      "set RABBITMQ_ROOT_URL, or run `npm start`",
+      `set RABBITMQ_ROOT_URL, or run \`${commandLine("start")}\``,
     );
   const login = new URL(RABBITMQ_ROOT_URL ?? running?.amqpUrl ?? address);
   const vhost =

@@ -3,18 +3,16 @@
  * names, and registers it in services/contracts.ts and docker-compose.yml.
  */
 import { execFileSync } from "node:child_process";
-import { fileURLToPath } from "node:url";
+import { ROOT } from "./lib/folders.ts";
 import { addDomain, nextSteps } from "./lib/new-domain.ts";
 import { run } from "./lib/say.ts";
 
-const root = fileURLToPath(new URL("../", import.meta.url));
-
 run(async () => {
   const [plural = "", singular = plural.replace(/s$/, "")] = process.argv.slice(2);
-  addDomain(root, { plural, singular });
+  addDomain(ROOT, { plural, singular });
   const touched = [`services/${plural}`, "services/contracts.ts"];
   execFileSync("node_modules/.bin/biome", ["check", "--write", ...touched], {
-    cwd: root,
+    cwd: ROOT,
     stdio: "pipe",
   });
   console.log(nextSteps({ plural, singular }));

@@ -2,24 +2,23 @@
  * `npm run repl`: joins the running cluster as a node without services, and opens the Moleculer REPL. With `--
  * --read-only`, our commands refuse changes; Moleculer's own `call` does not.
  */
-import { dirname, join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
+import { resolve } from "node:path";
 import { ServiceBroker } from "moleculer";
 import { onlyWatch } from "../repl/command.ts";
 import { openRepl } from "../repl/open.ts";
+import { commandLine } from "./lib/command-line.ts";
+import { WORK_DIR } from "./lib/folders.ts";
 import { loadSettings } from "./lib/load-settings.ts";
 import { readRunFile } from "./lib/run-file.ts";
 import { run, StartError } from "./lib/say.ts";
 
-const root = join(dirname(fileURLToPath(import.meta.url)), "..");
-
 run(async () => {
-  const settings = loadSettings(root);
-  const running = readRunFile(resolve(root, settings.DATA_DIR));
+  const settings = loadSettings(WORK_DIR);
+  const running = readRunFile(resolve(WORK_DIR, settings.DATA_DIR));
   if (!running && !process.env.MONGO_URL) {
     throw new StartError(
       "Nothing is running on this data directory",
-      "run npm start first, or set MONGO_URL and AMQP_URL of another cluster",
+      `run ${commandLine("start")} first, or set MONGO_URL and AMQP_URL of another cluster`,
     );
   }
   if (running) {

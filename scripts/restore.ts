@@ -9,7 +9,7 @@
  *   MONGO_URL, AMQP_URL default: the data of `npm start`, which must not be running
  */
 import { rmSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { VERSION } from "../mixins/kit/version.ts";
 import { readEnv } from "../services/settings.ts";
@@ -24,11 +24,11 @@ import { emptyQueues } from "./lib/backup/queues.ts";
 import { type Reached, reachMongo } from "./lib/backup/reach.ts";
 import { restoreServices } from "./lib/backup/restore.ts";
 import { verifyFiles } from "./lib/backup/verify.ts";
+import { commandLine } from "./lib/command-line.ts";
 import { stopLeftOver } from "./lib/left-over.ts";
 import { rabbitFolder } from "./lib/rabbitmq.ts";
 import { run, StartError, say } from "./lib/say.ts";
 
-const root = join(import.meta.dirname, "..");
 const STOP_MS = 6_000;
 
 run(async () => {
@@ -46,12 +46,12 @@ run(async () => {
     `${folder}: ${documents} documents in ${megabytes(storedBytes)}, as of ${manifest.at}, undamaged`,
   );
   if (check) return;
-  const target = await reachMongo(root, { mayBeNew: true });
+  const target = await reachMongo({ mayBeNew: true });
   try {
     if (target.how === "running")
       throw new StartError(
         "The product is running on this data directory; nothing was restored",
-        "stop `npm start` first; the restore starts MongoDB itself",
+        `stop \`${commandLine("start")}\` first; the restore starts MongoDB itself`,
       );
     // Includes services that were added after the backup.
     const since = only ? [] : await filledServices(target.client, target.prefix);
@@ -132,7 +132,7 @@ function readArguments() {
   });
   const { from, at, service, replace, check } = values;
   if (!from)
-    throw new StartError("--from is missing", "npm run restore -- --from FOLDER");
+    throw new StartError("--from is missing", commandLine("restore", "--from FOLDER"));
   const moment = at === undefined ? undefined : new Date(at);
   if (moment && Number.isNaN(moment.getTime()))
     throw new StartError(

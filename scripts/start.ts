@@ -2,14 +2,15 @@
 
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { fileURLToPath } from "node:url";
 import { MongoClient } from "mongodb";
 import type { Env } from "../mixins/kit/env.ts";
 import { mongoFilesOf } from "../mixins/kit/server-urls.ts";
 import { refuseHalfRestored } from "../mixins/mongo/unfinished-restore.ts";
+import { commandLine } from "./lib/command-line.ts";
 import { demoAccounts, demoPassword, seedDemo } from "./lib/demo.ts";
+import { BIN_DIR, ROOT, WORK_DIR } from "./lib/folders.ts";
 import { addressOf, portOf, refuseForeignAddresses } from "./lib/listen.ts";
 import { loadSettings } from "./lib/load-settings.ts";
 import {
@@ -25,20 +26,19 @@ import { sandboxOf } from "./lib/sandbox.ts";
 import { run, StartError, say, seconds, warn } from "./lib/say.ts";
 import { type Servers, startServers, stopStarting } from "./lib/servers.ts";
 
-const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const READY_MS = 180_000;
 /** Time limit per node. With 6 s for the servers afterwards, a shutdown takes 15 s. Killing a process loses nothing. */
 const STOP_MS = 8_000;
 
 run(async () => {
   const since = performance.now();
-  const env = loadSettings(root);
-  const dataDir = resolve(root, env.DATA_DIR);
+  const env = loadSettings(WORK_DIR);
+  const dataDir = resolve(WORK_DIR, env.DATA_DIR);
   refuseSecondStart(dataDir);
   const stopped = Promise.withResolvers<void>();
   for (const signal of ["SIGINT", "SIGTERM"] as const)
     process.on(signal, () => stopped.resolve());
-  const plan = planNodes(env.NODES, env.SERVICES, knownServices(root));
+  const plan = planNodes(env.NODES, env.SERVICES, knownServices(ROOT));
   const logDir = join(dataDir, "logs");
   await stopLeftOverNodes(logDir, STOP_MS);
   await refuseForeignAddresses(env);
@@ -46,7 +46,7 @@ run(async () => {
   let note = (): void => {};
   const starting = startServers({
     dataDir,
-    binDir: join(root, ".data", "bin"),
+    binDir: BIN_DIR,
     ports: { mongo: 27_017, amqp: 5_672 },
     // Only if configured; otherwise we start our own servers.
     mongoUrl: process.env.MONGO_URL && env.MONGO_URL,
@@ -78,7 +78,7 @@ run(async () => {
     }),
   }));
   const stopMs = env.DRAIN_NOTICE_MS + STOP_MS;
-  const nodes = new Nodes({ root, logDir, specs, stopMs, onChange: () => note() });
+  const nodes = new Nodes({ logDir, specs, stopMs, onChange: () => note() });
   note = () =>
     keepRunFile(dataDir, {
       url,
@@ -157,7 +157,7 @@ function nodeEnv(
   return {
     ...inherited,
     NODE_ENV: env.NODE_ENV,
-    NODE_COMPILE_CACHE: compileCacheOf(root),
+    NODE_COMPILE_CACHE: compileCacheOf(WORK_DIR),
     NODE_ID: node.id,
     PORT: String(node.port),
     METRICS_PORT: String(node.metricsPort),
@@ -238,7 +238,7 @@ function printLinks(
     ["events", `${url}/docs/events`],
     ["operations", `${url}/console`],
     ["health", `${url}/health/ready`],
-    ["REPL", "npm run repl"],
+    ["REPL", commandLine("repl")],
     ...admin,
     ...demo,
   ];

@@ -6,8 +6,8 @@
  *   npm test -- relay               only the files whose path matches, of both suites
  *   npm test -- --changed           what the uncommitted changes concern; `--changed=main`: those since that commit
  */
-import { join } from "node:path";
 import { ensureChromium } from "./lib/chromium.ts";
+import { BIN_DIR } from "./lib/folders.ts";
 import { ensurePrometheus } from "./lib/prometheus.ts";
 import { run, say } from "./lib/say.ts";
 import { startTestServers } from "./lib/test-servers.ts";
@@ -15,7 +15,7 @@ import { changedFiles, concernedBy } from "./lib/testing/changed.ts";
 import { runChecks } from "./lib/testing/checks.ts";
 import { runFaults } from "./lib/testing/faults.ts";
 import { type JestRun, runJest } from "./lib/testing/jest.ts";
-import { ROOT, stopAllOnInterrupt, withCleanUp } from "./lib/testing/programs.ts";
+import { stopAllOnInterrupt, withCleanUp } from "./lib/testing/programs.ts";
 import { type Suite, suiteOf, testFiles } from "./lib/testing/suites.ts";
 import { printSum } from "./lib/testing/tally.ts";
 
@@ -36,7 +36,7 @@ run(async () => {
   if (changed)
     say(`changes concern ${selection.files?.length} of ${files.length} test files`);
   if (suite === "system")
-    await Promise.all([ensureChromium(), ensurePrometheus(join(ROOT, ".data", "bin"))]);
+    await Promise.all([ensureChromium(), ensurePrometheus(BIN_DIR)]);
   // Nothing else starts before the servers: the fault runs would install the same programs a second time.
   const starting = startTestServers();
   const tallies = await withCleanUp(

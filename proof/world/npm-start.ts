@@ -41,10 +41,15 @@ export function npmStart(
       stdio: ["ignore", "pipe", "pipe"],
     },
   );
+  return follow(child, dataDir);
+}
+
+/** Follows a start, however it was launched. */
+export function follow(child: ChildProcess, dataDir: string): Started {
   let text = "";
   let code: number | null | undefined;
   for (const stream of [child.stdout, child.stderr]) {
-    stream.setEncoding("utf8").on("data", (chunk: string) => {
+    stream?.setEncoding("utf8").on("data", (chunk: string) => {
       text += chunk;
     });
   }

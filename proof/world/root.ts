@@ -1,4 +1,1 @@
-import { fileURLToPath } from "node:url";
-
-/** The repository's folder. */
-export const ROOT = fileURLToPath(new URL("../../", import.meta.url));
+export { ROOT } from "../../scripts/lib/folders.ts";

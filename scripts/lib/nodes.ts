@@ -1,7 +1,9 @@
 /** The Moleculer processes of a start. They have log files, and are restarted with back-off. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { createWriteStream, mkdirSync, readdirSync, type WriteStream } from "node:fs";
-import { join } from "node:path";
+import { findPackageJSON } from "node:module";
+import { dirname, join } from "node:path";
+import { IS_BUILT, ROOT, WORK_DIR } from "./folders.ts";
 import { Kept } from "./kept.ts";
 import { holds, stopLeftOver } from "./left-over.ts";
 import { StartError, warn } from "./say.ts";
@@ -13,7 +15,6 @@ export interface NodeSpec {
 }
 
 export interface NodesOptions {
-  root: string;
   logDir: string;
   specs: NodeSpec[];
   /** Time limit for shutting down a node before it is killed, in milliseconds. */
@@ -36,6 +37,11 @@ export const NODE_FLAGS = [
   // Sharing so small a collection among threads costs more than it saves (B6).
   "--no-parallel-scavenge",
 ] as const;
+
+/** An installed package needs its overrides in the nodes too. */
+const PRELOAD = IS_BUILT
+  ? [`--import=${new URL("./overrides.ts", import.meta.url)}`]
+  : [];
 
 /** glibc gives each thread its own memory arena, and hardly ever returns it. One arena saves an idle node 10 MB. */
 export const NODE_MALLOC = { MALLOC_ARENA_MAX: "1" } as const;
@@ -127,19 +133,24 @@ export class Nodes {
   }
 
   #launch(spec: NodeSpec): ChildProcess {
-    const { root, logDir } = this.#options;
-    const files = spec.services.map((name) => `services/${name}/${name}.service.ts`);
-    const runner = join(root, "node_modules/moleculer/bin/moleculer-runner.js");
+    const { logDir } = this.#options;
+    const files = spec.services.map((name) =>
+      join(ROOT, `services/${name}/${name}.service.ts`),
+    );
+    const runner = join(
+      dirname(findPackageJSON("moleculer", import.meta.url) as string),
+      "bin/moleculer-runner.js",
+    );
     const args = [
       "--config",
-      "moleculer.config.ts",
+      join(ROOT, "moleculer.config.ts"),
       "--mask",
       "**/*.service.ts",
       ...files,
     ];
     // The node detects through the IPC channel that its supervisor was killed, and stops.
-    const child = spawn(process.execPath, [...NODE_FLAGS, runner, ...args], {
-      cwd: root,
+    const child = spawn(process.execPath, [...NODE_FLAGS, ...PRELOAD, runner, ...args], {
+      cwd: WORK_DIR,
       env: { ...NODE_MALLOC, ...spec.env, ...holds(logDir) },
       stdio: ["ignore", "pipe", "pipe", "ipc"],
       detached: true,

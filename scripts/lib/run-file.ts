@@ -22,7 +22,7 @@ export interface RunFile {
 }
 
 /** `backup` and `restore` may start their own MongoDB on the data directory. */
-const WORKS_ON_DATA = /scripts\/(start|backup|restore)\.ts/;
+const WORKS_ON_DATA = /scripts\/(start|backup|restore)\.[jt]s/;
 
 const pathOf = (dataDir: string): string => join(dataDir, "run.json");
 

@@ -9,19 +9,18 @@ import {
   writeFileSync,
 } from "node:fs";
 import { freemem } from "node:os";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
+import { BIN_DIR, ROOT } from "./folders.ts";
 import { mongoFolder } from "./mongod.ts";
 import { isAlive } from "./processes.ts";
 import { startServers } from "./servers.ts";
 
-const root = join(dirname(fileURLToPath(import.meta.url)), "../..");
-const dataDir = join(root, ".data", "test");
+const dataDir = join(ROOT, ".data", "test");
 const file = join(dataDir, "run.json");
 /** Specific to this checkout, because others may run their tests at the same time. */
 const inMemory = join(
   "/dev/shm",
-  `residents-test-${createHash("sha256").update(root).digest("hex").slice(0, 12)}`,
+  `residents-test-${createHash("sha256").update(ROOT).digest("hex").slice(0, 12)}`,
 );
 const GB = 1024 ** 3;
 
@@ -49,7 +48,7 @@ export async function startTestServers(): Promise<TestServers> {
   }
   const servers = await startServers({
     dataDir,
-    binDir: join(root, ".data", "bin"),
+    binDir: BIN_DIR,
     ports: { mongo: 27_117, amqp: 5_772 },
     forTests: true,
   });

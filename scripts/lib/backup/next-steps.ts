@@ -1,5 +1,6 @@
 /** The steps after a restore, as described in docs/backup.md. */
 import { DAY_MS, earlier, HOUR_MS } from "../../../mixins/kit/clock.ts";
+import { commandLine } from "../command-line.ts";
 
 export interface Restored {
   /** Time of the backup. */
@@ -21,7 +22,7 @@ export function nextSteps(restored: Restored): string[] {
   const nodes = services ? `the nodes with ${services.join(", ")}` : "the nodes";
   return [
     gone,
-    `Start ${nodes} (npm start), and wait until they are ready.`,
+    `Start ${nodes} (${commandLine("start")}), and wait until they are ready.`,
     ...republishing(restored),
   ];
 }
@@ -42,7 +43,7 @@ function republishing({ at, now, services, outboxDays, inboxDays }: Restored): s
         ]
       : [];
   return [
-    `In npm run repl: outbox republish --from ${begin.toISOString()}   (${why}; nothing takes effect twice)`,
+    `In ${commandLine("repl")}: outbox republish --from ${begin.toISOString()}   (${why}; nothing takes effect twice)`,
     ...reach,
   ];
 }

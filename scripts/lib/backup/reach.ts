@@ -2,18 +2,20 @@
  * Finds the MongoDB server for a backup or restore: that of `MONGO_URL`, that of `npm start`, or one started on its
  * data.
  */
-import { existsSync } from "node:fs";
-import { join, resolve } from "node:path";
-import { MongoClient } from "mongodb";
 import type { Env } from "../../../mixins/kit/env.ts";
 import { mongoFilesOf } from "../../../mixins/kit/server-urls.ts";
 import { readEnv } from "../../../services/settings.ts";
+import { commandLine } from "../command-line.ts";
+import { BIN_DIR, WORK_DIR } from "../folders.ts";
 import { intoEnvironment } from "../load-settings.ts";
 import { checkMongo } from "../mongo-check.ts";
 import { mongoFolder, startMongod } from "../mongod.ts";
 import { isAlive } from "../processes.ts";
 import { readRunFile, refuseSecondStart } from "../run-file.ts";
 import { StartError, say } from "../say.ts";
+import { MongoClient } from "mongodb";
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
 
 export interface Reached {
   client: MongoClient;
@@ -27,19 +29,16 @@ export interface Reached {
 }
 
 /** Only the necessary settings, because the command may run without those of a node. */
-function settingsOf(root: string): Pick<Env, "DB_PREFIX" | "DATA_DIR"> {
-  intoEnvironment(root, ["DB_PREFIX", "DATA_DIR", "MONGO_URL", "AMQP_URL"]);
+function settingsOf(): Pick<Env, "DB_PREFIX" | "DATA_DIR"> {
+  intoEnvironment(WORK_DIR, ["DB_PREFIX", "DATA_DIR", "MONGO_URL", "AMQP_URL"]);
   const { DB_PREFIX, DATA_DIR } = process.env;
   return readEnv({ DB_PREFIX, DATA_DIR });
 }
 
 /** @param mayBeNew create the data directory if it does not exist @throws StartError */
-export async function reachMongo(
-  root: string,
-  { mayBeNew }: { mayBeNew: boolean },
-): Promise<Reached> {
-  const { DB_PREFIX: prefix, DATA_DIR } = settingsOf(root);
-  const dataDir = resolve(root, DATA_DIR);
+export async function reachMongo({ mayBeNew }: { mayBeNew: boolean }): Promise<Reached> {
+  const { DB_PREFIX: prefix, DATA_DIR } = settingsOf();
+  const dataDir = resolve(WORK_DIR, DATA_DIR);
   const { MONGO_URL, AMQP_URL } = process.env;
   const open = async (url: string, how: Reached["how"], amqpUrl = AMQP_URL) => {
     await checkMongo(url);
@@ -53,14 +52,13 @@ export async function reachMongo(
   if (!mayBeNew && !existsSync(mongoFolder(dataDir)))
     throw new StartError(
       `${dataDir} contains no MongoDB data`,
-      "set MONGO_URL, or the DATA_DIR of `npm start`",
+      `set MONGO_URL, or the DATA_DIR of \`${commandLine("start")}\``,
     );
   refuseSecondStart(dataDir);
   say(
     "nothing is running on this data directory, so MongoDB is started for this command",
   );
-  const binDir = join(root, ".data", "bin");
-  const server = await startMongod({ dataDir, binDir, port: 27_017 });
+  const server = await startMongod({ dataDir, binDir: BIN_DIR, port: 27_017 });
   const reached = await open(server.url, "resting");
   const close = async (): Promise<void> => {
     await reached.close();

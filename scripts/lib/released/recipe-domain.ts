@@ -10,9 +10,9 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { ROOT } from "../folders.ts";
 import { applyDiffs } from "../recipes.ts";
 import type { DomainFiles } from "./releases.ts";
-import { ROOT } from "./releases.ts";
 
 const FOLDERS = ["mixins", "services", "scripts"];
 const FILES = ["package.json", "biome.json", "docker-compose.yml"];

@@ -1,12 +1,12 @@
 /** The frozen releases: a folder for each, which is written once and never changed. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { ROOT } from "../folders.ts";
 import { StartError } from "../say.ts";
 import { surfaceBreaks } from "./breaks.ts";
 import type { Surface } from "./offer.ts";
 import { packed, unpacked } from "./packing.ts";
 
-export const ROOT = join(import.meta.dirname, "../../..");
 const FROZEN = join(ROOT, "test/released/programs");
 
 /** The texts of a domain by their path in its folder. */

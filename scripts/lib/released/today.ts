@@ -10,13 +10,13 @@ import { asyncApi } from "../../../services/gateway/asyncapi.ts";
 import { openApi } from "../../../services/gateway/openapi.ts";
 import { SETTINGS } from "../../../services/settings.ts";
 import { declaredErrors } from "../errors-page.ts";
+import { ROOT } from "../folders.ts";
 import { knownServices } from "../nodes.ts";
 import { actionSurface, type ServiceLike } from "./of-actions.ts";
 import { asyncApiSurface, openApiSurface } from "./of-documents.ts";
 import { metricSurface, replSurface, settingSurface } from "./of-operations.ts";
 import { npmSurface, type Sources, tableSurface } from "./of-sources.ts";
 import type { Surface } from "./offer.ts";
-import { ROOT } from "./releases.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 

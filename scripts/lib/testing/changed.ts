@@ -5,8 +5,8 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { ROOT } from "../folders.ts";
 import { StartError } from "../say.ts";
-import { ROOT } from "./programs.ts";
 
 export interface Concern {
   files: string[];

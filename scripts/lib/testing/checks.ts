@@ -1,7 +1,8 @@
 /** Types and lint. */
 import { join } from "node:path";
+import { ROOT } from "../folders.ts";
 import { say, seconds } from "../say.ts";
-import { execute, ROOT } from "./programs.ts";
+import { execute } from "./programs.ts";
 import type { Tally } from "./tally.ts";
 
 const CHECKS = [

@@ -1,7 +1,8 @@
 /** The short form of `npm run faults`. It uses its own servers, because it kills them. */
 import { join } from "node:path";
+import { ROOT } from "../folders.ts";
 import { say, seconds } from "../say.ts";
-import { execute, ROOT, withReport } from "./programs.ts";
+import { execute, withReport } from "./programs.ts";
 import type { Tally } from "./tally.ts";
 
 export async function runFaults(): Promise<Tally> {

@@ -1,9 +1,10 @@
 /** Runs jest on the test servers, and reads its report. */
 import { join, relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { ROOT } from "../folders.ts";
 import { compileCacheOf } from "../nodes.ts";
 import type { TestServersFile } from "../test-servers.ts";
-import { execute, ROOT, withReport } from "./programs.ts";
+import { execute, withReport } from "./programs.ts";
 import type { Suite } from "./suites.ts";
 import type { Tally } from "./tally.ts";
 

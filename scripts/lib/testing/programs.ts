@@ -3,11 +3,10 @@ import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { ROOT } from "../folders.ts";
 import { onInterrupt } from "../interrupt.ts";
 import { stopProcess } from "../processes.ts";
 import { say } from "../say.ts";
-
-export const ROOT = join(import.meta.dirname, "../../..");
 
 /** Pids of the running programs, each the leader of a process group. */
 const running = new Set<number>();

@@ -1,6 +1,6 @@
 /** The two suites of test files. */
 import { globSync } from "node:fs";
-import { ROOT } from "./programs.ts";
+import { ROOT } from "../folders.ts";
 
 export type Suite = "quick" | "system";
 

@@ -2,6 +2,7 @@
 const Sequencer = require("@jest/test-sequencer").default;
 
 const SLOWEST = [
+  "system/package",
   "e2e/authorization",
   "backbone/consumer",
   "dead-letters/staged-replay",

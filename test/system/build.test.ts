@@ -1,0 +1,84 @@
+import { execFileSync } from "node:child_process";
+import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { describe, expect, it } from "@jest/globals";
+import { build } from "../../scripts/lib/build.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
+
+const defer = deferPerTest();
+
+/** @returns the folder of the build, under node_modules, where Node refuses TypeScript */
+function buildOf(files: Record<string, string>): string {
+  const folder = mkdtempSync(join(tmpdir(), "residents-build-"));
+  defer(() => rmSync(folder, { recursive: true }));
+  for (const [file, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true });
+    writeFileSync(join(folder, file), text);
+  }
+  const dist = join(folder, "node_modules/product/dist");
+  build(folder, dist);
+  return dist;
+}
+
+describe("the build", () => {
+  it("runs with its imports map, workers, assets and services, and leaves other strings alone", () => {
+    const dist = buildOf({
+      "package.json": JSON.stringify({
+        type: "module",
+        imports: {
+          "#backbone": "./mixins/index.ts",
+          "#shared/*": "./services/shared/*.ts",
+        },
+      }),
+      "mixins/package.json": '{ "type": "module" }',
+      "mixins/index.ts": 'export { worked } from "./threads/run.ts";',
+      "mixins/threads/run.ts": `
+        import { once } from "node:events";
+        import { Worker } from "node:worker_threads";
+        export const [worked] = await once(new Worker(new URL("./sum.ts", import.meta.url)), "message");`,
+      "mixins/threads/sum.ts": `
+        import { parentPort } from "node:worker_threads";
+        parentPort!.postMessage(40 + 2);`,
+      "services/shared/fields.ts": 'export const field: string = "$clock.ts";',
+      "services/shop/page.js": 'fetch("/video/part.ts")',
+      "services/shop/shop.service.ts": `
+        import { readFileSync } from "node:fs";
+        import { worked } from "#backbone";
+        import { field } from "#shared/fields";
+        console.log(worked, field, readFileSync(new URL("./page.js", import.meta.url), "utf8"));`,
+      "deploy/node.mjs": `const name = "shop"; await import(\`../services/\${name}/\${name}.service.ts\`);`,
+    });
+    expect(String(execFileSync(process.execPath, [join(dist, "deploy/node.mjs")]))).toBe(
+      '42 $clock.ts fetch("/video/part.ts")\n',
+    );
+  });
+
+  it("takes only the scripts that a command needs, and no tests", () => {
+    const dist = buildOf({
+      "scripts/residents.mjs": 'const COMMANDS = { start: ["./start.ts"] };',
+      "scripts/start.ts":
+        'import "./lib/say.ts"; import type { A } from "./lib/types.ts";',
+      "scripts/lib/say.ts": "",
+      "scripts/lib/types.ts": "",
+      "scripts/test.ts": "",
+      "mixins/outbox.test.ts": "",
+      "mixins/dist/index.js": "",
+      "mixins/node_modules/other/index.js": "",
+    });
+    expect(globSync("**/*.*", { cwd: dist }).sort()).toEqual([
+      "scripts/lib/say.js",
+      "scripts/residents.mjs",
+      "scripts/start.js",
+    ]);
+  });
+
+  it("names a file that it can't build, and one that needs the proof", () => {
+    expect(() => buildOf({ "repl/a.ts": "enum A { b }" })).toThrow(
+      "repl/a.ts can't be built",
+    );
+    expect(() => buildOf({ "repl/a.ts": 'import "../proof/b.ts";' })).toThrow(
+      "repl/a.ts needs proof/b.ts",
+    );
+  });
+});
