@@ -2,26 +2,25 @@
 FROM node:24-bookworm-slim AS build
 WORKDIR /app
 COPY package.json package-lock.json ./
-# The image has its own Node 24: the `node` package's install script is not needed.
-RUN npm ci --omit=dev --ignore-scripts && npm cache clean --force
+# The image has its own Node 24, and never downloads a MongoDB.
+RUN npm pkg delete dependencies.node dependencies.mongodb-memory-server-core && npm ci --omit=dev --ignore-scripts
+COPY . .
+# The same build as in the package.
+RUN node --disable-warning=ExperimentalWarning scripts/build.ts
+# Operators' jobs name the tools as a checkout does: node scripts/backup.ts.
+RUN cd dist/scripts && for tool in *.js; do ln -s "$tool" "${tool%.js}.ts"; done && ln -s residents.mjs residents
 
 FROM node:24-bookworm-slim
-ENV NODE_ENV=production HOST=0.0.0.0
+ENV NODE_ENV=production HOST=0.0.0.0 PATH=$PATH:/app/scripts
 # These save a node 100 MB (scripts/lib/nodes.ts says why).
 ENV NODE_OPTIONS=--max-semi-space-size=4 MALLOC_ARENA_MAX=1
 WORKDIR /app
 COPY --from=build /app/node_modules node_modules
-COPY package.json moleculer.config.ts ./
-COPY mixins mixins
-COPY services services
-COPY deploy deploy
-# Tools of whoever operates: backup, restore, REPL.
-COPY scripts scripts
-COPY repl repl
+COPY --from=build /app/dist .
 ENV NODE_COMPILE_CACHE=/app/.compile-cache
 RUN install -d -o node .compile-cache
 USER node
-# Compiled once, here, by the user who runs it (the cache is one for each): a start takes half the time, 25 MB less.
+# Compiled once, here, by the user who runs it (the cache is one for each), so that a node starts sooner.
 # V8's options are part of the cache's key, so they must be the same as in CMD.
 RUN ["node", "--disable-warning=ExperimentalWarning", "--heap-growing-percent=50", "deploy/warm.mjs"]
 EXPOSE 3000

@@ -1,7 +1,4 @@
-/**
- * Loads every module of a node once to fill the image's compile cache (NODE_COMPILE_CACHE). A single TypeScript file
- * that is missing there makes every node load the type stripper, which takes more than 10 MB.
- */
+/** Loads the modules of a node's start once, to fill the image's compile cache (NODE_COMPILE_CACHE). */
 import { globSync } from "node:fs";
 import { createRequire } from "node:module";
 
@@ -13,7 +10,4 @@ try {
 } catch {
   // The configuration is compiled before it fails for lack of settings.
 }
-// Some modules are loaded on demand. Workers can only run in a thread of their own.
-const files = globSync("{mixins,services}/**/*.ts", { exclude: ["**/*-worker.ts"] });
-for (const file of files) await import(`../${file}`);
 process.exit(0);

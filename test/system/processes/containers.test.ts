@@ -1,10 +1,9 @@
 /** What a container runs, with the users that `deploy/users.mjs` makes. (No container engine here: the process itself.) */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
@@ -15,8 +14,10 @@ import { ROOT } from "../../../proof/world/root.ts";
 import { management, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { freePort } from "../../../scripts/lib/ports.ts";
+import { buildImage, dockerfile } from "../../support/fixtures/image.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
-const dockerfile = readFileSync(join(ROOT, "Dockerfile"), "utf8");
+const image = await setUp(buildImage);
 const COMMAND: string[] = JSON.parse(/^CMD (.+)$/m.exec(dockerfile)?.[1] ?? "");
 const prefix = uniquePrefix();
 const vhosts = { EVENTS_VHOST: `${prefix}e`, TRANSPORTER_VHOST: `${prefix}t` };
@@ -36,7 +37,7 @@ function rootUrls(): Record<string, string> {
 
 const makeUsers = (env: Record<string, string>) =>
   promisify(execFile)(process.execPath, ["deploy/users.mjs"], {
-    cwd: ROOT,
+    cwd: image,
     env: { PATH: process.env.PATH, DB_PREFIX: prefix, ...env } as NodeJS.ProcessEnv,
   });
 
@@ -159,7 +160,7 @@ describe("containers", () => {
         NODE_ID: `${prefix}-${metrics}`,
       };
       const child = spawn(process.execPath, COMMAND.slice(1), {
-        cwd: ROOT,
+        cwd: image,
         env: { PATH: process.env.PATH, ...settings } as NodeJS.ProcessEnv,
         stdio: ["ignore", "pipe", "pipe"],
       });
@@ -218,7 +219,7 @@ describe("containers", () => {
       SERVICES: "tickets,ticket",
     } as NodeJS.ProcessEnv;
     await expect(
-      promisify(execFile)(process.execPath, ["deploy/node.mjs"], { cwd: ROOT, env }),
+      promisify(execFile)(process.execPath, ["deploy/node.mjs"], { cwd: image, env }),
     ).rejects.toThrow("SERVICES names ticket, which does not exist; remedy");
   });
 });
@@ -236,21 +237,13 @@ describe("docker-compose.yml and Dockerfile", () => {
 
   it("hold no password, and copy what the tools of an operator need", async () => {
     expect(compose.match(/(PASSWORD|PASS): (?!\$\{)/g)).toBeNull();
-    const copied = [...dockerfile.matchAll(/^COPY (?!--)(.+) \S+$/gm)];
-    const image = mkdtempSync(join(tmpdir(), "residents-image-"));
-    try {
-      for (const name of copied.flatMap((match) => (match[1] as string).split(" ")))
-        cpSync(join(ROOT, name), join(image, name), { recursive: true });
-      symlinkSync(join(ROOT, "node_modules"), join(image, "node_modules"));
-      for (const tool of ["backup", "restore", "bindings", "repl"])
+    for (const tool of ["backup", "restore", "bindings", "repl"])
+      for (const args of [[`scripts/${tool}.ts`], ["scripts/residents", tool]])
         await expect(
-          promisify(execFile)(process.execPath, [`scripts/${tool}.ts`], {
+          promisify(execFile)(process.execPath, args, {
             cwd: image,
             env: { PATH: process.env.PATH, NODE_ENV: "test" } as NodeJS.ProcessEnv,
           }),
         ).rejects.toThrow(/^✗ .+remedy: /m);
-    } finally {
-      rmSync(image, { recursive: true });
-    }
   });
 });
