@@ -6,7 +6,10 @@ import { partOf } from "../kit/part-of.ts";
 export type Tenant = Readonly<Record<string, string | null>>;
 
 /** @param source a payload or a letter */
-export function tenantOf(source: unknown, { tenantField }: Pick<Registry, "tenantField">): Tenant {
+export function tenantOf(
+  source: unknown,
+  { tenantField }: Pick<Registry, "tenantField">,
+): Tenant {
   if (tenantField === undefined) return {};
   const value = partOf(source, tenantField);
   return { [tenantField]: typeof value === "string" ? value : null };

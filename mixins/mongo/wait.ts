@@ -1,5 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { type MongoClient, MongoServerError } from "mongodb";
+import {
+  type MongoClient,
+  MongoServerError,
+  type ServerDescriptionChangedEvent,
+} from "mongodb";
 import { MONGO_TLS, tlsFault } from "../kit/tls-fault.ts";
 import type { Logger } from "../kit/tools.ts";
 
@@ -12,6 +16,25 @@ const FINAL_CODES = new Set<unknown>([18, 13]);
  * for a server that is no replica set.
  */
 export async function waitForMongo(client: MongoClient, logger: Logger): Promise<void> {
+  // With `replicaSet` in the URL, the driver forgets such a server and only reports that it found no primary.
+  let foreign: MongoNotReplicaSetError | undefined;
+  const look = ({ newDescription: { type } }: ServerDescriptionChangedEvent): void => {
+    if (type === "Standalone" || type === "Mongos")
+      foreign = new MongoNotReplicaSetError(type === "Mongos");
+  };
+  client.on("serverDescriptionChanged", look);
+  try {
+    await untilPrimary(client, logger, () => foreign);
+  } finally {
+    client.off("serverDescriptionChanged", look);
+  }
+}
+
+async function untilPrimary(
+  client: MongoClient,
+  logger: Logger,
+  foreign: () => Error | undefined,
+): Promise<void> {
   for (;;) {
     try {
       await client.connect();
@@ -21,7 +44,7 @@ export async function waitForMongo(client: MongoClient, logger: Logger): Promise
       }
       return;
     } catch (error) {
-      const final = finalErrorOf(error);
+      const final = foreign() ?? finalErrorOf(error);
       if (final) throw final;
       logger.warn(
         `MongoDB is not ready (${error instanceof Error ? error.message : String(error)}); trying again.`,

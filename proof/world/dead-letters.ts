@@ -4,9 +4,9 @@ import {
   fingerprintOf,
 } from "../../mixins/dead-letters/dead-letter.ts";
 
-/** A dead letter as the archiver would have written it. */
 const tenant = { buildingId: null };
 
+/** A dead letter as the archiver would have written it. */
 export function openLetter<E extends { eventId: string; eventType: string }>(
   consumer: string,
   code: string,

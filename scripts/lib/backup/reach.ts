@@ -2,6 +2,10 @@
  * Finds the MongoDB server for a backup or restore: that of `MONGO_URL`, that of `npm start`, or one started on its
  * data.
  */
+
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { MongoClient } from "mongodb";
 import type { Env } from "../../../mixins/kit/env.ts";
 import { mongoFilesOf } from "../../../mixins/kit/server-urls.ts";
 import { readEnv } from "../../../services/settings.ts";
@@ -13,9 +17,6 @@ import { mongoFolder, startMongod } from "../mongod.ts";
 import { isAlive } from "../processes.ts";
 import { readRunFile, refuseSecondStart } from "../run-file.ts";
 import { StartError, say } from "../say.ts";
-import { MongoClient } from "mongodb";
-import { existsSync } from "node:fs";
-import { resolve } from "node:path";
 
 export interface Reached {
   client: MongoClient;
