@@ -4,6 +4,7 @@ import { matches } from "../../mixins/consumer/handler.ts";
 import type { Contract, EventDef, Version } from "../../mixins/kit/contracts.ts";
 import { namesOf } from "../../mixins/kit/tables.ts";
 import { type JsonObject, plainSchema } from "./json-schema.ts";
+import { namedSchemas, pascalCase, schemaRef } from "./named-schemas.ts";
 
 export interface CatalogueEvent {
   type: string;
@@ -32,8 +33,15 @@ const consumersOf = (contracts: readonly Contract[], type: string): string[] =>
     .filter(({ consumes }) => consumes.some((pattern) => matches(pattern, type)))
     .map(({ service }) => service);
 
-/** @param service restricts the document to what it publishes and consumes */
-export function asyncApi(contracts: readonly Contract[], service?: string): JsonObject {
+/**
+ * @param service restricts the document to what it publishes and consumes
+ * @param vhost default: that of `npm start` and of the files in deploy/
+ */
+export function asyncApi(
+  contracts: readonly Contract[],
+  service?: string,
+  vhost = "events",
+): JsonObject {
   const concerns = (name: string): boolean => service === undefined || service === name;
   const events = catalogue(contracts).filter(
     ({ owner, consumers }) => concerns(owner) || consumers.some(concerns),
@@ -55,22 +63,28 @@ export function asyncApi(contracts: readonly Contract[], service?: string): Json
       broker: {
         host: "localhost:5672",
         protocol: "amqp",
+        pathname: `/${encodeURIComponent(vhost)}`,
         description: "RabbitMQ with the vhost for events.",
       },
     },
     defaultContentType: "application/json",
-    channels: Object.fromEntries(events.map((event) => [event.type, channel(event)])),
+    channels: Object.fromEntries(
+      events.map((event) => [event.type, channel(event, vhost)]),
+    ),
     operations: Object.fromEntries(
       events.flatMap((event) => operations(event, contracts, concerns)),
     ),
-    components: { messages: Object.fromEntries(events.flatMap(messages)) },
+    components: {
+      messages: Object.fromEntries(events.flatMap(messages)),
+      schemas: { EventHeaders: HEADERS, ...Object.fromEntries(events.flatMap(schemas)) },
+    },
   };
 }
 
 const versionsOf = (def: EventDef): Version[] => namesOf(def.versions);
 const messageName = (type: string, version: Version): string => `${type}.${version}`;
 
-function channel({ type, def, owner }: CatalogueEvent): JsonObject {
+function channel({ type, def, owner }: CatalogueEvent, vhost: string): JsonObject {
   return {
     address: type,
     description: `Published by ${owner}.`,
@@ -88,7 +102,7 @@ function channel({ type, def, owner }: CatalogueEvent): JsonObject {
           type: "topic",
           durable: true,
           autoDelete: false,
-          vhost: "/",
+          vhost,
         },
         bindingVersion: "0.3.0",
       },
@@ -150,11 +164,19 @@ function messages({ type, def }: CatalogueEvent): [string, JsonObject][] {
       summary:
         version === def.current ? "Current version." : "Older version, still accepted.",
       contentType: "application/json",
-      headers: HEADERS,
-      payload: envelopeSchema(type, version, def),
+      headers: schemaRef("EventHeaders"),
+      payload: schemaRef(schemaName(type, version)),
     },
   ]);
 }
+
+const schemaName = (type: string, version: Version): string =>
+  pascalCase(`${type}.${version}`);
+
+const schemas = ({ type, def }: CatalogueEvent): [string, JsonObject][] =>
+  versionsOf(def).flatMap((version) =>
+    namedSchemas(schemaName(type, version), envelopeSchema(type, version, def)),
+  );
 
 const time: JsonObject = { type: "string", format: "date-time" };
 

@@ -1,4 +1,5 @@
 /** Pages without authentication: health checks, API documents and web pages. */
+
 import { readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
@@ -8,6 +9,7 @@ import type { ServiceBroker } from "moleculer";
 import type { Registry } from "../../mixins/contracts/registry.ts";
 import { callOf } from "../../mixins/kit/call.ts";
 import { NotFoundError } from "../../mixins/kit/errors.ts";
+import { amqpUrls } from "../../mixins/kit/server-urls.ts";
 import { asyncApi } from "./asyncapi.ts";
 import { MethodNotAllowedError } from "./errors.ts";
 import { eventsPage } from "./events-page.ts";
@@ -30,7 +32,7 @@ const SCRIPT = "text/javascript; charset=utf-8";
 
 /** Pages by path, for GET and HEAD. */
 export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
-  const { registry } = broker.backbone;
+  const { registry, env } = broker.backbone;
   return new Map<string, Page>([
     ["/health/live", (req, res) => sendJson(req, res, 200, { status: "live" })],
     [
@@ -54,7 +56,7 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
         JSON.stringify(openApi(registry.contracts)),
       ),
     ],
-    [`${API_PREFIX}/asyncapi.json`, asyncApiPage(registry)],
+    [`${API_PREFIX}/asyncapi.json`, asyncApiPage(registry, env.AMQP_URL)],
     ["/", asset(HTML, "index.html")],
     ["/docs", asset(HTML, "docs.html")],
     ["/docs/assets/docs.js", asset(SCRIPT, "docs.js")],
@@ -157,7 +159,9 @@ const swagger = (type: string, name: string): Page =>
   packaged(type, "swagger-ui-dist", name);
 
 /** The complete document, or with `?service=` the part for one service. */
-function asyncApiPage({ contracts }: Registry): Page {
+function asyncApiPage({ contracts }: Registry, amqpUrl: string): Page {
+  const [first = ""] = amqpUrls(amqpUrl);
+  const vhost = decodeURIComponent(new URL(first).pathname.slice(1)) || "/";
   const made = new Map<string, string>();
   return (req, res) => {
     const service = new URL(req.url ?? "/", "http://gateway").searchParams.get("service");
@@ -165,7 +169,7 @@ function asyncApiPage({ contracts }: Registry): Page {
       throw new NotFoundError("A service with that name");
     const body =
       made.get(service ?? "") ??
-      JSON.stringify(asyncApi(contracts, service ?? undefined));
+      JSON.stringify(asyncApi(contracts, service ?? undefined, vhost));
     made.set(service ?? "", body);
     sendBody(req, res, 200, "application/json; charset=utf-8", body);
   };

@@ -239,6 +239,34 @@ describe("the AsyncAPI document", () => {
     ]);
   });
 
+  it("names the vhost at the server and at every channel", () => {
+    const document = asyncApi([publisher], undefined, "/");
+    expect(document.servers).toMatchObject({ broker: { pathname: "/%2F" } });
+    expect(JSON.stringify(asyncApi([publisher])).match(/"vhost":"[^"]*"/g)).toEqual([
+      '"vhost":"events"',
+      '"vhost":"events"',
+    ]);
+  });
+
+  it("gives every envelope, payload and object in it a schema with a name of its own", () => {
+    const { messages, schemas } = asyncApi(contracts).components as {
+      messages: Record<string, { payload: { $ref: string } }>;
+      schemas: Record<string, { properties: object }>;
+    };
+    const envelopes = Object.values(messages).map(({ payload }) => payload.$ref);
+    expect(new Set(envelopes).size).toBe(envelopes.length);
+    expect(messages["ticket.created.v1"]?.payload.$ref).toBe(
+      "#/components/schemas/TicketCreatedV1",
+    );
+    expect(schemas.AiModerationResultV2Payload?.properties).toMatchObject({
+      subject: { $ref: "#/components/schemas/AiModerationResultV2PayloadSubject" },
+    });
+    const withNameless = Object.entries(schemas).filter(([, { properties }]) =>
+      JSON.stringify(properties).includes('"properties":'),
+    );
+    expect(withNameless).toEqual([]);
+  });
+
   it("every reference leads somewhere", () => {
     const document = asyncApi([publisher, reader], "search");
     const references = [
