@@ -19,6 +19,7 @@ import {
   type TakesUnknown,
 } from "../amqp/envelope.ts";
 import { metaOf } from "../amqp/message.ts";
+import { misroutingOf } from "../amqp/misrouting.ts";
 import { queueOf } from "../amqp/names.ts";
 import type { ConsumerState } from "../amqp/pausing.ts";
 import { Probing } from "../amqp/probing.ts";
@@ -196,6 +197,8 @@ export class Consumer implements Worker {
     if (!decoded.ok)
       return void this.#track(() => this.#refuse(delivery, decoded.refusal));
     const { event } = decoded;
+    const misrouted = misroutingOf(event, delivery.message.fields);
+    if (misrouted) return void this.#track(() => this.#refuse(delivery, misrouted));
     const since = performance.now();
     const work = { delivery, event, handler: this.#handlerOf(event), state, since };
     if (!this.#probing.takes(work)) return;
