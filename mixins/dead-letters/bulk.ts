@@ -37,8 +37,11 @@ type Step = Asked<"bulk">;
 type Frozen = Step["letters"][number];
 type Outcome = Answer<"bulk">["outcomes"][number];
 
-const untilOf = ({ filter, until }: Asked<"count">): Filter<DeadLetter> => ({
-  ...matchOf(filter),
+const untilOf = (
+  { service }: Archive,
+  { filter, until }: Asked<"count">,
+): Filter<DeadLetter> => ({
+  ...matchOf({ ...filter, consumer: service }),
   ...(until !== undefined && { deadAt: { $lte: new Date(until) } }),
 });
 
@@ -48,7 +51,7 @@ export async function count(
 ): Promise<Answer<"count">> {
   await resolveReplays(archive);
   const letters = archive.db.collection<DeadLetter>(DEAD_LETTERS);
-  return { count: await letters.countDocuments(untilOf(params)) };
+  return { count: await letters.countDocuments(untilOf(archive, params)) };
 }
 
 /** Returns a page of the matching letters, oldest first. */
@@ -64,7 +67,7 @@ export async function select(
   const found = await archive.db
     .collection<DeadLetter>(DEAD_LETTERS)
     .find(
-      { $and: [untilOf(params), beyond ?? {}] },
+      { $and: [untilOf(archive, params), beyond ?? {}] },
       { projection: { episode: 1, deadAt: 1 } },
     )
     .sort({ deadAt: 1, _id: 1 })
@@ -113,7 +116,10 @@ export async function tally(
   await resolveReplays(archive);
   const letters = archive.db.collection<DeadLetter>(DEAD_LETTERS);
   const countOf = (status: DeadLetter["status"], limit?: number) =>
-    letters.countDocuments({ operationId, status }, limit ? { limit } : {});
+    letters.countDocuments(
+      { operationId, status, consumer: archive.service },
+      limit ? { limit } : {},
+    );
   // In this order, a letter that gets its result meanwhile is not missed.
   return {
     replaying: await countOf("replaying"),

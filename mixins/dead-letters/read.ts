@@ -49,6 +49,7 @@ export async function list(
   const after = cursor === undefined ? undefined : cursorOf(cursor);
   const match: Filter<DeadLetter> = {
     ...matchOf(filter),
+    consumer: archive.service,
     ...(after && {
       $or: [{ deadAt: { $lt: after.at } }, { deadAt: after.at, _id: { $lt: after.id } }],
     }),
@@ -110,7 +111,7 @@ export async function groups(
     .collection<DeadLetter>(DEAD_LETTERS)
     .aggregate<Row>(
       [
-        { $match: matchOf({ status: "open", ...filter }) },
+        { $match: matchOf({ status: "open", ...filter, consumer: archive.service }) },
         { $sort: { deadAt: 1 } },
         {
           $group: {
@@ -185,11 +186,12 @@ export async function show(archive: Archive, { id }: Asked<"show">): Promise<Det
 
 /** Newest first. */
 export async function audit(
-  { db }: Archive,
+  { db, service }: Archive,
   params: Asked<"audit">,
 ): Promise<Answer<"audit">> {
   const { cursor, limit = DEFAULT_LIMIT, deadLetterId, actorId, step } = params;
   const match: Filter<AuditEntry> = {
+    consumer: service,
     ...(deadLetterId !== undefined && { deadLetterId }),
     ...(actorId !== undefined && { actorId }),
     ...(step !== undefined && { step }),

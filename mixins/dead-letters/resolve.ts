@@ -59,7 +59,7 @@ function handled({ db, service }: Archive, where: Filter<DeadLetter>): Promise<F
   return db
     .collection<DeadLetter>(DEAD_LETTERS)
     .aggregate<Found>([
-      { $match: where },
+      { $match: { ...where, consumer: service } },
       {
         $project: {
           eventId: 1,
