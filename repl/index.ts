@@ -1,6 +1,7 @@
 /** Our commands for the Moleculer REPL (`npm run repl`): `repl(broker, { customCommands: commands })`. */
 import { billing } from "./billing.ts";
 import type { ReplCommand } from "./command.ts";
+import { deliveries } from "./deliveries.ts";
 import { dlq } from "./dlq.ts";
 import { event } from "./event.ts";
 import { health } from "./health.ts";
@@ -18,6 +19,7 @@ export const commands: ReplCommand[] = [
   relay,
   queues,
   dlq,
+  deliveries,
   event,
   user,
   billing,

@@ -6,6 +6,7 @@ import {
   type EventsOf,
   event,
 } from "../../mixins/kit/contracts.ts";
+import { failedDeliveryActions } from "../../mixins/kit/failed-deliveries.ts";
 import { byId, command, creation, exportPerson, Id } from "../../mixins/kit/fields.ts";
 import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
 import { ActorSchema } from "../iam/contract.ts";
@@ -159,6 +160,7 @@ export const integrations = defineContract({
       result: WebhookDeliverySchema,
       rest: { ...command(`${delivery}/{deliveryId}/resend`), perMinute: 60 },
     }),
+    ...failedDeliveryActions,
     exportPerson: exportPerson({
       apiKeys: Type.Array(ApiKeySchema),
       webhookEndpoints: Type.Array(EndpointSchema),

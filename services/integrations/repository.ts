@@ -30,6 +30,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
     makeIndexes(deliveries(db), [
       { key: { endpointId: 1, _id: 1 } },
       { key: { endpointId: 1, eventId: 1 }, unique: true },
+      { key: { status: 1, _id: -1 }, partialFilterExpression: { status: "failed" } },
       { key: { person: 1 }, partialFilterExpression: { person: { $exists: true } } },
       { key: { createdAt: 1 }, expireAfterSeconds: LOG_DAYS * 24 * 3_600 },
     ]),

@@ -1,12 +1,13 @@
 /**
  * Sends emergencies by e-mail to people on the contact list without an account. residency stores the list; here, an
- * address exists only in a job until its e-mail is sent.
+ * address exists only in a job until its e-mail is sent, or in the record of its failure.
  */
 import { createHash } from "node:crypto";
 import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
 import type { NewJob } from "../../mixins/outbox/job-row.ts";
 import { soon } from "./broadcast.ts";
 import { retryAfter } from "./deliver.ts";
+import { letterFailed } from "./failures.ts";
 import { houseOf } from "./house.ts";
 import { htmlOf } from "./html.ts";
 import { SEND_DEADLINE_MS, within } from "./send-to-addresses.ts";
@@ -84,7 +85,7 @@ export const mailContact: JobKind<"notifications", ContactMail> = {
   },
   retryAfter: (failures, error, { dueAt }, now) =>
     retryAfter(failures, error, dueAt, now),
-  giveUp: () => async () => {},
+  giveUp: (job, error) => letterFailed(job, error, "emergency"),
 };
 
 const hashOf = (address: string): string =>

@@ -5,6 +5,7 @@ import {
   defineContract,
   type EventsOf,
 } from "../../mixins/kit/contracts.ts";
+import { failedDeliveryActions } from "../../mixins/kit/failed-deliveries.ts";
 import {
   byId,
   command,
@@ -66,6 +67,7 @@ export const notifications = defineContract({
         what: "notifications in the app",
         setting: "NOTIFICATION_RETENTION_DAYS",
       },
+      failed_deliveries: { what: "records of messages that have failed for good" },
       deliveries: {
         what: "messages that were stored instead of sent",
         setting: "NOTIFICATION_RETENTION_DAYS",
@@ -234,6 +236,7 @@ export const notifications = defineContract({
       deliveries: Type.Array(DeliverySchema),
     }),
     ...houseActions,
+    ...failedDeliveryActions,
     listBuildingDeliveries: action({
       summary:
         "Show whether announcements and emergencies have reached the people of a building, by person and channel",

@@ -1,7 +1,8 @@
 /** Sends the confirmation link to a new e-mail address, which the directory does not contain yet. */
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
+import type { JobKind } from "../../mixins/jobs/job.ts";
 import type { NewJob } from "../../mixins/outbox/job-row.ts";
 import { retryAfter } from "./deliver.ts";
+import { letterFailed } from "./failures.ts";
 import { sendLetter } from "./letter.ts";
 import { laneName } from "./plan.ts";
 import { render } from "./templates/render.ts";
@@ -47,5 +48,5 @@ export const mailNewAddress: JobKind<"notifications", ChangeData> = {
   },
   retryAfter: (failures, error, { dueAt }, now) =>
     retryAfter(failures, error, dueAt, now),
-  giveUp: untilDone.giveUp,
+  giveUp: (job, error) => letterFailed(job, error, "email_change_new", job.data.userId),
 };

@@ -6,6 +6,7 @@ import { onceMoreJob } from "../../mixins/erasure/once-more.ts";
 import type { SessionCollection } from "../../mixins/mongo/session-collection.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { RESIDENTS, type ResidentDoc, ROLES, type RoleDoc } from "./directory.ts";
+import { FAILURES, type FailureDoc } from "./failures.ts";
 import type { DeliveryDoc, NotificationDoc } from "./model.ts";
 import type { PreferencesDoc } from "./preferences.ts";
 import type { SubscriptionDoc } from "./push-subscription.ts";
@@ -26,6 +27,10 @@ export async function forgetPerson(
   await tx
     .collection<DeliveryDoc>(DELIVERIES)
     .deleteMany({ $or: [{ userId }, { namedId: userId }, ...to] });
+  const failed: object = { recipientId: null, "job.data.address": email };
+  await tx
+    .collection<FailureDoc>(FAILURES)
+    .deleteMany({ $or: [{ recipientId: userId }, failed] });
   await tx.collection<PreferencesDoc>(PREFERENCES).deleteMany({ _id: userId });
   await tx.collection<SubscriptionDoc>(SUBSCRIPTIONS).deleteMany({ userId });
   await tx.collection<ResidentDoc>(RESIDENTS).deleteMany({ userId });

@@ -2,9 +2,10 @@
  * Sends an invitation by e-mail to somebody who may have no account. Address, names and token are requested when it is
  * sent, and not stored here.
  */
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
+import type { JobKind } from "../../mixins/jobs/job.ts";
 import type { NewJob } from "../../mixins/outbox/job-row.ts";
 import { type DeliverTools, retryAfter } from "./deliver.ts";
+import { letterFailed } from "./failures.ts";
 import { type Letter, sendLetter } from "./letter.ts";
 import { laneName } from "./plan.ts";
 import { render } from "./templates/render.ts";
@@ -65,5 +66,6 @@ export const mailInvitation: JobKind<"notifications", InvitationData> = {
   },
   retryAfter: (failures, error, { dueAt }, now) =>
     retryAfter(failures, error, dueAt, now),
-  giveUp: untilDone.giveUp,
+  giveUp: (job, error) =>
+    letterFailed(job, error, job.data.work ? "staff_invitation" : "invitation"),
 };

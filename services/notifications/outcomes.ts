@@ -4,6 +4,7 @@ import { newId } from "../../mixins/kit/ids.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { fieldOf, isPersonal, type OutsideChannel } from "./channels/schemas.ts";
 import { publishFailed, publishSent } from "./facts.ts";
+import { FAILURES, type FailureDoc, failureOf } from "./failures.ts";
 import type { DeliveryDoc, NotificationDoc } from "./model.ts";
 import type { PersonDoc } from "./people.ts";
 import type { SubscriptionDoc } from "./push-subscription.ts";
@@ -31,7 +32,7 @@ export const recordOutcome =
   (tx) =>
     recordOutcomes([{ tx, end: { ids, outcome, dead } }]);
 
-/** Personal data are deleted after sending. */
+/** Personal data are deleted after sending. A failed notification keeps them for a retry. */
 export const recordOutcomes: EndTogether<"notifications", Ending> = async (ends) => {
   const ids = ends.flatMap(({ end }) => end.ids);
   const [first] = ends;
@@ -53,10 +54,14 @@ export const recordOutcomes: EndTogether<"notifications", Ending> = async (ends)
   for (const [status, some] of Map.groupBy(each, ({ outcome }) => outcome.status)) {
     const change: object = {
       $set: { status, settledAt: tx.now },
-      $unset: { variables: 1, reached: 1 },
+      $unset: { reached: 1, ...(status !== "failed" && { variables: 1 }) },
     };
     await collection.updateMany({ _id: { $in: some.map(({ doc }) => doc._id) } }, change);
   }
+  const failed = each.flatMap(({ doc, outcome }) =>
+    outcome.status === "failed" ? failureOf(doc, outcome.reason, tx.now) : [],
+  );
+  if (failed.length > 0) await tx.collection<FailureDoc>(FAILURES).insertMany(failed);
   for (const { tx, doc, outcome } of each) {
     if (outcome.status === "sent") publishSent(tx, doc);
     if (outcome.status === "failed") publishFailed(tx, doc, outcome.reason);

@@ -2,12 +2,12 @@ import { type StateOf, stateMachine } from "../../mixins/kit/states.ts";
 
 /**
  * A notification for one person and channel. In-app notifications are sent immediately. `dropped`: no longer wanted or
- * needed when it was due.
+ * needed when it was due. An operator can queue a failed one again.
  */
 export const notificationStates = stateMachine(["queued", "sent"], {
   queued: ["sent", "failed", "dropped"],
   sent: [],
-  failed: [],
+  failed: ["queued"],
   dropped: [],
 });
 export type NotificationStatus = StateOf<typeof notificationStates>;

@@ -8,6 +8,7 @@ import { deadLetters } from "./views/dead-letters.js";
 import { deliveries } from "./views/deliveries.js";
 import { event } from "./views/event.js";
 import { events } from "./views/events.js";
+import { failedDeliveries } from "./views/failed-deliveries.js";
 import { find } from "./views/find.js";
 import { jobs } from "./views/jobs.js";
 import { maintenance } from "./views/maintenance.js";
@@ -43,6 +44,12 @@ export const MENU = [
         search: "?status=open",
         title: "Dead letters",
         view: deadLetters,
+        everyMs: LIST_MS,
+      },
+      {
+        path: "/failed-deliveries",
+        title: "Failed deliveries",
+        view: failedDeliveries,
         everyMs: LIST_MS,
       },
       { path: "/bulk", title: "Bulk operations", view: bulks, everyMs: LIST_MS },

@@ -1,6 +1,7 @@
 export * from "./appearance.ts";
 export * from "./count-unread.ts";
 export * from "./export-person.ts";
+export * from "./failed.ts";
 export * from "./get-preferences.ts";
 export * from "./list.ts";
 export * from "./list-building-deliveries.ts";

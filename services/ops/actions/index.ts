@@ -2,6 +2,7 @@ export * from "./audit.ts";
 export * from "./count-dead-letters.ts";
 export * from "./discard-dead-letter.ts";
 export * from "./edit-dead-letter.ts";
+export * from "./failed-deliveries.ts";
 export * from "./failed-rows.ts";
 export * from "./group-dead-letters.ts";
 export * from "./jobs.ts";

@@ -34,6 +34,8 @@ describe("the REPL's commands", () => {
       "retention --setting OUTBOX_RETENTION_DAYS --days 3",
       /would expire\n[- ]+\n.*published events +7 /,
     ],
+    ["deliveries failed", /^No delivery has failed for good\./],
+    ["deliveries retry 1", /needs the id and --channel/],
     ["saga", /^No saga is stuck\.$/],
     ["jobs", /^(Nothing\.|service +kind +later)/],
     ["saga nothing", /No booking, job or house fee has the id nothing\./],

@@ -57,5 +57,10 @@ export const opsRows: Record<string, Row> = {
     gets: ADMIN.replace("ok", "404"),
     asks: () => ({ service: "tickets", id: newId(), reason: "Old." }),
   },
+  "ops.listFailedDeliveries": { gets: ADMIN },
+  "ops.retryFailedDelivery": {
+    gets: ADMIN.replace("ok", "404"),
+    asks: () => ({ channel: "email", id: newId() }),
+  },
   "ops.republish": { gets: ADMIN, asks: () => ({ ...LAST_HOUR, dryRun: true }) },
 };

@@ -1,0 +1,54 @@
+import { implement } from "../../../mixins/domain/implement.ts";
+import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import type { FailedDelivery } from "../../../mixins/kit/failed-deliveries.ts";
+import { sendJob } from "../deliver.ts";
+import { EndpointDisabledError } from "../errors.ts";
+import type { DeliveryDoc, EndpointDoc } from "../model.ts";
+import { DELIVERIES, deliveries, ENDPOINTS } from "../repository.ts";
+
+function view({
+  _id,
+  eventType,
+  endpointId,
+  tries,
+  createdAt,
+}: DeliveryDoc): FailedDelivery {
+  const last = tries.at(-1);
+  return {
+    id: _id,
+    channel: "webhook",
+    what: eventType,
+    recipientId: endpointId,
+    cause: last?.answer ? `HTTP_${last.answer}` : (last?.fault ?? "NOT_SENT"),
+    failedAt: (last?.at ?? createdAt).toISOString(),
+  };
+}
+
+export const listFailed = implement(
+  "integrations.listFailed",
+  async ({ params: { before, limit }, store }) => {
+    const found = deliveries(store.db).find(
+      { status: "failed", ...(before !== undefined && { _id: { $lt: before } }) },
+      { sort: { _id: -1 }, limit, projection: { payload: 0 } },
+    );
+    return { items: (await found.toArray()).map(view) };
+  },
+);
+
+export const retryFailed = implement("integrations.retryFailed", ({ params, store }) =>
+  store.inTransaction(async (tx) => {
+    const found = await tx
+      .collection<DeliveryDoc>(DELIVERIES)
+      .findOneAndUpdate(
+        { _id: params.id, status: "failed" },
+        { $set: { status: "waiting" } },
+      );
+    if (!found) throw new NotFoundError("The failed delivery");
+    const endpoint = await tx
+      .collection<EndpointDoc>(ENDPOINTS)
+      .findOne({ _id: found.endpointId });
+    if (endpoint?.status !== "active") throw new EndpointDisabledError();
+    await tx.reschedule(sendJob(found._id));
+    return view(found);
+  }),
+);

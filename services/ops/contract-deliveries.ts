@@ -1,0 +1,28 @@
+/** E-mails, text messages, pushes and webhooks that have failed for good. They are jobs, so they have no dead letter. */
+import Type from "typebox";
+import { action } from "../../mixins/kit/contracts.ts";
+import {
+  DeliveryChannel,
+  FailedDeliverySchema,
+} from "../../mixins/kit/failed-deliveries.ts";
+import { Id } from "../../mixins/kit/fields.ts";
+import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+import { unavailable } from "./schemas.ts";
+
+export const deliveryActions = {
+  listFailedDeliveries: action({
+    summary:
+      "List the e-mails, text messages, pushes and webhooks of the last 14 days that have failed for good, newest first",
+    access: "observer",
+    params: { channel: Type.Optional(DeliveryChannel), ...pagingParams },
+    result: Type.Object({ ...pageOf(FailedDeliverySchema).properties, unavailable }),
+    rest: { method: "GET", path: "/ops/failed-deliveries" },
+  }),
+  retryFailedDelivery: action({
+    summary: "Send a failed delivery again, after its cause was fixed",
+    access: "admin",
+    params: { channel: DeliveryChannel, id: Id },
+    result: FailedDeliverySchema,
+    rest: { method: "POST", path: "/ops/failed-deliveries/{channel}/{id}/retry" },
+  }),
+};

@@ -1,0 +1,150 @@
+/** Messages to the outside that have failed for good: operators see them with their cause, and send them again. */
+import { expect, it } from "@jest/globals";
+import { newId } from "../../mixins/kit/ids.ts";
+import type { Body } from "../../proof/world/product.ts";
+import { waitFor } from "../../proof/world/waits.ts";
+import { deliveries } from "../../repl/deliveries.ts";
+import { openProduct } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+import { SmtpPeer } from "../support/peers/smtp.ts";
+import { Receiver } from "../support/receiver.ts";
+
+const { smtp, receiver, world, broker, rest, admin, buildingId, unitId } = await setUp(
+  async (defer) => {
+    const [smtp, receiver] = await Promise.all([SmtpPeer.start(), Receiver.start()]);
+    defer(() => smtp.close());
+    defer(() => receiver.stop());
+    const settings = { SMTP_URL: smtp.url, WEBHOOKS_TO_PRIVATE_NETWORKS: true };
+    const product = await openProduct(defer, settings);
+    const { rest, admin } = product;
+    const create = async (path: string, body: object): Promise<string> =>
+      (await rest.ok(201, rest.as(admin).post(path, body))).body.id;
+    const buildingId = await create("/buildings", {
+      name: "Lime",
+      address: "1 Lime Street",
+      timeZone: "Europe/Berlin",
+      managerId: admin.id,
+    });
+    const unitId = await create(`/buildings/${buildingId}/units`, {
+      name: "A1",
+      floor: 1,
+    });
+    return { ...product, smtp, receiver, buildingId, unitId };
+  },
+);
+const ops = rest.as(admin);
+
+const page = async (query = ""): Promise<Body> =>
+  (await rest.ok(200, ops.get(`/ops/failed-deliveries${query}`))).body;
+const failure = (what: string): Promise<Body> =>
+  waitFor(async () => (await page()).items.find((one: Body) => one.what === what), {
+    message: `a failed ${what}`,
+  });
+const retry = ({ channel, id }: Body) =>
+  ops.post(`/ops/failed-deliveries/${channel}/${id}/retry`);
+const refuseMails = (isRefusing: boolean): void => {
+  smtp.onMessage = () => (isRefusing ? { code: 554, text: "Spam." } : undefined);
+};
+const report = () => {
+  const ticket = { unitId, category: "other", title: newId(), description: "It drips." };
+  return rest.ok(201, ops.post("/tickets", ticket));
+};
+const register = async (email: string): Promise<void> => {
+  const person = { email, password: "a long password of Olga", displayName: "Olga" };
+  await rest.ok(201, rest.post("/auth/register", person));
+  await world.settled();
+};
+const arrived = (email: string) =>
+  waitFor(() => smtp.to(email).length > 0, { message: `an e-mail to ${email}` });
+
+it("a refused e-mail is listed, returns if it is refused again, and is sent once after two retries at the same time", async () => {
+  refuseMails(true);
+  await register("olga@example.com");
+  const failed = await failure("verify_email");
+  expect(failed).toMatchObject({ channel: "email", cause: "REFUSED" });
+  await rest.ok(200, retry(failed));
+  expect((await failure("verify_email")).id).toBe(failed.id);
+  refuseMails(false);
+  await rest.ok(404, retry({ ...failed, channel: "sms" }));
+  const answers = await Promise.all([retry(failed), retry(failed)]);
+  expect(answers.map(({ status }) => status).sort()).toEqual([200, 404]);
+  await arrived("olga@example.com");
+  await world.settled();
+  expect(smtp.to("olga@example.com")).toHaveLength(1);
+  expect((await page()).items).toEqual([]);
+});
+
+it("an invitation, which has no notification, is retried from the REPL", async () => {
+  refuseMails(true);
+  await rest.ok(
+    201,
+    ops.post(`/buildings/${buildingId}/staff-invitations`, {
+      email: "ivan@example.com",
+      role: "staff",
+    }),
+  );
+  const { id, recipientId } = await failure("staff_invitation");
+  expect(recipientId).toBeNull();
+  refuseMails(false);
+  await deliveries.action(broker, { verb: "retry", id, options: { channel: "email" } });
+  await arrived("ivan@example.com");
+});
+
+it("a webhook is listed with the e-mails page by page, and is retried once its endpoint is enabled", async () => {
+  receiver.status = 500;
+  const asked = {
+    url: receiver.url,
+    buildingIds: [buildingId],
+    eventTypes: ["ticket.created"],
+  };
+  const { body: endpoint } = await rest.ok(201, ops.post("/webhook-endpoints", asked));
+  await report();
+  // A day of attempts is skipped.
+  const jobs = broker.backbone.database("integrations").collection("jobs");
+  const last = { $set: { failures: 8, dueAt: new Date(0) } };
+  await waitFor(
+    async () =>
+      (await jobs.updateOne({ failures: { $gt: 0 }, token: null }, last)).matchedCount >
+      0,
+    { message: "the first attempt" },
+  );
+  const failed = await failure("ticket.created");
+  expect(failed).toMatchObject({
+    channel: "webhook",
+    cause: "HTTP_500",
+    recipientId: endpoint.id,
+  });
+
+  refuseMails(true);
+  await register("petro@example.com");
+  const mail = await failure("verify_email");
+  const first = await page("?limit=1");
+  const second = await page(`?limit=1&cursor=${first.nextCursor}`);
+  expect([first.items, second.items, second.nextCursor]).toEqual([
+    [mail],
+    [failed],
+    null,
+  ]);
+  expect((await page("?channel=webhook")).items).toEqual([failed]);
+
+  expect((await rest.ok(409, retry(failed))).body.code).toBe("WEBHOOK_ENDPOINT_DISABLED");
+  await rest.ok(
+    200,
+    ops.patch(`/webhook-endpoints/${endpoint.id}`, { status: "active" }),
+  );
+  receiver.status = 204;
+  const before = receiver.received.length;
+  await rest.ok(200, retry(failed));
+  await world.settled();
+  expect(receiver.received).toHaveLength(before + 1);
+  expect((await page("?channel=webhook")).items).toEqual([]);
+});
+
+it("the failures of a deleted account go with it", async () => {
+  refuseMails(true);
+  await register("quinn@example.com");
+  const [{ recipientId }] = (await page()).items;
+  await rest.ok(204, ops.delete(`/users/${recipientId}`));
+  await world.settled();
+  expect(JSON.stringify(await page())).not.toContain(recipientId);
+});

@@ -1,0 +1,40 @@
+/** The console's page of deliveries that have failed for good, in a real browser. */
+import { expect, it } from "@jest/globals";
+import { newId } from "../../../mixins/kit/ids.ts";
+import { ADMIN } from "../../../proof/world/product.ts";
+import { letterFailed } from "../../../services/notifications/failures.ts";
+import { describeInChromium, setUpPages } from "../../support/fixtures/pages.ts";
+
+const { broker, rest, admin, faults, logIn } = await setUpPages();
+
+describeInChromium("in Chromium", () => {
+  it("an operator sees a failed e-mail with its cause, and has it sent again", async () => {
+    const data = {
+      eventId: newId(),
+      buildingId: newId(),
+      address: "ivan@example.com",
+      locale: "en",
+      variables: { building: "Lime", title: "Burst pipe", text: "No water." },
+    };
+    const job = {
+      _id: "mail-contact/1",
+      kind: "mail-contact",
+      data,
+      lane: "email:urgent",
+    };
+    const refused = Object.assign(new Error("No."), { code: "REFUSED" });
+    await broker.backbone
+      .store("notifications", {})
+      .inTransaction(letterFailed(job as never, refused, "emergency"));
+    const page = await logIn(ADMIN.email, ADMIN.password);
+    await page.getByRole("link", { name: "Failed deliveries" }).click();
+    const row = page.getByRole("row").filter({ hasText: "REFUSED" });
+    await row.waitFor();
+    await row.getByRole("button", { name: "Retry" }).click();
+    await page.getByText("No delivery has failed for good.").waitFor();
+    await rest.settled();
+    const sent = await rest.as(admin).get("/ops/deliveries?to=ivan@example.com");
+    expect(sent.body.items).toMatchObject([{ subject: "EMERGENCY: Burst pipe" }]);
+    expect(faults).toEqual([]);
+  });
+});
