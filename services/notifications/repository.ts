@@ -1,16 +1,16 @@
+import type { Db } from "mongodb";
 import { checkVersion } from "../../mixins/kit/check-version.ts";
 import { byId } from "../../mixins/mongo/by-id.ts";
 import { dropIndexes } from "../../mixins/mongo/drop-indexes.ts";
 import { lifeOf, makeIndexes } from "../../mixins/mongo/make-indexes.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { APPEARANCES, type AppearanceDoc } from "./appearance.ts";
-import { BUILDINGS, ensureDirectoryIndexes, type BuildingDoc } from "./directory.ts";
+import { BUILDINGS, type BuildingDoc, ensureDirectoryIndexes } from "./directory.ts";
 import { ensureFailureIndexes } from "./failures.ts";
 import type { DeliveryDoc, NotificationDoc, Reading } from "./model.ts";
 import type { PersonDoc } from "./people.ts";
 import { defaultPreferences, type PreferencesDoc } from "./preferences.ts";
 import type { SubscriptionDoc } from "./push-subscription.ts";
-import type { Db } from "mongodb";
 
 /** Matches every date with an index. */
 const EVER = new Date(0);

@@ -1,19 +1,33 @@
 /** Operators' REST API. The services that own the dead letters provide the answers. */
-import { action, defineContract, type Access, type ActionDef, type ActionsOf, type RestDef } from "../../mixins/kit/contracts.ts";
+
+import type { TObject, TSchema } from "typebox";
+import Type from "typebox";
+import {
+  type Access,
+  type ActionDef,
+  type ActionsOf,
+  action,
+  defineContract,
+  type RestDef,
+} from "../../mixins/kit/contracts.ts";
 import { questions } from "../../mixins/kit/dead-letters.ts";
 import { FailedDeliverySchema } from "../../mixins/kit/failed-deliveries.ts";
-import { Id, Time, byId, described, nullable } from "../../mixins/kit/fields.ts";
+import { byId, described, Id, nullable, Time } from "../../mixins/kit/fields.ts";
 import { pageOf } from "../../mixins/kit/paging.ts";
 import { RetainedSchema, RetentionParams } from "../../mixins/kit/retention.ts";
-import { FailedRowSchema, RepublishParams, RepublishedSchema, discardFields, listFailedFields } from "../../mixins/outbox/questions.ts";
+import {
+  discardFields,
+  FailedRowSchema,
+  listFailedFields,
+  RepublishedSchema,
+  RepublishParams,
+} from "../../mixins/outbox/questions.ts";
 import { RelayStatusSchema } from "../relay/contract.ts";
 import { clusterActions } from "./contract-cluster.ts";
 import { deliveryActions } from "./contract-deliveries.ts";
 import { settings } from "./contract-settings.ts";
 import * as bulk from "./schemas.ts";
 import { BULK_STATES } from "./states.ts";
-import Type from "typebox";
-import type { TObject, TSchema } from "typebox";
 
 export { OVERVIEW_PARTS, type OverviewPart } from "./contract-cluster.ts";
 

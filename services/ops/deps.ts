@@ -4,6 +4,7 @@ import type { Clock } from "../../mixins/kit/clock.ts";
 import type { Call } from "../../mixins/kit/tools.ts";
 import type { BulkDoc } from "./bulk/repository.ts";
 import type { NodeView } from "./nodes.ts";
+import type { Teams } from "./teams/teams.ts";
 
 declare module "../../mixins/kit/contracts.ts" {
   interface ServiceDeps {
@@ -13,6 +14,7 @@ declare module "../../mixins/kit/contracts.ts" {
       clock: Clock;
       /** Includes nodes that have left recently. */
       nodes: () => Promise<NodeView[]>;
+      teams: Teams;
     };
   }
 }

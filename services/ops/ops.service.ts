@@ -1,6 +1,8 @@
 import type { Service, ServiceSchema } from "moleculer";
 import { topologyOf } from "../../mixins/amqp/topology.ts";
 import { domain } from "../../mixins/domain/domain.ts";
+import type { DepsOf } from "../../mixins/kit/contracts.ts";
+import { mixinOf } from "../../mixins/kit/moleculer.ts";
 import { ensureMinuteIndexes } from "../../mixins/metrics/minute-keeper.ts";
 import * as actions from "./actions/index.ts";
 import { ensureBulkIndexes } from "./bulk/repository.ts";
@@ -9,6 +11,12 @@ import { ops } from "./contract.ts";
 import { callForStarter } from "./deps.ts";
 import { nodesOf } from "./nodes.ts";
 import { queueDepths } from "./queue-depths.ts";
+import { teamLetterActions } from "./teams/archive.ts";
+import { Teams } from "./teams/teams.ts";
+
+interface OpsService extends Service {
+  deps: DepsOf<"ops">;
+}
 
 const service = domain(ops, {
   indexes: async (db, { env }) => {
@@ -19,7 +27,9 @@ const service = domain(ops, {
     callFor: callForStarter(broker),
     clock: broker.backbone.clock,
     nodes: () => nodesOf(broker),
+    teams: new Teams(broker.backbone, broker.getLogger("TEAMS")),
   }),
+  prepare: (_backbone, _logger, { teams }) => teams.start(),
   jobs: [bulkStepJob],
   actions,
 });
@@ -28,15 +38,22 @@ const service = domain(ops, {
 const askQueueDepths = {
   handler(this: Service) {
     const { connection, registry, heldMessages } = this.broker.backbone;
-    return queueDepths(
-      connection,
-      topologyOf(registry).queues.map((queue) => queue.name),
-      heldMessages,
-    );
+    const names = [
+      ...topologyOf(registry).queues.map((queue) => queue.name),
+      ...(this as OpsService).deps.teams.queues,
+    ];
+    return queueDepths(connection, names, heldMessages);
   },
 };
 
+const stopTeams = mixinOf({
+  stopped(this: OpsService) {
+    return this.deps.teams.stop();
+  },
+});
+
 export default {
   ...service,
-  actions: { ...service.actions, queueDepths: askQueueDepths },
+  mixins: [stopTeams, ...(service.mixins ?? [])],
+  actions: { ...service.actions, ...teamLetterActions, queueDepths: askQueueDepths },
 } satisfies ServiceSchema;

@@ -11,19 +11,18 @@ import { askInside } from "../../mixins/kit/call.ts";
 import type { Answer } from "../../mixins/kit/dead-letters.ts";
 import { NotFoundError } from "../../mixins/kit/errors.ts";
 import { isInfrastructureFailure } from "../../mixins/kit/failure.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
+import type { Tools } from "../../mixins/kit/tools.ts";
 
 /** The part of an action's context that is needed. */
-export interface Asking {
-  readonly registry: Registry;
-  readonly call: Call;
-}
+export type Asking = Pick<Tools<"ops">, "registry" | "call" | "deps">;
 
-/** Every service with a queue has an archive. */
-export const ownersIn = ({ contracts }: Registry): string[] =>
-  contracts
+/** Every service with a queue has an archive, and so has every team. */
+export const ownersIn = ({ registry, deps }: Asking): string[] => [
+  ...registry.contracts
     .filter((contract) => contract.consumes.length > 0)
-    .map((contract) => contract.service);
+    .map((contract) => contract.service),
+  ...deps.teams.names,
+];
 
 /**
  * Services with an outbox.
@@ -38,25 +37,27 @@ export function publishersIn({ contracts }: Registry, only?: string): string[] {
 }
 
 export function ask<Q extends QuestionName>(
-  call: Call,
+  { registry, call }: Asking,
   service: string,
   question: Q,
   params: Asked<Q>,
 ): Promise<Answer<Q>> {
   // Internal actions are in no contract; `questions` defines their types.
-  return askInside(call, `${service}.deadLetters.${question}`, params);
+  return registry.contract(service)
+    ? askInside(call, `${service}.deadLetters.${question}`, params)
+    : askInside(call, `ops.teamLetters.${question}`, { ...params, team: service });
 }
 
 /** @throws DeadLetterNotFoundError if the id does not belong to a service with dead letters */
 export async function askOwner<Q extends QuestionName>(
-  { registry, call }: Asking,
+  asking: Asking,
   question: Q,
   params: Asked<Q> & { id: string },
 ): Promise<Answer<Q>> {
   const service = consumerOf(params.id);
-  if (!service || !ownersIn(registry).includes(service))
+  if (!service || !ownersIn(asking).includes(service))
     throw new DeadLetterNotFoundError(params.id);
-  return ask(call, service, question, params);
+  return ask(asking, service, question, params);
 }
 
 export interface Gathered<T> {
@@ -67,11 +68,11 @@ export interface Gathered<T> {
 
 /** @param only restricts the result to one service @throws NotFoundError if it has no dead letters */
 export async function gather<T>(
-  registry: Registry,
+  asking: Asking,
   only: string | undefined,
   askOne: (service: string) => Promise<T>,
 ): Promise<Gathered<T>> {
-  const owners = ownersIn(registry);
+  const owners = ownersIn(asking);
   if (only !== undefined && !owners.includes(only))
     throw new NotFoundError(`A consumer named ${only}`);
   return gatherFrom(only === undefined ? owners : [only], askOne);

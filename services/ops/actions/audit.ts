@@ -3,12 +3,12 @@ import { auditPageOf, DEFAULT_LIMIT } from "../../../mixins/dead-letters/read.ts
 import { implement } from "../../../mixins/domain/implement.ts";
 import { ask, gather } from "../owners.ts";
 
-export const audit = implement("ops.audit", async ({ params, registry, call }) => {
+export const audit = implement("ops.audit", async ({ params, ...asking }) => {
   const only =
     params.consumer ??
     (params.deadLetterId === undefined ? undefined : consumerOf(params.deadLetterId));
-  const { answers, unavailable } = await gather(registry, only, (service) =>
-    ask(call, service, "audit", params),
+  const { answers, unavailable } = await gather(asking, only, (service) =>
+    ask(asking, service, "audit", params),
   );
   const sorted = answers
     .flatMap((answer) => answer.items)

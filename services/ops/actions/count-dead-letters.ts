@@ -4,15 +4,15 @@ import { ask, gather } from "../owners.ts";
 /** Returns the time of the count, which callers pass to a bulk operation so that it selects the same letters. */
 export const countDeadLetters = implement(
   "ops.countDeadLetters",
-  async ({ params, now, registry, call }) => {
+  async ({ params, now, ...asking }) => {
     const { until = now.toISOString(), status = "open", ...rest } = params;
     const filter = { ...rest, status };
     const { answers, unavailable } = await gather(
-      registry,
+      asking,
       filter.consumer,
       async (service) => ({
         service,
-        count: (await ask(call, service, "count", { filter, until })).count,
+        count: (await ask(asking, service, "count", { filter, until })).count,
       }),
     );
     const services = answers.filter(({ count }) => count > 0);

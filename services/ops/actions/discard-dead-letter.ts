@@ -3,5 +3,5 @@ import { askOwner } from "../owners.ts";
 
 export const discardDeadLetter = implement(
   "ops.discardDeadLetter",
-  ({ params, registry, call }) => askOwner({ registry, call }, "discard", params),
+  ({ params, ...asking }) => askOwner(asking, "discard", params),
 );

@@ -3,9 +3,9 @@ import { ask, gather } from "../owners.ts";
 
 export const groupDeadLetters = implement(
   "ops.groupDeadLetters",
-  async ({ params, registry, call }) => {
-    const { answers, unavailable } = await gather(registry, params.consumer, (service) =>
-      ask(call, service, "groups", params),
+  async ({ params, ...asking }) => {
+    const { answers, unavailable } = await gather(asking, params.consumer, (service) =>
+      ask(asking, service, "groups", params),
     );
     const items = answers
       .flatMap((answer) => answer.items)

@@ -14,7 +14,7 @@ interface Row extends ChunkLetter {
 /** In selection order, with the current status from the owning service. */
 export const listBulkLetters = implement(
   "ops.listBulkLetters",
-  async ({ params, store, call }) => {
+  async ({ params, store, ...asking }) => {
     const { id, outcome, cursor, limit = DEFAULT_LIMIT } = params;
     await findBulk(store.db, id);
     const after = cursor === undefined ? null : decodeCursor(cursor, KEY);
@@ -44,7 +44,7 @@ export const listBulkLetters = implement(
       .toArray();
     const shown = Map.groupBy(rows.slice(0, limit), (row) => consumerOf(row.id) ?? "");
     const { answers } = await gatherFrom([...shown.keys()], (service) =>
-      ask(call, service, "statuses", {
+      ask(asking, service, "statuses", {
         ids: (shown.get(service) ?? []).map((row) => row.id),
       }),
     );

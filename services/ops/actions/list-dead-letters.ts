@@ -4,9 +4,9 @@ import { ask, gather } from "../owners.ts";
 
 export const listDeadLetters = implement(
   "ops.listDeadLetters",
-  async ({ params, registry, call }) => {
-    const { answers, unavailable } = await gather(registry, params.consumer, (service) =>
-      ask(call, service, "list", params),
+  async ({ params, ...asking }) => {
+    const { answers, unavailable } = await gather(asking, params.consumer, (service) =>
+      ask(asking, service, "list", params),
     );
     const key = (item: { deadAt: string; id: string }) => `${item.deadAt}|${item.id}`;
     const sorted = answers

@@ -3,8 +3,6 @@ import { askOwner } from "../owners.ts";
 
 export const replayDeadLetter = implement(
   "ops.replayDeadLetter",
-  ({ params: { dryRun, ...params }, registry, call }) =>
-    dryRun
-      ? askOwner({ registry, call }, "dryRun", params)
-      : askOwner({ registry, call }, "replay", params),
+  ({ params: { dryRun, ...params }, ...asking }) =>
+    dryRun ? askOwner(asking, "dryRun", params) : askOwner(asking, "replay", params),
 );

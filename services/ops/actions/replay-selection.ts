@@ -2,10 +2,9 @@ import type { Asked } from "../../../mixins/dead-letters/questions.ts";
 import { implement } from "../../../mixins/domain/implement.ts";
 import { isAppError } from "../../../mixins/kit/app-error-regenerator.ts";
 import type { Answer } from "../../../mixins/kit/dead-letters.ts";
-import type { Call } from "../../../mixins/kit/tools.ts";
 import { checkSelection } from "../bulk/model.ts";
 import { sharesOfIds } from "../bulk/start.ts";
-import { ask, gather, gatherFrom, ownersIn } from "../owners.ts";
+import { type Asking, ask, gather, gatherFrom, ownersIn } from "../owners.ts";
 
 interface Chosen {
   ids: string[];
@@ -16,23 +15,23 @@ type Refused = Pick<Answer<"show">, "id" | "code" | "message">;
 /** For scripts that need the outcome in the answer. Larger selections belong in a bulk operation. */
 export const replaySelection = implement(
   "ops.replaySelection",
-  async ({ params, registry, call, now }) => {
+  async ({ params, now, ...asking }) => {
     const { filter, ids, limit = 100, ...options } = params;
     checkSelection({ ...(filter && { filter }), ...(ids && { ids }) }, now);
     const named = new Map(
-      sharesOfIds(ids ?? [], ownersIn(registry)).map((share) => [
-        share.service,
-        share.ids,
-      ]),
+      sharesOfIds(ids ?? [], ownersIn(asking)).map((share) => [share.service, share.ids]),
     );
     const replayAt = async (service: string) => {
       const chosen: Chosen = filter
-        ? await oldest(call, service, filter, limit)
+        ? await oldest(asking, service, filter, limit)
         : { ids: named.get(service) ?? [], remaining: 0 };
-      return { ...chosen, refused: await replayEach(call, service, chosen.ids, options) };
+      return {
+        ...chosen,
+        refused: await replayEach(asking, service, chosen.ids, options),
+      };
     };
     const { answers, unavailable } = filter
-      ? await gather(registry, filter.consumer, replayAt)
+      ? await gather(asking, filter.consumer, replayAt)
       : await gatherFrom([...named.keys()], replayAt);
     const selected = answers.flatMap((answer) => answer.ids).length;
     const refused = answers.flatMap((answer) => answer.refused);
@@ -48,14 +47,14 @@ export const replaySelection = implement(
 );
 
 async function oldest(
-  call: Call,
+  asking: Asking,
   service: string,
   asked: Asked<"select">["filter"],
   limit: number,
 ): Promise<Chosen> {
   const filter = { ...asked, status: asked.status ?? "open" };
-  const { letters } = await ask(call, service, "select", { filter, limit });
-  const { count } = await ask(call, service, "count", { filter });
+  const { letters } = await ask(asking, service, "select", { filter, limit });
+  const { count } = await ask(asking, service, "count", { filter });
   return {
     ids: letters.map(({ id }) => id),
     remaining: Math.max(0, count - letters.length),
@@ -64,7 +63,7 @@ async function oldest(
 
 /** One after the other, so that they arrive in the order of their deaths. A refusal does not stop the others. */
 async function replayEach(
-  call: Call,
+  asking: Asking,
   service: string,
   ids: readonly string[],
   options: Omit<Asked<"replay">, "id">,
@@ -72,7 +71,7 @@ async function replayEach(
   const refused: Refused[] = [];
   for (const id of ids) {
     try {
-      await ask(call, service, "replay", { id, ...options });
+      await ask(asking, service, "replay", { id, ...options });
     } catch (error) {
       if (!isAppError(error) || error.status >= 500) throw error;
       refused.push({ id, code: error.code, message: error.message });

@@ -3,5 +3,5 @@ import { askOwner } from "../owners.ts";
 
 export const restoreDeadLetter = implement(
   "ops.restoreDeadLetter",
-  ({ params, registry, call }) => askOwner({ registry, call }, "restore", params),
+  ({ params, ...asking }) => askOwner(asking, "restore", params),
 );

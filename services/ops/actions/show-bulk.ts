@@ -7,13 +7,13 @@ import { ask, gatherFrom } from "../owners.ts";
 /** Includes the results of replays, which the owning services know. */
 export const showBulk = implement(
   "ops.showBulk",
-  async ({ params: { id }, store, call }) => {
+  async ({ params: { id }, store, ...asking }) => {
     const operation = await findBulk(store.db, id);
     const view = bulkView(operation);
     if (operation.dryRun) return { ...view, became: null };
     const services = operation.shares.map(({ service }) => service);
     const { answers, unavailable } = await gatherFrom(services, (service) =>
-      ask(call, service, "tally", { operationId: id }),
+      ask(asking, service, "tally", { operationId: id }),
     );
     const became = sumOf(answers);
     return {

@@ -1,7 +1,6 @@
 import { implement } from "../../../mixins/domain/implement.ts";
 import { askOwner } from "../owners.ts";
 
-export const showDeadLetter = implement(
-  "ops.showDeadLetter",
-  ({ params, registry, call }) => askOwner({ registry, call }, "show", params),
+export const showDeadLetter = implement("ops.showDeadLetter", ({ params, ...asking }) =>
+  askOwner(asking, "show", params),
 );

@@ -44,9 +44,9 @@ export const pauseBulk = implement(
 
 export const resumeBulk = implement(
   "ops.resumeBulk",
-  async ({ params: { id }, store, call, ifMatch }) => {
+  async ({ params: { id }, store, ifMatch, ...asking }) => {
     const { shares } = await findBulk(store.db, id);
-    const { open } = await tallyOf(call, { operationId: id }, shares);
+    const { open } = await tallyOf(asking, { operationId: id }, shares);
     return store.inTransaction(async (tx) => {
       const going = await changed(tx, id, (operation) => {
         checkVersion(operation, ifMatch);

@@ -13,14 +13,14 @@ import { bulkView } from "./views.ts";
 
 type Context = Pick<
   ActionContext<"ops.startReplay">,
-  "actor" | "now" | "store" | "registry" | "call"
+  "actor" | "now" | "store" | keyof Asking
 >;
 type Options = Pick<BulkDoc, "reason" | "newEventId" | "force" | "stage">;
 
 /** @throws SelectionError, NothingSelectedError, OwnersAwayError */
 export async function startBulk(
   verb: Verb,
-  { actor, now, store, registry, call }: Context,
+  { actor, now, store, ...asking }: Context,
   selection: Selection,
   options: Partial<Options>,
 ): Promise<StartedView> {
@@ -31,8 +31,8 @@ export async function startBulk(
     ? { ...selection.filter, status: selection.filter.status ?? statusFor(verb) }
     : null;
   const { shares, unavailable } = ids
-    ? { shares: sharesOfIds(ids, ownersIn(registry)), unavailable: [] }
-    : await sharesOfFilter({ registry, call }, filter ?? {}, until);
+    ? { shares: sharesOfIds(ids, ownersIn(asking)), unavailable: [] }
+    : await sharesOfFilter(asking, filter ?? {}, until);
   if (shares.length === 0) throw nothing(filter ?? {}, unavailable);
   return store.inTransaction(async (tx) => {
     const operation: BulkDoc = {
@@ -92,15 +92,15 @@ const shareOf = (service: string, expected: number, ids: string[] | null): Share
 });
 
 async function sharesOfFilter(
-  { registry, call }: Asking,
+  asking: Asking,
   filter: NonNullable<Selection["filter"]>,
   until: Date,
 ): Promise<{ shares: Share[]; unavailable: string[] }> {
   const { answers, unavailable } = await gather(
-    registry,
+    asking,
     filter.consumer,
     async (service) => {
-      const { count } = await ask(call, service, "count", {
+      const { count } = await ask(asking, service, "count", {
         filter,
         until: until.toISOString(),
       });

@@ -12,7 +12,7 @@ import {
   isInfrastructureFailure,
   messageOfError,
 } from "../../../mixins/kit/failure.ts";
-import { ask } from "../owners.ts";
+import { type Asking, ask } from "../owners.ts";
 import { begin, finished, sifted } from "./chunk.ts";
 import {
   awayNow,
@@ -97,13 +97,13 @@ function selectPage(
   share: Share,
 ): Promise<End> {
   const { service, ids, after } = share;
-  const call = tools.deps.callFor(operation);
+  const asking = asStarter(tools, operation);
   const { filter, until, limit } = operation;
   const room =
     (limit ?? Number.POSITIVE_INFINITY) -
     operation.shares.reduce((sum, one) => sum + one.selected, 0);
   const question = async (): Promise<Answer<"select">> => {
-    if (ids) return { ...(await ask(call, service, "freeze", { ids })), after: null };
+    if (ids) return { ...(await ask(asking, service, "freeze", { ids })), after: null };
     if (room <= 0) return { letters: [], after: null };
     const page = {
       filter: filter ?? {},
@@ -111,7 +111,7 @@ function selectPage(
       after,
       limit: Math.min(MOST_SELECTED, room),
     };
-    return ask(call, service, "select", page);
+    return ask(asking, service, "select", page);
   };
   return askShare(data, service, question, (page) => {
     const complete = page.after === null || page.letters.length >= room;
@@ -171,7 +171,7 @@ async function takeStep(
     ...(verb === "replay" && { newEventId, force }),
   };
   const question = () =>
-    ask(tools.deps.callFor(operation), chunk.service, "bulk", {
+    ask(asStarter(tools, operation), chunk.service, "bulk", {
       operationId,
       verb,
       letters,
@@ -202,18 +202,23 @@ async function takeStep(
 }
 
 /** @throws UnavailableError if an owner can't report the results; the step is retried */
-async function gateFor({ deps }: Tools, operation: BulkDoc): Promise<Gate> {
+async function gateFor(tools: Tools, operation: BulkDoc): Promise<Gate> {
   const { _id, stage, shares, updatedAt } = operation;
   if (!stage) return OPEN_GATE;
   // Counting all resolved letters before each step would make a replay quadratic.
   const question = { operationId: _id, resolvedUpTo: stage.canary ?? 1 };
   return gateOf(
     stage,
-    await tallyOf(deps.callFor(operation), question, shares),
+    await tallyOf(asStarter(tools, operation), question, shares),
     updatedAt,
-    deps.clock(),
+    tools.deps.clock(),
   );
 }
+
+const asStarter = (tools: Tools, operation: BulkDoc): Asking => ({
+  ...tools,
+  call: tools.deps.callFor(operation),
+});
 
 const withShare = (
   { shares }: BulkDoc,

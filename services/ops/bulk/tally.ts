@@ -1,8 +1,7 @@
 /** The results of the letters last changed by an operation, as known by their owners. */
 import type { Asked } from "../../../mixins/dead-letters/questions.ts";
 import type { Answer } from "../../../mixins/kit/dead-letters.ts";
-import type { Call } from "../../../mixins/kit/tools.ts";
-import { ask } from "../owners.ts";
+import { type Asking, ask } from "../owners.ts";
 import type { Share } from "./repository.ts";
 
 type Tally = Answer<"tally">;
@@ -20,10 +19,12 @@ export const sumOf = (answers: readonly Tally[]): Tally =>
 
 /** @throws UnavailableError if one of them is unavailable */
 export const tallyOf = async (
-  call: Call,
+  asking: Asking,
   question: Asked<"tally">,
   shares: readonly Share[],
 ): Promise<Tally> =>
   sumOf(
-    await Promise.all(shares.map(({ service }) => ask(call, service, "tally", question))),
+    await Promise.all(
+      shares.map(({ service }) => ask(asking, service, "tally", question)),
+    ),
   );

@@ -1,0 +1,48 @@
+/** A team has no database here, so `ops` keeps the dead letters of all teams in its own. */
+import type { ActionSchema } from "moleculer";
+import Type from "typebox";
+import type { Backbone } from "../../../mixins/backbone.ts";
+import { createRegistry, type Registry } from "../../../mixins/contracts/registry.ts";
+import { DeadLetterOperations } from "../../../mixins/dead-letters/operations.ts";
+import { type QuestionName, questions } from "../../../mixins/dead-letters/questions.ts";
+import {
+  type Actions,
+  checkedAction,
+  operatorOf,
+} from "../../../mixins/kit/checked-action.ts";
+import { namesOf } from "../../../mixins/kit/tables.ts";
+import { closed } from "../../../mixins/schema/fields.ts";
+
+/** The backbone with which the archiver and the operations work for a team. */
+export const forTeams = (backbone: Backbone): Backbone => ({
+  ...backbone,
+  registry: withForeignEvents(backbone.registry),
+  database: () => backbone.database("ops"),
+  store: (_team, cause) => backbone.store("ops" as never, cause),
+});
+
+const WITHOUT_CONTRACTS = createRegistry(undefined);
+
+/** Teams also send events to each other. Only they know these contracts, so every such payload passes. */
+const withForeignEvents = (registry: Registry): Registry => ({
+  ...registry,
+  event: (type) => registry.event(type) ?? WITHOUT_CONTRACTS.event(type),
+});
+
+const answerTo = (name: QuestionName): ActionSchema =>
+  checkedAction(
+    Type.Object({ ...questions[name].params, team: Type.String() }, closed),
+    ({ self, params: { team, ...params }, ctx }) => {
+      const operations = new DeadLetterOperations(forTeams(self.broker.backbone), team, {
+        actorId: operatorOf(ctx, "Steps on dead letters require an actor."),
+        correlationId: ctx.meta.correlationId ?? ctx.requestID ?? ctx.id,
+        expectedVersion: ctx.meta.ifMatch,
+      });
+      return operations[name](params as never);
+    },
+  );
+
+/** `ops.teamLetters.<verb>` do for a team what `{service}.deadLetters.<verb>` do for a service. */
+export const teamLetterActions: Actions = Object.fromEntries(
+  namesOf(questions).map((name) => [`teamLetters.${name}`, answerTo(name)]),
+);

@@ -1,0 +1,28 @@
+/** What `npm run team` refuses before it changes anything. */
+import { expect, it } from "@jest/globals";
+import { createRegistry } from "../../mixins/kit/registry.ts";
+import { planOf, type Team } from "../../scripts/lib/teams/plan.ts";
+import { contracts } from "../../services/contracts.ts";
+
+const registry = createRegistry(contracts);
+const plan = (team: Partial<Team>) =>
+  planOf({ name: "crm", consumes: ["ticket.*"], publishes: [], ...team }, registry);
+
+it.each<[Partial<Team>, RegExp]>([
+  [{ name: "billing" }, /belongs to this product/],
+  [{ name: "parked" }, /belongs to this product/],
+  [{ name: "teams" }, /belongs to this product/],
+  [{ name: "a.*" }, /no name/],
+  [{ consumes: [] }, /neither consume nor publish/],
+  [{ consumes: ["ticket*"] }, /no binding pattern/],
+  [{ consumes: [""] }, /no binding pattern/],
+  [{ publishes: ["#"] }, /no routing key/],
+  [{ publishes: ["*.created"] }, /no routing key/],
+  [{ publishes: ["a.b|.*"] }, /no routing key/],
+  [{ publishes: ["payment.*"] }, /an event of billing/],
+])("%j is refused", (team, reason) => expect(() => plan(team)).toThrow(reason));
+
+it("an event of the product can be granted by its whole name", () =>
+  expect(plan({ publishes: ["ai.summary_ready"] }).topics.write).toBe(
+    "^(ai\\.summary_ready)\\z",
+  ));
