@@ -1,0 +1,321 @@
+/** Services of other teams beside the real product: the example in Python, the limits of a login, and their dead letters. */
+import { spawn } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it } from "@jest/globals";
+import { type ConfirmChannel, connect, type Options } from "amqplib";
+import { newId } from "../../../mixins/kit/ids.ts";
+import type { PrometheusMetrics } from "../../../mixins/metrics/prometheus.ts";
+import type { Body } from "../../../proof/world/product.ts";
+import { management } from "../../../proof/world/servers.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
+import { openForTeams } from "../../support/fixtures/teams.ts";
+import { EXAMPLES, ensurePython } from "../../support/python.ts";
+
+const product = await setUp(async (defer) => {
+  const opened = await openForTeams(defer);
+  const { rest, admin, admit } = opened;
+  const home = await rest.newBuilding(admin, "Lime");
+  const crm = await admit("crm", "--consumes", "visit.*", "--publishes", "lead.*");
+  return { ...opened, home, crm };
+});
+const { world, broker, rest, admin, command, admit, home, crm } = product;
+const ops = rest.as(admin);
+const afterTest = deferPerTest();
+
+const read = async (path: string): Promise<Body> =>
+  (await rest.ok(200, ops.get(path))).body;
+const letter = (id: string, status = "open"): Promise<Body> =>
+  waitFor(
+    async () => {
+      const { body } = await ops.get(`/ops/dead-letters/${id}`);
+      return body.status === status && body;
+    },
+    { message: `${id} is ${status}`, everyMs: 200, deadlineMs: 90_000 },
+  );
+const envelope = (eventType: string, payload: object = {}) => ({
+  eventId: newId(),
+  version: "v1",
+  eventType,
+  timestamp: new Date().toISOString(),
+  payload,
+});
+
+/** A refusal closes the channel, so each step gets its own connection. */
+async function as<T>(
+  url: string,
+  step: (channel: ConfirmChannel) => Promise<T>,
+): Promise<T> {
+  const connection = await connect(url);
+  connection.on("error", () => {});
+  try {
+    const channel = await connection.createConfirmChannel();
+    const refused = new Promise<never>((_, reject) => channel.on("error", reject));
+    return await Promise.race([refused, step(channel)]);
+  } finally {
+    await connection.close().catch(() => {});
+  }
+}
+const send =
+  (exchange: string, key: string, body: object = {}, options?: Options.Publish) =>
+  async (channel: ConfirmChannel) => {
+    channel.publish(exchange, key, Buffer.from(JSON.stringify(body)), options);
+    await channel.waitForConfirms();
+  };
+/** Takes the next message of crm. */
+const next = (): Promise<Body> =>
+  as(crm, async (channel) => {
+    const message = await waitFor(() => channel.get("crm.q", { noAck: true }), {
+      message: "a message in crm.q",
+    });
+    return { ...message, event: JSON.parse(String((message as Body).content)) };
+  });
+
+describe("a team's login", () => {
+  it.each<[string, (channel: ConfirmChannel) => Promise<unknown>]>([
+    ["read another queue", (channel) => channel.get("billing.q")],
+    ["read other dead letters", (channel) => channel.consume("billing.dlq", () => {})],
+    ["read the reports of the teams", (channel) => channel.get("teams.q")],
+    ["purge another queue", (channel) => channel.purgeQueue("billing.q")],
+    ["bind more events", (channel) => channel.bindQueue("crm.q", "app.events", "#")],
+    ["declare a queue", (channel) => channel.assertQueue("crm.spy")],
+    ["delete its retry queue", (channel) => channel.deleteQueue("crm.retry.1s")],
+    [
+      "bind another queue",
+      (channel) => channel.bindQueue("billing.q", "crm.direct", "x"),
+    ],
+    [
+      "bind its exchange",
+      (channel) => channel.bindExchange("app.events", "crm.direct", "x"),
+    ],
+    ["publish another key", send("app.events", "user.deleted")],
+    ["publish a longer key", send("app.events", "lead.x.user.deleted")],
+    ["publish without a key", send("app.events", "")],
+    ["use the default exchange", send("", "billing.q")],
+    ["reach another retry queue", send("", "billing.retry.1s")],
+    ["use a built-in exchange", send("amq.topic", "lead.created")],
+  ])("can't %s", async (_, step) => {
+    await expect(as(crm, step)).rejects.toThrow(/ACCESS.REFUSED/);
+  });
+
+  it("reaches only its own queue through its exchange and its retry queues, whatever the headers say", async () => {
+    const { AMQP_URL } = world.env;
+    await as(AMQP_URL, (channel) => channel.assertQueue("other.q"));
+    await as(crm, send("crm.direct", "other.q"));
+    const event = envelope("visit.planned");
+    const headers = { "x-dead-letter-routing-key": "other.q" };
+    const elsewhere = { CC: "other.q", BCC: "other.q", headers };
+    await as(crm, send("crm.direct", "crm.retry.1s", event, elsewhere));
+    expect((await next()).event).toEqual(event);
+    expect(await as(AMQP_URL, (channel) => channel.get("other.q"))).toBe(false);
+  });
+
+  it("can't forge an event by putting it under a key of its own", async () => {
+    const forged = envelope("user.deleted", { userId: admin.id, version: 99 });
+    await as(crm, send("app.events", "lead.created", forged));
+    expect(await letter(`notifications:${forged.eventId}`)).toMatchObject({
+      code: "CONTRACT_VIOLATED",
+      message: expect.stringContaining("routing key lead.created"),
+    });
+  });
+
+  it("can't forge an event by a CC header, which older brokers do not check", async () => {
+    const forged = envelope("user.deleted", { userId: admin.id, version: 99 });
+    const outcome = await as(
+      crm,
+      send("app.events", "lead.won", forged, { CC: "user.deleted" }),
+    ).then(
+      async () => (await letter(`tickets:${forged.eventId}`)).message,
+      (error: Error) => error.message,
+    );
+    expect(outcome).toMatch(/may be forged|ACCESS.REFUSED/);
+  });
+});
+
+describe("the example in Python", () => {
+  it("handles each ticket once, publishes its own event, and has a dead letter replayed", async () => {
+    const python = await ensurePython();
+    const AMQP_URL = await admit(
+      "visits",
+      "--consumes=ticket.*",
+      "--publishes=visit.planned",
+    );
+    const db = world.client.db(`${world.env.DB_PREFIX}_visits`);
+    const mongo = Object.assign(new URL(world.env.MONGO_URL), {
+      pathname: db.databaseName,
+    });
+    for (const file of ["consumer.py", "publisher.py"]) {
+      const child = spawn(python, ["-B", join(EXAMPLES, file)], {
+        env: { AMQP_URL, MONGO_URL: mongo.href },
+        stdio: ["ignore", "ignore", "inherit"],
+      });
+      afterTest(() => child.kill());
+    }
+    const report = async (): Promise<string> => {
+      const ticket = {
+        unitId: home.unitId,
+        category: "other",
+        title: newId(),
+        description: "It drips.",
+      };
+      return (await rest.ok(201, rest.as(home.manager).post("/tickets", ticket))).body.id;
+    };
+
+    const first = await report();
+    const { event, properties } = await next();
+    expect(event).toMatchObject({
+      eventType: "visit.planned",
+      payload: { ticketId: first },
+    });
+    const cause = await broker.backbone
+      .database("tickets")
+      .collection<{ _id: string; body: string }>("outbox")
+      .findOne({ _id: properties.headers["x-causation-id"] });
+    const again = JSON.parse(cause?.body ?? "");
+    await as(world.env.AMQP_URL, send("app.events", "ticket.created", again));
+    const newer = { ...again, eventId: newId(), version: "v9" };
+    await as(world.env.AMQP_URL, send("", "visits.q", newer));
+    expect(await letter(`visits:${newer.eventId}`)).toMatchObject({
+      code: "UNKNOWN_VERSION",
+      attempts: 1,
+    });
+
+    const closed = db.collection<{ _id: string }>("closed_buildings");
+    await closed.insertOne({ _id: home.buildingId });
+    const second = await report();
+    const { id } = await waitFor(
+      async () => {
+        const { items } = await read("/ops/dead-letters?consumer=visits");
+        return items.find(({ code }: Body) => code === "BUILDING_CLOSED");
+      },
+      { message: "the dead letter after all retries", everyMs: 500, deadlineMs: 90_000 },
+    );
+    expect(await letter(id)).toMatchObject({
+      attempts: 6,
+      payload: { ticketId: second },
+    });
+    await closed.deleteMany({});
+    await rest.ok(200, ops.post(`/ops/dead-letters/${id}/replay`));
+    await letter(id, "resolved");
+    expect((await next()).event.payload.ticketId).toBe(second);
+    const visits = await db.collection("visits").find().toArray();
+    expect(visits.map(({ ticketId }) => ticketId).sort()).toEqual([first, second]);
+  }, 280_000);
+});
+
+describe("operators", () => {
+  const bury = async (team: string, url: string, event: { eventId: string }) => {
+    const headers = { "x-error-code": "CRM_DOWN" };
+    await as(url, send(`${team}.direct`, `${team}.dlq`, event, { headers }));
+    return letter(`${team}:${event.eventId}`);
+  };
+
+  it("see a team's queues in the list and in the metrics, and the vhost in AsyncAPI", async () => {
+    await bury("crm", crm, envelope("visit.missed"));
+    const { items } = await read("/ops/queues");
+    expect(items.filter(({ name }: Body) => name.startsWith("crm."))).toHaveLength(6);
+    expect(items).toContainEqual({ name: "crm.q", messages: 0, consumers: 0 });
+    const metrics = broker.backbone.metrics as PrometheusMetrics;
+    await waitFor(
+      async () => {
+        await metrics.sampleNow();
+        const page = (await metrics.registry?.metrics()) ?? "";
+        return (
+          /residents_queue_messages\{queue="crm\.retry\.8s"/.test(page) &&
+          /residents_deadletters_open\{consumer="crm".*\} 1/.test(page)
+        );
+      },
+      { message: "the team in the metrics", everyMs: 500 },
+    );
+    expect((await read("/asyncapi.json")).servers.broker.pathname).toBe(
+      new URL(crm).pathname,
+    );
+  });
+
+  it("edit and replay the letters of one team, with events that no contract knows, and leave the other team's alone", async () => {
+    const audits = await admit("audits", "--consumes", "visit.moved");
+    const event = envelope("visit.moved", { day: "Mnday" });
+    const [own, other] = [
+      await bury("crm", crm, event),
+      await bury("audits", audits, event),
+    ];
+    const { items } = await read("/ops/dead-letters?eventType=visit.moved");
+    expect(items.map(({ id }: Body) => id)).toEqual([other.id, own.id]);
+    const payload = { day: "Monday" };
+    await rest.ok(200, ops.patch(`/ops/dead-letters/${own.id}`, { payload }));
+    const bulk = await rest.ok(201, ops.post("/ops/replays", { ids: [own.id] }));
+    expect((await next()).event).toEqual({ ...event, payload });
+    await as(crm, send("crm.direct", "handled", { eventId: event.eventId }));
+    await letter(own.id, "resolved");
+    expect((await read(`/ops/replays/${bulk.body.id}`)).became.resolved).toBe(1);
+    expect((await read(`/ops/dead-letters/${other.id}`)).status).toBe("open");
+    expect((await read("/ops/audit?consumer=audits")).items).toMatchObject([
+      { deadLetterId: other.id, step: "archived" },
+    ]);
+  });
+
+  it("find nothing of a deleted person in a team's dead letters", async () => {
+    const olga = await rest.newPerson(admin, "Olga");
+    const row = await broker.backbone
+      .database("iam")
+      .collection("outbox")
+      .findOne({ eventType: "user.created", person: olga.id });
+    const { id, body } = await bury("crm", crm, JSON.parse(row?.body));
+    expect(body).toContain(olga.email);
+    await rest.ok(204, ops.delete(`/users/${olga.id}`));
+    await waitFor(async () => !(await letter(id)).body.includes(olga.email), {
+      message: "the erasure",
+    });
+  });
+});
+
+describe("npm run team", () => {
+  it("finds the broker of npm start, replaces patterns and keys, keeps the password, and removes a login", async () => {
+    const DATA_DIR = mkdtempSync(join(tmpdir(), "residents-team-"));
+    afterTest(() => rmSync(DATA_DIR, { recursive: true }));
+    const { AMQP_URL: amqpUrl, MONGO_URL: mongoUrl, DB_PREFIX: vhost } = world.env;
+    const running = {
+      amqpUrl,
+      mongoUrl,
+      managementUrl: product.root,
+      pids: { supervisor: process.pid },
+    };
+    writeFileSync(join(DATA_DIR, "run.json"), JSON.stringify(running));
+    const started = {
+      DATA_DIR,
+      AMQP_URL: undefined,
+      MONGO_URL: undefined,
+      RABBITMQ_ROOT_URL: undefined,
+    };
+    const patterns = async (): Promise<string[]> =>
+      (await management("GET", `/api/bindings/${vhost}/e/app.events/q/shop.q`)).map(
+        ({ routing_key }: Body) => routing_key,
+      );
+
+    const first = await command(
+      ["shop", "--consumes=#,*.created", "--publishes=cart.*"],
+      started,
+    );
+    const url = /AMQP_URL=(\S+)/.exec(first)?.[1] as string;
+    expect(await command(["shop", "--consumes=payment.*"], started)).toContain(
+      "unchanged",
+    );
+    expect(await patterns()).toEqual(["payment.*"]);
+    await expect(as(url, send("app.events", "cart.filled"))).rejects.toThrow(
+      /ACCESS.REFUSED/,
+    );
+
+    await command(["shop", "--remove"], started);
+    expect(await patterns()).toEqual([]);
+    await expect(connect(url)).rejects.toThrow(/ACCESS.REFUSED/);
+  }, 120_000);
+
+  it("names the reason and the remedy if the broker refuses the administrator", async () => {
+    const wrong = Object.assign(new URL(product.root), { password: "wrong" });
+    await expect(
+      command(["shop", "--consumes=#"], { RABBITMQ_ROOT_URL: wrong.href }),
+    ).rejects.toThrow(/401.*remedy: set RABBITMQ_ROOT_URL/s);
+  });
+});
