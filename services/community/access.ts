@@ -2,6 +2,7 @@
 import type { Db } from "mongodb";
 import { type Actor, belongsTo } from "../../mixins/kit/actor.ts";
 import { NotFoundError } from "../../mixins/kit/errors.ts";
+import type { Call } from "../../mixins/kit/tools.ts";
 import { canSee, type Viewer } from "./audience.ts";
 import { type ConversationDoc, isIn } from "./conversations.ts";
 import { MembersOnlyError } from "./errors.ts";
@@ -70,9 +71,10 @@ export async function findContent(
   contentType: ContentType,
   id: string,
   actor: Actor,
+  call: Call,
 ): Promise<ContentDoc> {
   if (contentType === "message") return findMessage(db, id, actor);
-  const viewer = await viewerOf(db, actor);
+  const viewer = await viewerOf(db, actor, call);
   const doc =
     contentType === "post"
       ? await findPost(db, id, viewer)

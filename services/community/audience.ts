@@ -8,6 +8,7 @@ import {
   isManagerOf,
   isResidentOf,
 } from "../../mixins/kit/actor.ts";
+import { type Home, livedIn } from "../../mixins/kit/homes.ts";
 import { unitKey } from "../../mixins/kit/name-key.ts";
 import type { Audience, AudienceRole, Place, PostDoc, PostKind } from "./content.ts";
 import {
@@ -83,18 +84,24 @@ const rolesIn = (actor: Actor, buildingId: string): AudienceRole[] => [
   ...(isResidentOf(actor, buildingId) ? (["resident"] as const) : []),
   ...AUDIENCE_ROLES.filter((role) => hasRole(actor, buildingId, [role])),
 ];
-const unitsOf = (actor: Actor): string[] => actor.memberships.map(({ unitId }) => unitId);
 
 /** A person with access. `waiting`: buildings in which their claim is not verified yet. */
 export interface Viewer {
   actor: Actor;
   waiting: readonly string[];
+  homes: readonly Home[];
 }
 
-type Seen = Pick<PostDoc, "authorId" | "buildingId" | "audience" | "public" | "status">;
+type Seen = Pick<
+  PostDoc,
+  "authorId" | "buildingId" | "audience" | "public" | "status" | "publishedAt"
+>;
 
-/** Managers see everything, authors their own posts, and others visible posts addressed to them. */
-export function canSee({ actor, waiting }: Viewer, post: Seen): boolean {
+/**
+ * Managers see everything, authors their own posts, and others visible posts addressed to them. A post to a unit is
+ * addressed to those who lived there when it was published.
+ */
+export function canSee({ actor, waiting, homes }: Viewer, post: Seen): boolean {
   const { buildingId, audience, status } = post;
   if (isManagerOf(actor, buildingId)) return true;
   const roles = rolesIn(actor, buildingId);
@@ -102,8 +109,7 @@ export function canSee({ actor, waiting }: Viewer, post: Seen): boolean {
   if (status === "hidden") return false;
   if (post.public && waiting.includes(buildingId)) return true;
   if (audience.type === "building") return roles.length > 0;
-  if (audience.type === "unit")
-    return audience.unitIds.some((unitId) => unitsOf(actor).includes(unitId));
+  if (audience.type === "unit") return livedIn(homes, audience.unitIds, post.publishedAt);
   return audience.roles.some((role) => roles.includes(role));
 }
 
@@ -112,7 +118,7 @@ export function canSee({ actor, waiting }: Viewer, post: Seen): boolean {
  * @param withGone include hidden and removed posts as placeholders, for clients that keep a copy
  */
 export function feedFilter(
-  { actor, waiting }: Viewer,
+  { actor, waiting, homes }: Viewer,
   withGone = false,
 ): Filter<PostDoc> {
   const there = withGone
@@ -128,7 +134,11 @@ export function feedFilter(
       { ...there, buildingId: { $in: managed } },
       { ...there, buildingId: { $in: mine }, authorId: actor.userId },
       { ...visible, buildingId: { $in: mine }, "audience.type": "building" },
-      { ...visible, "audience.unitIds": { $in: unitsOf(actor) } },
+      ...homes.map(({ unitId, since }) => ({
+        ...visible,
+        "audience.unitIds": unitId,
+        publishedAt: { $gte: since },
+      })),
       ...mine.map((buildingId) => ({
         ...visible,
         buildingId,

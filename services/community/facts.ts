@@ -10,6 +10,7 @@ import type {
 } from "./model.ts";
 import type { CaseDoc, FlagDoc } from "./moderation.ts";
 import { undoUntil } from "./notices.ts";
+import { type Directory, viewAuthor } from "./people.ts";
 import type { SilenceDoc } from "./voice.ts";
 
 type CommunityTx = Tx<"community">;
@@ -64,6 +65,7 @@ export function publishComment(
   comment: CommentDoc,
   post: PostDoc,
   authorId: string,
+  people: Directory,
 ): void {
   const {
     _id: commentId,
@@ -74,7 +76,11 @@ export function publishComment(
     revision,
     version,
   } = comment;
-  const answered = { postAuthorId: post.authorId, postTitle: post.title };
+  // An author who has left the building can't read the comment, and must not be sent it.
+  const answered = {
+    postAuthorId: viewAuthor(post, people).authorId,
+    postTitle: post.title,
+  };
   const text = { body, mentions, revision, version };
   tx.publish(
     `comment.${change}`,

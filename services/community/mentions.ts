@@ -1,14 +1,19 @@
 /** Determines who is notified about mentions. */
 import type { Db } from "mongodb";
+import { type Home, homesOfPeople, livedIn } from "../../mixins/kit/homes.ts";
+import type { Call } from "../../mixins/kit/tools.ts";
 import { MentionUnknownError } from "./errors.ts";
 import type { PostDoc } from "./model.ts";
 import { isMember, type PersonDoc, rolesOf, unitsOf } from "./people.ts";
 import { blockedAmong, directoryOf } from "./repository.ts";
 
+type Addressed = Pick<PostDoc, "buildingId" | "audience" | "publishedAt" | "publishAt">;
+
 /** The same rule as `canSee`, based on the directory. */
 export function isAddressed(
   person: PersonDoc,
-  { buildingId, audience }: Pick<PostDoc, "buildingId" | "audience">,
+  { buildingId, audience, publishedAt, publishAt }: Addressed,
+  homes: readonly Home[],
 ): boolean {
   if (!isMember(person, buildingId)) return false;
   const [units, roles] = [unitsOf(person, buildingId), rolesOf(person, buildingId)];
@@ -18,8 +23,10 @@ export function isAddressed(
     roles.includes("admin")
   )
     return true;
-  if (audience.type === "unit")
-    return audience.unitIds.some((unitId) => units.includes(unitId));
+  if (audience.type === "unit") {
+    const own = homes.filter(({ userId }) => userId === person._id);
+    return livedIn(own, audience.unitIds, publishAt ?? publishedAt);
+  }
   return audience.roles.some((role) =>
     role === "resident" ? units.length > 0 : roles.includes(role),
   );
@@ -27,19 +34,20 @@ export function isAddressed(
 
 /** @returns the people to notify, without the author and blocked people @throws MentionUnknownError */
 export async function resolveMentions(
-  db: Db,
-  post: Pick<PostDoc, "buildingId" | "audience">,
+  { db, call }: { db: Db; call: Call },
+  post: Addressed,
   authorId: string,
   mentions: readonly string[],
 ): Promise<string[]> {
   if (mentions.length === 0) return [];
-  const [people, blocked] = await Promise.all([
+  const [people, blocked, homes] = await Promise.all([
     directoryOf(db, mentions),
     blockedAmong(db, authorId, mentions),
+    post.audience.type === "unit" ? homesOfPeople(call, mentions) : [],
   ]);
   const stranger = mentions.findIndex((userId) => {
     const person = people.get(userId);
-    return !person || !isAddressed(person, post);
+    return !person || !isAddressed(person, post, homes);
   });
   if (stranger >= 0) throw new MentionUnknownError(stranger);
   return mentions.filter((userId) => userId !== authorId && !blocked.has(userId));

@@ -33,13 +33,16 @@ export async function setPostTimer(tx: Tx<"community">, post: PostDoc): Promise<
 
 export const postJob: JobKind<"community", { postId: string }> = {
   kind: KIND,
-  run: async ({ data: { postId } }, { store: { db } }): Promise<Settle<"community">> => {
+  run: async (
+    { data: { postId } },
+    { store: { db }, call },
+  ): Promise<Settle<"community">> => {
     const known = await posts(db).findOne({ _id: postId });
     // Mentioned people may have left since the post was written.
     const { authorId, mentions = [] } = known ?? {};
     const told =
       known?.publishAt && authorId
-        ? await resolveMentions(db, known, authorId, mentions).catch(() => [])
+        ? await resolveMentions({ db, call }, known, authorId, mentions).catch(() => [])
         : [];
     return async (tx) => {
       const post = await tx.collection<PostDoc>(CONTENT.post).findOne({ _id: postId });

@@ -1,5 +1,7 @@
 import type { Db } from "mongodb";
 import { type Actor, isAdmin } from "../../mixins/kit/actor.ts";
+import { homesOrNone } from "../../mixins/kit/homes.ts";
+import type { Call } from "../../mixins/kit/tools.ts";
 import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import type { Viewer } from "./audience.ts";
@@ -167,15 +169,23 @@ export async function directoryOf(
   return new Map(found.map((person) => [person._id, person]));
 }
 
-/** The caller, with the buildings in which their claim is not verified yet. */
-export async function viewerOf(db: Db, actor: Actor): Promise<Viewer> {
-  if (isAdmin(actor)) return { actor, waiting: [] };
-  const person = await people(db).findOne({ _id: actor.userId });
+/** The caller, with their homes and the buildings in which their claim is not verified yet. */
+export async function viewerOf(
+  db: Db,
+  actor: Actor,
+  call: Call,
+  readHomes = homesOrNone,
+): Promise<Viewer> {
+  if (isAdmin(actor)) return { actor, waiting: [], homes: [] };
+  const [person, homes] = await Promise.all([
+    people(db).findOne({ _id: actor.userId }),
+    readHomes(call, actor),
+  ]);
   const residencies = person?.residencies ?? [];
   const waiting = residencies.flatMap(({ state, buildingId }) =>
     state === "waiting" ? [buildingId] : [],
   );
-  return { actor, waiting };
+  return { actor, waiting, homes };
 }
 
 /** The people among `others` who have blocked `userId` or are blocked by them. */

@@ -40,7 +40,12 @@ export async function draftPost(
     actor,
     call,
   );
-  const told = await resolveMentions(store.db, post, actor.userId, post.mentions);
+  const told = await resolveMentions(
+    { db: store.db, call },
+    post,
+    actor.userId,
+    post.mentions,
+  );
   return { post, told };
 }
 

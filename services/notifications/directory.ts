@@ -20,6 +20,8 @@ export interface ResidentDoc {
   verified: boolean;
   /** The claim is not verified yet. Such people still receive emergencies. */
   pending?: boolean;
+  /** When it was verified. Absent in older documents. */
+  since?: Date;
   version: number;
 }
 export interface RoleDoc {
@@ -186,14 +188,14 @@ export const staffOf = (tx: Tx<"notifications">, buildingId: string): Promise<st
 async function residents(
   tx: Tx<"notifications">,
   buildingId: string,
-  unitIds?: readonly string[],
+  among: Filter<ResidentDoc> = {},
 ): Promise<string[]> {
   const found = await tx
     .collection<ResidentDoc>(RESIDENTS)
     .find({
       buildingId,
       verified: true,
-      ...(unitIds && { unitId: { $in: [...unitIds] } }),
+      ...among,
     })
     .toArray();
   return found.map(({ userId }) => userId);
@@ -213,13 +215,20 @@ export async function claimantsOf(
 
 const STAFF = ["staff", MANAGER, "provider"];
 
-/** All recipients for an audience, without duplicates. */
+/**
+ * All recipients for an audience, without duplicates.
+ * @param at when it was addressed. A delayed or replayed event must not reach the next tenant of a unit.
+ */
 export async function audienceOf(
   tx: Tx<"notifications">,
   buildingId: string,
   { type, unitIds, roles }: Audience,
+  at: Date,
 ): Promise<string[]> {
-  if (type === "unit") return [...new Set(await residents(tx, buildingId, unitIds))];
+  if (type === "unit") {
+    const then = { unitId: { $in: unitIds }, since: { $not: { $gt: at } } };
+    return [...new Set(await residents(tx, buildingId, then))];
+  }
   const asked = type === "building" ? ["resident", ...STAFF] : roles;
   const some = await holders(tx, buildingId, asked);
   const living = asked.includes("resident") ? await residents(tx, buildingId) : [];

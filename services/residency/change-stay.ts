@@ -6,7 +6,7 @@ import { publishStayUpdated } from "./facts.ts";
 import { legalSteps, type Relation, type ResidencyDoc } from "./model.ts";
 import { showResidency } from "./places.ts";
 import { saveResidency, zoneOf } from "./repository.ts";
-import { checkStay, hasBegun, isOver, type Stay } from "./stay.ts";
+import { checkStay, hasBegun, isOver, type Stay, verifiedSince } from "./stay.ts";
 import { planStay } from "./timers.ts";
 
 type Caller = Parameters<typeof decidable>[2] & {
@@ -57,6 +57,7 @@ export async function changeStay(
   const next: ResidencyDoc = {
     ...old,
     ...changes,
+    ...(old.status === "verified" && { verifiedAt: verifiedSince(old, timeZone) }),
     actorId,
     version: old.version + 1,
     updatedAt: tx.now,

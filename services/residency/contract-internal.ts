@@ -112,6 +112,17 @@ export const internalActions = {
     params: { userId: Id, buildingId: Id },
     result: Type.Object({ unitIds: Type.Array(Id) }),
   }),
+  residentSince: action({
+    summary:
+      "Return the units in which these people are verified residents, and since when",
+    access: "internal",
+    params: { userIds: Type.Array(Id, { maxItems: 100 }) },
+    result: Type.Object({
+      homes: Type.Array(
+        Type.Object({ userId: Id, buildingId: Id, unitId: Id, since: Time }),
+      ),
+    }),
+  }),
   contactOf: action({
     summary:
       "Return how to reach a resident: by their account, or by the contact list of the building",

@@ -81,6 +81,8 @@ export interface ResidencyDoc extends ResourceDoc {
   /** First and last day. Absent in older residencies. */
   from?: string | null;
   to?: string | null;
+  /** When it became verified. Absent before, and in older residencies (see `verifiedSince`). */
+  verifiedAt?: Date;
   actorId: string;
 }
 
@@ -104,6 +106,7 @@ export function step(
   return {
     ...rest,
     ...(LIVE.includes(to) && live !== undefined && { live }),
+    ...(to === "verified" && { verifiedAt: now }),
     status: to,
     method: by.method ?? residency.method,
     reason: by.reason ?? null,

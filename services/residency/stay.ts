@@ -2,6 +2,7 @@
 import { DateTime } from "luxon";
 import { daysLater } from "../../mixins/kit/business-time.ts";
 import { StayEmptyError, StayOverError } from "./errors.ts";
+import type { ResidencyDoc } from "./model.ts";
 
 /** ISO dates, both inclusive. */
 export interface Stay {
@@ -32,4 +33,16 @@ export function checkStay(stay: Stay, timeZone: string, now: Date): void {
   const { from, to } = stay;
   if (from !== null && to !== null && to < from) throw new StayEmptyError();
   if (isOver(stay, timeZone, now)) throw new StayOverError();
+}
+
+/**
+ * When a verified residency began to count. In older ones, the second version is the verification; after further
+ * changes, only the claim and the first day are known.
+ */
+export function verifiedSince(residency: ResidencyDoc, timeZone: string): Date {
+  const { verifiedAt, version, createdAt, updatedAt, from } = residency;
+  if (verifiedAt) return verifiedAt;
+  if (version <= 2) return updatedAt;
+  const first = from ? beginningOf(from, timeZone) : createdAt;
+  return new Date(Math.max(first.getTime(), createdAt.getTime()));
 }

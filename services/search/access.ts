@@ -2,19 +2,12 @@
  * Search permissions. A document's shelf and readers are determined when it is written; the caller's current
  * memberships become part of every query.
  */
-import type { Filter } from "mongodb";
-import {
-  type Actor,
-  buildingsOf,
-  hasRole,
-  isAdmin,
-  isManagerOf,
-  isResidentOf,
-  isStaffOf,
-  type Role,
-} from "../../mixins/kit/actor.ts";
+import { buildingsOf, hasRole, isAdmin, isManagerOf, isResidentOf, isStaffOf, type Actor, type Role } from "../../mixins/kit/actor.ts";
+import type { Home } from "../../mixins/kit/homes.ts";
+import { firstIdAt } from "../../mixins/kit/ids.ts";
 import type { SearchDoc } from "./model.ts";
 import { shelf } from "./shelves.ts";
+import type { Filter } from "mongodb";
 
 /** Filters that together cover everything the caller may find. Each uses its own index. */
 export interface Allowed {
@@ -32,6 +25,7 @@ export const EVERYWHERE = "*";
  */
 export function allowedTo(
   actor: Actor,
+  homes: readonly Home[],
   waiting: readonly string[] = [],
   only?: string,
 ): Allowed {
@@ -53,7 +47,10 @@ export function allowedTo(
     .filter((id) => !isManagerOf(actor, id))
     .map((id) => ({
       shelf: shelf("some", id),
-      readers: { $in: readerKeysOf(actor, id) },
+      $or: [
+        { readers: { $in: readerKeysOf(actor, id) } },
+        ...homes.filter(({ buildingId }) => buildingId === id).flatMap(addressedTo),
+      ],
     }));
   // Reporters can still find their tickets after moving out.
   const own = {
@@ -74,6 +71,16 @@ export function allowedTo(
 const all = (buildingId: string): string[] =>
   (["public", "home", "some", "staff"] as const).map((kind) => shelf(kind, buildingId));
 
+/** A post's id tells when it was written, which is never after its publication. Older documents have nothing else. */
+const addressedTo = ({ unitId, since }: Home): Filter<SearchDoc>[] => [
+  { readers: `unit:${unitId}`, publishedAt: { $gte: since } },
+  {
+    readers: `unit:${unitId}`,
+    publishedAt: { $exists: false },
+    refId: { $gte: firstIdAt(since) },
+  },
+];
+
 const ROLES: readonly Role[] = ["staff", "manager", "provider"];
 
 /** The keys with which a caller can read in a building. */
@@ -81,7 +88,7 @@ const readerKeysOf = (actor: Actor, buildingId: string): string[] => [
   ...(isResidentOf(actor, buildingId) ? ["role:resident"] : []),
   ...actor.memberships
     .filter((home) => home.buildingId === buildingId)
-    .flatMap(({ unitId, relation }) => [`unit:${unitId}`, `relation:${relation}`]),
+    .map(({ relation }) => `relation:${relation}`),
   ...ROLES.filter((role) => hasRole(actor, buildingId, [role])).map(
     (role) => `role:${role}`,
   ),

@@ -44,7 +44,7 @@ const ticketText = (payload: TicketText, status: string, at: Date): Change => {
   };
 };
 
-function post(payload: PayloadOf<"post.created">, at: Date): Change {
+function post(payload: PayloadOf<"post.created">, at: Date, isNew: boolean): Change {
   const {
     postId,
     buildingId,
@@ -66,7 +66,11 @@ function post(payload: PayloadOf<"post.created">, at: Date): Change {
     refId: postId,
     buildingId,
     version,
-    text: { ...text, audience: to },
+    text: {
+      ...text,
+      audience: to,
+      ...(isNew && audience.type === "unit" && { publishedAt: at }),
+    },
   };
 }
 
@@ -187,8 +191,8 @@ function houseDocument(payload: PayloadOf<"document.updated">, at: Date): Change
 const READERS = {
   "ticket.created": (payload, at) => ticketText(payload, "open", at),
   "ticket.updated": (payload, at) => ticketText(payload, payload.status, at),
-  "post.created": post,
-  "post.updated": post,
+  "post.created": (payload, at) => post(payload, at, true),
+  "post.updated": (payload, at) => post(payload, at, false),
   "post.status_changed": ({ postId, buildingId, version, to }) => ({
     type: "post",
     refId: postId,

@@ -39,6 +39,8 @@ export interface SearchDoc {
   status: string | null;
   /** Time of creation. Newer documents come first among equal hits. */
   at: Date;
+  /** For posts to units. Unlike `at`, an edit does not change it. Absent if the post was indexed from an edit. */
+  publishedAt?: Date;
   /** false: currently hidden. */
   listed: boolean;
   /** The text was removed for good. */
@@ -57,6 +59,7 @@ export interface Text {
   body: string;
   status: string | null;
   at: Date;
+  publishedAt?: Date;
 }
 export interface Status {
   status: string;
@@ -130,7 +133,8 @@ export function withChange(before: SearchDoc | null, change: Change): SearchDoc 
   });
 }
 
-function partsOf({ ownerId, audience, title, body, number, rating, at }: Text) {
+function partsOf(text: Text) {
+  const { ownerId, audience, title, body, number, rating, at, publishedAt } = text;
   const readers = typeof audience === "string" ? [] : [...audience];
   return {
     ownerId,
@@ -141,6 +145,7 @@ function partsOf({ ownerId, audience, title, body, number, rating, at }: Text) {
     at,
     ...(number !== undefined && { number }),
     ...(rating && { rating }),
+    ...(publishedAt && { publishedAt }),
   };
 }
 

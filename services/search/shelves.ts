@@ -3,7 +3,7 @@
 /**
  * `public`: also people whose claim is not verified yet. `building`: everybody who lives or works there. `staff`: its
  * owner and the staff. A list: people with one of these keys (`unit:{id}`, `role:{role}`, `relation:{relation}`), its
- * owner and the managers.
+ * owner and the managers. A unit's key counts for those who lived there when the text was published.
  */
 export type Audience = "public" | "building" | "staff" | readonly string[];
 

@@ -3,6 +3,7 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import type { Actor, Role } from "../../mixins/kit/actor.ts";
+import type { Home } from "../../mixins/kit/homes.ts";
 import {
   type Audience,
   audienceOf,
@@ -50,6 +51,12 @@ const post = (changes: Partial<PostDoc> = {}): PostDoc => ({
   ...changes,
 });
 
+const homesOf = ({ userId, memberships }: Actor, since = now): Home[] =>
+  memberships.map(({ buildingId, unitId }) => ({ userId, buildingId, unitId, since }));
+
+/** Before, at and after the publication. */
+const movingIn = fc.constantFrom(-1, 0, 1).map((ms) => new Date(now.getTime() + ms));
+
 /** What of MongoDB's language the feed's filter uses. */
 function matches(doc: object, filter: object): boolean {
   return Object.entries(filter).every(([key, wanted]) => {
@@ -57,6 +64,8 @@ function matches(doc: object, filter: object): boolean {
     const found = key
       .split(".")
       .reduce<unknown>((value, name) => (value as Record<string, unknown>)[name], doc);
+    const { $gte } = wanted as { $gte?: Date };
+    if ($gte) return (found as Date) >= $gte;
     const values = Array.isArray(found) ? found : [found];
     const choices =
       wanted && typeof wanted === "object"
@@ -138,8 +147,9 @@ describe("who sees a post", () => {
         someActor,
         somePost,
         fc.uniqueArray(house, { maxLength: 2 }),
-        (who, doc, waiting) => {
-          const viewer = { actor: who, waiting };
+        movingIn,
+        (who, doc, waiting, since) => {
+          const viewer = { actor: who, waiting, homes: homesOf(who, since) };
           expect(matches(doc, feedFilter(viewer))).toBe(canSee(viewer, doc));
         },
       ),
@@ -149,15 +159,16 @@ describe("who sees a post", () => {
 
   it("and may be mentioned in it: the directory says what the token says", () => {
     fc.assert(
-      fc.property(someActor, somePost, (who, doc) => {
+      fc.property(someActor, somePost, movingIn, (who, doc, since) => {
+        const homes = homesOf(who, since);
         const other = {
           ...doc,
           authorId: null,
           status: "visible" as const,
           public: false,
         };
-        expect(isAddressed(personOf(who), other)).toBe(
-          canSee({ actor: who, waiting: [] }, other),
+        expect(isAddressed(personOf(who), other, homes)).toBe(
+          canSee({ actor: who, waiting: [], homes }, other),
         );
       }),
       { numRuns: 3_000 },
@@ -167,13 +178,13 @@ describe("who sees a post", () => {
   it("what is hidden is seen by its author and managers only", () => {
     const doc = post({ status: "hidden" });
     const sees = (who: Actor) => [
-      canSee({ actor: who, waiting: ["lime"] }, doc),
+      canSee({ actor: who, waiting: ["lime"], homes: homesOf(who) }, doc),
       mayRead(doc, who),
     ];
     expect(sees(livesIn("ann"))).toEqual([true, true]);
     expect(sees(manager)).toEqual([true, true]);
     expect(sees(livesIn("bob"))).toEqual([false, false]);
-    expect(canSee({ actor: actor("ann"), waiting: [] }, doc)).toBe(false);
+    expect(canSee({ actor: actor("ann"), waiting: [], homes: [] }, doc)).toBe(false);
   });
 
   it("an audience without anybody, an emergency for some, a public post are refused", () => {

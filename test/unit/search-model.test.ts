@@ -1,15 +1,12 @@
 /** What search stores of a document, and who finds it. */
+
+import type { Actor, RoleGrant } from "../../mixins/kit/actor.ts";
+import { firstIdAt } from "../../mixins/kit/ids.ts";
+import { allowedTo } from "../../services/search/access.ts";
+import { newerOf, type Change, type SearchDoc, withChange } from "../../services/search/model.ts";
+import { shelfOf } from "../../services/search/shelves.ts";
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import type { Actor, RoleGrant } from "../../mixins/kit/actor.ts";
-import { allowedTo } from "../../services/search/access.ts";
-import {
-  type Change,
-  newerOf,
-  type SearchDoc,
-  withChange,
-} from "../../services/search/model.ts";
-import { shelfOf } from "../../services/search/shelves.ts";
 
 describe("changes of a document", () => {
   const at = new Date("2030-01-01T00:00:00Z");
@@ -111,12 +108,15 @@ describe("who finds what", () => {
       relation: "tenant",
     })),
   });
+  const movedIn = new Date("2026-03-02T10:00:00Z");
   const doc = (audience: SearchDoc["audience"], buildingId = "a", ownerId = "other") => ({
     buildingId,
     ownerId,
     type: "post",
     shelf: shelfOf(audience, buildingId, true),
     readers: typeof audience === "string" ? [] : audience,
+    refId: firstIdAt(movedIn),
+    publishedAt: movedIn as Date | undefined,
   });
   type Doc = ReturnType<typeof doc>;
   /** The filters as MongoDB would read them; a shape that it does not know fails. */
@@ -125,8 +125,15 @@ describe("who finds what", () => {
       if (field === "$or")
         return (wanted as Record<string, unknown>[]).some((part) => fits(part, one));
       const value = one[field as keyof Doc];
-      if (typeof wanted === "string") return value === wanted;
-      const { $in, $ne } = wanted as { $in?: unknown[]; $ne?: unknown };
+      if (typeof wanted === "string") return [value].flat().includes(wanted);
+      const { $in, $ne, $gte, $exists } = wanted as {
+        $in?: unknown[];
+        $ne?: unknown;
+        $gte?: Date | string;
+        $exists?: boolean;
+      };
+      if ($gte) return (value as Date | string) >= $gte;
+      if ($exists === false) return value === undefined;
       if ($in)
         return Array.isArray(value)
           ? value.some((each) => $in.includes(each))
@@ -135,9 +142,12 @@ describe("who finds what", () => {
       throw new Error(`unknown filter ${field}`);
     });
   const finds = (who: Actor, one: Doc, waiting: string[] = [], only?: string): boolean =>
-    allowedTo(who, waiting, only).filters.some((filter) =>
-      fits(filter as Record<string, unknown>, one),
-    );
+    allowedTo(
+      who,
+      who.memberships.map((home) => ({ ...home, userId: "me", since: movedIn })),
+      waiting,
+      only,
+    ).filters.some((filter) => fits(filter as Record<string, unknown>, one));
 
   const nobody = actor([]);
   const resident = actor([], [["a", "u1"]]);
@@ -160,6 +170,16 @@ describe("who finds what", () => {
   ] as [SearchDoc["audience"], string][])("%j: %s", (audience, wanted) => {
     const found = Object.entries(people).filter(([, who]) => finds(who, doc(audience)));
     expect(found.map(([name]) => name).join(" ")).toBe(wanted);
+  });
+
+  it("what was addressed to a unit is not found by who moved in later, also in an older index", () => {
+    const earlier = new Date(movedIn.getTime() - 1);
+    const notice = doc(["unit:u1"]);
+    const older = { ...notice, publishedAt: undefined };
+    expect(finds(resident, { ...notice, publishedAt: earlier })).toBe(false);
+    expect(finds(resident, { ...notice, refId: firstIdAt(earlier) })).toBe(true);
+    expect(finds(resident, { ...older, refId: firstIdAt(earlier) })).toBe(false);
+    expect(finds(resident, older)).toBe(true);
   });
 
   it("who waits for the verification finds public notices, of that building only, and nothing else", () => {

@@ -13,14 +13,19 @@ import { viewComment } from "../views.ts";
 
 export const createComment = implement(
   "community.createComment",
-  async ({ params, actor, store, now, deps }) => {
+  async ({ params, actor, call, store, now, deps }) => {
     const { id, fileIds, ...asked } = params;
     const { userId } = actor;
-    const post = await findPost(store.db, id, await viewerOf(store.db, actor));
+    const post = await findPost(store.db, id, await viewerOf(store.db, actor, call));
     if (!belongsTo(actor, post.buildingId)) throw new MembersOnlyError("comment");
     const comment = newComment(newId(), post, asked, actor, now);
-    const told = await resolveMentions(store.db, post, userId, comment.mentions);
-    const people = await directoryOf(store.db, [userId]);
+    const told = await resolveMentions(
+      { db: store.db, call },
+      post,
+      userId,
+      comment.mentions,
+    );
+    const people = await directoryOf(store.db, [userId, post.authorId]);
     return inVoice(actor, () =>
       store.inTransaction(async (tx) => {
         await raiseVoice(tx, { actor, ...deps }, post.buildingId, {
@@ -37,7 +42,7 @@ export const createComment = implement(
           ...(attached.length > 0 && { files: attached }),
         };
         await tx.collection<CommentDoc>(CONTENT.comment).insertOne(commentDoc);
-        publishComment(tx, "created", comment, post, userId);
+        publishComment(tx, "created", comment, post, userId, people);
         publishMentions(tx, comment, post, userId, told);
         return viewComment(commentDoc, people, true);
       }),

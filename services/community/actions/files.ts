@@ -83,8 +83,8 @@ async function contentOf(
 
 export const linkFiles = implement(
   "community.linkFiles",
-  async ({ params: { ids }, actor, store: { db }, now }) => {
-    const viewer = await viewerOf(db, actor);
+  async ({ params: { ids }, actor, call, store: { db }, now }) => {
+    const viewer = await viewerOf(db, actor, call);
     const links = linksOf(LINKS, await fileSecret(db), now);
     const found = await files(db)
       .find({ _id: { $in: ids } })
@@ -104,10 +104,14 @@ export const linkFiles = implement(
 
 export const deleteFile = implement(
   "community.deleteFile",
-  async ({ params: { id }, actor, store }) => {
+  async ({ params: { id }, actor, call, store }) => {
     const file = await files(store.db).findOne({ _id: id });
     if (!file) throw new NotFoundError("The file");
-    const content = await contentOf(store.db, file, await viewerOf(store.db, actor));
+    const content = await contentOf(
+      store.db,
+      file,
+      await viewerOf(store.db, actor, call),
+    );
     if (!mayDelete(actor, file, content)) throw new NotFoundError("The file");
     await store.inTransaction(async (tx) => {
       const current = await tx.collection<FileDoc>(FILES).findOne({ _id: id });

@@ -21,17 +21,17 @@ import { CONTENT, FLAGS, flags, loadContent, save } from "../repository.ts";
 
 type Context = Pick<
   ActionContext<"community.flagPost">,
-  "params" | "actor" | "store" | "now"
+  "params" | "actor" | "store" | "now" | "call"
 >;
 
 async function flagContent(
-  { params, actor, store, now }: Context,
+  { params, actor, store, now, call }: Context,
   contentType: ContentType,
 ) {
   const { id: contentId, reason, note } = params;
   const { userId: reporterId } = actor;
   const subject = { contentType, contentId };
-  const { buildingId } = await findContent(store.db, contentType, contentId, actor);
+  const { buildingId } = await findContent(store.db, contentType, contentId, actor, call);
   const weight = weightOf(reason, await reporterOf(store.db, actor, buildingId));
   const about = { buildingId, reporterId, reason, note: note ?? null, weight };
   const stamp = { version: 1, createdAt: now, updatedAt: now };

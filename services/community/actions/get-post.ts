@@ -7,8 +7,8 @@ import { asNotice, viewPost } from "../views.ts";
 
 export const getPost = implement(
   "community.getPost",
-  async ({ params, actor, store: { db } }) => {
-    const post = await findPost(db, params.id, await viewerOf(db, actor));
+  async ({ params, actor, call, store: { db } }) => {
+    const post = await findPost(db, params.id, await viewerOf(db, actor, call));
     const view = viewPost(post, await directoryOf(db, [post.authorId]));
     if (!belongsTo(actor, post.buildingId)) return asNotice(view);
     return {

@@ -9,9 +9,9 @@ import { viewComment } from "../views.ts";
 
 export const listComments = implement(
   "community.listComments",
-  async ({ params, actor, store: { db } }) => {
+  async ({ params, actor, call, store: { db } }) => {
     const { id, ...request } = params;
-    const post = await findPost(db, id, await viewerOf(db, actor));
+    const post = await findPost(db, id, await viewerOf(db, actor, call));
     if (!belongsTo(actor, post.buildingId)) throw new MembersOnlyError("read comments");
     const page = await findPage(
       comments(db),

@@ -2,6 +2,7 @@ import type { Db } from "mongodb";
 import { implement } from "../../../mixins/domain/implement.ts";
 import { belongsTo } from "../../../mixins/kit/actor.ts";
 import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { homesOf, homesOrNone } from "../../../mixins/kit/homes.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
 import { feedFilter } from "../audience.ts";
 import { mayRead, type PostDoc } from "../model.ts";
@@ -12,10 +13,11 @@ import { asNotice, viewPost } from "../views.ts";
 
 export const listPosts = implement(
   "community.listPosts",
-  async ({ params, actor, store: { db } }) => {
+  async ({ params, actor, call, store: { db } }) => {
     const { buildingId, kind, authorId, scheduled = false, expired, ...request } = params;
     const isSync = request.updatedSince !== undefined;
-    const viewer = await viewerOf(db, actor);
+    // A client that keeps a copy would never ask again for the posts that it has missed.
+    const viewer = await viewerOf(db, actor, call, isSync ? homesOf : homesOrNone);
     if (
       buildingId !== undefined &&
       !belongsTo(actor, buildingId) &&

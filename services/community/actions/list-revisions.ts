@@ -9,15 +9,15 @@ import { viewRevision } from "../views.ts";
 
 type Context = Pick<
   ActionContext<"community.listPostRevisions">,
-  "params" | "actor" | "store"
+  "params" | "actor" | "store" | "call"
 >;
 
 async function listRevisions(
-  { params, actor, store: { db } }: Context,
+  { params, actor, call, store: { db } }: Context,
   contentType: ContentType,
 ) {
   const { id, ...request } = params;
-  const doc = await findContent(db, contentType, id, actor);
+  const doc = await findContent(db, contentType, id, actor, call);
   const own = doc.authorId === actor.userId && doc.status !== "removed";
   if (!own && !isManagerOf(actor, doc.buildingId))
     throw new NotAuthorError("see earlier texts");

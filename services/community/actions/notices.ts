@@ -57,8 +57,8 @@ async function saveUndo(
 
 export const undoPost = implement(
   "community.undoPost",
-  async ({ params: { id }, actor, ifMatch, store }) => {
-    const viewer = await viewerOf(store.db, actor);
+  async ({ params: { id }, actor, call, ifMatch, store }) => {
+    const viewer = await viewerOf(store.db, actor, call);
     return store.inTransaction(async (tx) => {
       const undo = await decideUndo(tx, id, viewer, ifMatch);
       await saveUndo(tx, undo, actor.userId);
@@ -69,8 +69,8 @@ export const undoPost = implement(
 
 export const undoPosts = implement(
   "community.undoPosts",
-  async ({ params: { ids }, actor, store }) => {
-    const viewer = await viewerOf(store.db, actor);
+  async ({ params: { ids }, actor, call, store }) => {
+    const viewer = await viewerOf(store.db, actor, call);
     return store.inTransaction(async (tx) => {
       const refused: Refusal[] = [];
       const withdrawn: string[] = [];
@@ -125,8 +125,12 @@ export const unpinPost = implement(
 
 export const readPost = implement(
   "community.readPost",
-  async ({ params: { id }, actor, store }) => {
-    const { buildingId } = await findPost(store.db, id, await viewerOf(store.db, actor));
+  async ({ params: { id }, actor, call, store }) => {
+    const { buildingId } = await findPost(
+      store.db,
+      id,
+      await viewerOf(store.db, actor, call),
+    );
     if (!belongsTo(actor, buildingId)) throw new MembersOnlyError("mark this as read");
     const { userId } = actor;
     return store.inTransaction(async (tx) => {

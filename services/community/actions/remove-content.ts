@@ -10,15 +10,15 @@ import { loadContent } from "../repository.ts";
 
 type Context = Pick<
   ActionContext<"community.deletePost">,
-  "params" | "actor" | "ifMatch" | "store"
+  "params" | "actor" | "ifMatch" | "store" | "call"
 >;
 
 async function removeContent(
-  { params, actor, ifMatch, store }: Context,
+  { params, actor, ifMatch, store, call }: Context,
   contentType: ContentType,
 ) {
   const { id } = params;
-  await findContent(store.db, contentType, id, actor);
+  await findContent(store.db, contentType, id, actor, call);
   await store.inTransaction(async (tx) => {
     const before = await loadContent(tx, contentType, id);
     if (!before) throw new NotFoundError(`The ${contentType}`);

@@ -13,19 +13,19 @@ import { viewComment } from "../views.ts";
 
 export const updateComment = implement(
   "community.updateComment",
-  async ({ params, actor, ifMatch, store }) => {
+  async ({ params, actor, call, ifMatch, store }) => {
     const { id, ...changes } = params;
     const { userId } = actor;
     const { comment, post } = await findComment(
       store.db,
       id,
-      await viewerOf(store.db, actor),
+      await viewerOf(store.db, actor, call),
     );
     const fresh = (changes.mentions ?? []).filter(
       (one) => !comment.mentions.includes(one),
     );
-    const told = await resolveMentions(store.db, post, userId, fresh);
-    const people = await directoryOf(store.db, [userId]);
+    const told = await resolveMentions({ db: store.db, call }, post, userId, fresh);
+    const people = await directoryOf(store.db, [userId, post.authorId]);
     return store.inTransaction(async (tx) => {
       const before = await loadContent(tx, "comment", id);
       if (!before) throw new NotFoundError("The comment");
@@ -33,7 +33,7 @@ export const updateComment = implement(
       await checkVoice(tx, actor, before.buildingId);
       const after = edit(before, changes, actor, tx.now);
       await saveEdit(tx, "comment", before, after);
-      publishComment(tx, "updated", after, post, userId);
+      publishComment(tx, "updated", after, post, userId, people);
       const judged = await reconsider(tx, "comment", after);
       if (judged.status === "visible") publishMentions(tx, judged, post, userId, told);
       return viewComment(judged, people, true);

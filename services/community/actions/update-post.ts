@@ -49,12 +49,12 @@ const twinsOf = async (
 
 export const updatePost = implement(
   "community.updatePost",
-  async ({ params, actor, ifMatch, store }) => {
+  async ({ params, actor, call, ifMatch, store }) => {
     const { id, everywhere = false, ...changes } = params;
     const { userId } = actor;
-    const known = await findPost(store.db, id, await viewerOf(store.db, actor));
+    const known = await findPost(store.db, id, await viewerOf(store.db, actor, call));
     const fresh = (changes.mentions ?? []).filter((one) => !known.mentions.includes(one));
-    const told = await resolveMentions(store.db, known, userId, fresh);
+    const told = await resolveMentions({ db: store.db, call }, known, userId, fresh);
     const people = await directoryOf(store.db, [userId]);
     return store.inTransaction(async (tx) => {
       const before = await loadContent(tx, "post", id);

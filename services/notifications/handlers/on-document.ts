@@ -18,7 +18,7 @@ async function tell(
   if (!isTold) return;
   const managers = await managersOf(tx, buildingId);
   const others = {
-    residents: () => audienceOf(tx, buildingId, EVERYBODY),
+    residents: () => audienceOf(tx, buildingId, EVERYBODY, event.timestamp),
     // residency determines the current owners and tenants.
     owners: async () => (await call("residency.ownersOf", { buildingId })).userIds,
     managers: async () => [],

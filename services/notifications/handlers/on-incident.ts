@@ -14,10 +14,11 @@ interface Concerned {
 
 async function readersOf(
   tx: Tx<"notifications">,
-  { buildingId, unitIds, actorId }: Concerned,
+  { payload, timestamp }: { payload: Concerned; timestamp: Date },
 ): Promise<string[]> {
+  const { buildingId, unitIds, actorId } = payload;
   const type = unitIds.length === 0 ? "building" : "unit";
-  const all = await audienceOf(tx, buildingId, { type, unitIds, roles: [] });
+  const all = await audienceOf(tx, buildingId, { type, unitIds, roles: [] }, timestamp);
   return all.filter((userId) => userId !== actorId);
 }
 
@@ -32,7 +33,7 @@ export const onIncident = {
       subject: about(incidentId),
       buildingId,
     } as const;
-    await broadcast(tx, event, await readersOf(tx, event.payload), notice);
+    await broadcast(tx, event, await readersOf(tx, event), notice);
   },
   "incident.status_changed": async (event, tx) => {
     const { incidentId, buildingId, title, resolution: text } = event.payload;
@@ -42,6 +43,6 @@ export const onIncident = {
       subject: about(incidentId),
       buildingId,
     } as const;
-    await broadcast(tx, event, await readersOf(tx, event.payload), notice);
+    await broadcast(tx, event, await readersOf(tx, event), notice);
   },
 } satisfies HandlersOf<"notifications">;

@@ -22,7 +22,7 @@ export const onPost = {
     const isEmergency = kind === "emergency";
     const waiting = isEmergency ? await claimantsOf(tx, buildingId) : [];
     const everybody = new Set([
-      ...(await audienceOf(tx, buildingId, audience)),
+      ...(await audienceOf(tx, buildingId, audience, event.timestamp)),
       ...waiting,
     ]);
     const readers = [...everybody].filter((userId) => userId !== authorId);

@@ -44,6 +44,7 @@ export const onResident = {
       buildingId,
       unitId,
       verified: true,
+      since: event.timestamp,
       pending: false,
       version,
     });

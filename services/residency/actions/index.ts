@@ -36,6 +36,7 @@ export * from "./move-resident.ts";
 export * from "./occupancy.ts";
 export * from "./owners-of.ts";
 export * from "./place-names.ts";
+export * from "./resident-since.ts";
 export * from "./retire-building.ts";
 export * from "./retire-unit.ts";
 export * from "./revoke-code.ts";

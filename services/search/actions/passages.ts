@@ -1,6 +1,7 @@
 import { implement } from "../../../mixins/domain/implement.ts";
 import { belongsTo } from "../../../mixins/kit/actor.ts";
 import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { homesOrNone } from "../../../mixins/kit/homes.ts";
 import { askedWords } from "../../../mixins/kit/words.ts";
 import { allowedTo } from "../access.ts";
 import { findAbout } from "../find.ts";
@@ -13,10 +14,13 @@ export const passages = implement(
   "search.passages",
   async ({ deps: { languages }, params, actor, store, call }) => {
     const { buildingId, question, limit } = params;
-    const waiting = await unverifiedBuildings(call);
+    const [homes, waiting] = await Promise.all([
+      homesOrNone(call, actor),
+      unverifiedBuildings(call),
+    ]);
     if (!belongsTo(actor, buildingId) && !waiting.includes(buildingId))
       throw new NotFoundError("The building");
-    const allowed = allowedTo(actor, waiting, buildingId);
+    const allowed = allowedTo(actor, homes, waiting, buildingId);
     const found = await findAbout({ db: store.db, allowed, languages }, question);
     const items = found.slice(0, limit).map(({ doc, matches }) => ({
       type: doc.type,

@@ -1,5 +1,6 @@
 import type { Filter } from "mongodb";
 import { implement } from "../../../mixins/domain/implement.ts";
+import { homesOrNone } from "../../../mixins/kit/homes.ts";
 import { UUID } from "../../../mixins/kit/ids.ts";
 import { DEFAULT_LIMIT, decodeCursor, encodeCursor } from "../../../mixins/kit/paging.ts";
 import { allowedTo } from "../access.ts";
@@ -14,7 +15,11 @@ export const query = implement(
   async ({ deps: { languages }, params, actor, store, call }) => {
     const { q, type, status, buildingId, cursor, limit = DEFAULT_LIMIT } = params;
     const after = cursor === undefined ? undefined : placeFrom(cursor);
-    const allowed = allowedTo(actor, await unverifiedBuildings(call), buildingId);
+    const [homes, waiting] = await Promise.all([
+      homesOrNone(call, actor),
+      unverifiedBuildings(call),
+    ]);
+    const allowed = allowedTo(actor, homes, waiting, buildingId);
     // The status filters the whole query; the type does not apply to its own facet, which counts the other types.
     const where: Filter<SearchDoc> = status === undefined ? {} : { status };
     const found = await find({ db: store.db, allowed, languages, where }, q);

@@ -94,23 +94,26 @@ const unknownUnits = (
   });
 
 export const listIncidents = implement("tickets.listIncidents", async (context) => {
-  const { params, actor, store } = context;
+  const { params, store } = context;
   const { id, status } = params;
-  const filter = { ...seenIncidents(actor, id), ...(status !== undefined && { status }) };
+  const filter = {
+    ...(await seenIncidents(context, id)),
+    ...(status !== undefined && { status }),
+  };
   const page = await findPage(incidents(store.db), filter, params, asItIs<IncidentDoc>);
   const names = await buildingNames(context, id);
   return mapPage(page, (incident) => viewIncident(incident, names));
 });
 
 export const getIncident = implement("tickets.getIncident", async (context) => {
-  const incident = await findIncident(context.store.db, context.params.id, context.actor);
+  const incident = await findIncident(context.store.db, context.params.id, context);
   return viewIncident(incident, await buildingNames(context, incident.buildingId));
 });
 
 export const updateIncident = implement("tickets.updateIncident", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id, expectedEndAt, ...texts } = params;
-  const { buildingId } = await findIncident(store.db, id, actor);
+  const { buildingId } = await findIncident(store.db, id, context);
   const names = await buildingNames(context, buildingId);
   const changes = {
     ...texts,
@@ -124,7 +127,7 @@ export const updateIncident = implement("tickets.updateIncident", async (context
 export const linkTickets = implement("tickets.linkTickets", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id, ticketIds } = params;
-  const { buildingId } = await findIncident(store.db, id, actor);
+  const { buildingId } = await findIncident(store.db, id, context);
   const names = await buildingNames(context, buildingId);
   return store.inTransaction(async (tx) => {
     const incident = await changeIncident(tx, { id, actor, ifMatch }, {});
@@ -136,7 +139,7 @@ export const linkTickets = implement("tickets.linkTickets", async (context) => {
 export const resolveIncident = implement("tickets.resolveIncident", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id, resolution } = params;
-  const { buildingId } = await findIncident(store.db, id, actor);
+  const { buildingId } = await findIncident(store.db, id, context);
   const names = await buildingNames(context, buildingId);
   return store.inTransaction(async (tx) => {
     const end = { status: "resolved", resolution, resolvedAt: tx.now } as const;

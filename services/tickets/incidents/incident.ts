@@ -3,6 +3,8 @@ import type { Names } from "../../../mixins/directory/names.ts";
 import { type Actor, isResidentOf, isStaffOf } from "../../../mixins/kit/actor.ts";
 import { NotFoundError } from "../../../mixins/kit/errors.ts";
 import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
+import { type Home, homesOf } from "../../../mixins/kit/homes.ts";
+import type { Call } from "../../../mixins/kit/tools.ts";
 import { viewOf } from "../../../mixins/kit/view.ts";
 import { IncidentSchema } from "./schemas.ts";
 
@@ -26,36 +28,47 @@ export const ensureIncidentIndexes = (db: Db): Promise<string[]> =>
     { key: { buildingId: 1, _id: -1 } },
   ]);
 
-const homesOf = (actor: Actor, buildingId: string): string[] =>
-  actor.memberships
-    .filter((one) => one.buildingId === buildingId)
-    .map(({ unitId }) => unitId);
+interface Reader {
+  actor: Actor;
+  call: Call;
+}
+
+/** An incident affects those who live in its units before it is resolved. */
+const affecting = (homes: readonly Home[]): Filter<IncidentDoc>[] => [
+  { unitIds: { $size: 0 } },
+  ...homes.map(({ unitId, since }) => ({
+    unitIds: unitId,
+    resolvedAt: { $not: { $lt: since } },
+  })),
+];
 
 /** Staff can see all incidents of the building, residents those that affect them. @throws NotFoundError */
-export function seenIncidents(actor: Actor, buildingId: string): Filter<IncidentDoc> {
+export async function seenIncidents(
+  { actor, call }: Reader,
+  buildingId: string,
+): Promise<Filter<IncidentDoc>> {
   if (isStaffOf(actor, buildingId)) return { buildingId };
   if (!isResidentOf(actor, buildingId)) throw new NotFoundError("The building");
-  return {
-    buildingId,
-    $or: [{ unitIds: { $size: 0 } }, { unitIds: { $in: homesOf(actor, buildingId) } }],
-  };
+  return { buildingId, $or: affecting(await homesOf(call, actor)) };
 }
 
 /** @throws NotFoundError */
 export async function findIncident(
   db: Db,
   _id: string,
-  actor: Actor,
+  reader: Reader,
 ): Promise<IncidentDoc> {
   const incident = await incidents(db).findOne({ _id });
-  const { buildingId = "", unitIds = [] } = incident ?? {};
-  const homes = homesOf(actor, buildingId);
-  const concerns =
-    homes.length > 0 &&
-    (unitIds.length === 0 || unitIds.some((unitId) => homes.includes(unitId)));
-  if (!incident || !(concerns || isStaffOf(actor, buildingId)))
-    throw new NotFoundError("The incident");
-  return incident;
+  if (incident && isStaffOf(reader.actor, incident.buildingId)) return incident;
+  const seen =
+    incident &&
+    isResidentOf(reader.actor, incident.buildingId) &&
+    (await incidents(db).findOne({
+      _id,
+      ...(await seenIncidents(reader, incident.buildingId)),
+    }));
+  if (!seen) throw new NotFoundError("The incident");
+  return seen;
 }
 
 export const viewIncident = viewOf(

@@ -1,0 +1,137 @@
+/** What is addressed to a flat belongs to those who lived there then. */
+import { describe, expect, it } from "@jest/globals";
+import { type Body, type Person, PNG } from "../../proof/world/product.ts";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const scene = await setUp(async (defer) => {
+  const house = await openHouse(defer);
+  const { rest, admin, manager, buildingId, unitId } = house;
+  const [old, mate, next] = (await Promise.all(
+    ["Olga", "Mate", "Nina"].map((name) => rest.newPerson(admin, name)),
+  )) as [Person, Person, Person];
+  await rest.moveIn(old, manager, unitId);
+  await rest.moveIn(mate, manager, unitId);
+  const create = async (who: Person, path: string, body: unknown): Promise<string> =>
+    (await rest.ok(201, rest.as(who).post(path, body))).body.id;
+  const announce = (title: string, more: object = {}): Promise<string> =>
+    create(manager, "/posts", {
+      kind: "announcement",
+      audience: { type: "unit", unitIds: [unitId] },
+      title,
+      body: `${title} amount to 2,400 EUR.`,
+      ...more,
+    });
+  const upload = { "content-type": "image/png" };
+  const fileId: string = (
+    await rest.ok(201, rest.as(manager).post("/files?name=letter.png", PNG, upload))
+  ).body.id;
+  const notice = await announce("Arrears", { fileIds: [fileId] });
+  await create(old, `/posts/${notice}/comments`, { body: "I am in hospital." });
+  const herPost = await create(old, "/posts", { title: "Bike", body: "For sale." });
+  const incident = (title: string): Promise<string> =>
+    create(manager, `/buildings/${buildingId}/incidents`, {
+      title,
+      text: "We are at it.",
+      unitIds: [unitId],
+    });
+  const [over, open] = [await incident("Bedbugs"), await incident("No water")];
+  await rest.ok(
+    200,
+    rest.as(manager).post(`/incidents/${over}/resolve`, { resolution: "Done." }),
+  );
+  await rest.moveOut(old);
+  const claim = await create(next, "/residencies", { unitId, relation: "tenant" });
+  const meanwhile = await announce("Damages");
+  await rest.ok(200, rest.as(manager).post(`/residencies/${claim}/verify`));
+  await rest.settled();
+  // An edit does not address a post anew.
+  await rest.ok(200, rest.as(manager).patch(`/posts/${notice}`, { title: "Arrears!" }));
+  const welcome = await announce("Deposits");
+  await rest.settled();
+  const posts = { notice, meanwhile, welcome, herPost };
+  return { ...house, ...posts, old, mate, next, fileId, over, open, create };
+});
+const { rest, world, manager, buildingId, old, mate, next, notice, welcome } = scene;
+
+const idsAt = async (who: Person, path: string): Promise<string[]> =>
+  (await rest.ok(200, rest.as(who).get(path))).body.items.map(({ id }: Body) => id);
+
+/** Whether the person gets at the notice, by each way to it. */
+async function waysOf(who: Person): Promise<Record<string, boolean>> {
+  const as = rest.as(who);
+  const question = { buildingId, question: "What do the arrears amount to?" };
+  const mention = { body: `Please note, ${who.email}.`, mentions: [who.id] };
+  const comments = `/posts/${notice}/comments`;
+  const sync = "/posts?updatedSince=2020-01-01T00:00:00Z";
+  const links = await rest.ok(200, as.post("/file-links", { ids: [scene.fileId] }));
+  const answer = await rest.ok(200, as.post("/ai/questions", question));
+  return {
+    feed: (await idsAt(who, "/posts")).includes(notice),
+    sync: (await idsAt(who, sync)).includes(notice),
+    post: (await as.get(`/posts/${notice}`)).status !== 404,
+    comments: (await as.get(comments)).status !== 404,
+    file: links.body.items.length > 0,
+    search: (await idsAt(who, "/search?q=arrears")).includes(notice),
+    answer: /arrears/i.test(JSON.stringify(answer.body)),
+    summary:
+      (await as.post("/ai/summaries", { type: "post", id: notice })).status !== 404,
+    mention: (await rest.as(manager).post(comments, mention)).status === 201,
+  };
+}
+const waysThat = async (who: Person, work: boolean): Promise<string[]> =>
+  Object.entries(await waysOf(who)).flatMap(([way, works]) =>
+    works === work ? way : [],
+  );
+
+describe("a notice to a flat", () => {
+  it("is closed to the next tenant in every way", async () => {
+    expect(await waysThat(next, true)).toEqual([]);
+  });
+
+  it("stays open in every way to who lived there then and still does", async () => {
+    expect(await waysThat(mate, false)).toEqual([]);
+  });
+
+  it("reaches the next tenant from the verification on, not from the claim", async () => {
+    expect(await idsAt(next, "/posts")).toEqual([welcome, scene.herPost]);
+    expect(await idsAt(next, "/search?q=amount")).toEqual([welcome]);
+  });
+
+  it("is told apart in the same way for residencies that an earlier version has stored", async () => {
+    await world.client
+      .db(`${world.env.DB_PREFIX}_residency`)
+      .collection("residencies")
+      .updateMany({}, { $unset: { verifiedAt: "" } });
+    const [{ id }] = (await rest.as(next).get("/residencies")).body.items;
+    for (const relation of ["owner", "tenant"]) {
+      expect(await idsAt(next, "/posts")).toEqual([welcome, scene.herPost]);
+      expect(await idsAt(mate, "/posts")).toEqual(
+        expect.arrayContaining([notice, scene.meanwhile]),
+      );
+      await rest.ok(200, rest.as(manager).patch(`/residencies/${id}`, { relation }));
+    }
+  });
+});
+
+it("the next tenant sees an incident of the flat only if it was not over before", async () => {
+  const path = `/buildings/${buildingId}/incidents`;
+  expect(await idsAt(next, path)).toEqual([scene.open]);
+  expect(await idsAt(mate, path)).toEqual([scene.open, scene.over]);
+  expect((await rest.as(next).get(`/incidents/${scene.over}`)).status).toBe(404);
+  expect((await rest.as(next).get(`/incidents/${scene.open}`)).status).toBe(200);
+});
+
+it("a former resident is not sent new comments on their post", async () => {
+  const own = await scene.create(mate, "/posts", {
+    title: "Sofa",
+    body: "To give away.",
+  });
+  for (const id of [scene.herPost, own])
+    await scene.create(next, `/posts/${id}/comments`, { body: `Call me about ${id}.` });
+  await rest.settled();
+  const inboxOf = async (who: Person): Promise<string> =>
+    JSON.stringify((await rest.ok(200, rest.as(who).get("/notifications"))).body);
+  expect(await inboxOf(mate)).toContain("Call me");
+  expect(await inboxOf(old)).not.toContain("Call me");
+});
