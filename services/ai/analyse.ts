@@ -1,32 +1,16 @@
 /** The job that asks the provider. It stores its results and their events in one transaction. */
-import {
-  type Away,
-  isAwayTooLong,
-  type JobKind,
-  type Retry,
-} from "../../mixins/jobs/job.ts";
+import { isAwayTooLong, type Away, type JobKind, type Retry } from "../../mixins/jobs/job.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { isErased, whoHasLeft } from "../../mixins/privacy/erased-people.ts";
 import { AiAwayError } from "./errors.ts";
 import { moderate } from "./local/moderation.ts";
 import { localProvider } from "./local/provider.ts";
 import { triage } from "./local/triage.ts";
-import {
-  type Analysis,
-  type Findings,
-  hashOf,
-  inputOf,
-  type Judged,
-  keyOf,
-  type Made,
-  type ResultDoc,
-  resultDoc,
-  type Task,
-} from "./model.ts";
-import type { AiProvider, Moderation, Summary, Triage } from "./provider.ts";
+import { hashOf, inputOf, keyOf, resultDoc, type Analysis, type Findings, type Judged, type Made, type ResultDoc, type Task } from "./model.ts";
+import type { AiProvider, Known, Moderation, Summary, Triage } from "./provider.ts";
 import { insertOnce, publishSummary } from "./repository.ts";
 import type { Subject } from "./subject.ts";
-import { namesFrom } from "./threads.ts";
+import { houseFrom, namesFrom } from "./threads.ts";
 
 export const ANALYSE = "analyse";
 
@@ -74,7 +58,12 @@ export const analyse: JobKind<"ai", Analysis, Judgement> = {
     const { authorId } = data;
     if (authorId === null || (await isErased(store.db, authorId)))
       return judge(localProvider, data);
-    return judgeOutside(deps.provider, data, () => namesFrom(call)([authorId]));
+    return judgeOutside(
+      deps.provider,
+      data,
+      () => namesFrom(call)([authorId]),
+      houseFrom(call, data.buildingId),
+    );
   },
   retryAfter,
   // The provider's answers are unusable, so the built-in rules decide.
@@ -86,18 +75,18 @@ export const analyse: JobKind<"ai", Analysis, Judgement> = {
   },
 };
 
-/** @param names to mask for an external provider */
+/** @param known to mask for an external provider */
 export async function judge(
   ai: AiProvider,
   data: Analysis,
-  names: Names = async () => [],
+  known: Known = { names: async () => [] },
 ): Promise<Judgement> {
   const { subject, text } = data;
   const input = inputOf(data);
   const [moderation, found, summary] = await Promise.all([
-    ai.moderate(input, { names }),
-    TRIAGED.includes(subject.type) ? ai.triage(input, { names }) : null,
-    isSummed(subject) ? ai.summarise([{ source: subject, text }], { names }) : null,
+    ai.moderate(input, known),
+    TRIAGED.includes(subject.type) ? ai.triage(input, known) : null,
+    isSummed(subject) ? ai.summarise([{ source: subject, text }], known) : null,
   ]);
   return { data, learned: { moderation, triage: found, summary }, by: madeBy(ai, input) };
 }
@@ -113,6 +102,7 @@ export async function judgeOutside(
   ai: AiProvider,
   data: Analysis,
   namesOfAuthor: Names,
+  house?: Known["house"],
 ): Promise<Judgement> {
   const names: Names = async () => {
     const found = await namesOfAuthor();
@@ -120,7 +110,7 @@ export async function judgeOutside(
     return found;
   };
   try {
-    return await judge(ai, data, names);
+    return await judge(ai, data, { names, ...(house && { house }) });
   } catch (error) {
     if (error instanceof AuthorGoneError) return judge(localProvider, data);
     throw error;

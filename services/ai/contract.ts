@@ -95,7 +95,7 @@ export const ai = defineContract({
     sentTo: [
       {
         who: "the provider of the model",
-        what: "texts, without names, addresses, phone numbers and bank accounts",
+        what: "texts, with placeholders for the building's address, the names of its present and former members and of its contact list, e-mail addresses, and phone, card and account numbers. Other names and addresses, and other spellings, are not recognised",
         setting: "AI_BASE_URL",
       },
     ],

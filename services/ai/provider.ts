@@ -46,6 +46,13 @@ export interface Answer {
 export interface Known {
   /** Names that may be in the text. Loaded only if the provider needs them. */
   names: () => Promise<readonly string[]>;
+  /** The building to which the text belongs. Loaded in the same way. */
+  house?: () => Promise<House>;
+}
+export interface House {
+  address: string;
+  /** Everybody who is known there. */
+  names: readonly string[];
 }
 
 /** All methods may throw AiAwayError (the work is retried later) or AiAnswerError (the answer is unusable). */

@@ -1,5 +1,6 @@
 /** Summaries of conversations, created automatically for long ones and otherwise on request. */
 import type { JobKind } from "../../mixins/jobs/job.ts";
+import type { Call } from "../../mixins/kit/tools.ts";
 import { retryAfter } from "./analyse.ts";
 import {
   inputHashOf,
@@ -11,7 +12,7 @@ import {
 } from "./model.ts";
 import type { AiProvider } from "./provider.ts";
 import { insertOnce, publishSummary } from "./repository.ts";
-import { type NamesOf, namesFrom, threadOf } from "./threads.ts";
+import { houseFrom, namesFrom, threadOf } from "./threads.ts";
 
 export const SUMMARISE = "summarise";
 export interface LongThread {
@@ -21,12 +22,13 @@ export interface LongThread {
 /** Asks the provider. @returns null if the text is short enough */
 export async function summaryOf(
   ai: AiProvider,
-  namesOf: NamesOf,
+  call: Call,
   thread: Thread,
   now: Date,
 ): Promise<ResultDoc | null> {
   const summary = await ai.summarise(partsOf(thread), {
-    names: () => namesOf(thread.people),
+    names: () => namesFrom(call)(thread.people),
+    house: houseFrom(call, thread.buildingId),
   });
   if (!summary) return null;
   const made = { provider: ai.provider, model: ai.model, inputHash: inputHashOf(thread) };
@@ -45,8 +47,7 @@ export const summariseJob: JobKind<"ai", LongThread> = {
   kind: SUMMARISE,
   async run({ data, dueAt }, { call, deps }) {
     const thread = await threadOf(call, "post", data.postId);
-    const doc =
-      thread && (await summaryOf(deps.provider, namesFrom(call), thread, dueAt));
+    const doc = thread && (await summaryOf(deps.provider, call, thread, dueAt));
     return async (tx) => {
       if (!doc) return;
       for (const fresh of await insertOnce(tx, [{ ...doc, createdAt: tx.now }]))

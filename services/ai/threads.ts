@@ -2,6 +2,7 @@
 import { isAppError } from "../../mixins/kit/app-error-regenerator.ts";
 import type { Call } from "../../mixins/kit/tools.ts";
 import type { Thread } from "./model.ts";
+import type { House } from "./provider.ts";
 
 /** Returns the displayed names, without deleted accounts. */
 export type NamesOf = (userIds: readonly (string | null)[]) => Promise<readonly string[]>;
@@ -14,6 +15,22 @@ export const namesFrom =
     const { names } = await call("iam.displayNames", { userIds: wanted });
     return names.flatMap(({ name }) => name ?? []);
   };
+
+/** Asks once, however many tasks need the answer. */
+export function houseFrom(call: Call, buildingId: string): () => Promise<House> {
+  const load = async (): Promise<House> => {
+    const [listed, members] = await Promise.all([
+      call("residency.listedNames", { buildingId }),
+      call("community.memberNames", { buildingId }),
+    ]);
+    return { address: listed.address, names: [...listed.names, ...members.names] };
+  };
+  let loading: Promise<House> | undefined;
+  return () => {
+    loading ??= load();
+    return loading;
+  };
+}
 
 /** The parts that everybody who sees the post or ticket may read. @returns null if it is not readable */
 export async function threadOf(

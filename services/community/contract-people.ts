@@ -33,6 +33,13 @@ export const peopleActions = {
     result: pageOf(BlockSchema),
     rest: { method: "GET", path: "/blocks" },
   }),
+  memberNames: action({
+    summary:
+      "Return the names of all who live or work in a building, have done so or have asked to, to be masked in texts",
+    access: "internal",
+    params: { buildingId: Id },
+    result: Type.Object({ names: Type.Array(Type.String()) }),
+  }),
   listMembers: action({
     summary:
       "List the members of a building, whom the caller can write to and mention. `q` matches the beginning of a word in the name",

@@ -148,6 +148,13 @@ export const internalActions = {
       timeZone: Type.String(),
     }),
   }),
+  listedNames: action({
+    summary:
+      "Return the address of a building and the names on its contact list, to be masked in texts. Empty if it does not exist",
+    access: "internal",
+    params: { buildingId: Id },
+    result: Type.Object({ address: Type.String(), names: Type.Array(Type.String()) }),
+  }),
   hoursOf: action({
     summary: "Return the business hours of a building",
     access: "internal",

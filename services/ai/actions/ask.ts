@@ -1,12 +1,13 @@
 import { implement } from "../../../mixins/domain/implement.ts";
 import { isAppError } from "../../../mixins/kit/app-error-regenerator.ts";
 import type { ResultOf } from "../../../mixins/kit/contracts.ts";
+import { codeOf } from "../../../mixins/kit/failure.ts";
 import type { Call, Logger } from "../../../mixins/kit/tools.ts";
 import { AiAnswerError, AiAwayError } from "../errors.ts";
 import { localProvider } from "../local/provider.ts";
 import { onlyAsks } from "../local/questions.ts";
-import type { AiProvider, Answer, Question } from "../provider.ts";
-import { namesFrom } from "../threads.ts";
+import type { AiProvider, Answer, Known, Question } from "../provider.ts";
+import { houseFrom, namesFrom } from "../threads.ts";
 
 type Passage = ResultOf<"search.passages">["items"][number];
 
@@ -32,9 +33,10 @@ export const ask = implement(
     // Names of the caller and the authors, which may occur in the texts.
     const names = () =>
       namesFrom(call)([actor.userId, ...items.map(({ ownerId }) => ownerId)]);
+    const known = { names, house: houseFrom(call, buildingId) };
     const found =
       items.length > 0
-        ? await answered(ai, { question, asked, passages: items }, names, logger)
+        ? await answered(ai, { question, asked, passages: items }, known, logger)
         : null;
     const { provider, model } = found?.by ?? ai;
     if (!found?.answer)
@@ -56,15 +58,18 @@ export const ask = implement(
 async function answered(
   ai: AiProvider,
   question: Question,
-  names: () => Promise<readonly string[]>,
+  known: Known,
   logger: Logger,
 ): Promise<{ answer: Answer | null; by: AiProvider }> {
   try {
-    return { answer: await ai.answer(question, { names }), by: ai };
+    return { answer: await ai.answer(question, known), by: ai };
   } catch (error) {
-    if (!(error instanceof AiAwayError || error instanceof AiAnswerError)) throw error;
-    logger.warn(`ai: answering a question without ${ai.provider} (${error.code})`);
-    return { answer: await localProvider.answer(question, { names }), by: localProvider };
+    // Nothing may be sent while the names to mask can't be loaded.
+    const isAway =
+      error instanceof AiAwayError || (isAppError(error) && error.status === 503);
+    if (!(isAway || error instanceof AiAnswerError)) throw error;
+    logger.warn(`ai: answering a question without ${ai.provider} (${codeOf(error)})`);
+    return { answer: await localProvider.answer(question, known), by: localProvider };
   }
 }
 

@@ -5,7 +5,7 @@ import { NothingToSummariseError } from "../errors.ts";
 import { resultIdOf, type Thread, threadHashOf, viewResult } from "../model.ts";
 import { insertOnce, publishSummary, results } from "../repository.ts";
 import { summaryOf } from "../summarise.ts";
-import { namesFrom, threadOf } from "../threads.ts";
+import { threadOf } from "../threads.ts";
 
 /** Returns an existing summary, or asks the provider outside of the transaction. */
 export const createSummary = implement(
@@ -15,7 +15,7 @@ export const createSummary = implement(
     const known = await results(store.db).findOne({
       _id: resultIdOf(thread, "summary", threadHashOf(thread)),
     });
-    const doc = known ?? (await summaryOf(ai, namesFrom(call), thread, now));
+    const doc = known ?? (await summaryOf(ai, call, thread, now));
     if (!doc) throw new NothingToSummariseError();
     return store.inTransaction(async (tx) => {
       for (const fresh of await insertOnce(tx, [doc])) publishSummary(tx, fresh);

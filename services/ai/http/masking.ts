@@ -24,10 +24,11 @@ const PATTERNS: readonly [string, RegExp][] = [
 /** Shorter parts of a name are ordinary words. */
 const MIN_NAME = 3;
 
-/** @param names as displayed; each is masked as a whole and by its parts */
+/** @param names as displayed; each is masked as a whole and by its parts, and so is the address */
 export function maskOf(
   names: readonly string[],
   mark = randomBytes(3).toString("hex"),
+  address = "",
 ): Mask {
   const placeholders = new Map<string, string>();
   const values = new Map<string, string>();
@@ -43,36 +44,64 @@ export function maskOf(
     values.set(made, value);
     return made;
   };
-  const patterns: [string, RegExp][] = [...PATTERNS, ...namesPattern(names)];
-  const hide = (text: string): string =>
-    patterns.reduce(
+  const places = phrasesOf(partsOfAddress(visible(address)));
+  const people = phrasesOf(names.map(visible).flatMap(partsOfName));
+  const hide = (given: string): string => {
+    const text = visible(given);
+    const words = new Set(wordsIn(text));
+    const patterns = [
+      ...PATTERNS,
+      ...patternOf("ADDRESS", places, words),
+      ...patternOf("NAME", people, words),
+    ];
+    return patterns.reduce(
       (left, [kind, pattern]) =>
         left.replace(pattern, (value) => placeholder(kind, value)),
-      visible(text),
+      text,
     );
+  };
   const show = (text: string): string =>
     text.replace(/\[[A-Z]+_\d+_[0-9a-f]+\]/g, (made) => values.get(made) ?? made);
   return { hide, show };
 }
 
-function namesPattern(names: readonly string[]): [string, RegExp][] {
-  const parts = names
-    .map(visible)
-    .flatMap((name) => [name.trim(), ...name.split(/[\s-]+/)])
-    .filter((part) => part.length >= MIN_NAME);
-  if (parts.length === 0) return [];
-  const longestFirst = [...new Set(parts)]
-    .sort((a, b) => b.length - a.length)
-    .map(escapeRegExp);
-  return [
-    [
-      "NAME",
-      new RegExp(
-        `(?<![\\p{L}\\p{N}_])(?:${longestFirst.join("|")})(?![\\p{L}\\p{N}_])`,
-        "giu",
-      ),
-    ],
-  ];
+/** The whole, its lines, and street and town without their numbers. */
+const partsOfAddress = (address: string): string[] =>
+  [address, ...address.split(/[,\n]/)].flatMap((part) => [
+    part,
+    part
+      .split(/\s+/)
+      .filter((word) => !/\d/.test(word))
+      .join(" "),
+  ]);
+
+const partsOfName = (name: string): string[] => [name, ...name.split(/[\s-]+/)];
+
+/** Longest first, so that a whole wins over its parts. */
+const phrasesOf = (parts: readonly string[]): string[] =>
+  [...new Set(parts.map((part) => part.trim()))]
+    .filter((part) => part.length >= MIN_NAME)
+    .sort((a, b) => b.length - a.length);
+
+/** Upper case first, so that letters with two small forms, such as the sigma, become equal. */
+const wordsIn = (text: string): string[] =>
+  text
+    .toUpperCase()
+    .toLowerCase()
+    .match(/[\p{L}\p{N}]+/gu) ?? [];
+
+/** A large building has thousands of names, so the pattern contains only those whose words occur in the text. */
+function patternOf(
+  kind: string,
+  phrases: readonly string[],
+  words: ReadonlySet<string>,
+): [string, RegExp][] {
+  const near = phrases
+    .filter((phrase) => wordsIn(phrase).every((word) => words.has(word)))
+    .map((phrase) => phrase.split(/\s+/).map(escapeRegExp).join("\\s+"));
+  if (near.length === 0) return [];
+  const whole = `(?<![\\p{L}\\p{N}_])(?:${near.join("|")})(?![\\p{L}\\p{N}_])`;
+  return [[kind, new RegExp(whole, "giu")]];
 }
 
 const escapeRegExp = (text: string): string =>

@@ -43,12 +43,17 @@ const AnswerSchema = Type.Object({
 /** Shorter texts are not summarised. */
 const SHORT = 400;
 
+async function masked(known: Known): Promise<Mask> {
+  const names = await known.names();
+  const house = await known.house?.();
+  return maskOf([...names, ...(house?.names ?? [])], undefined, house?.address);
+}
+
 export function httpProvider(
   chat: Pick<Chat, "ask">,
   provider: string,
   model: string,
 ): AiProvider {
-  const masked = async (known: Known): Promise<Mask> => maskOf(await known.names());
   return {
     provider,
     model,

@@ -15,6 +15,7 @@ export * from "./list-members.ts";
 export * from "./list-messages.ts";
 export * from "./list-posts.ts";
 export * from "./list-revisions.ts";
+export * from "./member-names.ts";
 export * from "./notices.ts";
 export * from "./read-conversations.ts";
 export * from "./read-flags.ts";

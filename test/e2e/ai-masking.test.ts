@@ -1,0 +1,42 @@
+/** An external model is told neither who lives in the building nor where it stands. */
+import { expect, it } from "@jest/globals";
+import { maskOf } from "../../services/ai/http/masking.ts";
+import { HEATING, setUpAi } from "../support/fixtures/ai.ts";
+
+const { rest, admin, home, server, post, ask, summarise } = await setUpAi();
+
+it("no task sends the names of neighbours, former residents and contacts, or the address", async () => {
+  const { manager, unitId } = home;
+  const office = rest.as(manager);
+  for (const name of ["Nachbarov", "Formerly"]) {
+    const person = await rest.newPerson(admin, name);
+    await rest.moveIn(person, manager, unitId);
+    if (name === "Formerly") await rest.moveOut(person);
+  }
+  await rest.ok(201, office.post(`/units/${unitId}/contacts`, { name: "Odile Offline" }));
+  const gossip = "Nachbarov, Formerly and Mrs Offline of 1 Lime Street freeze.";
+  const text = `${gossip} ${HEATING}`;
+  const id = await post("Heating", text);
+  await rest.ok(201, office.post(`/posts/${id}/comments`, { body: gossip }));
+  const ticket = { unitId, category: "other", title: "Cold", description: text };
+  await rest.ok(201, office.post("/tickets", ticket));
+  await rest.settled();
+  const { body } = await summarise(id);
+  await rest.ok(200, ask("Does Nachbarov freeze without heating?"));
+
+  const told = server.requests.filter(({ user }) => user.includes("freeze"));
+  // Moderation, triage, summary and answer.
+  expect(new Set(told.map(({ system }) => system)).size).toBe(4);
+  expect(server.heard).not.toMatch(/Nachbarov|Formerly|Offline|Lime|Street/);
+  expect(body.summary).toContain("Nachbarov");
+});
+
+it("an address is masked as a whole, by its lines and without its numbers", () => {
+  const mask = maskOf([], "0", "Rosenstraße 3, 10115 Berlin");
+  const text = "In ROSENSTRAßE, at Rosenstraße\n3 in 10115 Berlin, 3 roses grow.";
+  const hidden = mask.hide(text);
+  expect(hidden).toBe(
+    "In [ADDRESS_1_0], at [ADDRESS_2_0] in [ADDRESS_3_0], 3 roses grow.",
+  );
+  expect(mask.show(hidden)).toBe(text);
+});
