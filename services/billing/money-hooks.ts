@@ -1,4 +1,3 @@
-import type { Db } from "mongodb";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import type { PaymentDoc, RefundDoc } from "./payments/model.ts";
 
@@ -13,6 +12,4 @@ export interface MoneyHooks {
   refunded?: (tx: Tx<"billing">, payment: PaymentDoc, refund: RefundDoc) => Promise<void>;
   /** Somebody has deleted their account. */
   forgotten?: (tx: Tx<"billing">, userId: string) => Promise<void>;
-  /** Returns a person's records for their data export. */
-  exported?: (db: Db, userId: string) => Promise<object[]>;
 }

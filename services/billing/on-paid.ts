@@ -1,5 +1,4 @@
 /** Hooks that let each part of billing join the transaction of a payment or refund. */
-import type { Db } from "mongodb";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { bookHooks } from "./books/on-paid.ts";
 import { invoicingHooks } from "./invoicing/on-paid.ts";
@@ -23,14 +22,4 @@ export async function onRefunded(
 
 export async function onForgotten(tx: Tx<"billing">, userId: string): Promise<void> {
   for (const { forgotten } of HOOKS) await forgotten?.(tx, userId);
-}
-
-export async function exportedOf(
-  db: Db,
-  userId: string,
-): Promise<{ invoices: object[]; payouts: object[] }> {
-  const [invoices = [], payouts = []] = await Promise.all(
-    HOOKS.map(({ exported }) => exported?.(db, userId)),
-  );
-  return { invoices, payouts };
 }

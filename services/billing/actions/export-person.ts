@@ -1,7 +1,10 @@
 import { implement } from "../../../mixins/domain/implement.ts";
-import { exportedOf } from "../on-paid.ts";
+import { invoices, ownInvoices } from "../invoicing/repository.ts";
+import { viewInvoice } from "../invoicing/view.ts";
 import { viewPayment, viewRefund } from "../payments/model.ts";
 import { payments, refunds } from "../payments/repository.ts";
+import { viewEarning } from "../payouts/model.ts";
+import { accounts, earnings } from "../payouts/repository.ts";
 
 export const exportPerson = implement(
   "billing.exportPerson",
@@ -12,10 +15,17 @@ export const exportPerson = implement(
     const back = await refunds(db)
       .find({ paymentId: { $in: ids } }, options)
       .toArray();
+    const issued = await invoices(db).find(ownInvoices(userId), options).toArray();
+    const earned = await earnings(db).find({ providerUserId: userId }, options).toArray();
+    const account = await accounts(db).findOne(
+      { _id: userId },
+      { projection: { _id: 0, holder: 1, iban: 1 } },
+    );
     return {
       payments: own.map(viewPayment),
       refunds: back.map(viewRefund),
-      ...(await exportedOf(db, userId)),
+      invoices: issued.map(viewInvoice),
+      payouts: [...(account ? [account] : []), ...earned.map(viewEarning)],
     };
   },
 );

@@ -1,8 +1,8 @@
 /** Payouts' hooks for refunds and personal data. There is no `paid` hook, because job events create the earnings. */
 import type { MoneyHooks } from "../money-hooks.ts";
 import { postReturned } from "./entries.ts";
-import { afterRefunds, type EarningDoc, viewEarning } from "./model.ts";
-import { ACCOUNTS, accounts, EARNINGS, earnings, RUNS } from "./repository.ts";
+import { afterRefunds, type EarningDoc } from "./model.ts";
+import { ACCOUNTS, EARNINGS, RUNS } from "./repository.ts";
 import type { AccountDoc, RunDoc } from "./run.ts";
 
 export const payoutHooks: MoneyHooks = {
@@ -33,16 +33,5 @@ export const payoutHooks: MoneyHooks = {
         arrayFilters: [{ "theirs.providerUserId": userId }],
       },
     );
-  },
-  async exported(db, userId) {
-    const own = await earnings(db)
-      .find({ providerUserId: userId })
-      .sort({ _id: 1 })
-      .toArray();
-    const account = await accounts(db).findOne(
-      { _id: userId },
-      { projection: { _id: 0, holder: 1, iban: 1 } },
-    );
-    return [...(account ? [account] : []), ...own.map(viewEarning)];
   },
 };
