@@ -99,6 +99,7 @@ function commandOf(
     key: idempotency.key,
     params,
     ...(shownOnce && { shownOnce }),
+    ...(rest?.sealed && { sealed: true }),
   });
 }
 

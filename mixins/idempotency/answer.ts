@@ -8,6 +8,10 @@ export interface AnswerDoc {
   hash: string;
   /** JSON of the result, returned unchanged; or `ERASED_ANSWER`. */
   answer: string;
+  /** The caller. Absent in responses of earlier versions. */
+  actorId?: string;
+  /** The encrypted JSON of a `sealed` response. `answer` is then `ERASED_ANSWER`. */
+  sealed?: string;
   /** Used by the TTL index. */
   at: Date;
 }

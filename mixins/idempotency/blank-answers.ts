@@ -1,9 +1,41 @@
-/** Removes stored responses that name a deleted person. The record that the command was executed is kept. */
+/**
+ * Removes stored responses that name a deleted person or were given to them. The record that the command was executed
+ * is kept.
+ */
 import type { Db } from "mongodb";
+import type { Tx } from "../outbox/transaction.ts";
 import { ERASED, type ErasedDoc } from "../privacy/erased-people.ts";
 import { type AnswerDoc, ERASED_ANSWER, IDEMPOTENCY } from "./answer.ts";
 
 const WAITING = { answersWait: true } as const;
+
+/** With their quotes, so that `an@example.com` does not match `dan@example.com`. */
+const marksOf = ({ _id, naming = [] }: ErasedDoc): string[] => [
+  _id,
+  ...naming.map((text) => JSON.stringify(text)),
+];
+
+/**
+ * For data about a person that are shown without the person's id. Call it in the transaction that erases them.
+ * @param values whole values of such responses: an address, or the id of a record
+ */
+export async function blankAnswersWith(
+  tx: Pick<Tx, "collection" | "now" | "afterCommit" | "db">,
+  personId: string,
+  values: readonly string[],
+): Promise<void> {
+  await tx.collection<ErasedDoc>(ERASED).updateOne(
+    { _id: personId },
+    {
+      $setOnInsert: { at: tx.now },
+      $set: WAITING,
+      $addToSet: { naming: { $each: [...values] } },
+    },
+    { upsert: true },
+  );
+  // If this fails, the archiver's next run repeats it.
+  tx.afterCommit(() => void blankAnswers(tx.db).catch(() => {}));
+}
 
 /**
  * Runs outside the transaction that erases the person, because it reads all responses of a day. Until it has finished,
@@ -11,19 +43,23 @@ const WAITING = { answersWait: true } as const;
  */
 export async function blankAnswers(db: Db): Promise<void> {
   const erased = db.collection<ErasedDoc>(ERASED);
-  for (const { _id } of await erased.find(WAITING).toArray()) {
-    const naming = { answer: { $regex: _id } };
+  for (const person of await erased.find(WAITING).toArray()) {
+    const { _id } = person;
+    const naming = marksOf(person).map((mark) => ({
+      answer: { $regex: mark.replace(/[^\w\u0080-\uffff]/g, "\\$&") },
+    }));
     await db
       .collection<AnswerDoc>(IDEMPOTENCY)
-      .updateMany(naming, { $set: { answer: ERASED_ANSWER } });
-    await erased.updateOne({ _id }, { $unset: { answersWait: 1 } });
+      .updateMany(
+        { $or: [{ actorId: _id }, ...naming] },
+        { $set: { answer: ERASED_ANSWER }, $unset: { actorId: 1, sealed: 1 } },
+      );
+    await erased.updateOne({ _id }, { $unset: { answersWait: 1, naming: 1 } });
   }
 }
 
 /** Whether the response names somebody whose responses have not been erased yet. */
 export async function namesErased(db: Db, answer: string): Promise<boolean> {
-  const waiting = db
-    .collection<ErasedDoc>(ERASED)
-    .find(WAITING, { projection: { _id: 1 } });
-  return (await waiting.toArray()).some(({ _id }) => answer.includes(_id));
+  const waiting = await db.collection<ErasedDoc>(ERASED).find(WAITING).toArray();
+  return waiting.flatMap(marksOf).some((mark) => answer.includes(mark));
 }

@@ -17,8 +17,10 @@ import {
   KeyInUseError,
   KeyReusedError,
 } from "./errors.ts";
+import { openAnswer, sealAnswer, sealOf } from "./seal.ts";
 
-export type CommandKey = Pick<AnswerDoc, "_id" | "hash"> & Pick<Command, "shownOnce">;
+export type CommandKey = Pick<AnswerDoc, "_id" | "hash"> &
+  Pick<Command, "actorId" | "shownOnce"> & { seal?: Uint8Array };
 
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
 
@@ -29,6 +31,8 @@ export interface Command {
   params: unknown;
   /** The response contains a secret. */
   shownOnce?: true;
+  /** The response contains a secret, and is stored encrypted. */
+  sealed?: true;
 }
 
 export const commandKey = ({
@@ -37,10 +41,13 @@ export const commandKey = ({
   key,
   params,
   shownOnce,
+  sealed,
 }: Command): CommandKey => ({
   _id: sha256(canonicalJson([actorId, action, key])),
   hash: sha256(canonicalJson(shownOnce ? withoutPasswords(params) : params)),
+  actorId,
   ...(shownOnce && { shownOnce }),
+  ...(sealed && { seal: sealOf(canonicalJson([actorId, action, key])) }),
 });
 
 /** Commands that return a secret ask for the password, which could be guessed from a fast hash. */
@@ -52,11 +59,13 @@ const withoutPasswords = (params: unknown): object =>
 /** @returns undefined if the command has not been executed @throws KeyReusedError, AnswerErasedError, AnswerShownOnceError */
 export async function findAnswer(
   db: Db,
-  { _id, hash, shownOnce }: CommandKey,
+  { _id, hash, shownOnce, seal }: CommandKey,
 ): Promise<{ answer: unknown } | undefined> {
   const doc = await db.collection<AnswerDoc>(IDEMPOTENCY).findOne({ _id });
   if (!doc) return undefined;
   if (doc.hash !== hash) throw new KeyReusedError();
+  if (doc.sealed && seal)
+    return { answer: JSON.parse(await openAnswer(doc.sealed, seal)) };
   if (doc.answer === ERASED_ANSWER && shownOnce) throw new AnswerShownOnceError();
   if (doc.answer === ERASED_ANSWER || (await namesErased(db, doc.answer)))
     throw new AnswerErasedError();
@@ -106,7 +115,7 @@ export async function replaceAnswer(
  */
 export function storeOnce<O extends string>(
   store: Store<O>,
-  { _id, hash, shownOnce }: CommandKey,
+  { _id, hash, actorId, shownOnce, seal }: CommandKey,
   project: (value: unknown) => unknown,
 ): Store<O> & { wasUsed(): boolean } {
   let used = false;
@@ -115,13 +124,16 @@ export function storeOnce<O extends string>(
     return store.inTransaction(async (tx) => {
       const answers = tx.collection<AnswerDoc>(IDEMPOTENCY);
       await answers
-        .insertOne({ _id, hash, answer: "null", at: tx.now })
+        .insertOne({ _id, hash, actorId, answer: "null", at: tx.now })
         .catch(refuseRival);
       const result = await work(tx);
       const answer = shownOnce
         ? ERASED_ANSWER
         : (JSON.stringify(project(result)) ?? "null");
-      await answers.updateOne({ _id }, { $set: { answer } });
+      const kept = seal
+        ? { answer: ERASED_ANSWER, sealed: await sealAnswer(answer, seal) }
+        : { answer };
+      await answers.updateOne({ _id }, { $set: kept });
       return result;
     }, options);
   };

@@ -89,6 +89,8 @@ export interface RestDef {
   readonly download?: true;
   /** The response contains a secret, so it is not stored: a request that repeats an `Idempotency-Key` gets 409. */
   readonly shownOnce?: true;
+  /** The response contains a secret that a repeated request must get too. It is stored encrypted with the `Idempotency-Key`. */
+  readonly sealed?: true;
   /** The response stays open and sends server-sent events, from this hub of the gateway. */
   readonly eventStream?: "changes" | "overview";
   /** Additional error statuses, for the documentation only. */
@@ -149,8 +151,10 @@ export interface Recipient {
 /** Data that are deleted automatically. */
 export interface Expiring {
   readonly what: string;
-  /** Retention period in days. Absent: it is fixed. */
+  /** The setting for the retention period, in days. */
   readonly setting?: Static<typeof RetentionSetting>;
+  /** The retention period in words, if there is no such setting: `14 days`. */
+  readonly period?: string;
 }
 
 /**

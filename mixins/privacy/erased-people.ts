@@ -12,6 +12,8 @@ export interface ErasedDoc {
   at: Date;
   /** Stored responses may still name the person. Absent: none does. */
   answersWait?: true;
+  /** Other texts than the id by which those responses are recognised. Removed with `answersWait`. */
+  naming?: string[];
   /** For meeting points: number of writes. */
   met?: number;
 }

@@ -35,7 +35,7 @@ export const feedActions = {
         description: "The same address as a link that opens the calendar program.",
       }),
     }),
-    rest: creation("/calendar-feeds", "/calendar-feeds", { perMinute: 20 }),
+    rest: creation("/calendar-feeds", "/calendar-feeds", { perMinute: 20, sealed: true }),
   }),
   listFeeds: action({
     summary: "List the caller's calendar feeds, newest first",

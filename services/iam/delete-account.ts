@@ -2,6 +2,7 @@
 
 import type { Registry } from "../../mixins/contracts/registry.ts";
 import { erasePerson } from "../../mixins/erasure/erase-person.ts";
+import { blankAnswersWith } from "../../mixins/idempotency/blank-answers.ts";
 import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { AVATARS, type AvatarDoc } from "./avatars.ts";
@@ -36,6 +37,7 @@ export async function deleteAccount(
   // They remain until the end of their time, because the buildings now need them.
   await deputies.updateMany({ namedById: userId }, { $set: { namedById: null } });
   await erasePerson(tx, registry, userId);
+  await blankAnswersWith(tx, userId, [user.email]);
   await tx.schedule({ kind: FORGET_ADDRESS, key: userId, data: { email: user.email } });
   tx.publish(
     "user.deleted",

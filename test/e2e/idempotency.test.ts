@@ -165,6 +165,20 @@ describe("a POST with an Idempotency-Key", () => {
     expect(JSON.stringify(await keptBy("residency"))).not.toContain(code);
   });
 
+  it("gives the address of a calendar feed again, and keeps it only encrypted", async () => {
+    const make = async () => {
+      const answer = await raw(resident, "/calendar-feeds", "k-feed", {});
+      return { status: answer.status, text: await answer.text() };
+    };
+    const first = await make();
+    expect(first.status).toBe(201);
+    expect(await make()).toEqual(first);
+    const token = /[\w-]{20,}/.exec(new URL(JSON.parse(first.text).url).pathname)?.[0];
+    const kept = await keptBy("booking");
+    expect(kept).toHaveLength(1);
+    expect(JSON.stringify(kept)).not.toContain(token as string);
+  });
+
   it("prints one sheet of codes", async () => {
     const before = await codesMade();
     const print = () =>

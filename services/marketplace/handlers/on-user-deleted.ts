@@ -1,4 +1,5 @@
 import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import { blankAnswersWith } from "../../../mixins/idempotency/blank-answers.ts";
 import type { DocumentDoc } from "../documents/model.ts";
 import type { JobDoc } from "../jobs/model.ts";
 import { endAffairs, handOver } from "../leaving.ts";
@@ -56,6 +57,7 @@ export const onUserDeleted = {
     const provider = await tx.collection<ProviderDoc>(PROVIDERS).findOne({ userId });
     if (!provider) return;
     await saveProvider(tx, provider, close(provider, tx.now), SYSTEM);
+    await blankAnswersWith(tx, userId, [provider._id]);
     await deletePhotos(tx, { providerId: provider._id });
     const documents = tx.collection<DocumentDoc>(DOCUMENTS);
     for (const { _id } of await documents.find({ providerId: provider._id }).toArray()) {

@@ -1,4 +1,6 @@
 import { implement } from "../../../mixins/domain/implement.ts";
+import { blankAnswersWith } from "../../../mixins/idempotency/blank-answers.ts";
+import { newId } from "../../../mixins/kit/ids.ts";
 import type { ContactDoc } from "../contacts.ts";
 import { CONTACTS } from "../repository.ts";
 
@@ -8,6 +10,8 @@ export const forgetAddress = implement(
   ({ params: { email }, store }) =>
     store.inTransaction(async (tx) => {
       await tx.collection<ContactDoc>(CONTACTS).deleteMany({ email });
+      // The request does not say whose address it was.
+      await blankAnswersWith(tx, newId(), [email]);
       return {};
     }),
 );

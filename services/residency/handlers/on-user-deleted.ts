@@ -1,4 +1,5 @@
 import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import { blankAnswersWith } from "../../../mixins/idempotency/blank-answers.ts";
 import type { ContactDoc } from "../contacts.ts";
 import { publishUnverified } from "../facts.ts";
 import { type ResidencyDoc, step } from "../model.ts";
@@ -9,7 +10,14 @@ export const onUserDeleted = {
   "user.deleted": async ({ payload }, tx) => {
     const live = { userId: payload.userId, live: { $exists: true } };
     const found = await tx.collection<ResidencyDoc>(RESIDENCIES).find(live).toArray();
-    await tx.collection<ContactDoc>(CONTACTS).deleteMany({ userId: payload.userId });
+    const contacts = tx.collection<ContactDoc>(CONTACTS);
+    const listed = await contacts.find({ userId: payload.userId }).toArray();
+    await contacts.deleteMany({ userId: payload.userId });
+    await blankAnswersWith(
+      tx,
+      payload.userId,
+      listed.flatMap(({ id }) => id ?? []),
+    );
     await tx
       .collection<ResidencyDoc>(RESIDENCIES)
       .updateMany({ userId: payload.userId }, { $set: { reason: null } });
