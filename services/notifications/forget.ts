@@ -5,7 +5,7 @@
 import { onceMoreJob } from "../../mixins/erasure/once-more.ts";
 import type { SessionCollection } from "../../mixins/mongo/session-collection.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
-import { RESIDENTS, type ResidentDoc, ROLES, type RoleDoc } from "./directory.ts";
+import { RESIDENTS, ROLES, managersIn, type ResidentDoc, type RoleDoc } from "./directory.ts";
 import { FAILURES, type FailureDoc } from "./failures.ts";
 import type { DeliveryDoc, NotificationDoc } from "./model.ts";
 import type { PreferencesDoc } from "./preferences.ts";
@@ -54,4 +54,28 @@ async function forgetIn(
   await told({ "variables.text": { $exists: true } }, { "variables.text": "" });
   await told({ "variables.name": { $exists: true } }, { "variables.name": null });
   await told({}, { namedId: null });
+}
+
+/** Applications that an earlier version has passed on do not say whose firm they name. */
+export async function forgetProvider(
+  tx: Tx<"notifications">,
+  providerId: string,
+  buildingIds: readonly string[],
+): Promise<void> {
+  const managersAt = await managersIn(tx, buildingIds);
+  const notifications = tx.collection<NotificationDoc>(NOTIFICATIONS);
+  const applications: object = {
+    userId: { $in: buildingIds.flatMap((id) => managersAt(id)) },
+    template: "provider_to_review",
+    "subject.id": providerId,
+  };
+  const ids = (await notifications.find(applications).toArray()).map(({ _id }) => _id);
+  const nameless: object = { "variables.name": null };
+  await notifications.updateMany(
+    { _id: { $in: ids }, variables: { $exists: true } },
+    { $set: nameless },
+  );
+  await tx
+    .collection<DeliveryDoc>(DELIVERIES)
+    .deleteMany({ notificationId: { $in: ids } });
 }

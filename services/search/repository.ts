@@ -2,6 +2,7 @@
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { documentsName, indexIn, vocabularyName } from "./generation.ts";
 import { type Change, docId, newerOf, type SearchDoc, withChange } from "./model.ts";
+import { pruning } from "./prune.ts";
 import { addWords } from "./vocabulary.ts";
 
 /** Deleted accounts, whose events may still arrive. */
@@ -91,6 +92,8 @@ async function write(
     .collection<SearchDoc>(documentsName(generation))
     .bulkWrite([...inserts, ...updates]);
   await addWords(tx, vocabularyName(generation), docs, languages);
+  const jobs = docs.flatMap((doc) => pruning(generation, before.get(doc._id), doc));
+  if (jobs.length > 0) await tx.schedule(...jobs);
 }
 
 /** Removes the owner from documents, and from later events. The content remains. */

@@ -6,6 +6,7 @@ import "./deps.ts";
 import { ensureIndex } from "./generation.ts";
 import { onDocument } from "./handlers/on-document.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
+import { pruneJob } from "./prune.ts";
 import { dropJob, rebuildJob } from "./rebuild.ts";
 import { renewIfOutdated, renewJob } from "./renewal.ts";
 import { forgetOwner } from "./repository.ts";
@@ -14,7 +15,7 @@ export default domain(search, {
   indexes: ensureIndex,
   deps: ({ backbone }) => ({ languages: backbone.env.SEARCH_LANGUAGES }),
   prepare: renewIfOutdated,
-  jobs: [rebuildJob, dropJob, renewJob, onceMoreJob<"search">(forgetOwner)],
+  jobs: [rebuildJob, dropJob, renewJob, pruneJob, onceMoreJob<"search">(forgetOwner)],
   actions,
   handlers: { ...onDocument, ...onUserDeleted },
 });

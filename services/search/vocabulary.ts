@@ -1,7 +1,7 @@
 /**
  * The distinct words of each building's documents. Queries are expanded here, among thousands of words instead of a
  * hundred thousand documents: word forms by MongoDB's text index, prefixes by the key, typing errors by trigrams. Words
- * that no longer occur have no effect until a rebuild removes them.
+ * that no longer occur are removed by prune.ts.
  */
 import type { Collection } from "mongodb";
 import { gramsOfWord, isSpelt, sharedAtLeast } from "../../mixins/kit/typos.ts";
@@ -30,7 +30,7 @@ export async function ensureVocabularyIndexes(words: Collection<WordDoc>): Promi
   ]);
 }
 
-const keyOf = (building: string, word: string): string => `${building}|${word}`;
+export const keyOf = (building: string, word: string): string => `${building}|${word}`;
 
 /** Adds missing words. Existing ones are only read, so that transactions do not conflict over common words. */
 export async function addWords(

@@ -99,6 +99,8 @@ export function placed(listing: ListingDoc, provider: ProviderDoc): ListingDoc {
   const openIn = open ? listing.buildingIds.filter((id) => allowed.includes(id)) : [];
   return {
     ...listing,
+    // The account is deleted, and a listing's text says who offers it.
+    ...(provider.status === "closed" && { title: "", description: "" }),
     status,
     providerName: provider.name,
     userId: provider.userId,

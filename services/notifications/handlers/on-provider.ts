@@ -1,5 +1,6 @@
 import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
 import { managersIn, managersOf } from "../directory.ts";
+import { forgetProvider } from "../forget.ts";
 import { notify } from "../notify.ts";
 import { findPerson } from "../repository.ts";
 
@@ -18,6 +19,7 @@ export const onProvider = {
       actorId,
     } = event.payload;
     const subject = about(providerId);
+    if (status === "closed") await forgetProvider(tx, providerId, buildingIds);
     if (status === "pending_review") {
       const managersAt = await managersIn(tx, buildingIds);
       await notify(tx, event, {
@@ -25,6 +27,7 @@ export const onProvider = {
         except: userId,
         template: "provider_to_review",
         variables: { name },
+        ...(userId !== null && { namedId: userId }),
         subject,
       });
     } else
@@ -53,6 +56,7 @@ export const onProvider = {
       except: userId,
       template: "listing_to_review",
       variables: { title },
+      ...(userId !== null && { namedId: userId }),
       subject,
     });
   },

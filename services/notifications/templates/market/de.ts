@@ -30,7 +30,7 @@ const because = (reason: string | null): string =>
 
 export const de: MarketTexts = {
   provider_to_review: ({ name }) => ({
-    title: `${name} möchte in Ihrem Haus arbeiten`,
+    title: `${name ?? "Jemand"} möchte in Ihrem Haus arbeiten`,
     body: "Sehen Sie sich das Profil an und bestätigen Sie es, oder lehnen Sie es ab.",
   }),
   provider_status_changed: ({ status, reason }) => ({

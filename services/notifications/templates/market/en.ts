@@ -30,7 +30,7 @@ const because = (reason: string | null): string =>
 
 export const en: MarketTexts = {
   provider_to_review: ({ name }) => ({
-    title: `${name} would like to work in your building`,
+    title: `${name ?? "Somebody"} would like to work in your building`,
     body: "Look at the profile, then verify or reject it.",
   }),
   provider_status_changed: ({ status, reason }) => ({

@@ -6,7 +6,7 @@ import type { TemplateDef, Text } from "../template.ts";
 
 /** `title` is that of the listing. */
 export interface MarketVariables {
-  provider_to_review: { name: string };
+  provider_to_review: { name: string | null };
   provider_status_changed: { status: string; reason: string | null };
   document_expiring: { name: string; expiresAt: string; timeZone: string };
   quote_requested: { title: string; text: string };

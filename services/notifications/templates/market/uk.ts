@@ -30,7 +30,7 @@ const because = (reason: string | null): string =>
 
 export const uk: MarketTexts = {
   provider_to_review: ({ name }) => ({
-    title: `${name} хоче працювати у вашому будинку`,
+    title: `${name ?? "Хтось"} хоче працювати у вашому будинку`,
     body: "Перегляньте профіль і підтвердьте його або відхиліть.",
   }),
   provider_status_changed: ({ status, reason }) => ({
