@@ -31,7 +31,7 @@ export const BACKBONE_EXPIRES: Readonly<Record<string, Expiring>> = {
     what: "ids of deleted accounts",
     setting: "INBOX_RETENTION_DAYS",
   },
-  [IDEMPOTENCY]: { what: "responses stored for repeated requests" },
+  [IDEMPOTENCY]: { what: "responses stored for repeated requests", period: "1 day" },
 };
 
 type Counts = Pick<Retained, "documents" | "oldestAt" | "goes">;

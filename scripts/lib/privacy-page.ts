@@ -19,7 +19,7 @@ export function privacyPage(contracts: readonly Contract[]): string {
     "This is the record of processing activities required by article 30 of the GDPR, as far as the software can provide it. The operator must add " +
       "their name and contact, and the contracts with the recipients of data.",
     "People can download everything stored about them with `GET /api/v1/users/me/export`, and delete their account with `DELETE " +
-      "/api/v1/users/me`. Administrators can do it for people who can't log in or have died (`DELETE /api/v1/users/{id}`). Every domain then erases their data ([how this works](adr/0010-personal-data-is-declared.md)). " +
+      "/api/v1/users/me`. Administrators can do it for people who can't log in or have died (`DELETE /api/v1/users/{id}`). Every domain then erases their data, within about two minutes ([how this works](adr/0010-personal-data-is-declared.md)). " +
       "For accounts that return with a restored backup, see [backup.md](backup.md#deleted-accounts).",
     "## Purposes and data",
     ...keeping.map((contract) => section(contract, contracts)),
@@ -86,10 +86,13 @@ const recipients = (keeping: readonly Keeping[]): string =>
 
 function expiring(keeping: readonly Keeping[]): string {
   const defaults = readEnv({});
-  const row = (where: string, { what, setting }: Expiring): string[] => [
+  const row = (
+    where: string,
+    { what, setting, period = "not stated" }: Expiring,
+  ): string[] => [
     what,
     where,
-    setting ? `${code(setting)} (${lifeIn(defaults[setting])})` : "fixed",
+    setting ? `${code(setting)} (${lifeIn(defaults[setting])})` : period,
   ];
   return table(
     ["What", "Where", "How long"],

@@ -43,7 +43,7 @@ export const billing = defineContract({
       "What costs money is paid, invoiced and kept in the books, as the law wants it.",
     data: ["who has sent money to a building's bank account"],
     afterDeletion:
-      "Sums in the books; invoices with name and address, which nothing leads to from the account any more.",
+      "Sums in the books. Issued invoices, payouts and bank transfers with name, address and bank account, which nothing leads to from the account any more. Drafts and the days of fees, without the person.",
     sentTo: [
       {
         who: "Stripe",
@@ -52,8 +52,8 @@ export const billing = defineContract({
       },
     ],
     expires: {
-      webhooks: { what: "notices of the payment provider" },
-      webhook_refusals: { what: "how many notices were refused" },
+      webhooks: { what: "notices of the payment provider", period: "90 days" },
+      webhook_refusals: { what: "how many notices were refused", period: "90 days" },
     },
   },
   events: { ...paymentEvents, ...invoicingEvents, ...payoutEvents, ...opsEvents },

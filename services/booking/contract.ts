@@ -60,7 +60,12 @@ export const booking = defineContract({
   processing: {
     purpose: "Residents share rooms and courts.",
     afterDeletion: "Booked times, without the person.",
-    expires: { claims: { what: "booked times" } },
+    expires: {
+      claims: {
+        what: "booked times",
+        period: "1 day after their end; the booking itself is kept",
+      },
+    },
   },
   schemas: {
     Resource: ResourceSchema,

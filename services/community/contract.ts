@@ -36,8 +36,14 @@ export const community = defineContract({
     afterDeletion:
       "Posts and comments, as those of a former resident; messages remain visible to their recipients.",
     expires: {
-      silences: { what: "members who may not write for a time" },
-      voices: { what: "how much somebody has written in a day" },
+      silences: {
+        what: "members who may not write for a time",
+        period: "until that time ends",
+      },
+      voices: {
+        what: "how much somebody has written in a day",
+        period: "1 day after the last text",
+      },
     },
   },
   schemas: {

@@ -77,10 +77,10 @@ export const iam = defineContract({
     ],
     afterDeletion: "Nothing.",
     expires: {
-      sessions: { what: "log-ins" },
-      staff_invitations: { what: "staff invitations" },
-      tries: { what: "failed log-ins" },
-      challenges: { what: "started passkey logins" },
+      sessions: { what: "log-ins", period: "30 days from the log-in" },
+      staff_invitations: { what: "staff invitations", period: "14 days" },
+      tries: { what: "failed log-ins", period: "15 minutes" },
+      challenges: { what: "started passkey logins", period: "5 minutes" },
     },
   },
   schemas: {

@@ -34,7 +34,7 @@ interface ChallengeDoc {
   expiresAt: Date;
 }
 
-const CHALLENGE_LIFE_MS = 5 * 60_000;
+export const CHALLENGE_LIFE_MS = 5 * 60_000;
 /** Limit per account. */
 export const MOST_PASSKEYS = 20;
 

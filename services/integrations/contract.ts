@@ -44,8 +44,8 @@ export const integrations = defineContract({
       },
     ],
     expires: {
-      api_keys: { what: "expired API keys" },
-      webhook_deliveries: { what: "webhook deliveries" },
+      api_keys: { what: "expired API keys", period: "until they expire" },
+      webhook_deliveries: { what: "webhook deliveries", period: "14 days" },
     },
   },
   schemas: {

@@ -26,8 +26,11 @@ export const marketplace = defineContract({
   metrics,
   processing: {
     purpose: "Residents hire somebody, agree on the work, and pay.",
-    afterDeletion: "Amounts, hours and reviews, without the person.",
-    expires: { claims: { what: "reserved hours of providers" } },
+    afterDeletion:
+      "Amounts, hours and reviews, and the titles of quotes and jobs, without the person.",
+    expires: {
+      claims: { what: "reserved hours of providers", period: "1 day after their end" },
+    },
   },
   events: { ...providerEvents, ...listingEvents, ...quoteEvents, ...jobEvents },
   consumes: [

@@ -308,9 +308,12 @@ export const ops = defineContract({
     data: ["operators' actions"],
     afterDeletion: "Their actions, under an id without a name.",
     expires: {
-      bulk_operations: { what: "bulk operations on dead letters" },
-      bulk_chunks: { what: "the letters of such operations" },
-      minutes: { what: "metrics for the console's charts" },
+      bulk_operations: { what: "bulk operations on dead letters", period: "180 days" },
+      bulk_chunks: { what: "the letters of such operations", period: "180 days" },
+      minutes: {
+        what: "metrics for the console's charts",
+        period: "`METRICS_HISTORY_DAYS` (7 days)",
+      },
     },
   },
   events: {},

@@ -60,7 +60,7 @@ export const residency = defineContract({
   processing: {
     purpose: "Residents get access to their unit and building.",
     afterDeletion: "That somebody lived in a unit, and when, without the name.",
-    expires: { code_attempts: { what: "attempts to enter codes" } },
+    expires: { code_attempts: { what: "attempts to enter codes", period: "15 minutes" } },
   },
   schemas: {
     Building: BuildingSchema,

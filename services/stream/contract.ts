@@ -76,7 +76,7 @@ export const stream = defineContract({
   processing: {
     purpose: "Open apps receive changes immediately, and missed ones for a day.",
     afterDeletion: "Nothing after a day.",
-    expires: { entries: { what: "changes for open apps" } },
+    expires: { entries: { what: "changes for open apps", period: "25 hours" } },
   },
   schemas: { StreamEvent: StreamEventSchema },
   events: {},

@@ -1,0 +1,131 @@
+/** The product does what docs/privacy.md says about deleted accounts and retention periods. */
+import { describe, expect, it } from "@jest/globals";
+import { BACKBONE_EXPIRES } from "../../mixins/domain/retention.ts";
+import { ONCE_MORE_AFTER_MS } from "../../mixins/erasure/once-more.ts";
+import type { Contract } from "../../mixins/kit/contracts.ts";
+import { ERASED } from "../../mixins/privacy/erased-people.ts";
+import { databasesOf } from "../../proof/world/databases.ts";
+import { contracts } from "../../services/contracts.ts";
+import { SESSION_LIFE_MS } from "../../services/iam/model.ts";
+import { CHALLENGE_LIFE_MS } from "../../services/iam/passkeys.ts";
+import { STAFF_INVITATION_LIFE_MS } from "../../services/iam/staff-invitations.ts";
+import { WINDOW_MS } from "../../services/iam/tries.ts";
+import { doBusiness, names } from "../support/fixtures/canary-business.ts";
+import { openHouse, soon } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { rest, world, clock, manager, buildingId, draftId, before, found } = await setUp(
+  async (defer) => {
+    const house = await openHouse(defer);
+    const { rest, world, clock } = house;
+    /** Searches every collection of every database. */
+    async function found(): Promise<{ name: string; place: string }[]> {
+      const all = [];
+      for (const db of await databasesOf(world.client, world.env.DB_PREFIX))
+        for (const collection of await db.collections()) {
+          const stored = JSON.stringify(await collection.find().toArray()).toLowerCase();
+          for (const [name, text] of Object.entries(names))
+            if (stored.includes(text.toLowerCase()))
+              all.push({ name, place: collection.namespace });
+        }
+      return all;
+    }
+    const { person, draftId } = await doBusiness(house);
+    const before = await found();
+    await rest.ok(204, rest.as(person).delete("/users/me"));
+    await clock.advance(ONCE_MORE_AFTER_MS + 1_000);
+    return { ...house, draftId, before, found };
+  },
+);
+const database = (service: string) =>
+  world.client.db(`${world.env.DB_PREFIX}_${service}`);
+
+describe("a deleted account", () => {
+  it("leaves none of the person's names and addresses in any database", async () => {
+    expect(new Set(before.map(({ name }) => name))).toEqual(new Set(Object.keys(names)));
+    // Stored responses are blanked after the transaction.
+    await soon(async () => {
+      const databases = await databasesOf(world.client, world.env.DB_PREFIX);
+      const waiting = databases.map((db) =>
+        db.collection(ERASED).countDocuments({ answersWait: true }),
+      );
+      return (await Promise.all(waiting)).every((count) => count === 0);
+    }, "the stored responses to be blanked");
+    expect(await found()).toEqual([]);
+  });
+
+  it("leaves the manager a draft with its amount, and readable notifications", async () => {
+    const office = rest.as(manager);
+    expect((await office.get(`/invoices/${draftId}`)).body).toMatchObject({
+      status: "draft",
+      payerId: null,
+      buyer: { name: "Former resident", address: "1 Lime Street" },
+      lines: [{ unitPrice: 100 }],
+    });
+    const inbox = JSON.stringify((await office.get("/notifications?limit=100")).body);
+    expect(inbox).toContain("Somebody would like to work in your building");
+  });
+
+  it("leaves the words that other texts contain, and the responses about others", async () => {
+    const { items } = (await rest.as(manager).get("/search?q=wind")).body;
+    expect(items).toMatchObject([{ title: "Hello" }]);
+    const kept = { answer: { $regex: '"name":"B2"' } };
+    expect(
+      await database("residency").collection("idempotency").countDocuments(kept),
+    ).toBe(1);
+  });
+});
+
+it("the vocabulary gets a word back that a text has gained while it was removed", async () => {
+  const office = rest.as(manager);
+  const post = async (title: string): Promise<string> =>
+    (await rest.ok(201, office.post("/posts", { title, body: title }))).body.id;
+  const [first, second] = [await post("Marzipan"), await post("Nougat")];
+  await rest.settled();
+  await rest.ok(204, office.delete(`/posts/${first}`));
+  await rest.settled();
+  const search = database("search");
+  const places = () =>
+    search.collection("vocabulary_1").distinct("building", { word: "marzipan" });
+  expect(await places()).toEqual([]);
+  // As written by a transaction that had still seen the word in the vocabulary.
+  await search
+    .collection("documents_1")
+    .updateOne({ refId: second }, { $set: { words: ["marzipan"] } });
+  await clock.advance(ONCE_MORE_AFTER_MS + 1_000);
+  expect(await places()).toEqual(["*", buildingId]);
+});
+
+describe("the stated retention periods", () => {
+  const SECONDS: Readonly<Record<string, number>> = {
+    minute: 60,
+    hour: 3_600,
+    day: 86_400,
+  };
+  /** Collections whose documents are stored with the time of their end. */
+  const DOCUMENT_LIFE_MS: Readonly<Record<string, number>> = {
+    sessions: SESSION_LIFE_MS,
+    staff_invitations: STAFF_INVITATION_LIFE_MS,
+    tries: WINDOW_MS,
+    challenges: CHALLENGE_LIFE_MS,
+  };
+  const stated = (contracts as readonly Contract[]).flatMap(({ service, processing }) =>
+    Object.entries({ ...(service === "iam" && BACKBONE_EXPIRES), ...processing?.expires })
+      .filter(([, { setting }]) => setting === undefined)
+      .map(([name, { period }]) => ({ service, name, period })),
+  );
+
+  it.each(stated)(
+    "$service.$name is kept for $period",
+    async ({ service, name, period }) => {
+      expect(period).toEqual(expect.any(String));
+      const indexes = await database(service).collection(name).indexes();
+      const lives = indexes.flatMap(({ expireAfterSeconds }) => expireAfterSeconds ?? []);
+      const [, count = "0", unit = "day"] =
+        /(\d+) (minute|hour|day)/.exec(period ?? "") ?? [];
+      const own = DOCUMENT_LIFE_MS[name];
+      const seconds = own === undefined ? lives[0] : own / 1_000;
+      expect([lives.length, seconds]).toEqual([1, Number(count) * (SECONDS[unit] ?? 0)]);
+    },
+  );
+});
