@@ -1,6 +1,8 @@
 /** Claims are verified by a code or the contact list; otherwise a manager decides. */
+
 import { DAY_MS, earlier } from "../../mixins/kit/clock.ts";
 import { newId } from "../../mixins/kit/ids.ts";
+import { hasRoom } from "../../mixins/mongo/limits.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { admit, openBuilding } from "./admit.ts";
 import { type ContactDoc, contactKey, stayOf } from "./contacts.ts";
@@ -109,20 +111,20 @@ async function wait(
   return claim;
 }
 
-/**
- * Every claim notifies the managers of a building, so nobody may try one flat after the other. Simultaneous claims can
- * exceed the limit slightly.
- */
+/** Every claim notifies the managers of a building, so nobody may try one flat after the other. */
 const MOST_CLAIMS = 5;
 const CLAIMS_DAYS = 30;
 
 /** @throws TooManyClaimsError */
 async function checkClaims(tx: Tx<"residency">, userId: string): Promise<void> {
   const since = earlier(tx.now, CLAIMS_DAYS * DAY_MS);
-  const unproven = await tx
-    .collection<ResidencyDoc>(RESIDENCIES)
-    .countDocuments({ userId, method: null, createdAt: { $gt: since } });
-  if (unproven >= MOST_CLAIMS) throw new TooManyClaimsError(MOST_CLAIMS, CLAIMS_DAYS);
+  const fits = await hasRoom<ResidencyDoc>(tx, {
+    collection: RESIDENCIES,
+    per: { userId },
+    where: { method: null, createdAt: { $gt: since } },
+    most: MOST_CLAIMS,
+  });
+  if (!fits) throw new TooManyClaimsError(MOST_CLAIMS, CLAIMS_DAYS);
 }
 
 /**

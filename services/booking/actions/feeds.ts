@@ -1,4 +1,5 @@
 /** Calendar feeds: create, list, revoke, read. */
+
 import type { Filter } from "mongodb";
 import { implement } from "../../../mixins/domain/implement.ts";
 import { DAY_MS, earlier } from "../../../mixins/kit/clock.ts";
@@ -6,6 +7,7 @@ import { NotFoundError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import type { Call } from "../../../mixins/kit/tools.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { hasRoom } from "../../../mixins/mongo/limits.ts";
 import { TooManyFeedsError } from "../errors.ts";
 import {
   addressesOf,
@@ -40,8 +42,8 @@ export const createFeed = implement(
     };
     return store.inTransaction(async (tx) => {
       const own = tx.collection<FeedDoc>(FEEDS);
-      if ((await own.countDocuments({ userId })) >= MOST_FEEDS)
-        throw new TooManyFeedsError(MOST_FEEDS);
+      const limit = { collection: FEEDS, per: { userId }, most: MOST_FEEDS };
+      if (!(await hasRoom<FeedDoc>(tx, limit))) throw new TooManyFeedsError(MOST_FEEDS);
       await own.insertOne(feed);
       return { ...viewFeed(feed), ...addressesOf(deps.home, token) };
     });

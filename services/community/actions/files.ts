@@ -1,4 +1,5 @@
 /** Files of posts, comments and messages: upload, link, download, delete. */
+
 import type { Db } from "mongodb";
 import { implement } from "../../../mixins/domain/implement.ts";
 import { FileLinkError } from "../../../mixins/files/errors.ts";
@@ -9,6 +10,7 @@ import { readAll } from "../../../mixins/files/stream.ts";
 import { type Actor, isManagerOf } from "../../../mixins/kit/actor.ts";
 import { MalformedUploadError, NotFoundError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
+import { hasRoom } from "../../../mixins/mongo/limits.ts";
 import { findComment, findMessage, findPost } from "../access.ts";
 import type { Viewer } from "../audience.ts";
 import { TooManyFilesError } from "../errors.ts";
@@ -36,8 +38,13 @@ export const createFile = implement("community.createFile", async (context) => {
     const doc: FileDoc = { _id, ownerId, ...facts, subject: null, createdAt: now };
     return await store.inTransaction(async (tx) => {
       const all = tx.collection<FileDoc>(FILES);
-      if ((await all.countDocuments({ ownerId, subject: null })) >= MOST_UNUSED)
-        throw new TooManyFilesError(MOST_UNUSED);
+      const limit = {
+        collection: FILES,
+        per: { ownerId },
+        where: { subject: null },
+        most: MOST_UNUSED,
+      };
+      if (!(await hasRoom<FileDoc>(tx, limit))) throw new TooManyFilesError(MOST_UNUSED);
       await all.insertOne(doc);
       await tx.schedule(dropUnused(_id, now));
       const { name, type, bytes } = facts;

@@ -78,9 +78,14 @@ export class StreamHub {
   /** @returns the starting position of a new stream @throws TooManyStreamsError, UnavailableError */
   async admit(userId: string): Promise<string> {
     if (this.#isStopping) throw new UnavailableError("This gateway is shutting down.");
+    this.checkRoom(userId);
+    return this.#position ?? (await this.#options.since({})).position;
+  }
+
+  /** Valid until the next `await`. @throws TooManyStreamsError */
+  checkRoom(userId: string): void {
     if (this.#audiences.of(userId).length >= MOST_PER_PERSON)
       throw new TooManyStreamsError(MOST_PER_PERSON);
-    return this.#position ?? (await this.#options.since({})).position;
   }
 
   /** New entries may be available. */

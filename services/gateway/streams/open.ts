@@ -35,6 +35,8 @@ export async function openStream(
   { actor, params: { topics, after } }: StreamRequest<StreamParams>,
 ): Promise<void> {
   const from = await hub.admit(actor.userId);
+  // Others may have been opened while this one waited for its position.
+  hub.checkRoom(actor.userId);
   const client = accept(req, res, actor);
   if (client) hub.open({ ...client, topics }, after, from);
 }

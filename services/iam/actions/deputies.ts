@@ -1,10 +1,12 @@
 /** Managers name deputies, change their time and end it. */
+
 import { implement } from "../../../mixins/domain/implement.ts";
 import { type Actor, isAdmin, isManagerOf } from "../../../mixins/kit/actor.ts";
 import { checkVersion } from "../../../mixins/kit/check-version.ts";
 import { NotFoundError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { hasRoom } from "../../../mixins/mongo/limits.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import { advance, leaveBuildings } from "../deputies.ts";
 import {
@@ -44,8 +46,9 @@ async function checkNaming(
   if (await all.findOne({ userId: actor.userId, granted: { $in: buildingIds } }))
     throw new DeputyOfDeputyError();
   const meanwhile = { from: { $lt: to }, to: { $gt: from } };
-  if (await all.findOne({ ...there, ...meanwhile, userId, _id: { $ne: _id } }))
-    throw new DeputyExistsError();
+  const others = { ...there, ...meanwhile, _id: { $ne: _id } };
+  const limit = { collection: DEPUTIES, per: { userId }, where: others, most: 1 };
+  if (!(await hasRoom<DeputyDoc>(tx, limit))) throw new DeputyExistsError();
 }
 
 export const nameDeputy = implement(

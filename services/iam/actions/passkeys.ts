@@ -3,6 +3,7 @@ import { NotFoundError } from "../../../mixins/kit/errors.ts";
 import { isDuplicateKey } from "../../../mixins/kit/failure.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { hasRoom } from "../../../mixins/mongo/limits.ts";
 import { PasskeyInvalidError, TooManyPasskeysError } from "../errors.ts";
 import {
   keepChallenge,
@@ -66,7 +67,8 @@ export const createPasskey = implement(
     return store.inTransaction(async (tx) => {
       const all = tx.collection<PasskeyDoc>("passkeys");
       // Several passkeys may have been begun while there was room for one.
-      if ((await all.countDocuments({ userId })) >= MOST_PASSKEYS)
+      const limit = { collection: "passkeys", per: { userId }, most: MOST_PASSKEYS };
+      if (!(await hasRoom<PasskeyDoc>(tx, limit)))
         throw new TooManyPasskeysError(MOST_PASSKEYS);
       await all.insertOne(doc).catch((error: unknown) => {
         throw isDuplicateKey(error) ? new PasskeyInvalidError() : error;

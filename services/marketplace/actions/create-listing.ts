@@ -1,5 +1,6 @@
 import { implement } from "../../../mixins/domain/implement.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
+import { hasRoom } from "../../../mixins/mongo/limits.ts";
 import { commonCurrency } from "../listings/currency.ts";
 import { TooManyListingsError } from "../listings/errors.ts";
 import { publishListing } from "../listings/facts.ts";
@@ -19,11 +20,13 @@ export const createListing = implement(
     return store.inTransaction(async (tx) => {
       const provider = await ownProvider(tx, actor);
       const listings = tx.collection<ListingDoc>(LISTINGS);
-      const open = await listings.countDocuments({
-        providerId: provider._id,
-        status: { $ne: "closed" },
+      const fits = await hasRoom<ListingDoc>(tx, {
+        collection: LISTINGS,
+        per: { providerId: provider._id },
+        where: { status: { $ne: "closed" } },
+        most: MAX_LISTINGS,
       });
-      if (open >= MAX_LISTINGS) throw new TooManyListingsError(MAX_LISTINGS);
+      if (!fits) throw new TooManyListingsError(MAX_LISTINGS);
       const listing = newListing(
         newId(),
         provider,

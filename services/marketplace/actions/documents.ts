@@ -1,4 +1,5 @@
 /** Documents of providers, for the managers who decide about them. */
+
 import { buffer } from "node:stream/consumers";
 import { fileTypeFromBuffer } from "file-type";
 import type { Db } from "mongodb";
@@ -7,6 +8,7 @@ import type { Actor } from "../../../mixins/kit/actor.ts";
 import { MalformedUploadError, NotFoundError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { hasRoom } from "../../../mixins/mongo/limits.ts";
 import {
   DocumentExpiredError,
   DocumentTypeError,
@@ -57,7 +59,8 @@ export const createDocument = implement("marketplace.createDocument", async (con
   const document: DocumentDoc = { _id, providerId, kind, ...file, expiresAt, ...stamp };
   return store.inTransaction(async (tx) => {
     const documents = tx.collection<DocumentDoc>(DOCUMENTS);
-    if ((await documents.countDocuments({ providerId })) >= MAX_DOCUMENTS)
+    const limit = { collection: DOCUMENTS, per: { providerId }, most: MAX_DOCUMENTS };
+    if (!(await hasRoom<DocumentDoc>(tx, limit)))
       throw new TooManyDocumentsError(MAX_DOCUMENTS);
     await documents.insertOne(document);
     await documentFiles.store(tx, [{ id: _id, name, content }]);

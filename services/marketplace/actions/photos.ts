@@ -1,4 +1,5 @@
 /** Photos of a service, visible to everybody who can see it. */
+
 import { implement } from "../../../mixins/domain/implement.ts";
 import { FileLinkError, PictureUnreadableError } from "../../../mixins/files/errors.ts";
 import { dropFile, storeFile } from "../../../mixins/files/file.ts";
@@ -9,6 +10,7 @@ import type { Actor } from "../../../mixins/kit/actor.ts";
 import { MalformedUploadError, NotFoundError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { hasRoom } from "../../../mixins/mongo/limits.ts";
 import { TooManyPhotosError } from "../listings/errors.ts";
 import { canSee, type ListingDoc } from "../listings/model.ts";
 import {
@@ -52,7 +54,6 @@ export const createPhoto = implement("marketplace.createPhoto", async (context) 
       ...stamp,
     };
     return await store.inTransaction(async (tx: MarketTx) => {
-      // Changes the listing, so that two simultaneous uploads can't exceed the limit.
       const before = await readForChange(
         tx,
         LISTING,
@@ -65,8 +66,8 @@ export const createPhoto = implement("marketplace.createPhoto", async (context) 
         updatedAt: tx.now,
       });
       const all = tx.collection<PhotoDoc>(PHOTOS);
-      if ((await all.countDocuments({ listingId })) >= MAX_PHOTOS)
-        throw new TooManyPhotosError(MAX_PHOTOS);
+      const limit = { collection: PHOTOS, per: { listingId }, most: MAX_PHOTOS };
+      if (!(await hasRoom<PhotoDoc>(tx, limit))) throw new TooManyPhotosError(MAX_PHOTOS);
       await all.insertOne(photo);
       return viewPhoto(photo, links);
     });

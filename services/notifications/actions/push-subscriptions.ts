@@ -2,6 +2,7 @@ import { implement } from "../../../mixins/domain/implement.ts";
 import { NotFoundError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { lockDocumentsOf } from "../../../mixins/mongo/limits.ts";
 import {
   checkEndpoint,
   checkKeys,
@@ -25,6 +26,7 @@ export const createPushSubscription = implement(
     checkEndpoint(endpoint, deps.pushHosts);
     checkKeys(keys);
     return store.inTransaction(async (tx) => {
+      await lockDocumentsOf(tx, SUBSCRIPTIONS, userId);
       const collection = tx.collection<SubscriptionDoc>(SUBSCRIPTIONS);
       const known = await collection.findOne({ endpoint });
       if (known && known.userId !== userId)

@@ -1,4 +1,5 @@
 /** Documents such as house rules, minutes and manuals, added by managers and read by their audience. */
+
 import type { Readable } from "node:stream";
 import { implement } from "../../../mixins/domain/implement.ts";
 import { FileLinkError } from "../../../mixins/files/errors.ts";
@@ -11,6 +12,7 @@ import { checkVersion } from "../../../mixins/kit/check-version.ts";
 import { MalformedUploadError, NotFoundError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { hasRoom } from "../../../mixins/mongo/limits.ts";
 import type { Store } from "../../../mixins/outbox/store.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import {
@@ -109,7 +111,8 @@ export const createDocument = implement(
     const links = await fileLinks(store.db, now);
     return withFile({ store, upload, name }, async (tx, fileId, facts) => {
       const all = tx.collection<DocumentDoc>(DOCUMENTS);
-      if ((await all.countDocuments({ buildingId })) >= MAX_DOCUMENTS)
+      const limit = { collection: DOCUMENTS, per: { buildingId }, most: MAX_DOCUMENTS };
+      if (!(await hasRoom<DocumentDoc>(tx, limit)))
         throw new DocumentsFullError(MAX_DOCUMENTS);
       const _id = newId();
       const stamp = { version: 1, createdAt: tx.now, updatedAt: tx.now };

@@ -5,6 +5,7 @@ import { fileSecret, linksOf } from "../../../mixins/files/links.ts";
 import { readAll } from "../../../mixins/files/stream.ts";
 import { MalformedUploadError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
+import { hasRoom } from "../../../mixins/mongo/limits.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
 import {
   ATTACHMENTS,
@@ -40,7 +41,6 @@ export const createAttachment = implement("tickets.createAttachment", async (con
       ...stamp,
     };
     const insert = async (tx: Tx<"tickets">) => {
-      // Changes the ticket, so that two simultaneous uploads can't exceed the limit.
       await changeTicket(
         tx,
         { id: ticketId, actor, ifMatch },
@@ -48,7 +48,8 @@ export const createAttachment = implement("tickets.createAttachment", async (con
         canWorkOn,
       );
       const attachments = tx.collection<AttachmentDoc>(ATTACHMENTS);
-      if ((await attachments.countDocuments({ ticketId })) >= MAX_ATTACHMENTS)
+      const limit = { collection: ATTACHMENTS, per: { ticketId }, most: MAX_ATTACHMENTS };
+      if (!(await hasRoom<AttachmentDoc>(tx, limit)))
         throw new TooManyAttachmentsError(MAX_ATTACHMENTS);
       await attachments.insertOne(doc);
       return viewAttachment(doc, names, links);
