@@ -21,7 +21,15 @@ export interface Actor {
   memberships: Membership[];
   /** Language tag for texts. */
   locale?: string;
+  /** Set for an API key. `userId` then names who answers for its changes, and gives no rights. */
+  keyId?: string;
 }
+
+export const isKey = (actor: Actor): boolean => actor.keyId !== undefined;
+
+/** Whether the caller is this person, and has their rights to what is their own. Never true for an API key. */
+export const isPerson = (actor: Actor, userId: string | null | undefined): boolean =>
+  !isKey(actor) && actor.userId === userId;
 
 export const isAdmin = (actor: Actor): boolean =>
   actor.roles.some((grant) => grant.role === "admin");
@@ -73,5 +81,7 @@ export function visibleTo(actor: Actor, owner: string): object {
   if (isAdmin(actor)) return {};
   const own = { [owner]: actor.userId };
   const staffOf = staffBuildingsOf(actor);
-  return staffOf.length === 0 ? own : { $or: [own, { buildingId: { $in: staffOf } }] };
+  const atWork = { buildingId: { $in: staffOf } };
+  if (isKey(actor)) return atWork;
+  return staffOf.length === 0 ? own : { $or: [own, atWork] };
 }

@@ -2,7 +2,7 @@
 import { DateTime } from "luxon";
 import type { Static } from "typebox";
 import type { Names } from "../../mixins/directory/names.ts";
-import { type Actor, isStaffOf } from "../../mixins/kit/actor.ts";
+import { type Actor, isPerson, isStaffOf } from "../../mixins/kit/actor.ts";
 import type { ResourceDoc } from "../../mixins/kit/fields.ts";
 import { viewOf } from "../../mixins/kit/view.ts";
 import { IllegalBookingStepError } from "./errors.ts";
@@ -66,7 +66,7 @@ const UNCOUNTED: readonly BookingStatus[] = ["cancelled", "rejected", "expired"]
 export const canSee = (
   actor: Actor,
   booking: Pick<BookingDoc, "userId" | "buildingId">,
-): boolean => booking.userId === actor.userId || isStaffOf(actor, booking.buildingId);
+): boolean => isPerson(actor, booking.userId) || isStaffOf(actor, booking.buildingId);
 
 export interface Booker {
   userId: string;

@@ -2,7 +2,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 import type { Actor } from "../../mixins/kit/actor.ts";
 import { isAppError } from "../../mixins/kit/app-error-regenerator.ts";
-import { KEY_PREFIX, scopeOf } from "../integrations/contract.ts";
+import { KEY_PREFIX, scopesFor } from "../integrations/contract.ts";
 import { ScopeMissingError } from "./errors.ts";
 import { bearerOf } from "./request.ts";
 import type { Route } from "./routes.ts";
@@ -19,7 +19,7 @@ export interface Askers {
  */
 export async function authenticate(
   headers: IncomingHttpHeaders,
-  route: Pick<Route, "def" | "method" | "path">,
+  route: Pick<Route, "def" | "service" | "action" | "method" | "path">,
   ask: Askers,
 ): Promise<Actor | undefined> {
   try {
@@ -27,8 +27,9 @@ export async function authenticate(
     if (token === undefined) return undefined;
     if (!token.startsWith(KEY_PREFIX)) return await ask.token(token);
     const { actor, scopes } = await ask.key(token);
-    const scope = scopeOf(route.method, route.path);
-    if (!scopes.includes(scope)) throw new ScopeMissingError(scope);
+    const enough = scopesFor(route);
+    if (!enough.some((scope) => scopes.includes(scope)))
+      throw new ScopeMissingError(enough[0]);
     return actor;
   } catch (error) {
     if (

@@ -41,8 +41,10 @@ export const UnsupportedMediaTypeError = errorsOf(415)(
 /** The API key lacks the scope for this route. */
 export const ScopeMissingError = forbidden(
   "SCOPE_MISSING",
-  (scope: string) =>
-    `The API key does not have the scope ${scope}. Create a key with it. Routes without a scope require a person's access token.`,
+  (scope: string | undefined) =>
+    scope === undefined
+      ? "No API key may do this. It requires a person's access token."
+      : `The API key does not have the scope ${scope}. Create a key with it.`,
 );
 /** Limit per person and gateway. */
 export const TooManyStreamsError = rateLimited(

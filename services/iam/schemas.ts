@@ -64,6 +64,7 @@ export const ActorSchema = Type.Object({
   roles: Type.Array(RoleGrantSchema),
   memberships: Type.Array(MembershipSchema),
   locale: Type.Optional(Type.String()),
+  keyId: Type.Optional(Id),
 });
 
 export const UserSchema = Type.Object({

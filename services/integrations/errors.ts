@@ -8,7 +8,7 @@ import {
 
 export const ApiKeyInvalidError = unauthenticated(
   "API_KEY_INVALID",
-  "This API key is invalid, revoked or expired. Create a new one.",
+  "This API key is invalid, revoked or expired, or its owner manages none of its buildings. Create a new one.",
 );
 export const WebhookUrlError = invalid(
   "WEBHOOK_URL_NOT_HTTPS",

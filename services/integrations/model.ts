@@ -1,4 +1,5 @@
 /** Documents and rules for API keys, webhook endpoints and deliveries. */
+
 import { createHash, createHmac } from "node:crypto";
 import type { Actor } from "../../mixins/kit/actor.ts";
 import { isAdmin, isManagerOf } from "../../mixins/kit/actor.ts";
@@ -11,10 +12,10 @@ import {
   ApiKeySchema,
   type DisabledBecause,
   EndpointSchema,
-  type Scope,
   WebhookDeliverySchema,
   type WebhookEvent,
 } from "./schemas.ts";
+import type { Scope } from "./scopes.ts";
 
 export interface ApiKeyDoc {
   _id: string;
@@ -73,10 +74,11 @@ export const isRight = (
   now: Date,
 ): boolean => isSame(hash, hashKey(secret)) && expiresAt > now;
 
-/** The permissions of a key: its owner as manager of the key's buildings that they still manage. */
+/** A key manages those of its buildings that its owner still manages, and has none of their personal rights. */
 export const actorOfKey = ({ _id, buildingIds }: ApiKeyDoc, owner: Actor): Actor => ({
   userId: owner.userId,
   sessionId: _id,
+  keyId: _id,
   roles: buildingIds
     .filter((id) => isManagerOf(owner, id))
     .map((buildingId) => ({ role: "manager", buildingId })),

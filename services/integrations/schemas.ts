@@ -1,4 +1,5 @@
 /** Schemas for API keys and webhooks. */
+
 import Type from "typebox";
 import {
   described,
@@ -10,6 +11,7 @@ import {
   resource,
   Time,
 } from "../../mixins/kit/fields.ts";
+import { SCOPES, type Scope } from "./scopes.ts";
 
 /** Events that a manager may receive. Each names its building, and none contains private messages. */
 export const WEBHOOK_EVENTS = [
@@ -33,38 +35,14 @@ export const WEBHOOK_EVENTS = [
 ] as const;
 export type WebhookEvent = (typeof WEBHOOK_EVENTS)[number];
 
-/** First path segments that an API key can access. Accounts, keys and operations require a person's login. */
-const KEY_AREAS = [
-  "buildings",
-  "units",
-  "residencies",
-  "tickets",
-  "resources",
-  "bookings",
-  "posts",
-  "comments",
-  "webhook-endpoints",
-] as const;
-export type Scope = `${(typeof KEY_AREAS)[number]}:${"read" | "write"}`;
-const SCOPES: Scope[] = KEY_AREAS.flatMap((area) => [
-  `${area}:read` as const,
-  `${area}:write` as const,
-]);
-
-/**
- * The scope that a request requires.
- * @param path without the prefix: `/tickets/{id}`
- */
-export const scopeOf = (method: string, path: string): string =>
-  `${path.split("/")[1]}:${method === "GET" ? "read" : "write"}`;
-
 const Name = line(80);
 const BuildingIds = Type.Array(Id, { minItems: 1, maxItems: 100, uniqueItems: true });
 const Scopes = Type.Array(Type.Unsafe<Scope>(Type.Enum(SCOPES)), {
   minItems: 1,
   maxItems: SCOPES.length,
   uniqueItems: true,
-  description: "First segment of the path with read or write: `tickets:read`.",
+  description:
+    "First segment of the path with read or write: `tickets:read`. `finance`, `staff` and `premises` are the parts of `buildings`.",
 });
 const EventTypes = Type.Array(Type.Unsafe<WebhookEvent>(Type.Enum([...WEBHOOK_EVENTS])), {
   minItems: 1,

@@ -105,7 +105,7 @@ export const residency = defineContract({
     }),
     listResidencies: action({
       summary:
-        "List the caller's residencies, or with buildingId those of a building that the caller manages",
+        "List the caller's residencies, or with buildingId those of a building that the caller manages. An API key gets those of its buildings",
       access: "user",
       params: {
         buildingId: Type.Optional(Id),

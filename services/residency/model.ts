@@ -1,6 +1,6 @@
 /** Types and rules for buildings, units, codes and residencies. */
 import { createHash } from "node:crypto";
-import { type Actor, isManagerOf } from "../../mixins/kit/actor.ts";
+import { type Actor, isManagerOf, isPerson } from "../../mixins/kit/actor.ts";
 import { type BusinessHours, DEFAULT_HOURS } from "../../mixins/kit/business-time.ts";
 import type { ResourceDoc } from "../../mixins/kit/fields.ts";
 import type { StateOf } from "../../mixins/kit/states.ts";
@@ -173,7 +173,7 @@ export const canSee = (
   actor: Actor,
   residency: Pick<ResidencyDoc, "userId" | "buildingId">,
 ): boolean =>
-  residency.userId === actor.userId || isManagerOf(actor, residency.buildingId);
+  isPerson(actor, residency.userId) || isManagerOf(actor, residency.buildingId);
 
 /** The current names of a unit and its building. */
 export interface PlaceNames {

@@ -1,5 +1,5 @@
 /** Types, state machine and rules for tickets. */
-import { type Actor, isStaffOf } from "../../mixins/kit/actor.ts";
+import { type Actor, isPerson, isStaffOf } from "../../mixins/kit/actor.ts";
 import type { Calendar } from "../../mixins/kit/business-time.ts";
 import type { ResourceDoc } from "../../mixins/kit/fields.ts";
 import {
@@ -96,11 +96,11 @@ export const legalSteps = (
 export const canSee = (
   actor: Actor,
   ticket: Pick<TicketDoc, "reporterId" | "buildingId">,
-): boolean => ticket.reporterId === actor.userId || isStaffOf(actor, ticket.buildingId);
+): boolean => isPerson(actor, ticket.reporterId) || isStaffOf(actor, ticket.buildingId);
 
 /** The contractor can read, comment and attach files. Everything else is for the building's staff. */
 export const canWorkOn = (actor: Actor, ticket: TicketDoc): boolean =>
-  canSee(actor, ticket) || ticket.work?.contractorId === actor.userId;
+  canSee(actor, ticket) || isPerson(actor, ticket.work?.contractorId);
 
 export interface NewTicket {
   unitId: string;

@@ -12,9 +12,11 @@ export const authenticate = implement(
     const key = sent && (await findKey(db, sent.id));
     if (!key || !isRight(key, sent.secret, now)) throw new ApiKeyInvalidError();
     const owner = await call("iam.getActor", { userId: key.ownerId });
+    const actor = actorOfKey(key, owner);
+    if (actor.roles.length === 0) throw new ApiKeyInvalidError();
     // Precise to the hour, so that a busy key causes one write per hour.
     if (now.getTime() - (key.lastUsedAt?.getTime() ?? 0) > HOUR_MS)
       await keys(db).updateOne({ _id: key._id }, { $set: { lastUsedAt: now } });
-    return { actor: actorOfKey(key, owner), scopes: key.scopes };
+    return { actor, scopes: key.scopes };
   },
 );

@@ -1,5 +1,5 @@
 import { implement } from "../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../mixins/kit/actor.ts";
+import { isKey, isManagerOf, staffBuildingsOf } from "../../../mixins/kit/actor.ts";
 import { NotFoundError } from "../../../mixins/kit/errors.ts";
 import { withClaimants } from "../claimants.ts";
 import type { ResidencyDoc } from "../model.ts";
@@ -10,7 +10,10 @@ export const listResidencies = implement(
     const { buildingId, unitId, status, ...paging } = params;
     if (buildingId !== undefined && !isManagerOf(actor, buildingId))
       throw new NotFoundError("The building");
-    const whose = buildingId === undefined ? { userId: actor.userId } : { buildingId };
+    const own = isKey(actor)
+      ? { buildingId: { $in: staffBuildingsOf(actor) } }
+      : { userId: actor.userId };
+    const whose = buildingId === undefined ? own : { buildingId };
     const filter = {
       ...whose,
       ...(status !== undefined && { status }),

@@ -1,5 +1,5 @@
 import { implement } from "../../../mixins/domain/implement.ts";
-import { type Actor, isStaffOf } from "../../../mixins/kit/actor.ts";
+import { type Actor, isKey, isStaffOf } from "../../../mixins/kit/actor.ts";
 import { NotFoundError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
@@ -78,7 +78,7 @@ function checkReporter(
 ): void {
   const isOwn = reporterId === actor.userId;
   if (!isStaffOf(actor, buildingId)) {
-    if (isOwn && !isResident) throw new NotFoundError("The unit");
+    if (isKey(actor) || (isOwn && !isResident)) throw new NotFoundError("The unit");
     if (!isOwn || caller || source)
       throw new NotYourStepError("report a problem for somebody else");
   } else if (!isOwn && !isResident) throw new ReporterNotResidentError();

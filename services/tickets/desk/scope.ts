@@ -3,6 +3,7 @@ import type { Filter } from "mongodb";
 import {
   type Actor,
   isAdmin,
+  isKey,
   isResidentOf,
   isStaffOf,
   staffBuildingsOf,
@@ -31,6 +32,11 @@ export function scopesOf(actor: Actor, buildingId: string | undefined): Scope[] 
   }
   if (isAdmin(actor)) return [{ filter: ON_DESK, by: "all" }];
   const buildings = [...new Set(staffBuildingsOf(actor))];
+  const desk: Scope = {
+    filter: { buildingId: { $in: buildings }, ...ON_DESK },
+    by: "building",
+  };
+  if (isKey(actor)) return [desk];
   const work = { "work.contractorId": actor.userId, reporterId: { $ne: reporterId } };
   if (buildings.length === 0)
     return [
@@ -38,7 +44,7 @@ export function scopesOf(actor: Actor, buildingId: string | undefined): Scope[] 
       { filter: work, by: "contractor" },
     ];
   return [
-    { filter: { buildingId: { $in: buildings }, ...ON_DESK }, by: "building" },
+    desk,
     { filter: { reporterId, buildingId: { $nin: buildings } }, by: "reporter" },
     { filter: { ...work, buildingId: { $nin: buildings } }, by: "contractor" },
   ];

@@ -1,0 +1,133 @@
+/** An API key is a principal of its own: it has its buildings and its scopes, and nothing of its owner's private life. */
+import { describe, expect, it } from "@jest/globals";
+import { DAY_MS } from "../../mixins/kit/clock.ts";
+import type { Body } from "../../proof/world/product.ts";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const EVERYTHING = [
+  "buildings",
+  "residencies",
+  "tickets",
+  "resources",
+  "bookings",
+  "posts",
+].flatMap((area) => [`${area}:read`, `${area}:write`]);
+const LEAK = { category: "other", title: "Tap", description: "It drips." };
+
+/** The manager of Lime lives in Oak, and waits for a flat in Elm. */
+const { clock, world, rest, admin, buildingId, unitId, manager, oak, elm, made } =
+  await setUp(async (defer) => {
+    const house = await openHouse(defer);
+    const { rest, admin, manager } = house;
+    const [oak, elm] = await Promise.all([
+      rest.newBuilding(admin, "Oak"),
+      rest.newBuilding(admin, "Elm"),
+    ]);
+    await rest.moveIn(manager, oak.manager, oak.unitId);
+    const made = async (path: string, body: object, by = manager): Promise<Body> =>
+      (await rest.ok(201, rest.as(by).post(path, body))).body;
+    await made("/residencies", { unitId: elm.unitId });
+    await rest.settled();
+    return { ...house, oak, elm, made };
+  });
+
+const keyWith = async (scopes: string[], by = manager) =>
+  rest.as({
+    token: (
+      await made("/api-keys", { name: "Monitor", buildingIds: [buildingId], scopes }, by)
+    ).key,
+  });
+const program = await setUp(() => keyWith(EVERYTHING));
+const idsAt = async (path: string): Promise<string[]> =>
+  (await rest.ok(200, program.get(path))).body.items.map(({ id }: Body) => id);
+
+describe("an API key", () => {
+  it("reaches the tickets of its building, and none of its owner's home", async () => {
+    const atHome = await made("/tickets", { ...LEAK, unitId: oak.unitId });
+    const atWork = (await rest.ok(201, program.post("/tickets", { ...LEAK, unitId })))
+      .body;
+    expect(await idsAt("/tickets")).toEqual([atWork.id]);
+    expect((await program.get("/tickets/totals")).body.total).toBe(1);
+    const path = `/tickets/${atHome.id}`;
+    for (const part of ["", "/comments", "/history", "/attachments"])
+      await rest.ok(404, program.get(path + part));
+    await rest.ok(404, program.patch(path, { title: "Changed" }));
+    await rest.ok(404, program.post(`${path}/comments`, { body: "Hello." }));
+    await rest.ok(404, program.post("/tickets", { ...LEAK, unitId: oak.unitId }));
+  });
+
+  it("reaches no booking of its owner's home", async () => {
+    const openingHours = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "08:00", to: "20:00" }];
+    const sauna = { name: "Sauna", kind: "room", unit: "hour", openingHours };
+    const room = await made(`/buildings/${oak.buildingId}/resources`, sauna, oak.manager);
+    const day = new Date(clock().getTime() + 3 * DAY_MS).toISOString().slice(0, 10);
+    const time = { from: `${day}T10:00:00Z`, to: `${day}T11:00:00Z` };
+    const { id } = await made("/bookings", { resourceId: room.id, ...time });
+    expect(await idsAt("/bookings")).toEqual([]);
+    await rest.ok(404, program.get(`/bookings/${id}`));
+    await rest.ok(404, program.get(`/bookings/${id}.ics`));
+    await rest.ok(404, program.post(`/bookings/${id}/cancel`));
+  });
+
+  it("lists the residents of its building, and moves its owner neither in nor out", async () => {
+    const ann = await rest.newPerson(admin, "Ann");
+    await rest.moveIn(ann, manager, unitId);
+    const listed = (await program.get("/residencies")).body.items;
+    expect(listed).toMatchObject([{ userId: ann.id }]);
+    const own = (await rest.as(manager).get("/residencies")).body.items;
+    expect(own).toHaveLength(2);
+    for (const { id } of own) {
+      await rest.ok(404, program.get(`/residencies/${id}`));
+      await rest.ok(404, program.post(`/residencies/${id}/end`));
+    }
+    const claim = await program.post("/residencies", { unitId });
+    expect([claim.status, claim.body.code]).toEqual([403, "SCOPE_MISSING"]);
+  });
+
+  it("reaches no post that its owner reads as a resident or newcomer", async () => {
+    const text = { title: "Water", body: "It is off today." };
+    const own = await made("/posts", { ...text, buildingId: oak.buildingId });
+    const notice = {
+      ...text,
+      buildingId: elm.buildingId,
+      kind: "announcement",
+      public: true,
+    };
+    const forNewcomers = await made("/posts", notice, elm.manager);
+    for (const { id } of [own, forNewcomers]) {
+      await rest.ok(200, rest.as(manager).get(`/posts/${id}`));
+      await rest.ok(404, program.get(`/posts/${id}`));
+    }
+    await rest.ok(404, program.delete(`/posts/${own.id}`));
+    expect(await idsAt("/posts")).toEqual([]);
+  });
+
+  it.each([
+    ["premises", [200, 403, 403]],
+    ["finance", [403, 200, 403]],
+    ["staff", [403, 403, 200]],
+    ["buildings", [200, 200, 200]],
+  ])("with %s:read gets %j for units, billing and staff", async (area, statuses) => {
+    const as = await keyWith([`${area}:read`]);
+    const answers = await Promise.all(
+      ["units", "billing", "staff"].map((part) =>
+        as.get(`/buildings/${buildingId}/${part}`),
+      ),
+    );
+    expect(answers.map(({ status }) => status)).toEqual(statuses);
+  });
+
+  it("is invalid while its owner manages none of its buildings, even if no event has said so", async () => {
+    const other = await rest.newPerson(admin, "Otto");
+    const role = { role: "manager", buildingId };
+    await rest.ok(200, rest.as(admin).post(`/users/${other.id}/roles`, role));
+    await rest.renew(other);
+    const as = await keyWith(["tickets:read"], other);
+    await world.client
+      .db(`${world.env.DB_PREFIX}_iam`)
+      .collection("users")
+      .updateOne({ email: other.email }, { $set: { roles: [] } });
+    expect((await rest.ok(401, as.get("/tickets"))).body.code).toBe("API_KEY_INVALID");
+  });
+});

@@ -1,0 +1,39 @@
+/** The scopes that the product's routes require of an API key. */
+import { expect, it } from "@jest/globals";
+import { contracts } from "../../services/contracts.ts";
+import { routesOf } from "../../services/gateway/routes.ts";
+import { scopeOf, scopesFor } from "../../services/integrations/contract.ts";
+import { SCOPES } from "../../services/integrations/scopes.ts";
+
+const routes = routesOf(contracts);
+const scopesOf = (request: string): string[] | undefined => {
+  const route = routes.find(({ method, path }) => `${method} ${path}` === request);
+  return route && scopesFor(route);
+};
+
+it.each([
+  ["GET /tickets/{id}", ["tickets:read"]],
+  ["PATCH /buildings/{id}/billing", ["finance:write", "buildings:write"]],
+  ["PATCH /buildings/{id}/marketplace", ["finance:write", "buildings:write"]],
+  ["GET /buildings/{id}/journal.csv", ["finance:read", "buildings:read"]],
+  ["POST /buildings/{id}/staff-invitations", ["staff:write", "buildings:write"]],
+  ["GET /buildings/{id}/units", ["premises:read", "buildings:read"]],
+  ["GET /invoices", []],
+  ["POST /deputies", []],
+])("%s takes one of %j", (request, scopes) => {
+  expect(scopesOf(request)).toEqual(scopes);
+});
+
+it("only personal routes are closed to the scope that their path names", () => {
+  const closed = routes.filter((route) => {
+    const named = scopeOf(route.method, route.path);
+    return SCOPES.some((scope) => scope === named) && !scopesFor(route).includes(named);
+  });
+  expect(closed.map(({ method, path }) => `${method} ${path}`).toSorted()).toEqual([
+    "GET /residencies/offers",
+    "POST /posts/{id}/read",
+    "POST /residencies",
+    "POST /resources/{id}/waiting",
+    "POST /tickets/{id}/rating",
+  ]);
+});
