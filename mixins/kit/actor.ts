@@ -31,12 +31,12 @@ export const isKey = (actor: Actor): boolean => actor.keyId !== undefined;
 export const isPerson = (actor: Actor, userId: string | null | undefined): boolean =>
   !isKey(actor) && actor.userId === userId;
 
-export const isAdmin = (actor: Actor): boolean =>
+export const isAdmin = (actor: Pick<Actor, "roles">): boolean =>
   actor.roles.some((grant) => grant.role === "admin");
 
 /** Has one of the roles in this building, or for the whole platform. Always true for administrators. */
 export const hasRole = (
-  actor: Actor,
+  actor: Pick<Actor, "roles">,
   buildingId: string,
   roles: readonly Role[],
 ): boolean =>
@@ -49,7 +49,7 @@ export const hasRole = (
 
 export const isStaffOf = (actor: Actor, buildingId: string): boolean =>
   hasRole(actor, buildingId, ["manager", "staff"]);
-export const isManagerOf = (actor: Actor, buildingId: string): boolean =>
+export const isManagerOf = (actor: Pick<Actor, "roles">, buildingId: string): boolean =>
   hasRole(actor, buildingId, ["manager"]);
 export const isResidentOf = (actor: Actor, buildingId: string): boolean =>
   actor.memberships.some((membership) => membership.buildingId === buildingId);

@@ -30,7 +30,7 @@ export async function deleteAccount(
   await tx.collection<PasskeyDoc>("passkeys").deleteMany({ userId });
   await tx
     .collection<StaffInvitationDoc>(STAFF_INVITATIONS)
-    .deleteMany({ email: user.email });
+    .deleteMany({ $or: [{ email: user.email }, { invitedBy: userId }] });
   const version = user.version + 1;
   const deputies = tx.collection<DeputyDoc>(DEPUTIES);
   await deputies.deleteMany({ userId });

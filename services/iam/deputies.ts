@@ -1,10 +1,12 @@
 /** Grants and revokes the roles of deputies when their time begins and ends. */
+
 import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
+import { isManagerOf } from "../../mixins/kit/actor.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import type { IamDeps } from "./deps.ts";
 import { DEPUTIES, type DeputyDoc } from "./deputy.ts";
 import { publishDeputy } from "./facts.ts";
-import { roleGrant } from "./model.ts";
+import { roleGrant, type UserDoc } from "./model.ts";
 import { changeRole } from "./roles.ts";
 
 const DEPUTY_TIMER = "deputy";
@@ -102,6 +104,20 @@ export async function endDeputies(
     .find({ buildingIds: buildingId, $or: [{ userId }, { namedById: userId }] })
     .toArray();
   for (const one of found) await leaveBuildings(tx, deps, one, [buildingId], actorId);
+}
+
+/** The deputies that a former administrator has named stay only where that person is a manager. */
+export async function endNamedBy(
+  tx: Tx<"iam">,
+  deps: IamDeps,
+  namer: UserDoc,
+  actorId: string,
+): Promise<void> {
+  const all = tx.collection<DeputyDoc>(DEPUTIES);
+  for (const one of await all.find({ namedById: namer._id }).toArray()) {
+    const left = one.buildingIds.filter((id) => !isManagerOf(namer, id));
+    if (left.length > 0) await leaveBuildings(tx, deps, one, left, actorId);
+  }
 }
 
 /**

@@ -13,10 +13,11 @@ import { onResident } from "./handlers/on-resident.ts";
 import { lowerRoleIds } from "./lower-role-ids.ts";
 import { ensureIndexes } from "./repository.ts";
 import { resetJob } from "./reset.ts";
+import { dropUnbackedInvitations } from "./staff-invitations.ts";
 
 export default domain(iam, {
   indexes: ensureIndexes,
-  migrations: [lowerRoleIds],
+  migrations: [lowerRoleIds, dropUnbackedInvitations],
   prepare: ensureFirstAdmin,
   deps: createDeps,
   broadcasts: {

@@ -3,7 +3,7 @@ import type { Db } from "mongodb";
 import { UnavailableError } from "../../mixins/kit/errors.ts";
 import type { Call } from "../../mixins/kit/tools.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
-import { InvitationInvalidError } from "./errors.ts";
+import { InvitationInvalidError, OwnRoleError } from "./errors.ts";
 import { roleGrant } from "./model.ts";
 import { changeRole } from "./roles.ts";
 import {
@@ -71,7 +71,7 @@ export async function takeHome(
   return { buildingId, residencyId, unitId, status, role: null };
 }
 
-/** Deleted when the role is granted, so it works once. @throws InvitationInvalidError */
+/** Deleted when the role is granted, so it works once. @throws InvitationInvalidError, OwnRoleError */
 export async function takeWork(
   tx: Tx<"iam">,
   id: string,
@@ -80,6 +80,8 @@ export async function takeWork(
   const invitations = tx.collection<StaffInvitationDoc>(STAFF_INVITATIONS);
   const found = await invitations.findOne({ _id: id });
   if (!found) throw new InvitationInvalidError();
+  // They may have moved their account to the invited address.
+  if (found.invitedBy === userId) throw new OwnRoleError();
   await invitations.deleteOne({ _id: id });
   const { buildingId, role, invitedBy } = found;
   await changeRole(tx, userId, {

@@ -29,6 +29,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, email: 1 }, unique: true },
       { key: { buildingId: 1, _id: -1 } },
       { key: { email: 1 } },
+      { key: { invitedBy: 1 } },
       { key: { expiresAt: 1 }, expireAfterSeconds: 0 },
     ]),
     deputies(db).createIndexes([

@@ -1,9 +1,11 @@
 /** Grants and revokes roles on behalf of buildings, managers and accepted invitations. */
+
 import type { RoleGrant } from "../../mixins/kit/actor.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { publishRoleChanged } from "./facts.ts";
 import { sameGrant, type UserDoc } from "./model.ts";
 import { changeUser, endSessions } from "./repository.ts";
+import { endInvitations } from "./staff-invitations.ts";
 
 export interface RoleChange {
   grant: RoleGrant;
@@ -31,7 +33,10 @@ export async function changeRole(
         },
   );
   // Existing tokens remain valid after a grant. After a revocation, the user must log in again.
-  if (to === "revoked") await endSessions(tx, userId);
+  if (to === "revoked") {
+    await endSessions(tx, userId);
+    await endInvitations(tx, changed);
+  }
   publishRoleChanged(tx, changed, grant, to, actorId, until);
   return true;
 }

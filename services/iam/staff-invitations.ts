@@ -48,3 +48,21 @@ export async function findKnown(
     throw new NotFoundError("A person with this userId in your buildings");
   return user;
 }
+
+/** Call it after revoking a role. The person's invitations end in the buildings that they no longer manage. */
+export async function endInvitations(tx: Tx<"iam">, inviter: UserDoc): Promise<void> {
+  const invitations = tx.collection<StaffInvitationDoc>(STAFF_INVITATIONS);
+  const sent = await invitations.find({ invitedBy: inviter._id }).toArray();
+  const ended = sent.filter(({ buildingId }) => !isManagerOf(inviter, buildingId));
+  if (ended.length > 0)
+    await invitations.deleteMany({ _id: { $in: ended.map(({ _id }) => _id) } });
+}
+
+/** Migration: earlier versions kept the invitations of people who had lost the role or deleted their account. */
+export async function dropUnbackedInvitations(db: Db): Promise<void> {
+  for await (const { _id, invitedBy, buildingId } of staffInvitations(db).find()) {
+    const inviter = await db.collection<UserDoc>("users").findOne({ _id: invitedBy });
+    if (!inviter || !isManagerOf(inviter, buildingId))
+      await staffInvitations(db).deleteOne({ _id, invitedBy });
+  }
+}

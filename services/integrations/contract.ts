@@ -64,7 +64,7 @@ export const integrations = defineContract({
       host: Type.Optional(Type.String()),
     }),
   },
-  consumes: [...WEBHOOK_EVENTS, "user.deleted"],
+  consumes: [...WEBHOOK_EVENTS, "user.deleted", "user.role_changed"],
   actions: {
     createKey: action({
       summary:

@@ -1,6 +1,8 @@
 /** The job that sends an event to an endpoint until it is accepted or a day has passed. */
+
 import type { JobKind } from "../../mixins/jobs/job.ts";
 import type { NewJob } from "../../mixins/outbox/job-row.ts";
+import { whyUnbacked } from "./backing.ts";
 import { NotTakenError } from "./errors.ts";
 import {
   type DeliveryDoc,
@@ -38,12 +40,10 @@ export const deliver: JobKind<"integrations", DeliverData> = {
     const endpoint =
       delivery && (await endpoints(db).findOne({ _id: delivery.endpointId }));
     if (!delivery || !endpoint || endpoint.status === "disabled") return drop(deliveryId);
-    const asked = endpoint.buildingIds.map((buildingId) =>
-      call("iam.hasRole", { userId: endpoint.ownerId, buildingId, roles: ["manager"] }),
-    );
-    if ((await Promise.all(asked)).some(({ allowed }) => !allowed))
+    const reason = await whyUnbacked({ db, call, now: deps.clock() }, endpoint);
+    if (reason)
       return async (tx) => {
-        await disable(tx, endpoint._id, "owner_not_manager");
+        await disable(tx, endpoint._id, reason);
         await drop(deliveryId)(tx);
       };
     const at = deps.clock();

@@ -4,7 +4,7 @@ import type { Registry } from "../../mixins/contracts/registry.ts";
 import { blanked } from "../../mixins/kit/personal.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import type { ApiKeyDoc, DeliveryDoc, EndpointDoc } from "./model.ts";
-import { DELIVERIES, ENDPOINTS, KEYS } from "./repository.ts";
+import { DELIVERIES, disableAll, ENDPOINTS, KEYS } from "./repository.ts";
 
 export async function forgetPerson(
   tx: Tx<"integrations">,
@@ -13,6 +13,11 @@ export async function forgetPerson(
 ): Promise<void> {
   await tx.collection<ApiKeyDoc>(KEYS).deleteMany({ ownerId: userId });
   await tx.collection<EndpointDoc>(ENDPOINTS).deleteMany({ ownerId: userId });
+  const shown = { "secretBy.userId": userId };
+  await disableAll(tx, shown, "secret_exposed");
+  await tx
+    .collection<EndpointDoc>(ENDPOINTS)
+    .updateMany(shown, { $set: { secretBy: null } });
   const sent = tx.collection<DeliveryDoc>(DELIVERIES);
   for (const { _id, eventType, payload } of await sent
     .find({ person: userId })

@@ -4,6 +4,7 @@ import { integrations } from "./contract.ts";
 import { deliver, LANE } from "./deliver.ts";
 import { createDeps } from "./deps.ts";
 import { onEvent } from "./handlers/on-event.ts";
+import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { ensureIndexes } from "./repository.ts";
 
@@ -13,5 +14,5 @@ export default domain(integrations, {
   jobs: [deliver],
   pools: () => [{ concurrency: 8, lanes: { [LANE]: 1 } }],
   actions,
-  handlers: { ...onEvent, ...onUserDeleted },
+  handlers: { ...onEvent, ...onRoleChanged, ...onUserDeleted },
 });

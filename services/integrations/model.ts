@@ -30,8 +30,18 @@ export interface ApiKeyDoc {
   expiresAt: Date;
   lastUsedAt: Date | null;
 }
+/** A person, and the API key if they acted through one. */
+export interface Backer {
+  userId: string;
+  keyId: string | null;
+}
 export interface EndpointDoc extends ResourceDoc {
+  /** Who has last set the URL or enabled the endpoint. */
   ownerId: string;
+  /** The API key with which they did it. */
+  keyId?: string | null;
+  /** Who was shown the secret when it was last changed, and could forge messages with it. */
+  secretBy?: Backer | null;
   url: string;
   buildingIds: string[];
   eventTypes: WebhookEvent[];

@@ -1,4 +1,4 @@
-import type { Db } from "mongodb";
+import type { Db, Filter } from "mongodb";
 import type { Actor } from "../../mixins/kit/actor.ts";
 import { NotFoundError } from "../../mixins/kit/errors.ts";
 import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
@@ -26,7 +26,11 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { ownerId: 1, _id: 1 } },
       { key: { expiresAt: 1 }, expireAfterSeconds: 0 },
     ]),
-    makeIndexes(endpoints(db), [{ key: { buildingIds: 1 } }, { key: { ownerId: 1 } }]),
+    makeIndexes(endpoints(db), [
+      { key: { buildingIds: 1 } },
+      { key: { ownerId: 1 } },
+      { key: { "secretBy.userId": 1 }, sparse: true },
+    ]),
     makeIndexes(deliveries(db), [
       { key: { endpointId: 1, _id: 1 } },
       { key: { endpointId: 1, eventId: 1 }, unique: true },
@@ -72,4 +76,13 @@ export async function disable(
     aggregateId: id,
     aggregateVersion: version,
   });
+}
+
+export async function disableAll(
+  tx: Tx<"integrations">,
+  filter: Filter<EndpointDoc>,
+  reason: DisabledBecause,
+): Promise<void> {
+  const found = await tx.collection<EndpointDoc>(ENDPOINTS).find(filter).toArray();
+  for (const { _id } of found) await disable(tx, _id, reason);
 }

@@ -1,6 +1,6 @@
 /** Schemas for API keys and webhooks. */
 
-import Type from "typebox";
+import Type, { type Static } from "typebox";
 import {
   described,
   Id,
@@ -86,6 +86,14 @@ export const askedEndpoint = {
   eventTypes: EventTypes,
 };
 const EndpointStatusSchema = oneOf("active", "disabled");
+const DisabledBecauseSchema = oneOf(
+  "by_hand",
+  "gone",
+  "failing",
+  "owner_not_manager",
+  "key_ended",
+  "secret_exposed",
+);
 export const EndpointSchema = Type.Object({
   ...resource,
   ...askedEndpoint,
@@ -93,12 +101,12 @@ export const EndpointSchema = Type.Object({
   status: EndpointStatusSchema,
   disabledBecause: nullable(
     described(
-      oneOf("by_hand", "gone", "failing", "owner_not_manager"),
-      "`gone`: the endpoint returned 410. `failing`: one message could not be delivered within a day, and no later one either. `owner_not_manager`: its creator no longer manages one of the buildings.",
+      DisabledBecauseSchema,
+      "`gone`: the endpoint returned 410. `failing`: one message could not be delivered within a day, and no later one either. `owner_not_manager`: whoever has set its URL or enabled it no longer manages one of the buildings. `key_ended`: that was done with an API key that is revoked or expired. `secret_exposed`: one of these applies to whoever has changed its secret.",
     ),
   ),
 });
-export type DisabledBecause = "by_hand" | "gone" | "failing" | "owner_not_manager";
+export type DisabledBecause = Static<typeof DisabledBecauseSchema>;
 export const NewEndpointSchema = Type.Object({
   ...EndpointSchema.properties,
   secret: Type.String({

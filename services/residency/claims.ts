@@ -5,7 +5,7 @@ import { newId } from "../../mixins/kit/ids.ts";
 import { hasRoom } from "../../mixins/mongo/limits.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { admit, openBuilding } from "./admit.ts";
-import { type ContactDoc, contactKey, stayOf } from "./contacts.ts";
+import { type ContactDoc, contactKey, stayOf, VOUCHED } from "./contacts.ts";
 import { AlreadyClaimedError, TooManyClaimsError } from "./errors.ts";
 import { publishCreated } from "./facts.ts";
 import {
@@ -159,7 +159,7 @@ async function findContact(
   const createdAt = { $gt: await sentAwayAt(tx, userId, unit._id) };
   const contact = await tx
     .collection<ContactDoc>(CONTACTS)
-    .findOne({ _id: contactKey({ unitId: unit._id, email }), createdAt });
+    .findOne({ _id: contactKey({ unitId: unit._id, email }), createdAt, ...VOUCHED });
   if (!contact) return null;
   const { timeZone } = await openBuilding(tx, unit._id);
   return isOver(stayOf(contact), timeZone, tx.now) ? null : contact;

@@ -15,6 +15,7 @@ export interface CodeRules {
 export function makeCode(
   unitId: string,
   rules: CodeRules,
+  createdBy: string,
   now: Date,
 ): { code: string; doc: CodeDoc } {
   const { maxUses = 1, expiresInDays = DEFAULT_DAYS, relation } = rules;
@@ -28,6 +29,7 @@ export function makeCode(
     uses: 0,
     expiresAt: later(now, expiresInDays * DAY_MS),
     revokedAt: null,
+    createdBy,
     createdAt: now,
   };
   return { code, doc };

@@ -11,6 +11,8 @@ import type { Stay } from "./stay.ts";
 export interface Invitation {
   /** Part of the link in the e-mail, together with a proof. */
   id: string;
+  /** Absent in older invitations. */
+  sentBy?: string;
   sentAt: Date;
   expiresAt: Date;
 }
@@ -34,6 +36,11 @@ export interface ContactDoc extends ContactFields {
   unitId: string;
   /** Who has used it to claim the unit. */
   userId: string | null;
+  /**
+   * The manager on whose word the address verifies a claim. null: their right has ended, so it does not. Absent in older
+   * entries, which do.
+   */
+  vouchedBy?: string | null;
   invitation?: Invitation;
   createdAt: Date;
 }
@@ -51,6 +58,9 @@ export const CONTACT_KEY = new RegExp(`^${UUID}/.+$`);
 const NAMESPACE = "0193a1f0-5d1c-7000-8000-6c6973740001";
 /** Derives a stable id for entries that have none yet. */
 export const idOfKey = (key: string): string => v5(key, NAMESPACE);
+
+/** A filter for the entries that verify a claim. */
+export const VOUCHED = { vouchedBy: { $not: { $type: "null" } } } as const;
 
 export const stayOf = ({
   from = null,
@@ -70,6 +80,7 @@ export const viewContact = (
   relation: doc.relation ?? ("tenant" as const),
   ...stayOf(doc),
   claimed: doc.userId !== null,
+  lapsed: doc.vouchedBy === null,
   invitedAt: doc.invitation?.sentAt.toISOString() ?? null,
   createdAt: doc.createdAt.toISOString(),
 });

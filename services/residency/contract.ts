@@ -72,7 +72,7 @@ export const residency = defineContract({
     DocumentRevision: DocumentRevisionSchema,
   },
   events,
-  consumes: ["user.deleted", "user.email_verified"],
+  consumes: ["user.deleted", "user.email_verified", "user.role_changed"],
   states: { "a residency": residencyStates },
   actions: {
     ...buildingActions,

@@ -213,3 +213,16 @@ export async function publishUnverified(
     aggregateOf(residency),
   );
 }
+
+export function publishCodeRevoked(
+  tx: Facts,
+  { _id: codeId, unitId }: CodeDoc,
+  buildingId: string,
+  actorId: string,
+): void {
+  tx.publish(
+    "unit_code.revoked",
+    { codeId, unitId, buildingId, actorId },
+    { aggregateId: codeId },
+  );
+}

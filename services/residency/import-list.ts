@@ -68,7 +68,8 @@ async function write(
   await put(tx, UNITS, units.added, units.changed);
   if (replaced.length > 0)
     await tx.collection<ContactDoc>(CONTACTS).deleteMany({ _id: { $in: replaced } });
-  await put(tx, CONTACTS, people.added, people.changed);
+  const vouched = people.added.map((one) => ({ ...one, vouchedBy: actorId }));
+  await put<ContactDoc>(tx, CONTACTS, vouched, people.changed);
   for (const unit of units.added) publishUnitStep(tx, "unit.created", unit, actorId);
   for (const unit of units.changed)
     publishUnitUpdated(tx, unit, actorId, ["floor", "share"]);

@@ -44,18 +44,19 @@ export async function inviteEach(
   const invited = some.map((contact) => {
     const invitation: Invitation = {
       id: contact.invitation?.id ?? newId(),
+      sentBy: how.actorId,
       sentAt: tx.now,
       expiresAt,
     };
     const { buildingId, unitId } = contact;
     const payload = { invitationId: invitation.id, buildingId, unitId, ...how };
     tx.publish("invitation.created", payload, { aggregateId: invitation.id });
-    return { ...contact, invitation };
+    return { ...contact, invitation, ...(contact.vouchedBy === null && { vouchedBy: how.actorId }) };
   });
   if (invited.length > 0)
     await tx.collection<ContactDoc>(CONTACTS).bulkWrite(
-      invited.map(({ _id, invitation }) => ({
-        updateOne: { filter: { _id }, update: { $set: { invitation } } },
+      invited.map(({ _id, invitation, vouchedBy }) => ({
+        updateOne: { filter: { _id }, update: { $set: { invitation, ...(vouchedBy && { vouchedBy }) } } },
       })),
     );
   return invited;

@@ -55,6 +55,8 @@ export interface CodeDoc {
   uses: number;
   expiresAt: Date;
   revokedAt: Date | null;
+  /** Absent in older codes, and after the account was deleted. */
+  createdBy?: string;
   createdAt: Date;
 }
 /** An attempt to use a code. Removed if the code was valid, otherwise after the window. */

@@ -6,7 +6,7 @@ import { isDuplicateKey } from "../../mixins/kit/failure.ts";
 import { newId } from "../../mixins/kit/ids.ts";
 import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
-import { type ContactDoc, contactKey } from "./contacts.ts";
+import { type ContactDoc, contactKey, VOUCHED } from "./contacts.ts";
 import { ensureDocumentIndexes } from "./documents/store.ts";
 import {
   AlreadyClaimedError,
@@ -55,10 +55,13 @@ export async function ensureIndexes(db: Db): Promise<void> {
         partialFilterExpression: { "invitation.id": { $gt: "" } },
       },
       { key: { unitId: 1 } },
+      { key: { vouchedBy: 1 }, sparse: true },
+      { key: { "invitation.sentBy": 1 }, sparse: true },
     ]),
     codes(db).createIndexes([
       { key: { unitId: 1, codeHash: 1 }, unique: true },
       { key: { codeHash: 1 } },
+      { key: { createdBy: 1 }, sparse: true },
     ]),
     makeIndexes(codeAttempts(db), [
       { key: { userId: 1, at: 1 } },
@@ -148,7 +151,12 @@ const HALF_A_DAY_MS = 12 * 3_600_000;
  */
 export function openContacts(email: string, now: Date): Filter<ContactDoc> {
   const today = earlier(now, HALF_A_DAY_MS).toISOString().slice(0, 10);
-  return { email, userId: null, $or: [{ to: null }, { to: { $gte: today } }] };
+  return {
+    email,
+    userId: null,
+    ...VOUCHED,
+    $or: [{ to: null }, { to: { $gte: today } }],
+  };
 }
 
 /** @throws UnitNameTakenError */

@@ -7,6 +7,7 @@ import { createDeps } from "./deps.ts";
 import { dropDocumentFile, REVISIONS, readDocument } from "./documents/store.ts";
 import { ensurePlaceWords } from "./find-building.ts";
 import { onEmailVerified } from "./handlers/on-email-verified.ts";
+import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { offer } from "./offers.ts";
 import { ensureIndexes, RESIDENCIES } from "./repository.ts";
@@ -29,5 +30,6 @@ export default domain(residency, {
   handlers: {
     ...onUserDeleted,
     ...onEmailVerified,
+    ...onRoleChanged,
   },
 });

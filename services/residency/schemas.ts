@@ -147,6 +147,10 @@ export const ContactSchema = Type.Object({
   relation: RelationSchema,
   ...stay,
   claimed: Type.Boolean({ description: "true: it was used to verify somebody." }),
+  lapsed: Type.Boolean({
+    description:
+      "true: whoever has entered the address no longer manages the building, so it verifies no claim until the person is invited.",
+  }),
   invitedAt: nullable(Time),
   createdAt: Time,
 });

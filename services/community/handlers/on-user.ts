@@ -1,8 +1,10 @@
 /** Updates the directory when names change. */
+
 import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
 import { leaveBuilding } from "../departure.ts";
 import { isMember, withName, withRole } from "../people.ts";
 import { changePerson } from "../repository.ts";
+import { withdrawScheduled } from "../scheduled.ts";
 
 export const onUser = {
   "user.created": async ({ payload }, tx) => {
@@ -19,6 +21,8 @@ export const onUser = {
     const { userId, role, buildingId, change, version } = payload;
     const incoming = { role, buildingId, granted: change === "granted", version };
     const person = await changePerson(tx, userId, (old) => withRole(old, incoming));
+    if (change === "revoked")
+      await withdrawScheduled(tx, person, buildingId, payload.actorId);
     if (buildingId !== null && !isMember(person, buildingId))
       await leaveBuilding(tx, userId, buildingId);
   },

@@ -129,6 +129,8 @@ export const updateDeputy = implement(
       const next = {
         ...old,
         to: new Date(to),
+        // The added time rests on the right of whoever grants it.
+        ...(new Date(to) > old.to && { namedById: actor.userId }),
         version: old.version + 1,
         updatedAt: tx.now,
       };

@@ -1,12 +1,13 @@
 import { implement } from "../../../mixins/domain/implement.ts";
 import { NotFoundError } from "../../../mixins/kit/errors.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
-import { endDeputies } from "../deputies.ts";
+import { endDeputies, endNamedBy } from "../deputies.ts";
 import { BuildingManagerError, OwnRoleError } from "../errors.ts";
 import { publishRoleChanged } from "../facts.ts";
 import { MANAGERS, type ManagerDoc } from "../managers.ts";
 import { roleGrant, sameGrant } from "../model.ts";
 import { changeUser, endSessions, keepAnAdmin } from "../repository.ts";
+import { endInvitations } from "../staff-invitations.ts";
 
 export const revokeRole = implement(
   "iam.revokeRole",
@@ -23,7 +24,11 @@ export const revokeRole = implement(
         };
       });
       await endSessions(tx, params.id);
-      if (grant.role === "admin") await keepAnAdmin(tx);
+      await endInvitations(tx, changed);
+      if (grant.role === "admin") {
+        await keepAnAdmin(tx);
+        await endNamedBy(tx, deps, changed, actor.userId);
+      }
       if (grant.role === "manager" && grant.buildingId !== null) {
         await refuseNamed(tx, params.id, grant.buildingId);
         await endDeputies(tx, deps, params.id, grant.buildingId, actor.userId);

@@ -3,7 +3,8 @@ import { later } from "../../../mixins/kit/clock.ts";
 import { NotFoundError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
-import { StaffInvitedError } from "../errors.ts";
+import { OwnRoleError, StaffInvitedError } from "../errors.ts";
+import { findUser } from "../repository.ts";
 import {
   AGAIN_AFTER_MS,
   checkManages,
@@ -19,6 +20,8 @@ export const inviteStaff = implement(
   async ({ params, actor, call, store }) => {
     const { id: buildingId, email, role, locale = null } = params;
     checkManages(actor, buildingId);
+    if ((await findUser(store.db, actor.userId))?.email === email)
+      throw new OwnRoleError();
     // Throws if an administrator names a building that does not exist.
     await call("residency.getBuilding", { id: buildingId });
     return store.inTransaction(async (tx) => {

@@ -4,6 +4,7 @@ import { checkVersion } from "../../../mixins/kit/check-version.ts";
 import { NotFoundError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { backerOf, ownedBy } from "../backing.ts";
 import { WebhookUrlError } from "../errors.ts";
 import {
   type EndpointDoc,
@@ -31,7 +32,7 @@ export const createEndpoint = implement(
       version: 1,
       createdAt: now,
       updatedAt: now,
-      ownerId: actor.userId,
+      ...ownedBy(actor),
       ...params,
       secret: newSecret(),
       status: "active",
@@ -71,11 +72,12 @@ export const updateEndpoint = implement(
       const status = changes.status ?? before.status;
       const disabledBecause =
         status === "active" ? null : (before.disabledBecause ?? "by_hand");
-      // Whoever enables an endpoint becomes its owner; their permissions are checked for each message.
-      const ownerId = changes.status === "active" ? actor.userId : before.ownerId;
+      const isRedirected = (changes.url ?? before.url) !== before.url;
       const next = {
         ...changes,
-        ownerId,
+        ...(isRedirected && ownedBy(actor)),
+        // Whoever enables an endpoint answers for it as it is.
+        ...(changes.status === "active" && { ...ownedBy(actor), secretBy: null }),
         disabledBecause,
         version: before.version + 1,
         updatedAt: tx.now,
@@ -96,6 +98,7 @@ export const rotateSecret = implement(
       checkVersion(before, ifMatch);
       const next = {
         ...rotated(before, newSecret(), tx.now),
+        secretBy: backerOf(actor),
         version: before.version + 1,
         updatedAt: tx.now,
       };

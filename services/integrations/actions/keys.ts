@@ -5,7 +5,7 @@ import { NotFoundError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
 import { findPage } from "../../../mixins/mongo/find-page.ts";
 import { type ApiKeyDoc, hashKey, keyOf, managesAll, viewKey } from "../model.ts";
-import { KEYS, keys } from "../repository.ts";
+import { disableAll, KEYS, keys } from "../repository.ts";
 
 export const createKey = implement(
   "integrations.createKey",
@@ -37,10 +37,19 @@ export const listKeys = implement(
 export const revokeKey = implement(
   "integrations.revokeKey",
   async ({ params: { id }, actor, store }) => {
-    const { deletedCount } = await store.inTransaction((tx) =>
-      tx.collection<ApiKeyDoc>(KEYS).deleteOne({ _id: id, ownerId: actor.userId }),
-    );
-    if (deletedCount === 0) throw new NotFoundError("The API key");
+    await store.inTransaction(async (tx) => {
+      const { userId: ownerId } = actor;
+      const { deletedCount } = await tx
+        .collection<ApiKeyDoc>(KEYS)
+        .deleteOne({ _id: id, ownerId });
+      if (deletedCount === 0) throw new NotFoundError("The API key");
+      await disableAll(tx, { ownerId, keyId: id }, "key_ended");
+      await disableAll(
+        tx,
+        { "secretBy.userId": ownerId, "secretBy.keyId": id },
+        "secret_exposed",
+      );
+    });
     return {};
   },
 );

@@ -30,6 +30,10 @@ const UNHEARD = word({
   failing:
     "Eine Nachricht konnte einen Tag lang nicht zugestellt werden, und auch keine spätere.",
   owner_not_manager: "Sie verwalten eines seiner Häuser nicht mehr.",
+  key_ended:
+    "Er wurde mit einem API-Schlüssel eingerichtet, der widerrufen oder abgelaufen ist.",
+  secret_exposed:
+    "Sein Geheimnis kennt jemand, der keinen Zugang mehr hat. Erzeugen Sie ein neues.",
 });
 const PRIORITY = word({
   low: "niedrig",

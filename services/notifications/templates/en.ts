@@ -29,6 +29,9 @@ const UNHEARD = word({
   gone: "It has answered that it is gone (410).",
   failing: "One message could not be delivered within a day, and no later one either.",
   owner_not_manager: "You manage one of its buildings no more.",
+  key_ended: "It was set up with an API key that is revoked or expired.",
+  secret_exposed:
+    "Its secret is known to somebody whose access has ended. Create a new secret.",
 });
 const PRIORITY = word({ low: "low", normal: "normal", high: "high", urgent: "urgent" });
 const REASON = word({

@@ -25,7 +25,10 @@ export const createCodeSheet = implement(
       .toArray();
     if (found.length === 0 || (unitIds && found.length < new Set(unitIds).size))
       throw new NotFoundError("The unit");
-    const made = found.map((unit) => ({ unit, ...makeCode(unit._id, rules, now) }));
+    const made = found.map((unit) => ({
+      unit,
+      ...makeCode(unit._id, rules, actor.userId, now),
+    }));
     const pages = made.map(({ unit, code, doc }) => ({
       unitName: unit.name,
       code,

@@ -9,7 +9,7 @@ export const createCode = implement(
   async ({ params, actor, store, now }) => {
     const { id, ...rules } = params;
     const unit = await findOpenUnit(store.db, id, actor);
-    const { code, doc } = makeCode(unit._id, rules, now);
+    const { code, doc } = makeCode(unit._id, rules, actor.userId, now);
     return store.inTransaction(async (tx) => {
       await tx.collection<CodeDoc>(CODES).insertOne(doc);
       publishCodeCreated(tx, doc, unit.buildingId, actor.userId);

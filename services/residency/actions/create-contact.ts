@@ -44,6 +44,7 @@ export const createContact = implement(
         relation: params.relation ?? "tenant",
         ...stayOf(params),
         userId: null,
+        vouchedBy: actorId,
         createdAt: tx.now,
       };
       await tx.collection<ContactDoc>(CONTACTS).insertOne(contact).catch(refuseTwin);

@@ -1,5 +1,6 @@
 import { implement } from "../../../mixins/domain/implement.ts";
 import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { publishCodeRevoked } from "../facts.ts";
 import type { CodeDoc } from "../model.ts";
 import { CODES, findManagedUnit } from "../repository.ts";
 
@@ -13,13 +14,7 @@ export const revokeCode = implement(
       if (!code) throw new NotFoundError("The code");
       if (code.revokedAt) return;
       await codes.updateOne({ _id: code._id }, { $set: { revokedAt: tx.now } });
-      const about = {
-        codeId: code._id,
-        unitId: unit._id,
-        buildingId: unit.buildingId,
-        actorId: actor.userId,
-      };
-      tx.publish("unit_code.revoked", about, { aggregateId: code._id });
+      publishCodeRevoked(tx, code, unit.buildingId, actor.userId);
     });
     return {};
   },

@@ -39,6 +39,7 @@ export const updateContact = implement(
       if (isOtherAddress) {
         delete next.invitation;
         next.createdAt = tx.now;
+        next.vouchedBy = actor.userId;
       }
       await list.deleteOne({ _id: old._id });
       await list.insertOne(next).catch(refuseTwin);

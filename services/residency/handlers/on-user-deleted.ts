@@ -2,8 +2,9 @@ import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
 import { blankAnswersWith } from "../../../mixins/idempotency/blank-answers.ts";
 import type { ContactDoc } from "../contacts.ts";
 import { publishUnverified } from "../facts.ts";
-import { type ResidencyDoc, step } from "../model.ts";
-import { CONTACTS, RESIDENCIES, saveResidency } from "../repository.ts";
+import { endWaysIn } from "../lapse.ts";
+import { type CodeDoc, type ResidencyDoc, step } from "../model.ts";
+import { CODES, CONTACTS, RESIDENCIES, saveResidency } from "../repository.ts";
 
 export const onUserDeleted = {
   /** Ends the person's residencies, rejects open claims, and erases what a manager has written about them. */
@@ -21,6 +22,15 @@ export const onUserDeleted = {
     await tx
       .collection<ResidencyDoc>(RESIDENCIES)
       .updateMany({ userId: payload.userId }, { $set: { reason: null } });
+    const { userId } = payload;
+    await endWaysIn(tx, {
+      userId,
+      actorId: userId,
+      lost: async (all) => [...new Set(all)],
+    });
+    await tx
+      .collection<CodeDoc>(CODES)
+      .updateMany({ createdBy: userId }, { $unset: { createdBy: "" } });
     for (const old of found) {
       const to = old.status === "pending" ? "rejected" : "ended";
       const next = step(

@@ -1,0 +1,35 @@
+import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import { endsManaging, lostAmong } from "../../../mixins/kit/lost-rights.ts";
+import { whyUnbacked } from "../backing.ts";
+import type { ApiKeyDoc, EndpointDoc } from "../model.ts";
+import { disable, ENDPOINTS, KEYS } from "../repository.ts";
+
+export const onRoleChanged = {
+  /** Every use checks the owner's rights too. This keeps a later role from reviving what an earlier one has set up. */
+  "user.role_changed": {
+    handle: async ({ payload }, tx, { call }) => {
+      if (!endsManaging(payload)) return;
+      const { userId: ownerId } = payload;
+      const keys = tx.collection<ApiKeyDoc>(KEYS);
+      const own = await keys.find({ ownerId }).toArray();
+      const lost = await lostAmong(
+        call,
+        payload,
+        own.flatMap((key) => key.buildingIds),
+      );
+      if (lost.length > 0) {
+        await keys.updateMany({ ownerId }, { $pullAll: { buildingIds: lost } });
+        await keys.deleteMany({ ownerId, buildingIds: { $size: 0 } });
+      }
+      const backed = await tx
+        .collection<EndpointDoc>(ENDPOINTS)
+        .find({ status: "active", $or: [{ ownerId }, { "secretBy.userId": ownerId }] })
+        .toArray();
+      for (const endpoint of backed) {
+        const reason = await whyUnbacked({ db: tx.db, call, now: tx.now }, endpoint);
+        if (reason) await disable(tx, endpoint._id, reason);
+      }
+    },
+    batch: false,
+  },
+} satisfies HandlersOf<"integrations">;

@@ -1,0 +1,18 @@
+import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import { endsManaging, lostAmong } from "../../../mixins/kit/lost-rights.ts";
+import { endWaysIn } from "../lapse.ts";
+
+export const onRoleChanged = {
+  "user.role_changed": {
+    handle: async ({ payload }, tx, { call }) => {
+      if (!endsManaging(payload)) return;
+      const { userId, actorId } = payload;
+      await endWaysIn(tx, {
+        userId,
+        actorId,
+        lost: (ids) => lostAmong(call, payload, ids),
+      });
+    },
+    batch: false,
+  },
+} satisfies HandlersOf<"residency">;

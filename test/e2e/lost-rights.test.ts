@@ -1,0 +1,245 @@
+/** What somebody has set up or invited ends with the right by which they did it. */
+import { describe, expect, it } from "@jest/globals";
+import { DAY_MS } from "../../mixins/kit/clock.ts";
+import { newId } from "../../mixins/kit/ids.ts";
+import type { Body, Person } from "../../proof/world/product.ts";
+import { dropUnbackedInvitations } from "../../services/iam/staff-invitations.ts";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+import { Receiver } from "../support/receiver.ts";
+
+const { clock, world, broker, rest, admin, buildingId, unitId, manager, receiver } =
+  await setUp(async (defer) => {
+    const receiver = await Receiver.start();
+    defer(() => receiver.stop());
+    const settings = {
+      WEBHOOKS_TO_PRIVATE_NETWORKS: true,
+      RATE_LIMIT_AUTH_PER_MINUTE: 10_000,
+    };
+    return { ...(await openHouse(defer, settings)), receiver };
+  });
+
+const house = `/buildings/${buildingId}`;
+const buildingIds = [buildingId];
+const inDays = (days: number): Date => new Date(clock().getTime() + days * DAY_MS);
+const made = async (
+  by: { token: string },
+  path: string,
+  body: object = {},
+): Promise<Body> => (await rest.ok(201, rest.as(by).post(path, body))).body;
+const read = async (path: string): Promise<Body> =>
+  (await rest.ok(200, rest.as(manager).get(path))).body;
+const newPerson = (name: string) =>
+  rest.newPerson(admin, `${name}-${newId().slice(-12)}`);
+
+/** @returns the function that ends their time */
+async function deputise(person: Person, by = admin): Promise<() => Promise<void>> {
+  const { id } = await made(by, "/deputies", {
+    userId: person.id,
+    buildingIds,
+    to: inDays(7),
+  });
+  await rest.renew(person);
+  return async () => {
+    await rest.ok(204, rest.as(manager).delete(`/deputies/${id}`));
+    await rest.settled();
+    await rest.renew(person);
+  };
+}
+const tokenOf = async (id: string): Promise<string> =>
+  ((await broker.call("iam.invitationToken", { id })) as Body).token;
+const opens = async (token: string): Promise<boolean> =>
+  (await rest.post("/auth/show-invitation", { token })).status === 200;
+const db = (service: string) => world.client.db(`${world.env.DB_PREFIX}_${service}`);
+const inviteHome = async (by: Person, email: string): Promise<string> => {
+  await made(by, `/units/${unitId}/contacts`, { email, invite: true });
+  const contact = await db("residency").collection("contacts").findOne({ email });
+  return tokenOf(contact?.invitation.id);
+};
+const inviteStaff = async (by: Person, email: string): Promise<string> => {
+  const asked = rest.as(by).post(`${house}/staff-invitations`, { email, role: "staff" });
+  return tokenOf((await rest.ok(201, asked)).body.id);
+};
+const hook = async (by: { token: string }): Promise<string> => {
+  const asked = { url: receiver.url, buildingIds, eventTypes: ["ticket.created"] };
+  return `/webhook-endpoints/${(await made(by, "/webhook-endpoints", asked)).id}`;
+};
+const whyDisabled = async (...paths: string[]) =>
+  Promise.all(paths.map(async (path) => (await read(path)).disabledBecause));
+const newKey = (by: Person, scope: string) =>
+  made(by, "/api-keys", { name: "Monitor", buildingIds, scopes: [scope] });
+
+const dora = await setUp(() => newPerson("Dora"));
+
+describe("the end of a deputy's time", () => {
+  it("disables the endpoints whose URL or secret they have set, and no others", async () => {
+    const [redirected, rotated, touched] = [
+      await hook(manager),
+      await hook(manager),
+      await hook(manager),
+    ];
+    const end = await deputise(dora);
+    const as = rest.as(dora);
+    const own = await hook(dora);
+    await rest.ok(200, as.patch(redirected, { url: `${receiver.url}/dora` }));
+    await rest.ok(200, rest.as(manager).post(`${redirected}/secret`));
+    await rest.ok(200, as.post(`${rotated}/secret`));
+    await rest.ok(
+      200,
+      as.patch(touched, { url: receiver.url, eventTypes: ["ticket.closed"] }),
+    );
+    await end();
+    expect(await whyDisabled(own, redirected, rotated, touched)).toEqual([
+      "owner_not_manager",
+      "owner_not_manager",
+      "secret_exposed",
+      null,
+    ]);
+  });
+
+  it("ends their API key, which a second time does not revive", async () => {
+    const end = await deputise(dora);
+    const program = rest.as({ token: (await newKey(dora, "tickets:read")).key });
+    await rest.ok(200, program.get("/tickets"));
+    await end();
+    const endAgain = await deputise(dora);
+    await rest.ok(401, program.get("/tickets"));
+    await endAgain();
+  });
+
+  it("ends their invitations, and not the manager's", async () => {
+    const end = await deputise(dora);
+    const tokens = [
+      await inviteStaff(dora, "friend@example.com"),
+      await inviteHome(dora, "cousin@example.com"),
+      await inviteStaff(manager, "caretaker@example.com"),
+      await inviteHome(manager, "tenant@example.com"),
+    ];
+    expect(await Promise.all(tokens.map(opens))).toEqual([true, true, true, true]);
+    await end();
+    expect(await Promise.all(tokens.map(opens))).toEqual([false, false, true, true]);
+  });
+
+  it("revokes their codes, and not the manager's", async () => {
+    const end = await deputise(dora);
+    const codes = `/units/${unitId}/codes`;
+    const [theirs, kept] = [await made(dora, codes), await made(manager, codes)];
+    await end();
+    const as = rest.as(await newPerson("Ned"));
+    expect((await as.post("/residencies", { code: theirs.code })).body.code).toBe(
+      "CODE_INVALID",
+    );
+    expect((await as.post("/residencies", { code: kept.code })).body.status).toBe(
+      "verified",
+    );
+  });
+
+  it("keeps their entries of the contact list, which verify nobody until a manager invites", async () => {
+    const end = await deputise(dora);
+    const { id: flat } = await made(manager, `${house}/units`, { name: "B1" });
+    const { id } = await made(dora, `/units/${flat}/contacts`, { email: dora.email });
+    await end();
+    expect(await read(`/contacts/${id}`)).toMatchObject({
+      email: dora.email,
+      lapsed: true,
+    });
+    const as = rest.as(dora);
+    expect((await as.get("/residencies/offers")).body.items).toEqual([]);
+    expect((await made(dora, "/residencies", { unitId: flat })).status).toBe("pending");
+    const invited = await rest.as(manager).post(`/contacts/${id}/invite`);
+    expect(invited.body.lapsed).toBe(false);
+    expect((await made(dora, "/residencies", { unitId: flat })).status).toBe("verified");
+  });
+
+  it("withdraws their scheduled announcements, and not the manager's", async () => {
+    const end = await deputise(dora);
+    const notice = {
+      buildingId,
+      kind: "announcement",
+      title: "Water",
+      body: "It is off.",
+      publishAt: inDays(30),
+    };
+    const posts = [
+      await made(dora, "/posts", notice),
+      await made(manager, "/posts", notice),
+    ];
+    await end();
+    const [theirs, kept] = await Promise.all(posts.map(({ id }) => read(`/posts/${id}`)));
+    expect([theirs.status, kept.status]).toEqual(["removed", posts[1].status]);
+  });
+});
+
+it("nobody joins the staff by their own invitation", async () => {
+  const otto = await newPerson("Otto");
+  const end = await deputise(otto);
+  const own = { email: otto.email, role: "staff" };
+  expect((await rest.as(otto).post(`${house}/staff-invitations`, own)).body.code).toBe(
+    "OWN_ROLE",
+  );
+  const email = "otto@example.org";
+  const token = await inviteStaff(otto, email);
+  await db("iam")
+    .collection("users")
+    .updateOne({ email: otto.email }, { $set: { email } });
+  otto.email = email;
+  expect((await rest.post("/auth/accept-invitation", { token })).body.code).toBe(
+    "OWN_ROLE",
+  );
+  await end();
+});
+
+it("a former administrator's deputies, invitations, codes and keys end", async () => {
+  const [ada, deputy] = await Promise.all([newPerson("Ada"), newPerson("Dan")]);
+  await rest.ok(200, rest.as(admin).post(`/users/${ada.id}/roles`, { role: "admin" }));
+  await rest.renew(ada);
+  await deputise(deputy, ada);
+  const token = await inviteStaff(ada, "helper@example.com");
+  const { id } = await made(ada, `/units/${unitId}/codes`);
+  await newKey(ada, "tickets:read");
+  await rest.ok(204, rest.as(admin).delete(`/users/${ada.id}/roles/admin`));
+  await rest.settled();
+  await rest.renew(ada, deputy);
+  await rest.ok(403, rest.as(deputy).get(`${house}/staff`));
+  expect(await opens(token)).toBe(false);
+  expect((await read(`/units/${unitId}/codes`)).items[0]).toMatchObject({
+    id,
+    revoked: true,
+  });
+  expect((await rest.as(ada).get("/api-keys")).body.items).toEqual([]);
+});
+
+it("the codes and invitations of a deleted account end", async () => {
+  const gina = await newPerson("Gina");
+  await deputise(gina);
+  const tokens = [
+    await inviteStaff(gina, "gardener@example.com"),
+    await inviteHome(gina, "guest@example.com"),
+  ];
+  const { id } = await made(gina, `/units/${unitId}/codes`);
+  await rest.ok(204, rest.as(gina).delete("/users/me"));
+  await rest.settled();
+  expect(await Promise.all(tokens.map(opens))).toEqual([false, false]);
+  expect((await read(`/units/${unitId}/codes`)).items[0]).toMatchObject({
+    id,
+    revoked: true,
+  });
+});
+
+it("an endpoint ends with the API key that has set it up, unless somebody has taken it over", async () => {
+  const { id, key: token } = await newKey(manager, "webhook-endpoints:write");
+  const [left, taken] = [await hook({ token }), await hook({ token })];
+  await rest.ok(200, rest.as(manager).patch(taken, { status: "active" }));
+  await rest.ok(204, rest.as(manager).delete(`/api-keys/${id}`));
+  expect(await whyDisabled(left, taken)).toEqual(["key_ended", null]);
+});
+
+it("the migration deletes only the stored invitations whose author is no manager", async () => {
+  const emails = ["stale@example.com", "fresh@example.com"];
+  const tokens = await Promise.all(emails.map((email) => inviteStaff(manager, email)));
+  await db("iam")
+    .collection("staff_invitations")
+    .updateOne({ email: emails[0] }, { $set: { invitedBy: dora.id } });
+  await dropUnbackedInvitations(db("iam"));
+  expect(await Promise.all(tokens.map(opens))).toEqual([false, true]);
+});
