@@ -1,16 +1,9 @@
 /** Actions with which other services ask about buildings, units and residents. */
-import Type from "typebox";
 import { BusinessHoursSchema } from "../../mixins/kit/business-time.ts";
 import { action } from "../../mixins/kit/contracts.ts";
-import {
-  byId,
-  described,
-  Id,
-  NameSchema,
-  nullable,
-  Time,
-} from "../../mixins/kit/fields.ts";
+import { Id, NameSchema, Time, byId, described, nullable } from "../../mixins/kit/fields.ts";
 import { RelationSchema, ResidencySchema } from "./schemas.ts";
+import Type from "typebox";
 
 const OccupantSchema = Type.Object({
   unitId: Id,
@@ -122,6 +115,13 @@ export const internalActions = {
         Type.Object({ userId: Id, buildingId: Id, unitId: Id, since: Time }),
       ),
     }),
+  }),
+  everResident: action({
+    summary:
+      "Return those of the users who have, had or will have a verified residency in a building",
+    access: "internal",
+    params: { buildingId: Id, userIds: Type.Array(Id) },
+    result: Type.Object({ userIds: Type.Array(Id) }),
   }),
   contactOf: action({
     summary:

@@ -13,6 +13,7 @@ const {
   rest,
   admin,
   buildingId,
+  unitId,
   manager,
   other,
   ann,
@@ -93,6 +94,7 @@ describe("invoices", () => {
       expect.arrayContaining([id, note.id]),
     );
     const carl = await rest.newPerson(admin, "Carl");
+    await rest.moveIn(carl, manager, unitId);
     const lines = [{ text: "Key", unitPrice: 100 }];
     const kept = await issue((await draft({ payerId: carl.id, lines })).id);
     await rest.ok(204, rest.as(carl).delete("/users/me"));

@@ -61,8 +61,8 @@ export const BuyerMissingError = invalid(
 );
 export const PayerUnknownError = invalid(
   "PAYER_UNKNOWN",
-  "There is no account with this payerId. Give name and address as buyer instead.",
-  at("/payerId", "is no account"),
+  "Nobody with this payerId lives, has lived or works in the building. Give their name and address instead.",
+  (path: string = "/payerId") => at(path, "is no account of the building"),
 );
 export const PeriodBackwardsError = invalid(
   "PERIOD_BACKWARDS",

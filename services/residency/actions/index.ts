@@ -12,6 +12,7 @@ export * from "./create-unit.ts";
 export * from "./decide-residency.ts";
 export * from "./delete-contact.ts";
 export * from "./documents.ts";
+export * from "./ever-resident.ts";
 export * from "./export-house.ts";
 export * from "./export-person.ts";
 export * from "./find-buildings.ts";

@@ -1,11 +1,39 @@
+import type { Db } from "mongodb";
 import { implement } from "../../../../mixins/domain/implement.ts";
+import type { ParamsOf } from "../../../../mixins/kit/contracts.ts";
+import type { Call } from "../../../../mixins/kit/tools.ts";
 import { findPage } from "../../../../mixins/mongo/find-page.ts";
+import { PayerUnknownError } from "../../invoicing/errors.ts";
+import { strangerAmong } from "../../invoicing/payers.ts";
 import { checkManages } from "../../invoicing/repository.ts";
 import { HoldersOverlapError, UnitUnknownError } from "../errors.ts";
 import { overlap } from "../holders.ts";
 import { FEE_UNITS, type FeeUnitDoc, feeUnits } from "../repository.ts";
 
 const NOBODY = { payerId: null, name: null, address: null, from: null, to: null };
+
+/** Payers that are stored already may stay, so that a list can be sent back as it was read. @throws PayerUnknownError */
+async function checkPayers(
+  { db, call }: { db: Db; call: Call },
+  buildingId: string,
+  units: ParamsOf<"billing.putFeeUnits">["units"],
+): Promise<void> {
+  const stored = new Set(await feeUnits(db).distinct("holders.payerId", { buildingId }));
+  const named = units.flatMap(({ holders }, unit) =>
+    (holders ?? []).flatMap(({ payerId }, holder) =>
+      payerId && !stored.has(payerId)
+        ? { payerId, path: `/units/${unit}/holders/${holder}/payerId` }
+        : [],
+    ),
+  );
+  const stranger = await strangerAmong(
+    call,
+    buildingId,
+    named.map(({ payerId }) => payerId),
+  );
+  const refused = named.find(({ payerId }) => payerId === stranger);
+  if (refused) throw new PayerUnknownError(refused.path);
+}
 
 export const putFeeUnits = implement(
   "billing.putFeeUnits",
@@ -24,6 +52,7 @@ export const putFeeUnits = implement(
         fields: { ...rest, ...(holders !== undefined && { holders: whole ?? null }) },
       };
     });
+    await checkPayers({ db: store.db, call }, buildingId, units);
     return store.inTransaction(async (tx) => {
       const empty = { share: null, area: null, holders: null };
       await tx.collection<FeeUnitDoc>(FEE_UNITS).bulkWrite(

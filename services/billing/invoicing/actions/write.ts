@@ -19,6 +19,7 @@ import {
   newDraft,
   type Party,
 } from "../model.ts";
+import { strangerAmong } from "../payers.ts";
 import {
   checkManages,
   findManaged,
@@ -71,6 +72,8 @@ export const createInvoice = implement(
     const { currency, language, paymentDays } = settings;
     if (currency === null) throw new CurrencyMissingError();
     if (period && period.to < period.from) throw new PeriodBackwardsError();
+    if (payerId !== undefined && (await strangerAmong(call, buildingId, [payerId])))
+      throw new PayerUnknownError();
     const buyer = await buyerOf(call, settings, params);
     const id = newId();
     const invoice = newDraft(
