@@ -11,6 +11,7 @@ import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { jobDue } from "./jobs/change.ts";
 import { dropPhoto, PHOTOS } from "./listings/photos.ts";
 import { sampleMarketplace } from "./ops/sample.ts";
+import { ensureObjections } from "./providers/ensure-objections.ts";
 import { quoteDue } from "./quotes/change.ts";
 import { ensureIndexes, PROVIDERS } from "./repository.ts";
 import { reviewsDue } from "./reviews/change.ts";
@@ -18,6 +19,7 @@ import { reviewsDue } from "./reviews/change.ts";
 export default domain(marketplace, {
   reads: PROVIDERS,
   indexes: ensureIndexes,
+  migrations: [ensureObjections],
   async prepare(backbone) {
     await sampleMarketplace(backbone);
     await dropOrphans(backbone.database("marketplace"), PHOTOS, backbone.clock());

@@ -53,10 +53,9 @@ describe("a provider", () => {
     expect(worksIn({ ...both, status: "suspended" })).toEqual([]);
   });
 
-  it("is suspended by a manager only where no other building needs them, and never judges themselves", () => {
-    expect(
-      codeOf(() => suspend(admit(verified, "oak", nick, start), mara, "No.", start)),
-    ).toBe("PROVIDER_ELSEWHERE");
+  it("is suspended by a manager only in that manager's buildings, and never judges themselves", () => {
+    const both = admit(verified, "oak", nick, start);
+    expect(worksIn(suspend(both, mara, "No.", start))).toEqual(["oak"]);
     expect(suspend(verified, mara, "No.", start).status).toBe("suspended");
     const pat = someone("pat", ["lime", "oak"]);
     expect(codeOf(() => verify({ ...draft, status: "pending_review" }, pat, start))).toBe(

@@ -1,8 +1,10 @@
 /** A manager approves a text that AI moderation has doubted. */
+
 import { implement } from "../../../mixins/domain/implement.ts";
 import { isManagerOf } from "../../../mixins/kit/actor.ts";
 import { publishListing, publishVisibility } from "../listings/facts.ts";
 import { approve, isJudge, viewListing } from "../listings/model.ts";
+import { ProviderElsewhereError } from "../providers/errors.ts";
 import type { ProviderDoc } from "../providers/model.ts";
 import { LISTING, PROVIDERS, REVIEW, readForChange, save } from "../repository.ts";
 import { publishReviewVisibility } from "../reviews/facts.ts";
@@ -18,6 +20,9 @@ export const approveListing = implement(
         .collection<ProviderDoc>(PROVIDERS)
         .findOne({ _id: before.providerId });
       if (!provider || !before.hidden) return viewListing(before, actor);
+      // The text would appear in all of them.
+      if (!before.buildingIds.every((one) => isManagerOf(actor, one)))
+        throw new ProviderElsewhereError();
       const after = approve(before, provider, tx.now);
       await save(tx, LISTING, after);
       publishListing(tx, before, after);

@@ -10,13 +10,18 @@ import {
 import { NotFoundError } from "../../../mixins/kit/errors.ts";
 import { placesOf } from "../listings/model.ts";
 import { type ProviderDoc, viewProvider } from "../providers/model.ts";
+import { havingStatus } from "../providers/objections.ts";
 
 export const listProviders = implement(
   "marketplace.listProviders",
   async ({ params, actor, reads }) => {
     const { buildingId, status } = params;
+    const managed = (placesOf(actor) ?? []).filter((id) => isManagerOf(actor, id));
     const filter = {
-      $and: [visible(actor, buildingId), status === undefined ? {} : { status }],
+      $and: [
+        visible(actor, buildingId),
+        status === undefined ? {} : havingStatus(status, actor, managed),
+      ],
     };
     return reads.page(filter, params, (doc: ProviderDoc) => viewProvider(doc, actor));
   },
@@ -27,7 +32,7 @@ function visible(actor: Actor, buildingId: string | undefined): Filter<ProviderD
   if (buildingId !== undefined) {
     if (isManagerOf(actor, buildingId)) return { buildingIds: buildingId };
     if (isResidentOf(actor, buildingId) || isStaffOf(actor, buildingId))
-      return { admittedIds: buildingId, status: "verified" };
+      return workingIn(buildingId);
     throw new NotFoundError("The building");
   }
   if (isAdmin(actor)) return {};
@@ -36,8 +41,14 @@ function visible(actor: Actor, buildingId: string | undefined): Filter<ProviderD
   return {
     $or: [
       { userId: actor.userId },
-      { admittedIds: { $in: places }, status: "verified" },
+      ...places.map(workingIn),
       { buildingIds: { $in: managed } },
     ],
   };
 }
+
+const workingIn = (buildingId: string): Filter<ProviderDoc> => ({
+  admittedIds: buildingId,
+  status: "verified",
+  "objections.buildingId": { $ne: buildingId },
+});

@@ -2,7 +2,7 @@
 import { implement } from "../../../mixins/domain/implement.ts";
 import { checkPhone } from "../../../mixins/kit/phone.ts";
 import { changeProvider } from "../providers/change.ts";
-import { changeProfile, checkOwner, step } from "../providers/model.ts";
+import { changeProfile, checkOwner, submit } from "../providers/model.ts";
 
 export const updateProvider = implement("marketplace.updateProvider", async (context) => {
   const { id: _, ...changes } = context.params;
@@ -16,6 +16,6 @@ export const updateProvider = implement("marketplace.updateProvider", async (con
 export const submitProvider = implement("marketplace.submitProvider", (context) =>
   changeProvider(context, (provider, now) => {
     checkOwner(provider, context.actor);
-    return step(provider, "pending_review", null, now);
+    return submit(provider, now);
   }),
 );

@@ -1,7 +1,7 @@
 /** Reminds providers 30 days before a document expires, and suspends them on expiry unless there is a newer one. */
 import { type JobKind, untilDone } from "../../../mixins/jobs/job.ts";
 import { saveProvider } from "../providers/facts.ts";
-import { type ProviderDoc, step } from "../providers/model.ts";
+import { object, type ProviderDoc } from "../providers/model.ts";
 import { DOCUMENTS, type MarketTx, PROVIDERS } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
 import { type DocumentDoc, dueOf, isReplaced } from "./model.ts";
@@ -52,7 +52,7 @@ export const documentDue: JobKind<"marketplace", Data> = {
         await saveProvider(
           tx,
           provider,
-          step(provider, "suspended", reason, tx.now),
+          object(provider, provider.buildingIds, { status: "suspended", reason }, tx.now),
           SYSTEM,
         );
       }

@@ -1,4 +1,5 @@
 /** Updates jobs when their payment changes. Payments for bookings and invoices are ignored. */
+
 import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
 import type { PayloadOf } from "../../../mixins/kit/contracts.ts";
 import { stepJob } from "../jobs/change.ts";
@@ -6,6 +7,7 @@ import { book, cancel } from "../jobs/decisions.ts";
 import { publishRefused } from "../jobs/facts.ts";
 import type { JobDoc } from "../jobs/model.ts";
 import type { ProviderDoc } from "../providers/model.ts";
+import { objectionIn } from "../providers/objections.ts";
 import type { QuoteDoc } from "../quotes/model.ts";
 import {
   JOB,
@@ -66,7 +68,7 @@ export const onPayment = {
       const provider = await tx
         .collection<ProviderDoc>(PROVIDERS)
         .findOne({ _id: job.providerId });
-      if (provider?.status !== "verified") {
+      if (provider?.status !== "verified" || objectionIn(provider, job.buildingId)) {
         const reason = "The provider no longer accepts work.";
         await stepJob(tx, job, cancel(job, "provider", reason, tx.now), SYSTEM);
         return publishRefused(tx, payload, reason);

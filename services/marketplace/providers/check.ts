@@ -1,7 +1,7 @@
 import type { QuoteDoc } from "../quotes/model.ts";
 import { type MarketTx, PROVIDERS } from "../repository.ts";
 import { ProviderNotAdmittedError } from "./errors.ts";
-import { checkWorking, type ProviderDoc } from "./model.ts";
+import { checkWorking, type ProviderDoc, worksIn } from "./model.ts";
 
 /**
  * New work requires a provider who may work in the building. @throws ProviderSuspendedError, ProviderNotVerifiedError,
@@ -16,5 +16,5 @@ export async function checkProvider(
     .findOne({ _id: providerId });
   if (!provider) return;
   checkWorking(provider);
-  if (!provider.admittedIds.includes(buildingId)) throw new ProviderNotAdmittedError();
+  if (!worksIn(provider).includes(buildingId)) throw new ProviderNotAdmittedError();
 }

@@ -7,6 +7,7 @@ import {
   creation,
   Id,
   nullable,
+  oneOf,
   resource,
   Time,
   text,
@@ -77,6 +78,21 @@ export const providerEvents = {
       version: Version,
     },
     { personal: { of: "userId", blank: { name: "", description: "" } } },
+  ),
+  /** A decision for some buildings that leaves the provider's own status as it is. */
+  "admission.status_changed": event(
+    {
+      providerId: Id,
+      userId: Person,
+      buildingIds: Type.Array(Id, {
+        description: "Buildings in which the decision holds.",
+      }),
+      to: oneOf("verified", "suspended", "rejected"),
+      reason: nullable(Type.String()),
+      actorId: Actor,
+      version: Version,
+    },
+    { personal: { of: "userId", blank: { reason: null } } },
   ),
   "provider.status_changed": event(
     {
@@ -155,14 +171,14 @@ export const providerActions = {
   }),
   verifyProvider: action({
     summary:
-      "Verify a provider, or lift a suspension; this also admits them to the caller's buildings",
+      "Verify a provider and admit them to the caller's buildings, or lift a suspension there",
     access: "manager",
     params: byId,
     result: ProviderSchema,
     rest: command("/providers/{id}/verify"),
   }),
   rejectProvider: action({
-    summary: "Reject a provider who waits for verification",
+    summary: "Reject a provider who waits for verification, for the caller's buildings",
     access: "manager",
     params: { id: Id, reason: Reason },
     result: ProviderSchema,
@@ -170,7 +186,7 @@ export const providerActions = {
   }),
   suspendProvider: action({
     summary:
-      "Suspend a provider from new work in all buildings until they are verified again",
+      "Suspend a provider from new work in the caller's buildings until they are verified there again",
     access: "manager",
     params: { id: Id, reason: Reason },
     result: ProviderSchema,

@@ -20,7 +20,7 @@ export const OwnProviderError = conflict(
 );
 export const ProviderElsewhereError = conflict(
   "PROVIDER_ELSEWHERE",
-  "The provider also works in other buildings. Dismiss them from yours, or ask an administrator.",
+  "This also concerns buildings that you don't manage. Ask an administrator.",
 );
 export const AdmissionNotAskedError = conflict(
   "ADMISSION_NOT_ASKED",

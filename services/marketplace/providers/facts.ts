@@ -7,6 +7,7 @@ import { type ListingDoc, placed } from "../listings/model.ts";
 import type { MarketTx } from "../repository.ts";
 import { LISTING, LISTINGS, PROVIDER, save } from "../repository.ts";
 import { type ProviderDoc, viewRating, worksIn } from "./model.ts";
+import { objectionIn } from "./objections.ts";
 
 export function publishCreated(
   tx: MarketTx,
@@ -61,6 +62,7 @@ export async function saveProvider(
     aggregateOf(after),
   );
   if (after.status !== before.status) publishStep(tx, before, after, actorId);
+  else publishAdmission(tx, before, after, actorId);
   await placeListings(tx, after);
 }
 
@@ -81,6 +83,26 @@ function publishStep(
   tx.publish(
     "provider.verified",
     { providerId, userId, buildingIds: worksIn(after), actorId, version },
+    aggregateOf(after),
+  );
+}
+
+function publishAdmission(
+  tx: MarketTx,
+  before: ProviderDoc,
+  after: ProviderDoc,
+  actorId: string,
+): void {
+  const onlyIn = ({ objections = [] }: ProviderDoc, other: ProviderDoc) =>
+    objections.filter(({ buildingId }) => !objectionIn(other, buildingId));
+  const [raised, lifted] = [onlyIn(after, before), onlyIn(before, after)];
+  const buildingIds = [...raised, ...lifted].map(({ buildingId }) => buildingId);
+  if (buildingIds.length === 0) return;
+  const { status: to = "verified", reason = null } = raised[0] ?? {};
+  const { _id: providerId, userId, version } = after;
+  tx.publish(
+    "admission.status_changed",
+    { providerId, userId, buildingIds, to, reason, actorId, version },
     aggregateOf(after),
   );
 }

@@ -1,4 +1,5 @@
 /** Types and rules for providers. */
+
 import type { Static } from "typebox";
 import Type from "typebox";
 import {
@@ -17,10 +18,17 @@ import {
   IllegalProviderStepError,
   NotProviderStepError,
   OwnProviderError,
-  ProviderElsewhereError,
   ProviderNotVerifiedError,
   ProviderSuspendedError,
 } from "./errors.ts";
+import {
+  type Objection,
+  objectionIn,
+  objectionsFor,
+  standingFor,
+  withObjections,
+  withoutObjections,
+} from "./objections.ts";
 import { ProviderSchema, type ProviderStatusSchema, profile } from "./schemas.ts";
 
 const Profile = Type.Object(profile);
@@ -31,12 +39,14 @@ export type Category = Static<typeof CategorySchema>;
 export interface ProviderDoc extends ResourceDoc, Profile {
   /** null: they have deleted their account. */
   userId: string | null;
-  /** Buildings that have admitted them. Effective only while they are verified. */
+  /** Buildings that have admitted them. Effective only while they are verified, and the building has no objection. */
   admittedIds: string[];
   /** Buildings in which they have ever worked, which may have to be informed about the end. */
   everIds: string[];
   status: ProviderStatus;
   reason: string | null;
+  /** At most one per building. It stays if the provider removes the building from their profile. */
+  objections?: Objection[];
   /** Published reviews by customers. */
   stars: { count: number; sum: number };
 }
@@ -68,11 +78,12 @@ export const newProvider = (
 });
 
 /** Buildings in which the provider may currently work. */
-export const worksIn = ({
-  status,
-  admittedIds,
-}: Pick<ProviderDoc, "status" | "admittedIds">): string[] =>
-  status === "verified" ? admittedIds : [];
+export const worksIn = (
+  provider: Pick<ProviderDoc, "status" | "admittedIds" | "objections">,
+): string[] =>
+  provider.status === "verified"
+    ? provider.admittedIds.filter((id) => !objectionIn(provider, id))
+    : [];
 
 const next = (
   provider: ProviderDoc,
@@ -100,15 +111,26 @@ export function changeProfile(
 }
 
 /** @throws IllegalProviderStepError */
+function checkStep(from: ProviderStatus, to: ProviderStatus): void {
+  const legal = providerStates.steps[from];
+  if (!legal.includes(to)) throw new IllegalProviderStepError(from, to, legal);
+}
+
+/** @throws IllegalProviderStepError */
 export function step(
   provider: ProviderDoc,
   to: ProviderStatus,
   reason: string | null,
   now: Date,
 ): ProviderDoc {
-  const legal = providerStates.steps[provider.status];
-  if (!legal.includes(to)) throw new IllegalProviderStepError(provider.status, to, legal);
+  checkStep(provider.status, to);
   return next(provider, { status: to, reason }, now);
+}
+
+/** Buildings that have rejected the provider decide anew. @throws IllegalProviderStepError */
+export function submit(provider: ProviderDoc, now: Date): ProviderDoc {
+  const objections = withoutObjections(provider, provider.buildingIds);
+  return step({ ...provider, objections }, "pending_review", null, now);
 }
 
 const managed = (actor: Actor, ids: readonly string[]): string[] =>
@@ -121,41 +143,57 @@ function checkJudge(provider: ProviderDoc, actor: Actor): void {
   if (provider.userId === actor.userId) throw new OwnProviderError();
 }
 
-/** Also admits the provider to the manager's buildings. @throws OwnProviderError, IllegalProviderStepError */
+/**
+ * Admits the provider to the manager's buildings, and lifts the objections of these.
+ * @throws OwnProviderError, IllegalProviderStepError
+ */
 export function verify(provider: ProviderDoc, actor: Actor, now: Date): ProviderDoc {
   checkJudge(provider, actor);
-  const admittedIds = [
-    ...new Set([...provider.admittedIds, ...managed(actor, provider.buildingIds)]),
-  ];
-  return step({ ...provider, admittedIds }, "verified", null, now);
+  const own = managed(actor, provider.buildingIds);
+  const admitted = {
+    ...provider,
+    admittedIds: [...new Set([...provider.admittedIds, ...own])],
+    objections: withoutObjections(provider, own),
+  };
+  const onlyLifts =
+    provider.status === "verified" && own.some((id) => objectionIn(provider, id));
+  return onlyLifts ? next(admitted, {}, now) : step(admitted, "verified", null, now);
 }
 
-/** @throws OwnProviderError, IllegalProviderStepError */
-export function reject(
+/** @param buildingIds where the decision holds @throws IllegalProviderStepError */
+export function object(
   provider: ProviderDoc,
-  actor: Actor,
-  reason: string,
+  buildingIds: readonly string[],
+  decision: Omit<Objection, "buildingId">,
   now: Date,
 ): ProviderDoc {
-  checkJudge(provider, actor);
-  return step(provider, "rejected", reason, now);
+  const { status, reason } = decision;
+  checkStep(provider.status, status);
+  const after = {
+    ...provider,
+    objections: withObjections(provider, buildingIds, decision),
+  };
+  const concerned = status === "suspended" ? after.admittedIds : after.buildingIds;
+  return concerned.every((id) => objectionIn(after, id))
+    ? step(after, status, reason, now)
+    : next(after, {}, now);
 }
 
-/**
- * Only possible for managers of all the provider's buildings. Others can dismiss the provider from theirs.
- * @throws OwnProviderError, ProviderElsewhereError, IllegalProviderStepError
- */
-export function suspend(
-  provider: ProviderDoc,
-  actor: Actor,
-  reason: string,
-  now: Date,
-): ProviderDoc {
-  checkJudge(provider, actor);
-  const elsewhere = provider.admittedIds.some((id) => !isManagerOf(actor, id));
-  if (elsewhere && !isAdmin(actor)) throw new ProviderElsewhereError();
-  return step(provider, "suspended", reason, now);
-}
+/** Decides for the manager's buildings. @throws OwnProviderError, IllegalProviderStepError */
+const objecting =
+  (status: Objection["status"]) =>
+  (provider: ProviderDoc, actor: Actor, reason: string, now: Date): ProviderDoc => {
+    checkJudge(provider, actor);
+    checkStep(standingFor(provider, actor).status, status);
+    return object(
+      provider,
+      managed(actor, provider.buildingIds),
+      { status, reason },
+      now,
+    );
+  };
+export const reject = objecting("rejected");
+export const suspend = objecting("suspended");
 
 /** @throws OwnProviderError, AdmissionNotAskedError, ProviderNotVerifiedError */
 export function admit(
@@ -167,8 +205,10 @@ export function admit(
   checkJudge(provider, actor);
   if (provider.status !== "verified") throw new ProviderNotVerifiedError();
   if (!provider.buildingIds.includes(buildingId)) throw new AdmissionNotAskedError();
-  if (provider.admittedIds.includes(buildingId)) return provider;
-  return next(provider, { admittedIds: [...provider.admittedIds, buildingId] }, now);
+  if (worksIn(provider).includes(buildingId)) return provider;
+  const admittedIds = [...new Set([...provider.admittedIds, buildingId])];
+  const objections = withoutObjections(provider, [buildingId]);
+  return next(provider, { admittedIds, objections }, now);
 }
 
 export function dismiss(
@@ -194,6 +234,7 @@ export const close = (provider: ProviderDoc, now: Date): ProviderDoc => ({
   phone: null,
   business: null,
   admittedIds: [],
+  objections: [],
 });
 
 /** @throws ProviderSuspendedError, ProviderNotVerifiedError */
@@ -234,7 +275,8 @@ export const viewProvider = viewOf(ProviderSchema, (doc: ProviderDoc, actor: Act
   return {
     buildingIds: knows ? doc.buildingIds : common,
     admittedIds: knows ? doc.admittedIds : common,
-    reason: knows ? doc.reason : null,
+    ...standingFor(doc, actor),
+    objections: objectionsFor(doc, actor),
     email: knows ? doc.email : null,
     phone: knows ? doc.phone : null,
     business: (knows && doc.business) || null,

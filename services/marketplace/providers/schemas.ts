@@ -62,6 +62,12 @@ export const profile = {
   business: nullable(BusinessSchema),
 };
 
+export const ObjectionSchema = Type.Object({
+  buildingId: Id,
+  status: oneOf("suspended", "rejected"),
+  reason: Type.String(),
+});
+
 export const ProviderSchema = Type.Object({
   ...resource,
   userId: Person,
@@ -74,8 +80,15 @@ export const ProviderSchema = Type.Object({
   }),
   status: ProviderStatusSchema,
   reason: nullable(
-    Type.String({ description: "Reason given for the last change of status." }),
+    Type.String({
+      description:
+        "Reason given for the last change of status. Managers see only that of their buildings.",
+    }),
   ),
+  objections: Type.Array(ObjectionSchema, {
+    description:
+      "Buildings that have suspended or rejected them. The provider and administrators see all, managers those of their buildings.",
+  }),
   email: nullable(
     Type.String({
       description:

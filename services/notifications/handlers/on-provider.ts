@@ -39,6 +39,15 @@ export const onProvider = {
         subject,
       });
   },
+  "admission.status_changed": async (event, tx) => {
+    const { providerId, userId, to, reason } = event.payload;
+    await notify(tx, event, {
+      to: [userId],
+      template: "provider_status_changed",
+      variables: { status: `${to}_in_part`, reason },
+      subject: about(providerId),
+    });
+  },
   /** AI moderation has hidden the listing: managers decide, and the provider can change the text. */
   "listing.status_changed": async (event, tx) => {
     const { providerId, userId, title, buildingIds, to } = event.payload;

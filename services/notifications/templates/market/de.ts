@@ -6,6 +6,9 @@ const PROVIDER = word({
   verified: "Sie sind geprüft und können Ihre Leistungen jetzt anbieten",
   rejected: "Ihr Profil wurde abgelehnt",
   suspended: "Sie sind gesperrt und erhalten keine neuen Aufträge",
+  verified_in_part: "Sie können jetzt in weiteren Häusern arbeiten",
+  rejected_in_part: "Einige Ihrer Häuser haben Ihr Profil abgelehnt",
+  suspended_in_part: "Sie sind in einigen Ihrer Häuser gesperrt",
 });
 const QUOTE = word({
   offered: "ist wieder offen",

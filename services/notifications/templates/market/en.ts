@@ -6,6 +6,9 @@ const PROVIDER = word({
   verified: "You are verified: you can offer your services now",
   rejected: "Your profile was rejected",
   suspended: "You are suspended and get no new work",
+  verified_in_part: "You can work in more of your buildings now",
+  rejected_in_part: "Some of your buildings have rejected your profile",
+  suspended_in_part: "You are suspended in some of your buildings",
 });
 const QUOTE = word({
   offered: "is open again",

@@ -1,0 +1,174 @@
+/** The manager of one building decides nothing for another, and learns nothing about its people. */
+import { describe, expect, it } from "@jest/globals";
+import { newId } from "../../mixins/kit/ids.ts";
+import type { Body, Person } from "../../proof/world/product.ts";
+import { ensureObjections } from "../../services/marketplace/providers/ensure-objections.ts";
+import { code, setUpMarketplace } from "../support/fixtures/marketplace.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { world, rest, market, admin, buildingId, manager, olga, time } =
+  await setUpMarketplace();
+const oak = await setUp(() => rest.newBuilding(admin, "Oak"));
+const both = [buildingId, oak.buildingId];
+const THEFT = { reason: "Theft in flat 3." };
+
+const newPerson = (name: string) =>
+  rest.newPerson(admin, `${name}-${newId().slice(-12)}`);
+const stored = (name: string) =>
+  world.client.db(`${world.env.DB_PREFIX}_marketplace`).collection<Body>(name);
+
+function about(id: string) {
+  const path = `/providers/${id}`;
+  return {
+    decide: (by: Person, step: string, body = {}) =>
+      market.ok(200, rest.as(by).post(`${path}/${step}`, body)),
+    seenBy: (by: Person) => market.ok(200, rest.as(by).get(path)),
+    isListed: async (by: Person, query = "") =>
+      (await market.ok(200, rest.as(by).get(`/providers?${query}`))).items.some(
+        (one: Body) => one.id === id,
+      ),
+  };
+}
+
+/** Works in Lime, and has applied to Oak. */
+async function newProvider() {
+  const person = await newPerson("Pia");
+  const { provider, listing } = await market.provider(person, manager, buildingId);
+  await market.ok(
+    200,
+    rest.as(person).patch(`/providers/${provider.id}`, { buildingIds: both }),
+  );
+  await rest.settled();
+  return { person, id: provider.id as string, listing, ...about(provider.id) };
+}
+
+describe("a suspension", () => {
+  it("is neither read nor lifted by another firm", async () => {
+    const { decide, seenBy, isListed, listing } = await newProvider();
+    await decide(manager, "suspend", THEFT);
+    expect(await seenBy(oak.manager)).toMatchObject({ reason: null, objections: [] });
+    expect(await decide(oak.manager, "verify")).toMatchObject({
+      status: "verified",
+      reason: null,
+    });
+    expect(await code(market.request(olga, listing))).toBe("409 PROVIDER_NOT_ADMITTED");
+    expect(await seenBy(manager)).toMatchObject({ status: "suspended", ...THEFT });
+    expect([
+      await isListed(olga),
+      await isListed(manager, "status=suspended"),
+      await isListed(manager, "status=verified"),
+      await isListed(oak.manager, "status=suspended"),
+      await isListed(oak.manager, "status=verified"),
+    ]).toEqual([false, true, false, false, true]);
+    await decide(manager, "verify");
+    await market.ok(201, market.request(olga, listing));
+  });
+
+  it("stops the work in the manager's building only, and the provider is told", async () => {
+    const { person, decide, seenBy, listing } = await newProvider();
+    await decide(oak.manager, "admit", { buildingId: oak.buildingId });
+    const quote = await market.offered(olga, person, listing, time());
+    const { jobId } = await market.ok(200, market.accept(olga, quote));
+    await decide(manager, "suspend", THEFT);
+    await market.paid(olga, { quoteId: quote.id });
+    await market.becomes(olga, jobId, "cancelled");
+    await rest.settled();
+    await rest.renew(person);
+    const as = rest.as(person);
+    expect((await as.get("/users/me")).body.roles).toEqual([
+      { role: "provider", buildingId: oak.buildingId },
+    ]);
+    expect(await seenBy(person)).toMatchObject({
+      status: "verified",
+      objections: [{ buildingId, status: "suspended", ...THEFT }],
+    });
+    expect((await as.get("/notifications")).body.items).toContainEqual(
+      expect.objectContaining({
+        title: "You are suspended in some of your buildings",
+        body: `Reason: ${THEFT.reason}`,
+      }),
+    );
+  });
+
+  it("that an earlier version has stored belongs to the building that had admitted the provider", async () => {
+    const { id, decide, seenBy } = await newProvider();
+    await stored("providers").updateOne(
+      { _id: id },
+      { $set: { status: "suspended", ...THEFT }, $unset: { objections: "" } },
+    );
+    await ensureObjections(world.client.db(`${world.env.DB_PREFIX}_marketplace`), {
+      info() {},
+    });
+    expect((await seenBy(oak.manager)).reason).toBeNull();
+    await decide(oak.manager, "verify");
+    expect(await seenBy(manager)).toMatchObject({ status: "suspended", ...THEFT });
+  });
+});
+
+it("a rejection leaves the application to another firm open", async () => {
+  const person = await newPerson("Paul");
+  const profile = { name: "Paul", categories: ["cleaning"], buildingIds: both };
+  const { id } = await market.ok(201, rest.as(person).post("/providers", profile));
+  const { decide, seenBy } = about(id);
+  await decide(person, "submit");
+  expect(await decide(manager, "reject", THEFT)).toMatchObject({
+    status: "rejected",
+    ...THEFT,
+  });
+  expect(await seenBy(oak.manager)).toMatchObject({
+    status: "pending_review",
+    reason: null,
+  });
+  await decide(oak.manager, "reject", { reason: "No need." });
+  expect((await seenBy(person)).status).toBe("rejected");
+  expect((await seenBy(manager)).reason).toBe(THEFT.reason);
+  await decide(person, "submit");
+  expect(await seenBy(manager)).toMatchObject({
+    status: "pending_review",
+    objections: [],
+  });
+});
+
+it("one firm does not approve a hidden listing for the buildings of another", async () => {
+  const { listing } = await newProvider();
+  await stored("listings").updateOne(
+    { _id: listing.id },
+    { $set: { hidden: true, openIn: [], buildingIds: both } },
+  );
+  const approve = (by: Person) => rest.as(by).post(`/listings/${listing.id}/approve`);
+  expect(await code(approve(oak.manager))).toBe("409 PROVIDER_ELSEWHERE");
+  await market.ok(200, approve(admin));
+});
+
+describe("a payer", () => {
+  const as = () => rest.as(oak.manager);
+  const house = `/buildings/${oak.buildingId}`;
+  const invoice = (payerId: string) =>
+    as().post("/invoices", {
+      buildingId: oak.buildingId,
+      payerId,
+      lines: [{ text: "Key", unitPrice: 100 }],
+    });
+  const charge = (payerId: string) =>
+    as().call("PUT", `${house}/fee-units`, {
+      units: [{ unitId: oak.unitId, holders: [{ payerId }] }],
+    });
+
+  it("needs a tie to the building: a residency, also a former one, or a role", async () => {
+    await market.ok(200, as().patch(`${house}/billing`, { currency: "EUR" }));
+    const former = await newPerson("Fred");
+    await rest.moveIn(former, oak.manager, oak.unitId);
+    await rest.moveOut(former);
+    for (const { id } of [former, oak.manager]) {
+      await market.ok(201, invoice(id));
+      await market.ok(200, charge(id));
+    }
+    for (const id of [olga.id, newId()]) {
+      expect(await code(invoice(id))).toBe("422 PAYER_UNKNOWN");
+      expect((await charge(id)).body).toMatchObject({
+        code: "PAYER_UNKNOWN",
+        errors: [{ path: "/units/0/holders/0/payerId" }],
+      });
+    }
+  });
+});
