@@ -23,7 +23,7 @@ import {
   WebhookDeliverySchema,
 } from "./schemas.ts";
 
-export { scopeOf, scopesFor } from "./scopes.ts";
+export { scopeOf, scopesFor } from "./contract-scopes.ts";
 
 /** API keys begin with this, which distinguishes them from access tokens. */
 export const KEY_PREFIX = "rk_";

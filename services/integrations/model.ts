@@ -8,6 +8,7 @@ import type { ResourceDoc } from "../../mixins/kit/fields.ts";
 import { isSame } from "../../mixins/kit/signed.ts";
 import { viewOf } from "../../mixins/kit/view.ts";
 import { KEY_PREFIX } from "./contract.ts";
+import type { Scope } from "./contract-scopes.ts";
 import {
   ApiKeySchema,
   type DisabledBecause,
@@ -15,7 +16,6 @@ import {
   WebhookDeliverySchema,
   type WebhookEvent,
 } from "./schemas.ts";
-import type { Scope } from "./scopes.ts";
 
 export interface ApiKeyDoc {
   _id: string;

@@ -11,7 +11,7 @@ import {
   resource,
   Time,
 } from "../../mixins/kit/fields.ts";
-import { SCOPES, type Scope } from "./scopes.ts";
+import { SCOPES, type Scope } from "./contract-scopes.ts";
 
 /** Events that a manager may receive. Each names its building, and none contains private messages. */
 export const WEBHOOK_EVENTS = [

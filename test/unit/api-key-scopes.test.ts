@@ -3,7 +3,7 @@ import { expect, it } from "@jest/globals";
 import { contracts } from "../../services/contracts.ts";
 import { routesOf } from "../../services/gateway/routes.ts";
 import { scopeOf, scopesFor } from "../../services/integrations/contract.ts";
-import { SCOPES } from "../../services/integrations/scopes.ts";
+import { SCOPES } from "../../services/integrations/contract-scopes.ts";
 
 const routes = routesOf(contracts);
 const scopesOf = (request: string): string[] | undefined => {
