@@ -17,9 +17,13 @@ export async function lostAmong(
   { userId, buildingId: concerned }: Pick<RoleChange, "userId" | "buildingId">,
   buildingIds: Iterable<string>,
 ): Promise<string[]> {
-  const asked = [...new Set(buildingIds)].filter((id) => concerned === null || concerned === id);
+  const asked = [...new Set(buildingIds)].filter(
+    (id) => concerned === null || concerned === id,
+  );
   const answers = await Promise.all(
-    asked.map((buildingId) => call("iam.hasRole", { userId, buildingId, roles: ["manager"] })),
+    asked.map((buildingId) =>
+      call("iam.hasRole", { userId, buildingId, roles: ["manager"] }),
+    ),
   );
   return asked.filter((_, index) => !answers[index]?.allowed);
 }

@@ -51,12 +51,19 @@ export async function inviteEach(
     const { buildingId, unitId } = contact;
     const payload = { invitationId: invitation.id, buildingId, unitId, ...how };
     tx.publish("invitation.created", payload, { aggregateId: invitation.id });
-    return { ...contact, invitation, ...(contact.vouchedBy === null && { vouchedBy: how.actorId }) };
+    return {
+      ...contact,
+      invitation,
+      ...(contact.vouchedBy === null && { vouchedBy: how.actorId }),
+    };
   });
   if (invited.length > 0)
     await tx.collection<ContactDoc>(CONTACTS).bulkWrite(
       invited.map(({ _id, invitation, vouchedBy }) => ({
-        updateOne: { filter: { _id }, update: { $set: { invitation, ...(vouchedBy && { vouchedBy }) } } },
+        updateOne: {
+          filter: { _id },
+          update: { $set: { invitation, ...(vouchedBy && { vouchedBy }) } },
+        },
       })),
     );
   return invited;
