@@ -36,7 +36,10 @@ defineFormats({
     fault: (text) => (BASE64.test(text) ? undefined : "must be base64url or base64"),
     canonical: (text) =>
       BASE64.test(text)
-        ? text.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "")
+        ? text
+            .replaceAll("+", "-")
+            .replaceAll("/", "_")
+            .replace(/={1,2}$/, "")
         : text,
   },
 });

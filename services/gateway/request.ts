@@ -101,7 +101,7 @@ const plain = (address: string): string =>
 function networkOf(address: string): string {
   if (!isIPv6(address)) return address;
   const [head = [], tail = []] = address
-    .replace(/%.*$/, "")
+    .replace(/%.*/, "")
     .split("::")
     .map((part) => part.split(":").filter((group) => group !== ""));
   const zeros = Array<string>(Math.max(0, 8 - head.length - tail.length)).fill("0");

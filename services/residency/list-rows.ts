@@ -88,10 +88,10 @@ const MAX_LOOKED_AT = 1_000;
 /** Explains common mistakes in addresses. */
 function addressFault(text: string): string {
   if (text.length > MAX_LOOKED_AT) return "is not an e-mail address";
-  if (/[;,\s].*@/.test(text) && (text.match(/@/g) ?? []).length > 1)
+  if (/[;,\s][^;,\s]*@/.test(text) && (text.match(/@/g) ?? []).length > 1)
     return "contains more than one e-mail address; use one row for each";
   if (/^\s*mailto:/i.test(text)) return "is not an e-mail address: remove mailto:";
-  if (/<[^<>]+@[^<>]+>/.test(text))
+  if (/<[^<>@]+@[^<>]+>/.test(text))
     return "is not an e-mail address: use only the part between < and >";
   return "is not an e-mail address";
 }

@@ -1,0 +1,99 @@
+/** No text may keep a regular expression busy: `recheck` looks for input that takes more than linear time. */
+import { execFileSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { describe, expect, it } from "@jest/globals";
+import { check } from "recheck";
+import { contracts } from "../../services/contracts.ts";
+import {
+  type Expression,
+  literalsIn,
+  literalsOf,
+  PRODUCT,
+  patternsIn,
+} from "../support/regular-expressions.ts";
+
+const { raw } = String;
+/** By reason: how the expressions begin that are not checked. */
+const EXCUSED: Record<string, string[]> = {
+  "sees only settings": [raw`\/+$`, raw`^(amqps?:\/\/)([^/?#]*)`, raw`^(mailto:\S+@\S+|`],
+  "sees only the errors of our own servers": [
+    "inequivalent arg '",
+    "ECONNRESET|socket closed|",
+  ],
+  "sees only word lists in the source": [raw`\s*[|\n]\s*`],
+  "is linear, with up to 64 steps a character, which recheck takes for a polynomial": [
+    raw`[\p{L}\p{N}._%+-]{1,64}`,
+    raw`https?:\/\/[^\s)\]}>"']+|www`,
+  ],
+  "is a single character, in the syntax of the v flag, which recheck can't read": [
+    raw`[[\p{M}&&`,
+    raw`^[[\p{L}\p{M}\p{Nl}]&&`,
+    raw`[\-‐‑﹣－]|\p{Zs}`,
+  ],
+  "has the v flag too; each repetition is followed only by optional parts, so it never goes back":
+    ["(?<run>"],
+};
+const beginnings = Object.values(EXCUSED).flat();
+
+/** Steps are counted instead of time, so that the verdict is the same on every machine. */
+const STEPS_ONLY = {
+  timeout: null,
+  attackTimeout: null,
+  incubationTimeout: null,
+  seedingTimeout: null,
+  // Larger ones take the exact method many seconds, and are fuzzed instead.
+  maxNFASize: 5_000,
+};
+
+async function faultsOf(expressions: readonly Expression[]): Promise<string[]> {
+  const faults: string[] = [];
+  const byText = new Map(expressions.map((one) => [`/${one.source}/${one.flags}`, one]));
+  for (const [text, { source, flags, place }] of byText) {
+    const verdict = await check(source, flags, STEPS_ONLY);
+    if (verdict.status === "vulnerable")
+      faults.push(
+        `${place}: ${text} is ${verdict.complexity.summary} for ${verdict.attack.pattern}`,
+      );
+    if (verdict.status === "unknown")
+      faults.push(`${place}: ${text} can't be checked: ${verdict.error.kind}`);
+  }
+  return faults;
+}
+
+describe("the regular expressions of the product", () => {
+  const printer = new URL("../support/print-built-expressions.ts", import.meta.url);
+  const built: Expression[] = JSON.parse(
+    execFileSync(process.execPath, [fileURLToPath(printer)], { encoding: "utf8" }),
+  );
+  const kinds = {
+    written: literalsIn(PRODUCT),
+    built,
+    "in schemas": patternsIn(contracts),
+  };
+
+  it.each(Object.entries(kinds))("take linear time: those %s", async (_, all) => {
+    expect(all.length).toBeGreaterThan(5);
+    const checked = all.filter(
+      ({ source }) => !beginnings.some((one) => source.startsWith(one)),
+    );
+    expect(await faultsOf(checked)).toEqual([]);
+  });
+
+  it("include every one that is excused", () => {
+    const all = Object.values(kinds).flat();
+    expect(
+      beginnings.filter((one) => !all.some(({ source }) => source.startsWith(one))),
+    ).toEqual([]);
+  });
+});
+
+describe("the check itself", () => {
+  it("finds exponential and quadratic expressions, and takes no division for one", async () => {
+    const code =
+      "const a: number = 4 / 2 / 1; /^(a|a)*$/.test(x); x.replace(/ +$/, ''); /^a+$/;";
+    expect((await faultsOf(literalsOf(code, "x.ts"))).sort()).toEqual([
+      expect.stringContaining("/ +$/ is 2nd degree"),
+      expect.stringContaining("/^(a|a)*$/ is exponential"),
+    ]);
+  });
+});
