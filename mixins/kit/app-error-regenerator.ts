@@ -22,8 +22,8 @@ export function isAppError(error: unknown): error is AppError {
   );
 }
 
-/** An AppError from another node. */
-class RemoteAppError extends AppError {
+/** An AppError from another node or thread. */
+export class RemoteAppError extends AppError {
   readonly code: string;
   readonly status: number;
   constructor(

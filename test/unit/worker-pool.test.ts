@@ -1,0 +1,79 @@
+import { threadId } from "node:worker_threads";
+import { describe, expect, it } from "@jest/globals";
+import { inPieces, PIECE } from "../../mixins/kit/turns.ts";
+import { pack, unpack } from "../../mixins/workers/packed.ts";
+import { POOL_LIMITS, workerPool } from "../../mixins/workers/pool.ts";
+import type * as tasks from "../support/heavy-tasks.ts";
+
+function poolWith(limits: Partial<typeof POOL_LIMITS>) {
+  const inWorker = workerPool({ ...POOL_LIMITS, threads: 1, ...limits });
+  return <K extends keyof typeof tasks>(name: K) =>
+    inWorker<(typeof tasks)[K]>(
+      new URL("../support/heavy-tasks.ts", import.meta.url),
+      name,
+    );
+}
+
+describe("the worker pool", () => {
+  const task = poolWith({ maxWaiting: 2, maxMb: 96 });
+
+  it("runs a function in another thread, with Buffers in both directions", async () => {
+    expect(await task("ownThread")()).not.toBe(threadId);
+    expect((await task("shouted")(Buffer.from("hello"))).toString()).toBe("HELLO");
+  });
+
+  it("passes on a refusal with its status, code and data, and a bug as an error", async () => {
+    await expect(task("refuse")()).rejects.toMatchObject({
+      status: 422,
+      code: "INVALID_INPUT",
+      message: "No.",
+      data: { errors: [{ path: "/a", message: "is wrong" }] },
+    });
+    await expect(task("fail")()).rejects.toThrow("a bug");
+  });
+
+  it("refuses a task at once when too many wait, and does the others", async () => {
+    const taken = [1, 2, 3].map(() => task("ownThread")());
+    const first = Promise.race([task("ownThread")(), ...taken]);
+    await expect(first).rejects.toMatchObject({
+      status: 503,
+      message: expect.stringContaining("2 heavy tasks"),
+    });
+    expect(new Set(await Promise.all(taken)).size).toBe(1);
+  });
+
+  it("ends a task at the memory limit, and does the one that waits behind it", async () => {
+    const [greedy, next] = [task("hoard")(), task("ownThread")()];
+    await expect(greedy).rejects.toMatchObject({
+      code: "TOO_MUCH_WORK",
+      message: expect.stringContaining("96 MB"),
+    });
+    expect(await next).toBeGreaterThan(0);
+  });
+
+  it("ends each endless task at the time limit", async () => {
+    const spin = poolWith({ maxMs: 200 })("spin");
+    const reason = { code: "TOO_MUCH_WORK", message: expect.stringContaining("0.2 s") };
+    expect(await Promise.allSettled([spin(), spin()])).toMatchObject([
+      { reason },
+      { reason },
+    ]);
+  });
+});
+
+describe("a long list", () => {
+  const items = Array.from({ length: 2 * PIECE + 1 }, (_, n) => ({ n, at: new Date(n) }));
+
+  it("is the same after packing", async () => {
+    expect(await unpack(structuredClone(await pack(items)))).toEqual(items);
+  });
+
+  it("lets others run between its pieces", async () => {
+    const steps: unknown[] = [];
+    for await (const piece of inPieces(items)) {
+      steps.push(piece.length);
+      setImmediate(() => steps.push("other"));
+    }
+    expect(steps).toEqual([PIECE, "other", PIECE, "other", 1]);
+  });
+});
