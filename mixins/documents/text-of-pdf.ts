@@ -13,13 +13,14 @@ export interface TextLimits {
   maxBytes?: number;
 }
 
+export const MAX_TEXT_MS = 20_000;
 const MAX_HEAP_MB = 192;
 const LOOK_EVERY_MS = 50;
 
 /** Returns "" if there is no text (a scan), or the file can't be read. */
 export async function textOfPdf(
   content: Uint8Array,
-  { maxLength, maxMs = 20_000, maxBytes = 256 * 1024 * 1024 }: TextLimits,
+  { maxLength, maxMs = MAX_TEXT_MS, maxBytes = 256 * 1024 * 1024 }: TextLimits,
 ): Promise<string> {
   const worker = new Worker(new URL("./text-worker.ts", import.meta.url), {
     // A copy, because the thread takes ownership of the memory.
@@ -41,7 +42,7 @@ export async function textOfPdf(
   }, LOOK_EVERY_MS);
   await new Promise<void>((resolve) => {
     worker.on("message", (page: string) => {
-      text += `${page}\n`;
+      text += `${page.slice(0, maxLength * 2)}\n`;
       if (text.length > maxLength * 2) end();
     });
     // The file is damaged, has a password, or needs too much memory.

@@ -2,7 +2,8 @@ import { errorsOf, notFound } from "../kit/errors.ts";
 
 export const PictureUnreadableError = errorsOf(415)(
   "PICTURE_UNREADABLE",
-  "This picture can't be read. Send a JPEG, PNG, WebP, GIF or AVIF file.",
+  (maxPixels?: number) =>
+    `This picture can't be read. Send a JPEG, PNG, WebP, GIF or AVIF file${maxPixels ? ` of at most ${maxPixels / 1e6} megapixels` : ""}.`,
 );
 export const AttachmentTypeError = errorsOf(415)(
   "ATTACHMENT_TYPE",

@@ -4,10 +4,11 @@
  */
 import { createHash } from "node:crypto";
 import { pipeline } from "node:stream/promises";
-import { fileTypeFromBuffer } from "file-type";
 import { type Db, GridFSBucket } from "mongodb";
 import { earlier, HOUR_MS } from "../kit/clock.ts";
-import { AttachmentTypeError } from "./errors.ts";
+import { inWorker } from "../workers/pool.ts";
+import type { fileTypeFromBuffer } from "./detect-type.ts";
+import { AttachmentTypeError, PictureUnreadableError } from "./errors.ts";
 import { namedByType } from "./file-name.ts";
 import { smallPicture, withoutTraces } from "./pictures.ts";
 
@@ -45,9 +46,14 @@ const SMALL = ".small";
 export const smallId = (id: string): string => id + SMALL;
 const SMALL_BOX = { width: 480, height: 480 };
 
+export const typeOf = inWorker<typeof fileTypeFromBuffer>(
+  new URL("./detect-type.ts", import.meta.url),
+  "fileTypeFromBuffer",
+);
+
 /** Detects the type from the content. @throws AttachmentTypeError */
 async function sniff(content: Buffer): Promise<{ type: string; extension: string }> {
-  const found = await fileTypeFromBuffer(content);
+  const found = await typeOf(content);
   if (!found || !TYPES.includes(found.mime)) throw new AttachmentTypeError(found?.mime);
   return { type: found.mime, extension: found.ext };
 }
@@ -64,7 +70,10 @@ export async function storeFile(
   const content = await withoutTraces(sent, type);
   // An unreadable picture is kept without a thumbnail.
   const small = type.startsWith("image/")
-    ? await smallPicture(content, SMALL_BOX, "webp").catch(() => null)
+    ? await smallPicture(content, SMALL_BOX, "webp").catch((error: unknown) => {
+        if (error instanceof PictureUnreadableError) return null;
+        throw error;
+      })
     : null;
   await put(db, id, name, content);
   if (small) await put(db, smallId(id), name, small);

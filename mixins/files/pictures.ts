@@ -1,7 +1,10 @@
 /** Resizes pictures, and removes the metadata that cameras store, such as time and place (sharp, libvips). */
 import type { Metadata, Sharp } from "sharp";
 import { lazy, requirePackage } from "../kit/lazy.ts";
+import { inWorker } from "../workers/pool.ts";
+import { boundedQueue } from "../workers/queue.ts";
 import { PictureUnreadableError } from "./errors.ts";
+import type { withoutPlaces } from "./films.ts";
 
 const loadSharp = lazy(() => {
   const sharp = requirePackage<typeof import("sharp").default>("sharp");
@@ -16,12 +19,33 @@ export interface Box {
   height: number;
 }
 
-/** Maximum number of pixels. Larger pictures are decompression bombs or unsuitable for screens. */
-const MOST_PIXELS = 100_000_000;
+/** Larger pictures are decompression bombs or unsuitable for screens. */
+export const MAX_PIXELS = 100_000_000;
+export const MAX_SECONDS = 30;
+/** A picture may need 4 bytes for each pixel, so those with more are converted one at a time. */
+export const LARGE_PIXELS = 25_000_000;
 
-/** Applies the camera's orientation, because the metadata are removed later. */
-const open = (content: Buffer): Sharp =>
-  loadSharp()(content, { limitInputPixels: MOST_PIXELS, failOn: "error" }).autoOrient();
+// libvips has threads of its own and a time limit, so pictures need only a queue, not the worker pool.
+const [usual, large] = [boundedQueue(2), boundedQueue(1)];
+
+/** @returns undefined if the picture is damaged, or passes a limit @throws UnavailableError if too many wait */
+async function converted(
+  content: Buffer,
+  convert: (picture: Sharp) => Sharp,
+): Promise<Buffer | undefined> {
+  const head = await metadataOf(content).catch(() => undefined);
+  if (!head || head.width * head.height > MAX_PIXELS) return undefined;
+  const queue = head.width * head.height > LARGE_PIXELS ? large : usual;
+  const picture = loadSharp()(content, { limitInputPixels: MAX_PIXELS, failOn: "error" })
+    // Applies the camera's orientation, because the metadata are removed.
+    .autoOrient()
+    .timeout({ seconds: MAX_SECONDS });
+  return queue(() =>
+    convert(picture)
+      .toBuffer()
+      .catch(() => undefined),
+  );
+}
 
 /**
  * Reduces a picture to a maximum size; smaller ones are not enlarged. @param fit `cover` fills the box and crops the
@@ -33,14 +57,11 @@ export async function smallPicture(
   format: "png" | "webp",
   fit: "inside" | "cover" = "inside",
 ): Promise<Buffer> {
-  try {
-    return await open(content)
-      .resize({ ...box, fit, withoutEnlargement: true })
-      .toFormat(format)
-      .toBuffer();
-  } catch {
-    throw new PictureUnreadableError();
-  }
+  const small = await converted(content, (picture) =>
+    picture.resize({ ...box, fit, withoutEnlargement: true }).toFormat(format),
+  );
+  if (!small) throw new PictureUnreadableError(MAX_PIXELS);
+  return small;
 }
 
 /** Formats of phones. They can't be re-encoded, because the HEIC encoder is not freely licensed. */
@@ -84,23 +105,17 @@ function overwritten(
   return clean;
 }
 
-/** Coordinates in videos: +52.5200+013.4050/ (ISO 6709). */
-const PLACE = /[+-]\d{2}\.\d{3,8}[+-]\d{3}\.\d{3,8}(?:[+-]\d{1,6}(?:\.\d{1,6})?)?\//g;
-
-/** Videos contain the location as text. Its digits are replaced by zeros. */
-function withoutPlaces(content: Buffer): Buffer {
-  const clean = Buffer.from(content);
-  for (const { 0: place, index } of content.toString("latin1").matchAll(PLACE))
-    clean.write(place.replace(/\d/g, "0"), index, "latin1");
-  return clean;
-}
+const cleanFilm = inWorker<typeof withoutPlaces>(
+  new URL("./films.ts", import.meta.url),
+  "withoutPlaces",
+);
 
 /**
  * Returns the picture without metadata. Pictures without any, and other files, are returned unchanged.
  * @throws PictureUnreadableError if the metadata can't be removed
  */
 export async function withoutTraces(content: Buffer, type: string): Promise<Buffer> {
-  if (type.startsWith("video/")) return withoutPlaces(content);
+  if (type.startsWith("video/")) return cleanFilm(content);
   const isHeif = HEIF.includes(type);
   if (!isHeif && !["image/jpeg", "image/png", "image/webp"].includes(type))
     return content;
@@ -112,12 +127,10 @@ export async function withoutTraces(content: Buffer, type: string): Promise<Buff
   const asItIs = () => overwritten(content, notes, held(notes.orientation ?? 1));
   // Re-encoding would keep only the first picture of an animation.
   if ((notes.pages ?? 1) > 1) return asItIs();
-  try {
-    const clean = open(content).keepIccProfile();
+  const clean = await converted(content, (picture) =>
     // Re-encoding with this quality has no visible effect.
-    return await (type === "image/jpeg" ? clean.jpeg({ quality: 92 }) : clean).toBuffer();
-  } catch {
-    // The file is incomplete, or has more pixels than we decompress.
-    return asItIs();
-  }
+    (type === "image/jpeg" ? picture.jpeg({ quality: 92 }) : picture).keepIccProfile(),
+  );
+  // The file may be incomplete, or have more pixels than we decompress.
+  return clean ?? asItIs();
 }

@@ -1,7 +1,8 @@
 /** Tables that spreadsheet programs open directly. */
-import { stringify } from "csv-stringify/sync";
+import { type Options, stringify } from "csv-stringify/sync";
 import Type from "typebox";
 import { decimal } from "./money.ts";
+import { inPieces } from "./turns.ts";
 
 /** Parameters of a route that returns a table, and their sources. */
 export const sheetParams = {
@@ -44,6 +45,13 @@ export const sheetSums = (
     ]),
   );
 
+const optionsOf = (columns: readonly string[], acceptLanguage: string): Options => ({
+  columns: [...columns],
+  delimiter: hasDecimalComma(acceptLanguage) ? ";" : ",",
+  escape_formulas: true,
+  record_delimiter: "windows",
+});
+
 /** Converts formulas to text, and adds a byte order mark to indicate UTF-8. */
 export const sheetOf = (
   rows: readonly object[],
@@ -51,10 +59,24 @@ export const sheetOf = (
   acceptLanguage = "",
 ): string =>
   stringify([...rows], {
+    ...optionsOf(columns, acceptLanguage),
     bom: true,
-    columns: [...columns],
-    delimiter: hasDecimalComma(acceptLanguage) ? ";" : ",",
-    escape_formulas: true,
     header: true,
-    record_delimiter: "windows",
   });
+
+/** A row may contain long texts, and formatting its dates and sums is slow. */
+const ROWS_AT_ONCE = 100;
+
+/** Like `sheetOf`, for thousands of rows: other requests are served in between. */
+export async function longSheetOf<T>(
+  items: readonly T[],
+  rowOf: (item: T) => object,
+  columns: readonly string[],
+  acceptLanguage = "",
+): Promise<string> {
+  const options = optionsOf(columns, acceptLanguage);
+  let sheet = sheetOf([], columns, acceptLanguage);
+  for await (const some of inPieces(items, ROWS_AT_ONCE))
+    sheet += stringify(some.map(rowOf), options);
+  return sheet;
+}

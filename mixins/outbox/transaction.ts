@@ -3,23 +3,17 @@
  *
  * The function may run several times (WriteConflict, step-down), so it must have no effects outside MongoDB.
  */
-import type { ClientSession, Db, Document, MongoClient } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { crashPoint } from "../kit/crash-point.ts";
 import { messageOfError } from "../kit/failure.ts";
+import { inPieces } from "../kit/turns.ts";
 import { SessionCollection } from "../mongo/session-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
-import {
-  DEFAULT_LANE,
-  deleteJob,
-  insertJobs,
-  type JobKey,
-  type NewJob,
-  replaceJob,
-} from "./job-row.ts";
-import { type FactOptions, OUTBOX, type OutboxRow, outboxRow } from "./row.ts";
+import { DEFAULT_LANE, deleteJob, insertJobs, replaceJob, type JobKey, type NewJob } from "./job-row.ts";
+import { OUTBOX, outboxRow, type FactOptions, type OutboxRow } from "./row.ts";
+import type { ClientSession, Db, Document, MongoClient } from "mongodb";
 
 /** A transaction of service `O`. */
 export interface Tx<O extends string = string> {
@@ -171,5 +165,7 @@ export async function insertRows(
   if (rows.length === 0) return;
   const collection = db.collection<OutboxRow>(OUTBOX);
   if (rows.length === 1) await collection.insertOne(rows[0] as OutboxRow, { session });
-  else await collection.insertMany(rows, { session });
+  else
+    for await (const some of inPieces(rows))
+      await collection.insertMany(some, { session });
 }

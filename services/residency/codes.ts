@@ -34,3 +34,6 @@ export function makeCode(
   };
   return { code, doc };
 }
+
+/** Of a code sheet. */
+export const MAX_PAGES = 500;

@@ -3,7 +3,6 @@
 import { v5 } from "uuid";
 import { isDuplicateKey } from "../../mixins/kit/failure.ts";
 import { UUID } from "../../mixins/kit/ids.ts";
-import { nameKey } from "../../mixins/kit/name-key.ts";
 import { ContactExistsError } from "./errors.ts";
 import type { PlaceNames, Relation } from "./model.ts";
 import type { Stay } from "./stay.ts";
@@ -45,13 +44,8 @@ export interface ContactDoc extends ContactFields {
   createdAt: Date;
 }
 
-/** Addresses contain no spaces, so the key is unambiguous. */
-export const contactKey = ({
-  unitId,
-  email,
-  name,
-}: Pick<ContactFields, "email" | "name"> & { unitId: string }): string =>
-  `${unitId}/${email ?? ` ${nameKey(name ?? "")}`}`;
+export { contactKey } from "./contact-key.ts";
+
 export const CONTACT_KEY = new RegExp(`^${UUID}/.+$`);
 
 /** A fixed random UUID. */

@@ -1,26 +1,27 @@
 /** Plans and writes an import in one transaction, so that two simultaneous imports can't create a unit twice. */
-import { type FieldError, InvalidInputError } from "../../mixins/kit/errors.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import { phoneReader } from "../../mixins/kit/phone.ts";
+import { PIECE, inPieces } from "../../mixins/kit/turns.ts";
 import type { Store } from "../../mixins/outbox/store.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
+import { pack, unpack } from "../../mixins/workers/packed.ts";
+import { inWorker } from "../../mixins/workers/pool.ts";
 import type { ContactDoc } from "./contacts.ts";
-import { readCsv } from "./contacts-csv.ts";
 import { ContactsInvalidError } from "./errors.ts";
 import { publishListUpdated, publishUnitStep, publishUnitUpdated } from "./facts.ts";
-import { type House, type ListPlan, planList, type Rules } from "./list-plan.ts";
-import type { Column, PlacedRow } from "./list-rows.ts";
+import type { ImportPlan, PackedChanges, PackedHouse, SentList, planImport } from "./import-plan.ts";
+import type { Rules } from "./list-plan.ts";
 import type { UnitDoc } from "./model.ts";
 import { offerJob } from "./offers.ts";
 import { CONTACTS, UNITS } from "./repository.ts";
 
-/** Maximum number of errors in a response. */
-const MAX_TOLD = 100;
+const planOf = inWorker<typeof planImport>(
+  new URL("./import-plan.ts", import.meta.url),
+  "planImport",
+);
 
 export interface Import extends Pick<Rules, "addsUnits" | "required"> {
   buildingId: string;
   actorId: string;
-  rows: readonly PlacedRow[];
+  list: SentList;
   /** Import the valid rows. Otherwise, one invalid row refuses all. */
   partial: boolean;
   /** Write nothing. */
@@ -29,86 +30,72 @@ export interface Import extends Pick<Rules, "addsUnits" | "required"> {
 
 /**
  * @param answer creates the response within the transaction, so that a repeated request gets the same @throws
- * ContactsInvalidError
+ * InvalidInputError, ContactsInvalidError
  */
-export async function importList<R>(
+export function importList<R>(
   store: Store<"residency">,
-  task: Import,
-  answer: (plan: ListPlan, rejected: FieldError[]) => R,
+  { buildingId, list, partial, dryRun, addsUnits, required, actorId }: Import,
+  answer: (plan: ImportPlan) => R,
 ): Promise<R> {
-  const phoneOf = await phoneReader();
   return store.inTransaction(async (tx) => {
-    const { buildingId, rows, partial, dryRun, addsUnits, required, actorId } = task;
-    const plan = planList(rows, await houseOf(tx, buildingId), {
-      now: tx.now,
-      newId,
-      phoneOf,
-      addsUnits,
-      required,
-    });
-    const told = plan.faults.slice(0, MAX_TOLD);
-    if (told.length > 0 && !partial && !dryRun)
-      throw new ContactsInvalidError(told, plan.faults.length);
+    const rules = { now: tx.now, addsUnits, required };
+    const plan = await planOf(list, await houseOf(tx, buildingId), rules);
+    if (plan.faults > 0 && !partial && !dryRun)
+      throw new ContactsInvalidError(plan.rejected, plan.faults);
     if (!dryRun) await write(tx, plan, { buildingId, actorId });
-    return answer(plan, told);
+    return answer(plan);
   });
 }
 
-async function houseOf(tx: Tx<"residency">, buildingId: string): Promise<House> {
-  const units = await tx.collection<UnitDoc>(UNITS).find({ buildingId }).toArray();
-  const people = await tx.collection<ContactDoc>(CONTACTS).find({ buildingId }).toArray();
-  return { buildingId, units, people };
+async function houseOf(tx: Tx<"residency">, buildingId: string): Promise<PackedHouse> {
+  const all = async <D extends { _id: string }>(name: string) => {
+    const found = tx.collection(name).find({ buildingId }, { batchSize: PIECE });
+    return pack((await found.toArray()) as D[]);
+  };
+  return {
+    buildingId,
+    units: await all<UnitDoc>(UNITS),
+    people: await all<ContactDoc>(CONTACTS),
+  };
 }
 
 async function write(
   tx: Tx<"residency">,
-  { units, people, replaced }: ListPlan,
+  plan: ImportPlan,
   { buildingId, actorId }: Pick<Import, "buildingId" | "actorId">,
 ): Promise<void> {
-  await put(tx, UNITS, units.added, units.changed);
-  if (replaced.length > 0)
-    await tx.collection<ContactDoc>(CONTACTS).deleteMany({ _id: { $in: replaced } });
-  const vouched = people.added.map((one) => ({ ...one, vouchedBy: actorId }));
-  await put<ContactDoc>(tx, CONTACTS, vouched, people.changed);
-  for (const unit of units.added) publishUnitStep(tx, "unit.created", unit, actorId);
-  for (const unit of units.changed)
-    publishUnitUpdated(tx, unit, actorId, ["floor", "share"]);
-  const added = people.added.length - replaced.length;
+  const { replaced } = plan;
+  const units = await put(tx, UNITS, plan.units);
+  for await (const ids of inPieces(replaced))
+    await tx.collection<ContactDoc>(CONTACTS).deleteMany({ _id: { $in: ids } });
+  const people = await put(tx, CONTACTS, plan.people, { vouchedBy: actorId });
+  for await (const some of inPieces(units.added))
+    for (const unit of some) publishUnitStep(tx, "unit.created", unit, actorId);
+  for await (const some of inPieces(units.changed))
+    for (const unit of some) publishUnitUpdated(tx, unit, actorId, ["floor", "share"]);
   publishListUpdated(tx, buildingId, actorId, {
-    added,
+    added: people.added.length - replaced.length,
     changed: people.changed.length + replaced.length,
   });
   if (people.added.some(({ email }) => email !== null))
     await tx.schedule(offerJob(buildingId, tx.now));
 }
 
+/** @param ofNew fields for the added documents @returns what it has written */
 async function put<D extends { _id: string }>(
   tx: Tx<"residency">,
   name: string,
-  added: D[],
-  changed: readonly D[],
-): Promise<void> {
+  changes: PackedChanges<D>,
+  ofNew: Partial<D> = {},
+): Promise<{ added: D[]; changed: D[] }> {
   const collection = tx.collection<D>(name);
-  if (added.length > 0) await collection.insertMany(added);
-  if (changed.length === 0) return;
-  await collection.bulkWrite(
-    changed.map((doc) => ({
-      replaceOne: { filter: { _id: doc._id } as never, replacement: doc as never },
-    })),
-  );
-}
-
-/** @throws InvalidInputError */
-export function rowsOf(
-  field: string,
-  {
-    rows,
-    csv,
-  }: { rows: readonly PlacedRow["row"][] | undefined; csv: string | undefined },
-  required: readonly Column[],
-): PlacedRow[] {
-  if (csv !== undefined) return readCsv(csv, required);
-  if (rows) return rows.map((row, index) => ({ place: `/${field}/${index}`, row }));
-  const errors = [{ path: `/${field}`, message: "is required" }];
-  throw new InvalidInputError(`Send ${field} as JSON, or as text/csv.`, { errors });
+  const [added, changed] = [await unpack(changes.added), await unpack(changes.changed)];
+  for await (const some of inPieces(added)) await collection.insertMany(some.map((doc) => ({ ...doc, ...ofNew })));
+  for await (const some of inPieces(changed))
+    await collection.bulkWrite(
+      some.map((doc) => ({
+        replaceOne: { filter: { _id: doc._id } as never, replacement: doc as never },
+      })),
+    );
+  return { added, changed };
 }

@@ -6,7 +6,8 @@ import type { FieldError } from "../../mixins/kit/errors.ts";
 import { unitKey } from "../../mixins/kit/name-key.ts";
 import type { ReadPhone } from "../../mixins/kit/phone.ts";
 import { lineFault, tidyLine } from "../../mixins/kit/text.ts";
-import { type ContactDoc, contactKey } from "./contacts.ts";
+import { contactKey } from "./contact-key.ts";
+import type { ContactDoc } from "./contacts.ts";
 import {
   type Column,
   type PlacedRow,

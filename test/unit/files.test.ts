@@ -110,6 +110,9 @@ describe("a photo", () => {
       const { orientation } = await sharp(clean, { limitInputPixels: false }).metadata();
       expect([clean.length, orientation]).toEqual([taken.length, 6]);
     }
+    await expect(smallPicture(large, { width: 9, height: 9 }, "png")).rejects.toThrow(
+      "at most 100 megapixels",
+    );
   });
 
   it("without such notes stays byte by byte; what is no picture is left, or refused", async () => {

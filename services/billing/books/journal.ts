@@ -4,6 +4,8 @@ import { decimal } from "../../../mixins/kit/money.ts";
 import { groupOf } from "../accounts.ts";
 import type { PostingDoc } from "../ledger.ts";
 
+export const MAX_LINES = 50_000;
+
 /** An invoice that an entry is about. */
 export interface Document {
   number: string;

@@ -2,6 +2,7 @@
 import { DateTime } from "luxon";
 import { newId } from "../../../mixins/kit/ids.ts";
 import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { inWorker } from "../../../mixins/workers/pool.ts";
 import { postEntries } from "../ledger.ts";
 import { entryOf } from "./entries.ts";
 import { publishIssued } from "./facts.ts";
@@ -9,10 +10,16 @@ import { type NewFile, storedFile, storeFiles } from "./files.ts";
 import { type InvoiceDoc, issue } from "./model.ts";
 import { type Kind, nextNumbers } from "./number.ts";
 import { scheduleDue } from "./overdue.ts";
-import { renderPdf } from "./pdf/render.ts";
+import type { renderPdf } from "./pdf/render.ts";
 import { INVOICES } from "./repository.ts";
 import type { SettingsDoc } from "./settings.ts";
-import { isElectronic, ublOf } from "./ubl.ts";
+import { isElectronic, type ublOf } from "./ubl.ts";
+
+const pdfOf = inWorker<typeof renderPdf>(
+  new URL("./pdf/render.ts", import.meta.url),
+  "renderPdf",
+);
+const xmlOf = inWorker<typeof ublOf>(new URL("./ubl.ts", import.meta.url), "ublOf");
 
 export interface Issuing {
   settings: SettingsDoc;
@@ -78,9 +85,9 @@ async function documentsOf(
     name: `${invoice.number}.${ending}`,
     content,
   });
-  const pdf = file("pdf", await renderPdf({ invoice, timeZone }));
+  const pdf = file("pdf", await pdfOf({ invoice, timeZone }));
   const xml = isElectronic(invoice)
-    ? file("xml", Buffer.from(ublOf(invoice, timeZone)))
+    ? file("xml", Buffer.from(await xmlOf(invoice, timeZone)))
     : null;
   return {
     all: xml ? [pdf, xml] : [pdf],

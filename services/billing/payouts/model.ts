@@ -130,3 +130,8 @@ export const netOf = ({
 export const viewEarning = viewOf(EarningSchema, (doc: EarningDoc) => ({
   net: netOf(doc),
 }));
+
+/** Earnings in an export. */
+export const MAX_ROWS = 10_000;
+/** The PDF is read by people, so its limit is lower. */
+export const MAX_PRINTED = 1_000;

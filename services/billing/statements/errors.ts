@@ -1,11 +1,20 @@
-import { at, conflict, invalid } from "../../../mixins/kit/errors.ts";
+import { at, conflict, invalid, tooLarge } from "../../../mixins/kit/errors.ts";
+import { excerpt } from "../../../mixins/kit/excerpt.ts";
+
+/** A fault may quote the file. */
+const MAX_FAULT = 500;
 
 /** `line` is the one-based line number in the file. */
 export const StatementInvalidError = invalid(
   "STATEMENT_INVALID",
   (line: number, fault: string) =>
-    `The file is no bank statement that can be read. Line ${line}: ${fault}`,
-  (line, fault) => at(`/lines/${line}`, fault),
+    `The file is no bank statement that can be read. Line ${line}: ${excerpt(fault, MAX_FAULT)}`,
+  (line, fault) => at(`/lines/${line}`, excerpt(fault, MAX_FAULT)),
+);
+export const StatementTooLargeError = tooLarge(
+  "STATEMENT_TOO_LARGE",
+  (limit: string) =>
+    `The file has more than ${limit}, which is the limit. Nothing was imported.`,
 );
 export const OtherAccountError = invalid(
   "STATEMENT_OTHER_ACCOUNT",

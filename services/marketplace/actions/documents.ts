@@ -1,9 +1,9 @@
 /** Documents of providers, for the managers who decide about them. */
 
 import { buffer } from "node:stream/consumers";
-import { fileTypeFromBuffer } from "file-type";
 import type { Db } from "mongodb";
 import { implement } from "../../../mixins/domain/implement.ts";
+import { typeOf } from "../../../mixins/files/file.ts";
 import type { Actor } from "../../../mixins/kit/actor.ts";
 import { MalformedUploadError, NotFoundError } from "../../../mixins/kit/errors.ts";
 import { newId } from "../../../mixins/kit/ids.ts";
@@ -45,7 +45,7 @@ export const createDocument = implement("marketplace.createDocument", async (con
   const expiresAt = params.expiresAt === undefined ? null : new Date(params.expiresAt);
   if (expiresAt && expiresAt <= now) throw new DocumentExpiredError();
   const content = await buffer(upload);
-  const found = await fileTypeFromBuffer(content);
+  const found = await typeOf(content);
   if (!found || !TYPES.includes(found.mime)) throw new DocumentTypeError(found?.mime);
   const _id = newId();
   const file = {

@@ -1,11 +1,17 @@
 import { Readable } from "node:stream";
 import { implement } from "../../../mixins/domain/implement.ts";
 import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { drawSheet } from "../code-sheet.ts";
-import { makeCode } from "../codes.ts";
+import { inWorker } from "../../../mixins/workers/pool.ts";
+import type { drawSheet } from "../code-sheet.ts";
+import { MAX_PAGES, makeCode } from "../codes.ts";
 import { publishCodeCreated } from "../facts.ts";
 import type { CodeDoc } from "../model.ts";
 import { CODES, findManagedBuilding, units } from "../repository.ts";
+
+const draw = inWorker<typeof drawSheet>(
+  new URL("../code-sheet.ts", import.meta.url),
+  "drawSheet",
+);
 
 /** The codes are stored after the PDF was created, so that a failure leaves no unknown codes. */
 export const createCodeSheet = implement(
@@ -21,7 +27,7 @@ export const createCodeSheet = implement(
     const found = await units(store.db)
       .find(asked)
       .sort({ floor: 1, nameKey: 1 })
-      .limit(MOST)
+      .limit(MAX_PAGES)
       .toArray();
     if (found.length === 0 || (unitIds && found.length < new Set(unitIds).size))
       throw new NotFoundError("The unit");
@@ -35,7 +41,7 @@ export const createCodeSheet = implement(
       expiresAt: doc.expiresAt,
     }));
     const { name: buildingName, address, timeZone } = building;
-    const file = await drawSheet({
+    const file = await draw({
       buildingName,
       address,
       timeZone,
@@ -55,6 +61,3 @@ export const createCodeSheet = implement(
     return Readable.from([file]) as never;
   },
 );
-
-/** Maximum number of pages. */
-const MOST = 500;

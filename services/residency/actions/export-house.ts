@@ -1,5 +1,6 @@
 import { implement } from "../../../mixins/domain/implement.ts";
-import { sheetOf } from "../../../mixins/kit/spreadsheet.ts";
+import { longSheetOf } from "../../../mixins/kit/spreadsheet.ts";
+import { PIECE } from "../../../mixins/kit/turns.ts";
 import { accountsOf } from "../claimants.ts";
 import { rowsOfHouse } from "../house-rows.ts";
 import { COLUMNS } from "../list-rows.ts";
@@ -11,10 +12,11 @@ export const exportHouse = implement(
     const { id: buildingId, acceptLanguage } = params;
     await findManagedBuilding(db, buildingId, actor);
     const [known, listed, residents] = await Promise.all([
-      units(db).find({ buildingId, retiredAt: null }).toArray(),
-      contacts(db).find({ buildingId }).toArray(),
+      units(db).find({ buildingId, retiredAt: null }).batchSize(PIECE).toArray(),
+      contacts(db).find({ buildingId }).batchSize(PIECE).toArray(),
       residencies(db)
         .find({ buildingId, status: { $in: ["verified", "upcoming"] } })
+        .batchSize(PIECE)
         .toArray(),
     ]);
     const accounts = await accountsOf(
@@ -22,6 +24,6 @@ export const exportHouse = implement(
       residents.map(({ userId }) => userId),
     );
     const rows = rowsOfHouse({ units: known, listed, residents, accounts });
-    return { csv: sheetOf(rows, COLUMNS, acceptLanguage) };
+    return { csv: await longSheetOf(rows, (row) => row, COLUMNS, acceptLanguage) };
   },
 );

@@ -1,5 +1,5 @@
 import { implement } from "../../../mixins/domain/implement.ts";
-import { importList, rowsOf } from "../import-list.ts";
+import { importList } from "../import-list.ts";
 import type { Column } from "../list-rows.ts";
 import { findManagedBuilding } from "../repository.ts";
 
@@ -10,13 +10,13 @@ export const importContacts = implement(
   async ({ params, actor, store }) => {
     const { id, partial = false, contacts, csv } = params;
     const { _id: buildingId } = await findManagedBuilding(store.db, id, actor);
-    const rows = rowsOf("contacts", { rows: contacts, csv }, REQUIRED);
-    const task = { buildingId, actorId: actor.userId, rows, partial, dryRun: false };
+    const list = { field: "contacts", rows: contacts, csv };
+    const task = { buildingId, actorId: actor.userId, list, partial, dryRun: false };
     return importList(
       store,
       { ...task, addsUnits: false, required: REQUIRED },
-      ({ people }, rejected) => ({
-        imported: people.added.length + people.changed.length + people.unchanged,
+      ({ people: { counts }, rejected }) => ({
+        imported: counts.added + counts.changed + counts.unchanged,
         rejected,
       }),
     );

@@ -1,4 +1,5 @@
 /** Reads a page of tickets in any order from the index, starting after the previous page. */
+
 import type { Db, Filter } from "mongodb";
 import { InvalidInputError } from "../../../mixins/kit/errors.ts";
 import { UUID } from "../../../mixins/kit/ids.ts";
@@ -7,6 +8,7 @@ import {
   type Page,
   type PageRequest,
 } from "../../../mixins/kit/paging.ts";
+import { PIECE } from "../../../mixins/kit/turns.ts";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
 import { PRIORITIES } from "./desk.ts";
@@ -165,7 +167,7 @@ async function read(
     const where = whereOf(scope, [...filter, ...said.filter, part], order);
     rows.push(
       ...(await tickets(db)
-        .find(where, { ...options, limit: most - rows.length })
+        .find(where, { ...options, limit: most - rows.length, batchSize: PIECE })
         .toArray()),
     );
   }
@@ -176,3 +178,6 @@ const inOrder =
   ({ order, way }: Direction) =>
   (a: TicketDoc, b: TicketDoc): number =>
     isBefore(placeOf(a, order), placeOf(b, order)) ? -way : way;
+
+/** Tickets in an export. */
+export const MAX_ROWS = 10_000;

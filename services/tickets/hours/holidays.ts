@@ -1,5 +1,6 @@
-/** Public holidays from `date-holidays`, which needs 40 MB of memory and is therefore loaded on demand. */
-import { DAY_MS } from "../../../mixins/kit/clock.ts";
+/** Public holidays by country and region. */
+import { inWorker } from "../../../mixins/workers/pool.ts";
+import type { holidaysIn, unknownPart } from "./holiday-calendars.ts";
 
 export interface Holiday {
   /** YYYY-MM-DD */
@@ -11,20 +12,11 @@ export interface Place {
   region?: string;
 }
 
-const load = async () => (await import("date-holidays")).default;
+const CALENDARS = new URL("./holiday-calendars.ts", import.meta.url);
+const calculate = inWorker<typeof holidaysIn>(CALENDARS, "holidaysIn");
 
 /** Whether a calendar exists for the country and region. */
-export async function knowsHolidays({
-  country,
-  region,
-}: Place): Promise<"country" | "region" | undefined> {
-  const Holidays = await load();
-  const all = new Holidays();
-  if (!Object.hasOwn(all.getCountries(), country)) return "country";
-  return region === undefined || Object.hasOwn(all.getStates(country) ?? {}, region)
-    ? undefined
-    : "region";
-}
+export const knowsHolidays = inWorker<typeof unknownPart>(CALENDARS, "unknownPart");
 
 const kept = new Map<string, readonly Holiday[]>();
 
@@ -36,21 +28,7 @@ export async function holidaysOf(
   const key = `${country}-${region}-${year}`;
   const known = kept.get(key);
   if (known) return known;
-  const Holidays = await load();
-  const calendar = new Holidays(
-    { country, ...(region !== "" && { state: region }) },
-    { timezone: "UTC", types: ["public"] },
-  );
-  const found = calendar
-    .getHolidays(year)
-    .flatMap(({ date, start, end, name }): Holiday[] => {
-      const days = Math.round((end.getTime() - start.getTime()) / DAY_MS);
-      const first = Date.parse(`${date.slice(0, 10)}T00:00:00Z`);
-      return Array.from({ length: days }, (_, day) => ({
-        date: new Date(first + day * DAY_MS).toISOString().slice(0, 10),
-        name,
-      }));
-    });
+  const found = await calculate({ country, region }, year);
   kept.set(key, found);
   return found;
 }

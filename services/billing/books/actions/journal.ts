@@ -2,7 +2,8 @@ import { DateTime } from "luxon";
 import type { Db } from "mongodb";
 import { implement } from "../../../../mixins/domain/implement.ts";
 import { daysLater } from "../../../../mixins/kit/business-time.ts";
-import { sheetNumber, sheetOf } from "../../../../mixins/kit/spreadsheet.ts";
+import { longSheetOf, sheetNumber } from "../../../../mixins/kit/spreadsheet.ts";
+import { inPieces, PIECE } from "../../../../mixins/kit/turns.ts";
 import { PeriodBackwardsError } from "../../invoicing/errors.ts";
 import { knownSettings } from "../../invoicing/house.ts";
 import type { InvoiceDoc } from "../../invoicing/model.ts";
@@ -10,9 +11,7 @@ import { checkManages, invoices } from "../../invoicing/repository.ts";
 import { POSTINGS, type PostingDoc } from "../../ledger.ts";
 import { balancesOf } from "../../ops/balance.ts";
 import { JournalTooLongError } from "../errors.ts";
-import { type Document, journalRow } from "../journal.ts";
-
-const MOST = 50_000;
+import { type Document, journalRow, MAX_LINES } from "../journal.ts";
 
 export const buildingBalances = implement(
   "billing.buildingBalances",
@@ -27,19 +26,23 @@ async function documentsOf(
   db: Db,
   postings: readonly PostingDoc[],
 ): Promise<Map<string, Document>> {
-  const ids = [...new Set(postings.map(({ subject }) => subject.id))];
-  const found = await invoices(db)
-    .find<Pick<InvoiceDoc, "number" | "buyer" | "subject">>(
-      { "subject.id": { $in: ids }, number: { $type: "string" } },
-      { projection: { number: 1, buyer: 1, subject: 1 }, sort: { _id: 1 } },
-    )
-    .toArray();
-  return new Map(
-    found.map(({ subject, number, buyer }) => [
-      subject.id,
-      { number: number ?? "", name: buyer.name },
-    ]),
-  );
+  const all = [...new Set(postings.map(({ subject }) => subject.id))];
+  const documents = new Map<string, Document>();
+  for await (const ids of inPieces(all)) {
+    const found = await invoices(db)
+      .find<Pick<InvoiceDoc, "number" | "buyer" | "subject">>(
+        { "subject.id": { $in: ids }, number: { $type: "string" } },
+        {
+          projection: { number: 1, buyer: 1, subject: 1 },
+          sort: { _id: 1 },
+          batchSize: PIECE,
+        },
+      )
+      .toArray();
+    for (const { subject, number, buyer } of found)
+      documents.set(subject.id, { number: number ?? "", name: buyer.name });
+  }
+  return documents;
 }
 
 export const exportJournal = implement(
@@ -58,18 +61,19 @@ export const exportJournal = implement(
       .collection<PostingDoc>(POSTINGS)
       .find({ buildingId, at })
       .sort({ at: 1, _id: 1 })
-      .limit(MOST + 1)
+      .limit(MAX_LINES + 1)
+      .batchSize(PIECE)
       .toArray();
-    if (postings.length > MOST) throw new JournalTooLongError(MOST);
+    if (postings.length > MAX_LINES) throw new JournalTooLongError(MAX_LINES);
     const documents = await documentsOf(db, postings);
-    const rows = postings.map((posting) => {
+    const rowOf = (posting: PostingDoc) => {
       const row = journalRow(posting, documents.get(posting.subject.id), zone);
       const [debit, credit] = [row.debit, row.credit].map((sum) =>
         sheetNumber(sum, acceptLanguage),
       );
       return { ...row, debit, credit };
-    });
-    return { csv: sheetOf(rows, COLUMNS, acceptLanguage) };
+    };
+    return { csv: await longSheetOf(postings, rowOf, COLUMNS, acceptLanguage) };
   },
 );
 

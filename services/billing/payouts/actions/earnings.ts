@@ -2,11 +2,13 @@ import { Readable } from "node:stream";
 import type { Db } from "mongodb";
 import { implement } from "../../../../mixins/domain/implement.ts";
 import type { Actor } from "../../../../mixins/kit/actor.ts";
-import { sheetOf, sheetSums } from "../../../../mixins/kit/spreadsheet.ts";
+import { longSheetOf, sheetSums } from "../../../../mixins/kit/spreadsheet.ts";
+import { PIECE } from "../../../../mixins/kit/turns.ts";
 import { findPage } from "../../../../mixins/mongo/find-page.ts";
-import { type EarningDoc, viewEarning } from "../model.ts";
+import { inWorker } from "../../../../mixins/workers/pool.ts";
+import { type EarningDoc, MAX_PRINTED, MAX_ROWS, viewEarning } from "../model.ts";
 import { earnings } from "../repository.ts";
-import { renderStatement } from "../statement.ts";
+import type { renderStatement } from "../statement.ts";
 
 export const listEarnings = implement(
   "billing.listEarnings",
@@ -17,9 +19,6 @@ export const listEarnings = implement(
   },
 );
 
-const MAX_ROWS = 10_000;
-/** The PDF is read by people, so its limit is lower. */
-const MAX_PRINTED = 1_000;
 const COLUMNS = [
   "updatedAt",
   "title",
@@ -48,7 +47,7 @@ function earnedIn(
     providerUserId: userId,
     ...(Object.keys(updatedAt).length > 0 && { updatedAt }),
   };
-  return earnings(db).find(own).sort({ _id: -1 }).limit(most).toArray();
+  return earnings(db).find(own).sort({ _id: -1 }).limit(most).batchSize(PIECE).toArray();
 }
 
 export const exportEarnings = implement(
@@ -56,13 +55,19 @@ export const exportEarnings = implement(
   async ({ params, actor, store }) => {
     const found = await earnedIn(store.db, actor, params, MAX_ROWS);
     const { acceptLanguage } = params;
-    const rows = found.map(viewEarning).map((one) => {
+    const rowOf = (earning: EarningDoc) => {
+      const one = viewEarning(earning);
       const { currency, amount, commission, net } = one;
       const sums = { amount, commission, net };
       return { ...one, ...sheetSums(currency, sums, acceptLanguage) };
-    });
-    return { csv: sheetOf(rows, COLUMNS, acceptLanguage) };
+    };
+    return { csv: await longSheetOf(found, rowOf, COLUMNS, acceptLanguage) };
   },
+);
+
+const render = inWorker<typeof renderStatement>(
+  new URL("../statement.ts", import.meta.url),
+  "renderStatement",
 );
 
 export const printEarnings = implement("billing.printEarnings", async (context) => {
@@ -73,7 +78,7 @@ export const printEarnings = implement("billing.printEarnings", async (context) 
     from: from === undefined ? null : new Date(from),
     to: to === undefined ? now : new Date(to),
   };
-  const pdf = await renderStatement({ earnings: found, ...span, language });
+  const pdf = await render({ earnings: found, ...span, language });
   sendFile({ name: "earnings.pdf", type: "application/pdf", bytes: pdf.length });
   return Readable.from([pdf]);
 });

@@ -4,20 +4,26 @@ import { isManagerOf } from "../../../../mixins/kit/actor.ts";
 import { MalformedUploadError, NotFoundError } from "../../../../mixins/kit/errors.ts";
 import { isDuplicateKey } from "../../../../mixins/kit/failure.ts";
 import { newId } from "../../../../mixins/kit/ids.ts";
+import { inPieces } from "../../../../mixins/kit/turns.ts";
 import { viewOf } from "../../../../mixins/kit/view.ts";
 import { findPage } from "../../../../mixins/mongo/find-page.ts";
 import type { Tx } from "../../../../mixins/outbox/transaction.ts";
+import { unpack } from "../../../../mixins/workers/packed.ts";
+import { inWorker } from "../../../../mixins/workers/pool.ts";
 import { knownSettings } from "../../invoicing/house.ts";
-import { plainIban } from "../../invoicing/iban.ts";
 import { checkManages } from "../../invoicing/repository.ts";
 import { StatementSchema } from "../contract.ts";
-import { IbanMissingError, OtherAccountError, OtherFormError } from "../errors.ts";
+import { IbanMissingError, OtherFormError } from "../errors.ts";
+import type { transfersInFile } from "../import-file.ts";
 import { matchJob } from "../match-job.ts";
-import { type StatementDoc, type TransferDoc, transfersOf } from "../model.ts";
-import { readStatements } from "../read.ts";
+import type { StatementDoc, TransferDoc } from "../model.ts";
 import { STATEMENTS, statements, TRANSFERS } from "../repository.ts";
 
 const viewStatement = viewOf(StatementSchema);
+const readFile = inWorker<typeof transfersInFile>(
+  new URL("../import-file.ts", import.meta.url),
+  "transfersInFile",
+);
 
 /** The transfers that were not imported from an earlier file. */
 async function freshOf(
@@ -25,13 +31,17 @@ async function freshOf(
   buildingId: string,
   all: readonly TransferDoc[],
 ): Promise<TransferDoc[]> {
-  const keys = all.map(({ key }) => key);
-  const known = await tx
-    .collection<TransferDoc>(TRANSFERS)
-    .find({ buildingId, key: { $in: keys } }, { projection: { key: 1 } })
-    .toArray();
-  const there = new Set(known.map(({ key }) => key));
-  return all.filter(({ key }) => !there.has(key));
+  const fresh: TransferDoc[] = [];
+  for await (const some of inPieces(all)) {
+    const keys = some.map(({ key }) => key);
+    const known = await tx
+      .collection<TransferDoc>(TRANSFERS)
+      .find({ buildingId, key: { $in: keys } }, { projection: { key: 1 } })
+      .toArray();
+    const there = new Set(known.map(({ key }) => key));
+    fresh.push(...some.filter(({ key }) => !there.has(key)));
+  }
+  return fresh;
 }
 
 /** @throws OtherFormError */
@@ -57,13 +67,9 @@ export const importStatement = implement("billing.importStatement", async (conte
   if (!upload || !sha256) throw new MalformedUploadError();
   const own = (await knownSettings({ db: store.db, call, now }, buildingId)).iban;
   if (!own) throw new IbanMissingError();
-  const { form, statements: parsed } = readStatements(await buffer(upload));
-  const foreign = parsed.find(({ iban }) => plainIban(iban) !== own);
-  if (foreign) throw new OtherAccountError(foreign.iban, own);
-  const credits = parsed.flatMap((statement) => statement.credits);
-  const debits = parsed.reduce((sum, statement) => sum + statement.debits, 0);
   const about = { _id: newId(), buildingId, createdAt: now };
-  const all = transfersOf(credits, form, about);
+  const { transfers, debits } = await readFile(await buffer(upload), own, about);
+  const all = await unpack(transfers);
   const write = async (tx: Tx<"billing">) => {
     const collection = tx.collection<StatementDoc>(STATEMENTS);
     const same = await collection.findOne({ buildingId, sha256 });
@@ -80,10 +86,9 @@ export const importStatement = implement("billing.importStatement", async (conte
       updatedAt: now,
     };
     await collection.insertOne(statement);
-    if (fresh.length > 0) {
-      await tx.collection<TransferDoc>(TRANSFERS).insertMany(fresh);
-      await tx.schedule(matchJob(statement._id));
-    }
+    for await (const some of inPieces(fresh))
+      await tx.collection<TransferDoc>(TRANSFERS).insertMany(some);
+    if (fresh.length > 0) await tx.schedule(matchJob(statement._id));
     return viewStatement(statement);
   };
   const once = () => store.inTransaction(write, { group: `statements of ${buildingId}` });

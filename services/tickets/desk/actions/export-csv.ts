@@ -1,13 +1,13 @@
 import { implement } from "../../../../mixins/domain/implement.ts";
 import { isStaffOf } from "../../../../mixins/kit/actor.ts";
 import { NotFoundError } from "../../../../mixins/kit/errors.ts";
-import { sheetOf } from "../../../../mixins/kit/spreadsheet.ts";
+import { longSheetOf } from "../../../../mixins/kit/spreadsheet.ts";
+import type { TicketDoc } from "../../model.ts";
 import { namesOfTickets } from "../../names.ts";
 import { viewTicket } from "../../views.ts";
 import { questionOf } from "../ask.ts";
-import { pageOfTickets } from "../page.ts";
+import { MAX_ROWS, pageOfTickets } from "../page.ts";
 
-const MAX_ROWS = 10_000;
 const COLUMNS = [
   "number",
   "status",
@@ -39,6 +39,6 @@ export const exportCsv = implement("tickets.exportCsv", async (context) => {
     sort,
   });
   const names = await namesOfTickets(context, items);
-  const rows = items.map((ticket) => viewTicket(ticket, names));
-  return { csv: sheetOf(rows, COLUMNS, params.acceptLanguage) };
+  const rowOf = (ticket: TicketDoc) => viewTicket(ticket, names);
+  return { csv: await longSheetOf(items, rowOf, COLUMNS, params.acceptLanguage) };
 });

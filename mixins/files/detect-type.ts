@@ -1,0 +1,2 @@
+/** Runs in a worker thread, because it unpacks the entries of archives to tell what they are. */
+export { fileTypeFromBuffer } from "file-type";

@@ -1,0 +1,11 @@
+/** Apart from contacts.ts, so that a worker thread plans an import without loading the database driver. */
+import { nameKey } from "../../mixins/kit/name-key.ts";
+import type { ContactFields } from "./contacts.ts";
+
+/** Addresses contain no spaces, so the key is unambiguous. */
+export const contactKey = ({
+  unitId,
+  email,
+  name,
+}: Pick<ContactFields, "email" | "name"> & { unitId: string }): string =>
+  `${unitId}/${email ?? ` ${nameKey(name ?? "")}`}`;

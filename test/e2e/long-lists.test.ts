@@ -1,0 +1,66 @@
+/** Files that are read in a worker thread, and written and exported in pieces: no row is lost or doubled at a seam. */
+import { describe, expect, it } from "@jest/globals";
+import { parse } from "csv-parse/sync";
+import { PIECE } from "../../mixins/kit/turns.ts";
+import { camt, IBAN } from "../support/camt.ts";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { rest, manager, building } = await setUp(async (defer) => {
+  const { rest, home } = await openHouse(defer);
+  return {
+    rest,
+    manager: rest.as(home.manager),
+    building: `/buildings/${home.buildingId}`,
+  };
+});
+const numbers = Array.from({ length: PIECE + 1 }, (_, n) => n);
+
+describe("a list of more than one piece", () => {
+  const send = (lines: string[]) =>
+    manager.post(`${building}/import`, ["unit,name", ...lines].join("\n"), {
+      "content-type": "text/csv",
+    });
+
+  it("is imported once, and exported whole", async () => {
+    const people = numbers.map((n) => ({ unit: `W ${n}`, name: `Ann ${n}` }));
+    const lines = people.map(({ unit, name }) => `${unit},${name}`);
+    const added = { added: people.length, changed: 0, unchanged: 0 };
+    expect((await send(lines)).body).toMatchObject({ units: added, people: added });
+    const unchanged = { added: 0, changed: 0, unchanged: people.length };
+    expect((await send(lines)).body).toMatchObject({
+      units: unchanged,
+      people: unchanged,
+    });
+    const { body } = await rest.ok(200, manager.get(`${building}/people.csv`));
+    expect(parse(body, { bom: true, columns: true })).toMatchObject([
+      { unit: "A1" },
+      ...people,
+    ]);
+  });
+
+  it("is refused with its first faults only", async () => {
+    const { body } = await rest.ok(422, send(numbers.map(() => "a,b,c")));
+    expect(body.errors).toHaveLength(100);
+    expect(body.errors[0].path).toBe("line 2");
+  });
+});
+
+describe("a bank statement of more than one piece", () => {
+  it("finds every payment that an earlier file had", async () => {
+    await rest.settled();
+    await rest.ok(200, manager.patch(`${building}/billing`, { iban: IBAN }));
+    const send = async (some: number[]) => {
+      const file = camt(some.map((n) => ({ amount: "1.00", bankReference: `R${n}` })));
+      const type = { "content-type": "application/octet-stream" };
+      return (
+        await rest.ok(201, manager.post(`${building}/statements?name=a.xml`, file, type))
+      ).body;
+    };
+    expect(await send(numbers)).toMatchObject({ transfers: PIECE + 1, fresh: PIECE + 1 });
+    expect(await send([-1, ...numbers])).toMatchObject({
+      transfers: PIECE + 2,
+      fresh: 1,
+    });
+  });
+});

@@ -1,0 +1,49 @@
+import { describe, expect, it } from "@jest/globals";
+import { newId } from "../../mixins/kit/ids.ts";
+import { unpack } from "../../mixins/workers/packed.ts";
+import {
+  MAX_PAYER,
+  MAX_PURPOSE,
+  MAX_TRANSFERS,
+  transfersInFile,
+} from "../../services/billing/statements/import-file.ts";
+import { camt, IBAN } from "../support/camt.ts";
+
+const about = { _id: newId(), buildingId: newId(), createdAt: new Date(0) };
+const read = (file: string) => transfersInFile(Buffer.from(file), IBAN, about);
+const refusal = (limit: number) => ({
+  code: "STATEMENT_TOO_LARGE",
+  message: expect.stringContaining(`more than ${limit} `),
+});
+
+describe("a bank statement", () => {
+  it.each([
+    ["text", MAX_PURPOSE],
+    ["name", MAX_PAYER],
+  ])(
+    "keeps the longest %s whole, and names the limit for a longer one",
+    async (field, limit) => {
+      const file = (length: number) =>
+        camt([{ amount: "1.00", [field]: "a".repeat(length) }]);
+      const { transfers } = await read(file(limit));
+      expect(await unpack(transfers)).toMatchObject([{ [field]: "a".repeat(limit) }]);
+      await expect(read(file(limit + 1))).rejects.toMatchObject(refusal(limit));
+    },
+  );
+
+  it("is refused with too many payments", async () => {
+    const count = MAX_TRANSFERS + 1;
+    const entries = ":61:261220C1,N\n".repeat(count);
+    await expect(
+      read(
+        `:20:S\n:25:${IBAN}\n:60F:C261219EUR0,\n${entries}:62F:C261220EUR${count},\n-\n`,
+      ),
+    ).rejects.toMatchObject(refusal(MAX_TRANSFERS));
+  });
+
+  it("is quoted only in part in an error", async () => {
+    const error = await read(camt([{ amount: "x".repeat(50_000) }])).catch((one) => one);
+    expect(error.code).toBe("STATEMENT_INVALID");
+    expect(JSON.stringify([error.message, error.data]).length).toBeLessThan(2_000);
+  });
+});
