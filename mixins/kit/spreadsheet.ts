@@ -70,8 +70,8 @@ const ROWS_AT_ONCE = 100;
 /** Like `sheetOf`, for thousands of rows: other requests are served in between. */
 export async function longSheetOf<T>(
   items: readonly T[],
-  rowOf: (item: T) => object,
   columns: readonly string[],
+  rowOf: (item: T) => object,
   acceptLanguage = "",
 ): Promise<string> {
   const options = optionsOf(columns, acceptLanguage);

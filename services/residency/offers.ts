@@ -39,7 +39,11 @@ export const offer: JobKind<"residency", OfferData> = {
       userId: null,
       email: { $ne: null },
     };
-    const found = await contacts(store.db).find(entries).sort({ _id: 1 }).toArray();
+    const found = await contacts(store.db)
+      .find(entries)
+      .sort({ _id: 1 })
+      .batchSize(PORTION)
+      .toArray();
     const offers: Offer[] = [];
     for (let at = 0; at < found.length; at += PORTION) {
       const some = found.slice(at, at + PORTION);

@@ -298,9 +298,9 @@ describe("a table", () => {
   });
 
   it("whose columns can't be found is not overlooked", () => {
-    expect(() => tableSurface([tickets], edited("sheetOf(rows", "csvOf(rows"))).toThrow(
-      "tickets.exportCsv must pass sheetOf",
-    );
+    expect(() =>
+      tableSurface([tickets], edited("longSheetOf(items", "csvOf(items")),
+    ).toThrow("tickets.exportCsv must pass sheetOf");
   });
 });
 

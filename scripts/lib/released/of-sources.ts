@@ -33,10 +33,10 @@ export function npmSurface(scripts: Record<string, string>, sources: Sources): S
   return Object.fromEntries(offers);
 }
 
-/** Follows the action to its call of `sheetOf`, and that to its list of columns. */
+/** Follows the action to its call of `sheetOf` or `longSheetOf`, and that to its list of columns. */
 function columnsOf(action: string, sources: Sources): string[] {
   const call = new RegExp(
-    `implement\\(\\s*"${action}"[^]*?sheetOf\\(\\s*\\w+,\\s*(\\w+)`,
+    `implement\\(\\s*"${action}"[^]*?(?:sheetOf|longSheetOf)\\(\\s*\\w+,\\s*(\\w+)`,
   );
   for (const [file, text] of sources) {
     const name = call.exec(text)?.[1];

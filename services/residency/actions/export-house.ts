@@ -1,10 +1,16 @@
 import { implement } from "../../../mixins/domain/implement.ts";
-import { longSheetOf } from "../../../mixins/kit/spreadsheet.ts";
 import { PIECE } from "../../../mixins/kit/turns.ts";
+import { pack } from "../../../mixins/workers/packed.ts";
+import { inWorker } from "../../../mixins/workers/pool.ts";
 import { accountsOf } from "../claimants.ts";
-import { rowsOfHouse } from "../house-rows.ts";
+import type { sheetOfHouse } from "../house-sheet.ts";
 import { COLUMNS } from "../list-rows.ts";
 import { contacts, findManagedBuilding, residencies, units } from "../repository.ts";
+
+const sheetOf = inWorker<typeof sheetOfHouse>(
+  new URL("../house-sheet.ts", import.meta.url),
+  "sheetOfHouse",
+);
 
 export const exportHouse = implement(
   "residency.exportHouse",
@@ -23,7 +29,12 @@ export const exportHouse = implement(
       call,
       residents.map(({ userId }) => userId),
     );
-    const rows = rowsOfHouse({ units: known, listed, residents, accounts });
-    return { csv: await longSheetOf(rows, (row) => row, COLUMNS, acceptLanguage) };
+    const house = {
+      units: await pack(known),
+      listed: await pack(listed),
+      residents: await pack(residents),
+      accounts,
+    };
+    return { csv: await sheetOf(house, COLUMNS, acceptLanguage) };
   },
 );

@@ -73,7 +73,7 @@ export const exportJournal = implement(
       );
       return { ...row, debit, credit };
     };
-    return { csv: await longSheetOf(postings, rowOf, COLUMNS, acceptLanguage) };
+    return { csv: await longSheetOf(postings, COLUMNS, rowOf, acceptLanguage) };
   },
 );
 

@@ -61,7 +61,7 @@ export const exportEarnings = implement(
       const sums = { amount, commission, net };
       return { ...one, ...sheetSums(currency, sums, acceptLanguage) };
     };
-    return { csv: await longSheetOf(found, rowOf, COLUMNS, acceptLanguage) };
+    return { csv: await longSheetOf(found, COLUMNS, rowOf, acceptLanguage) };
   },
 );
 

@@ -40,5 +40,5 @@ export const exportCsv = implement("tickets.exportCsv", async (context) => {
   });
   const names = await namesOfTickets(context, items);
   const rowOf = (ticket: TicketDoc) => viewTicket(ticket, names);
-  return { csv: await longSheetOf(items, rowOf, COLUMNS, params.acceptLanguage) };
+  return { csv: await longSheetOf(items, COLUMNS, rowOf, params.acceptLanguage) };
 });

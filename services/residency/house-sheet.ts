@@ -1,0 +1,26 @@
+/** Writes the export of a building. Runs in a worker thread, because sorting thousands of names is slow. */
+import { sheetOf } from "../../mixins/kit/spreadsheet.ts";
+import { type Packed, unpack } from "../../mixins/workers/packed.ts";
+import type { ContactDoc } from "./contacts.ts";
+import { type KnownHouse, rowsOfHouse } from "./house-rows.ts";
+import type { ResidencyDoc, UnitDoc } from "./model.ts";
+
+interface Exported extends Pick<KnownHouse, "accounts"> {
+  units: Packed<UnitDoc>;
+  listed: Packed<ContactDoc>;
+  residents: Packed<ResidencyDoc>;
+}
+
+export async function sheetOfHouse(
+  { units, listed, residents, accounts }: Exported,
+  columns: readonly string[],
+  acceptLanguage: string | undefined,
+): Promise<string> {
+  const rows = rowsOfHouse({
+    units: await unpack(units),
+    listed: await unpack(listed),
+    residents: await unpack(residents),
+    accounts,
+  });
+  return sheetOf(rows, columns, acceptLanguage);
+}
