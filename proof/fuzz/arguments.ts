@@ -2,13 +2,18 @@
 import { parseArgs } from "node:util";
 import { StartError } from "../../scripts/lib/say.ts";
 
-/** The fuzzers in running order, with their default number of cases. */
-export const PARTS = { decoder: 100_000, rest: 20_000, consumer: 100_000 } as const;
+/** The fuzzers in running order, with their default number of cases. `limits` has the same requests in every run. */
+export const PARTS = {
+  decoder: 100_000,
+  rest: 20_000,
+  consumer: 100_000,
+  limits: undefined,
+} as const;
 export type Part = keyof typeof PARTS;
 
 export interface Wanted {
   parts: readonly Part[];
-  casesOf: (part: Part) => number;
+  casesOf: (part: Exclude<Part, "limits">) => number;
   seed: number;
   /** A substring that selects operations by id. */
   only: string | undefined;

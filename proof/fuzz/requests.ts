@@ -232,12 +232,16 @@ const spoil: Arbitrary<Spoil> = fc.oneof(
   },
 );
 
-/** Builds the HTTP request. @param tokenOf returns a caller's token, or undefined if anonymous */
+/**
+ * Builds the HTTP request.
+ * @param tokenOf returns a caller's token, or undefined if anonymous @param maxQuery where the query is cut off
+ */
 export function wire(
   operation: Operation,
   draft: Draft,
   pool: Pool,
   tokenOf: (caller: string) => string | undefined,
+  maxQuery = 6_000,
 ): WireRequest {
   const idOf = (known: Known) =>
     pool.resolve(known, `01900000-0000-7000-8000-${String(known.n).padStart(12, "0")}`);
@@ -276,7 +280,11 @@ export function wire(
     url: urlOf(
       operation,
       path,
-      queryOf(filled(draft.query, idOf) as Record<string, unknown>, draft, has("query")),
+      queryOf(
+        filled(draft.query, idOf) as Record<string, unknown>,
+        draft,
+        has("query"),
+      ).slice(0, maxQuery),
     ),
     headers,
     body,
@@ -341,10 +349,7 @@ function queryOf(
       one.kind === "twice" ? pairs[one.which % Math.max(1, pairs.length)] : undefined;
     if (pair) pairs.push(pair);
   }
-  return pairs
-    .map(([name, value]) => `${escaped(name)}=${escaped(value)}`)
-    .join("&")
-    .slice(0, 6_000);
+  return pairs.map(([name, value]) => `${escaped(name)}=${escaped(value)}`).join("&");
 }
 
 function urlOf(

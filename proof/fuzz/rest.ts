@@ -45,9 +45,8 @@ export interface RestReport {
 
 const MOST_ROUNDS = 5;
 
-export async function fuzzRest(options: RestOptions): Promise<RestReport> {
-  const { url, cases, seed, lanes = 4, only = "", onRound, onFinding } = options;
-  const rest = new Rest(url);
+/** @throws StartError if no id contains `only` */
+export async function selectedOperations(rest: Rest, only: string): Promise<Operation[]> {
   const document = (await rest.ok(200, rest.get("/openapi.json")))
     .body as OpenApiDocument;
   const all = operationsOf(document);
@@ -57,6 +56,23 @@ export async function fuzzRest(options: RestOptions): Promise<RestReport> {
       `There is no operation "${only}"`,
       `take a part of one of: ${all.map(({ id }) => id).join(", ")}`,
     );
+  return operations;
+}
+
+/** Begins with the ids of the callers' house. */
+export function poolOf({ house }: Callers): Pool {
+  const pool = new Pool();
+  pool.add("building", house.buildingId);
+  pool.add("unit", house.unitId);
+  for (const id of [house.residentId, house.staffId, house.managerId])
+    pool.add("user", id);
+  return pool;
+}
+
+export async function fuzzRest(options: RestOptions): Promise<RestReport> {
+  const { url, cases, seed, lanes = 4, only = "", onRound, onFinding } = options;
+  const rest = new Rest(url);
+  const operations = await selectedOperations(rest, only);
   const campaign = new Campaign(
     url,
     await Callers.moveIn(rest, options.forgetTries),
@@ -86,7 +102,7 @@ class Campaign {
   readonly #url: string;
   readonly #callers: Callers;
   readonly #onFinding: RestOptions["onFinding"];
-  readonly #pool = new Pool();
+  readonly #pool: Pool;
   readonly #findings = new Map<string, Finding>();
   readonly #statuses: Record<string, number> = {};
   /** Response counts per operation, by error code or `done`. */
@@ -98,10 +114,7 @@ class Campaign {
     this.#url = url;
     this.#onFinding = onFinding;
     this.#callers = callers;
-    const { buildingId, unitId, residentId, staffId, managerId } = callers.house;
-    this.#pool.add("building", buildingId);
-    this.#pool.add("unit", unitId);
-    for (const id of [residentId, staffId, managerId]) this.#pool.add("user", id);
+    this.#pool = poolOf(callers);
   }
 
   /** Checks the property that every response matches the document. Counterexamples are shrunk before they are recorded. */

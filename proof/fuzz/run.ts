@@ -1,9 +1,10 @@
 /**
  * `npm run fuzz`: random bytes against the envelope decoder, random requests against the REST surface, random messages
- * against the real consumers. Prints what to repeat for each finding, and a line a part at its end.
+ * against the real consumers, and requests at and past the limits of every route. Prints what to repeat for each finding,
+ * and a line a part at its end.
  *
  *   npm run fuzz -- --cases 2000 --seed 7   another size, another seed
- *   npm run fuzz -- rest                    only some of: decoder, rest, consumer
+ *   npm run fuzz -- rest                    only some of: decoder, rest, consumer, limits
  *   npm run fuzz -- rest --only tickets     only operations whose id holds this word
  */
 import { createRegistry } from "../../mixins/kit/registry.ts";
@@ -15,7 +16,14 @@ import { type Part, readArguments, type Wanted } from "./arguments.ts";
 import { fuzzConsumer } from "./consumer.ts";
 import { fuzzDecoder } from "./decoder.ts";
 import type { Finding } from "./rest.ts";
-import { tellConsumer, tellDecoder, tellFinding, tellRest } from "./tell.ts";
+import {
+  tellConsumer,
+  tellCost,
+  tellDecoder,
+  tellFinding,
+  tellLimits,
+  tellRest,
+} from "./tell.ts";
 
 const since = performance.now();
 const registry = createRegistry(contracts);
@@ -29,7 +37,7 @@ run(async () => {
   const wanted = readArguments();
   const { parts, casesOf, seed } = wanted;
   say(
-    `${parts.map((part) => `${part}: ${casesOf(part)} cases`).join(", ")}; seed ${seed}`,
+    `${parts.map((part) => (part === "limits" ? part : `${part}: ${casesOf(part)} cases`)).join(", ")}; seed ${seed}`,
   );
   let findings = parts.includes("decoder")
     ? tellDecoder(fuzzDecoder(registry, casesOf("decoder"), seed))
@@ -87,6 +95,12 @@ async function fuzzProduct(
       const onSent = (sent: number) => tell(`consumer: ${sent} sent`);
       findings += tellConsumer(
         await fuzzConsumer({ world, registry, cases: casesOf("consumer"), seed, onSent }),
+      );
+    }
+    if (parts.includes("limits")) {
+      const { fuzzLimits } = await import("./limits.ts");
+      findings += tellLimits(
+        await fuzzLimits({ url, forgetTries, seed, only, onCost: tellCost }),
       );
     }
   } finally {

@@ -2,6 +2,7 @@
 import { say } from "../../scripts/lib/say.ts";
 import type { ConsumerReport } from "./consumer.ts";
 import type { DecoderReport } from "./decoder.ts";
+import type { Cost } from "./limits.ts";
 import type { Finding, RestReport } from "./rest.ts";
 
 const counted = (counts: Record<string, number>): string =>
@@ -48,4 +49,32 @@ export function tellConsumer({
     `consumer: ${cases} cases, ${handled} handled, ${deadLetters} dead letters; ${lost.length} findings`,
   );
   return lost.length;
+}
+
+export function tellCost({
+  operation,
+  what,
+  status,
+  holdMs,
+  firstMs,
+  fault,
+}: Cost): void {
+  const first = firstMs > holdMs ? `, ${Math.round(firstMs)} ms the first time` : "";
+  const finding = fault ? `; FINDING: ${fault}` : "";
+  console.log(
+    `${holdMs.toFixed(0).padStart(5)} ms  ${operation}: ${what} (${status}${first})${finding}`,
+  );
+}
+
+export function tellLimits(costs: readonly Cost[]): number {
+  const findings = costs.filter(({ fault }) => fault).length;
+  const operations = new Set(costs.map(({ operation }) => operation));
+  const done = new Set(
+    costs.filter(({ status }) => status < 300).map(({ operation }) => operation),
+  );
+  const longest = costs.reduce((most, { holdMs }) => Math.max(most, holdMs), 0);
+  say(
+    `limits: ${costs.length} requests, ${operations.size} operations (${done.size} got through); longest hold ${Math.round(longest)} ms; ${findings} findings`,
+  );
+  return findings;
 }

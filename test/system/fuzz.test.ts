@@ -1,9 +1,12 @@
 /** The short form of the fuzz; the full size is `npm run fuzz`. */
+import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { createRegistry } from "../../mixins/kit/registry.ts";
 import { fuzzConsumer } from "../../proof/fuzz/consumer.ts";
 import { fuzzDecoder } from "../../proof/fuzz/decoder.ts";
+import { withHold } from "../../proof/fuzz/hold.ts";
 import { faultOf } from "../../proof/fuzz/judge.ts";
+import { fuzzLimits } from "../../proof/fuzz/limits.ts";
 import { operationsOf } from "../../proof/fuzz/operations.ts";
 import { openProduct } from "../../proof/fuzz/product.ts";
 import { fuzzRest } from "../../proof/fuzz/rest.ts";
@@ -84,6 +87,23 @@ describe("the judge", () => {
   });
 });
 
+describe("the hold of the event loop", () => {
+  it("is the longest stretch of work, not the sum", async () => {
+    const work = (ms: number): void => {
+      const since = process.threadCpuUsage();
+      while (process.threadCpuUsage(since).user < ms * 1_000);
+    };
+    const [, holdMs] = await withHold(async () => {
+      for (let n = 0; n < 20; n++) {
+        work(20);
+        await setImmediate();
+      }
+    });
+    expect(holdMs).toBeGreaterThanOrEqual(20);
+    expect(holdMs).toBeLessThan(400);
+  });
+});
+
 const product = await setUp(async (defer) => {
   const product = await openProduct();
   defer(() => product.world.dispose());
@@ -91,6 +111,15 @@ const product = await setUp(async (defer) => {
 });
 
 describe("the product under fuzz", () => {
+  it("takes a registration at its limits, and refuses one past them", async () => {
+    const costs = await fuzzLimits({ ...product, seed: SEED, only: "register" });
+    const statusesOf = (words: string) =>
+      costs.filter(({ what }) => what.includes(words)).map(({ status }) => status);
+    expect(Math.min(...statusesOf("at its limits"))).toBeLessThan(300);
+    expect(statusesOf("password past its limit")).toEqual([422]);
+    expect(costs.filter(({ status }) => status >= 500)).toEqual([]);
+  });
+
   it(
     "answers 400 random requests as its document says, and never by 5xx",
     async () => {
