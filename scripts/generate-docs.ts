@@ -1,27 +1,25 @@
 /**
  * Generates documentation from the code. `npm run docs` writes docs/api.md, docs/metrics.md, docs/privacy.md,
- * docs/domains/, docs/notifications/, .env.example, and the codes in docs/errors.md. `npm run contracts:release`
+ * docs/limits.md, docs/domains/, docs/notifications/, .env.example, and the codes in docs/errors.md. `npm run contracts:release`
  * (--contracts) writes docs/contracts/<event>.json unless there is a breaking change, and the OpenAPI and AsyncAPI
  * documents to release/, which is not committed. `npm run contracts:release -- <release>` also freezes everything else
  * that programs rely on, in test/released/programs/<release>.
  */
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { metricOptionsOf } from "../mixins/kit/app-metrics.ts";
 import { metricsPage } from "../mixins/metrics/page.ts";
 import { contracts } from "../services/contracts.ts";
 import { asyncApi } from "../services/gateway/asyncapi.ts";
 import { openApi } from "../services/gateway/openapi.ts";
-import {
-  PREVIEW_LOCALES,
-  previewPage,
-} from "../services/notifications/templates/preview.ts";
+import { PREVIEW_LOCALES, previewPage } from "../services/notifications/templates/preview.ts";
 import { apiPage } from "./lib/api-page.ts";
-import { breaksOf, type ReleasedEvent, releaseOf } from "./lib/compatibility.ts";
+import { breaksOf, releaseOf, type ReleasedEvent } from "./lib/compatibility.ts";
 import { domainPages } from "./lib/domain-page.ts";
 import { envExample } from "./lib/env-example.ts";
 import { declaredErrors, errorsPage } from "./lib/errors-page.ts";
+import { limitsPage } from "./lib/limits-page.ts";
 import { privacyPage } from "./lib/privacy-page.ts";
 import { run } from "./lib/say.ts";
+import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 
 const DOCS = new URL("../docs/", import.meta.url);
 const DOMAINS = new URL("domains/", DOCS);
@@ -34,6 +32,7 @@ const write = (url: URL, value: unknown): void =>
 async function writeDocs(): Promise<void> {
   mkdirSync(DOCS, { recursive: true });
   writeFileSync(new URL("api.md", DOCS), apiPage(contracts));
+  writeFileSync(new URL("limits.md", DOCS), limitsPage(contracts));
   writeFileSync(new URL("metrics.md", DOCS), metricsPage(metricOptionsOf(contracts)));
   writeFileSync(new URL("privacy.md", DOCS), privacyPage(contracts));
   writeFileSync(new URL("../.env.example", DOCS), envExample());
@@ -47,7 +46,7 @@ async function writeDocs(): Promise<void> {
   for (const locale of PREVIEW_LOCALES)
     writeFileSync(new URL(`notifications/${locale}.md`, DOCS), previewPage(locale));
   console.log(
-    "Written: .env.example, docs/api.md, docs/metrics.md, docs/privacy.md, docs/errors.md, docs/domains, docs/notifications",
+    "Written: .env.example, docs/api.md, docs/limits.md, docs/metrics.md, docs/privacy.md, docs/errors.md, docs/domains, docs/notifications",
   );
 }
 

@@ -13,6 +13,7 @@ import { apiPage } from "../../scripts/lib/api-page.ts";
 import { domainPages, sampleParams } from "../../scripts/lib/domain-page.ts";
 import { envExample } from "../../scripts/lib/env-example.ts";
 import { declaredErrors, errorsPage } from "../../scripts/lib/errors-page.ts";
+import { limitsPage } from "../../scripts/lib/limits-page.ts";
 import { privacyPage } from "../../scripts/lib/privacy-page.ts";
 import { contracts } from "../../services/contracts.ts";
 import { routesOf } from "../../services/gateway/routes.ts";
@@ -107,6 +108,11 @@ describe("docs/errors.md", () => {
 describe("docs/privacy.md", () => {
   it("is the record that `npm run docs` makes of the contracts", () =>
     expect(read("docs/privacy.md")).toBe(privacyPage(contracts)));
+});
+
+describe("docs/limits.md", () => {
+  it("has the limits of the code: else run npm run docs", () =>
+    expect(read("docs/limits.md")).toBe(limitsPage(contracts)));
 });
 
 describe("docs/metrics.md", () => {
