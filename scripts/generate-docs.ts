@@ -5,21 +5,25 @@
  * documents to release/, which is not committed. `npm run contracts:release -- <release>` also freezes everything else
  * that programs rely on, in test/released/programs/<release>.
  */
+
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { metricOptionsOf } from "../mixins/kit/app-metrics.ts";
 import { metricsPage } from "../mixins/metrics/page.ts";
 import { contracts } from "../services/contracts.ts";
 import { asyncApi } from "../services/gateway/asyncapi.ts";
 import { openApi } from "../services/gateway/openapi.ts";
-import { PREVIEW_LOCALES, previewPage } from "../services/notifications/templates/preview.ts";
+import {
+  PREVIEW_LOCALES,
+  previewPage,
+} from "../services/notifications/templates/preview.ts";
 import { apiPage } from "./lib/api-page.ts";
-import { breaksOf, releaseOf, type ReleasedEvent } from "./lib/compatibility.ts";
+import { breaksOf, type ReleasedEvent, releaseOf } from "./lib/compatibility.ts";
 import { domainPages } from "./lib/domain-page.ts";
 import { envExample } from "./lib/env-example.ts";
 import { declaredErrors, errorsPage } from "./lib/errors-page.ts";
 import { limitsPage } from "./lib/limits-page.ts";
 import { privacyPage } from "./lib/privacy-page.ts";
 import { run } from "./lib/say.ts";
-import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 
 const DOCS = new URL("../docs/", import.meta.url);
 const DOMAINS = new URL("domains/", DOCS);

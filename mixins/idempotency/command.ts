@@ -64,8 +64,7 @@ export async function findAnswer(
   const doc = await db.collection<AnswerDoc>(IDEMPOTENCY).findOne({ _id });
   if (!doc) return undefined;
   if (doc.hash !== hash) throw new KeyReusedError();
-  if (doc.sealed && seal)
-    return { answer: JSON.parse(await openAnswer(doc.sealed, seal)) };
+  if (doc.sealed && seal) return { answer: JSON.parse(openAnswer(doc.sealed, seal)) };
   if (doc.answer === ERASED_ANSWER && shownOnce) throw new AnswerShownOnceError();
   if (doc.answer === ERASED_ANSWER || (await namesErased(db, doc.answer)))
     throw new AnswerErasedError();
@@ -131,7 +130,7 @@ export function storeOnce<O extends string>(
         ? ERASED_ANSWER
         : (JSON.stringify(project(result)) ?? "null");
       const kept = seal
-        ? { answer: ERASED_ANSWER, sealed: await sealAnswer(answer, seal) }
+        ? { answer: ERASED_ANSWER, sealed: sealAnswer(answer, seal) }
         : { answer };
       await answers.updateOne({ _id }, { $set: kept });
       return result;

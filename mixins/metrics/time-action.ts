@@ -1,5 +1,7 @@
 /** Measures the duration and result of action calls. */
+
 import { isAppError } from "../kit/app-error-regenerator.ts";
+import type {} from "../kit/app-metrics.ts";
 import type { Metrics } from "./metrics.ts";
 
 /** Errors that the caller can correct do not count as failures. */

@@ -3,17 +3,25 @@
  *
  * The function may run several times (WriteConflict, step-down), so it must have no effects outside MongoDB.
  */
+
+import type { ClientSession, Db, Document, MongoClient } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { crashPoint } from "../kit/crash-point.ts";
 import { messageOfError } from "../kit/failure.ts";
 import { inPieces } from "../kit/turns.ts";
-import { SessionCollection } from "../mongo/session-collection.ts";
+import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
-import { DEFAULT_LANE, deleteJob, insertJobs, replaceJob, type JobKey, type NewJob } from "./job-row.ts";
-import { OUTBOX, outboxRow, type FactOptions, type OutboxRow } from "./row.ts";
-import type { ClientSession, Db, Document, MongoClient } from "mongodb";
+import {
+  DEFAULT_LANE,
+  deleteJob,
+  insertJobs,
+  type JobKey,
+  type NewJob,
+  replaceJob,
+} from "./job-row.ts";
+import { type FactOptions, OUTBOX, type OutboxRow, outboxRow } from "./row.ts";
 
 /** A transaction of service `O`. */
 export interface Tx<O extends string = string> {
@@ -23,7 +31,10 @@ export interface Tx<O extends string = string> {
   /** The same time throughout the transaction. */
   readonly now: Date;
   readonly cause: EventMeta;
-  collection<T extends Document = Document>(name: string): SessionCollection<T>;
+  /** Without a type, the documents of a service with a contract have texts as ids. */
+  collection<T extends Document = string extends O ? Document : Doc>(
+    name: string,
+  ): SessionCollection<T>;
   /**
    * Writes an event to the outbox. The relay publishes it after the commit.
    * @returns its eventId

@@ -4,7 +4,6 @@ import { MAX_PAYLOAD_BYTES } from "../../mixins/amqp/envelope.ts";
 import { MAX_TEXT_MS } from "../../mixins/documents/text-of-pdf.ts";
 import { LARGE_PIXELS, MAX_PIXELS, MAX_SECONDS } from "../../mixins/files/pictures.ts";
 import type { Contract } from "../../mixins/kit/contracts.ts";
-import { readEnv } from "../../mixins/kit/env.ts";
 import { MAX_LIMIT } from "../../mixins/kit/paging.ts";
 import { POOL_LIMITS } from "../../mixins/workers/pool.ts";
 import { MAX_LINES } from "../../services/billing/books/journal.ts";
@@ -18,6 +17,7 @@ import { MAX_DEPTH } from "../../services/gateway/json-guard.ts";
 import { routesOf } from "../../services/gateway/routes.ts";
 import { MAX_PAGES } from "../../services/residency/codes.ts";
 import { MAX_TEXT } from "../../services/residency/documents/model.ts";
+import { readEnv } from "../../services/settings.ts";
 import * as tickets from "../../services/tickets/desk/page.ts";
 import { code, table } from "./domain-page.ts";
 

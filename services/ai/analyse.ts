@@ -1,12 +1,28 @@
 /** The job that asks the provider. It stores its results and their events in one transaction. */
-import { isAwayTooLong, type Away, type JobKind, type Retry } from "../../mixins/jobs/job.ts";
+import {
+  type Away,
+  isAwayTooLong,
+  type JobKind,
+  type Retry,
+} from "../../mixins/jobs/job.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { isErased, whoHasLeft } from "../../mixins/privacy/erased-people.ts";
 import { AiAwayError } from "./errors.ts";
 import { moderate } from "./local/moderation.ts";
 import { localProvider } from "./local/provider.ts";
 import { triage } from "./local/triage.ts";
-import { hashOf, inputOf, keyOf, resultDoc, type Analysis, type Findings, type Judged, type Made, type ResultDoc, type Task } from "./model.ts";
+import {
+  type Analysis,
+  type Findings,
+  hashOf,
+  inputOf,
+  type Judged,
+  keyOf,
+  type Made,
+  type ResultDoc,
+  resultDoc,
+  type Task,
+} from "./model.ts";
 import type { AiProvider, Known, Moderation, Summary, Triage } from "./provider.ts";
 import { insertOnce, publishSummary } from "./repository.ts";
 import type { Subject } from "./subject.ts";

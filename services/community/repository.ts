@@ -1,16 +1,23 @@
-import { isAdmin, isKey, type Actor } from "../../mixins/kit/actor.ts";
+import type { Db } from "mongodb";
+import { type Actor, isAdmin, isKey } from "../../mixins/kit/actor.ts";
 import { homesOrNone } from "../../mixins/kit/homes.ts";
 import type { Call } from "../../mixins/kit/tools.ts";
 import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import type { Viewer } from "./audience.ts";
-import { blockId, type BlockDoc, type ConversationDoc } from "./conversations.ts";
+import { type BlockDoc, blockId, type ConversationDoc } from "./conversations.ts";
 import type { FileDoc } from "./file-doc.ts";
-import type { CommentDoc, ContentDoc, ContentType, MessageDoc, PostDoc, RevisionDoc } from "./model.ts";
+import type {
+  CommentDoc,
+  ContentDoc,
+  ContentType,
+  MessageDoc,
+  PostDoc,
+  RevisionDoc,
+} from "./model.ts";
 import type { CaseDoc, FlagDoc } from "./moderation.ts";
-import { newPerson, type Directory, type PersonDoc } from "./people.ts";
+import { type Directory, newPerson, type PersonDoc } from "./people.ts";
 import type { SilenceDoc, VoiceDoc } from "./voice.ts";
-import type { Db } from "mongodb";
 
 export const PEOPLE = "people";
 export const REVISIONS = "revisions";

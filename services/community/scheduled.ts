@@ -1,7 +1,8 @@
 /** A scheduled announcement or emergency ends with the right to write it. */
 import type { Role } from "../../mixins/kit/actor.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
-import { type PostDoc, type PostKind, step } from "./model.ts";
+import type { PostKind } from "./content.ts";
+import { type PostDoc, step } from "./model.ts";
 import { saveStep } from "./moderation-steps.ts";
 import { type PersonDoc, rolesOf } from "./people.ts";
 import { setPostTimer } from "./post-timers.ts";

@@ -5,7 +5,13 @@
 import { onceMoreJob } from "../../mixins/erasure/once-more.ts";
 import type { SessionCollection } from "../../mixins/mongo/session-collection.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
-import { RESIDENTS, ROLES, managersIn, type ResidentDoc, type RoleDoc } from "./directory.ts";
+import {
+  managersIn,
+  RESIDENTS,
+  type ResidentDoc,
+  ROLES,
+  type RoleDoc,
+} from "./directory.ts";
 import { FAILURES, type FailureDoc } from "./failures.ts";
 import type { DeliveryDoc, NotificationDoc } from "./model.ts";
 import type { PreferencesDoc } from "./preferences.ts";

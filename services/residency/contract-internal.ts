@@ -1,9 +1,17 @@
 /** Actions with which other services ask about buildings, units and residents. */
+
+import Type from "typebox";
 import { BusinessHoursSchema } from "../../mixins/kit/business-time.ts";
 import { action } from "../../mixins/kit/contracts.ts";
-import { Id, NameSchema, Time, byId, described, nullable } from "../../mixins/kit/fields.ts";
+import {
+  byId,
+  described,
+  Id,
+  NameSchema,
+  nullable,
+  Time,
+} from "../../mixins/kit/fields.ts";
 import { RelationSchema, ResidencySchema } from "./schemas.ts";
-import Type from "typebox";
 
 const OccupantSchema = Type.Object({
   unitId: Id,

@@ -1,5 +1,5 @@
 /** Plans and writes an import in one transaction, so that two simultaneous imports can't create a unit twice. */
-import { PIECE, inPieces } from "../../mixins/kit/turns.ts";
+import { inPieces, PIECE } from "../../mixins/kit/turns.ts";
 import type { Store } from "../../mixins/outbox/store.ts";
 import type { Tx } from "../../mixins/outbox/transaction.ts";
 import { pack, unpack } from "../../mixins/workers/packed.ts";
@@ -7,7 +7,13 @@ import { inWorker } from "../../mixins/workers/pool.ts";
 import type { ContactDoc } from "./contacts.ts";
 import { ContactsInvalidError } from "./errors.ts";
 import { publishListUpdated, publishUnitStep, publishUnitUpdated } from "./facts.ts";
-import type { ImportPlan, PackedChanges, PackedHouse, SentList, planImport } from "./import-plan.ts";
+import type {
+  ImportPlan,
+  PackedChanges,
+  PackedHouse,
+  planImport,
+  SentList,
+} from "./import-plan.ts";
 import type { Rules } from "./list-plan.ts";
 import type { UnitDoc } from "./model.ts";
 import { offerJob } from "./offers.ts";
@@ -90,7 +96,8 @@ async function put<D extends { _id: string }>(
 ): Promise<{ added: D[]; changed: D[] }> {
   const collection = tx.collection<D>(name);
   const [added, changed] = [await unpack(changes.added), await unpack(changes.changed)];
-  for await (const some of inPieces(added)) await collection.insertMany(some.map((doc) => ({ ...doc, ...ofNew })));
+  for await (const some of inPieces(added))
+    await collection.insertMany(some.map((doc) => ({ ...doc, ...ofNew })));
   for await (const some of inPieces(changed))
     await collection.bulkWrite(
       some.map((doc) => ({

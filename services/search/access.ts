@@ -2,12 +2,22 @@
  * Search permissions. A document's shelf and readers are determined when it is written; the caller's current
  * memberships become part of every query.
  */
-import { buildingsOf, hasRole, isAdmin, isManagerOf, isResidentOf, isStaffOf, type Actor, type Role } from "../../mixins/kit/actor.ts";
+
+import type { Filter } from "mongodb";
+import {
+  type Actor,
+  buildingsOf,
+  hasRole,
+  isAdmin,
+  isManagerOf,
+  isResidentOf,
+  isStaffOf,
+  type Role,
+} from "../../mixins/kit/actor.ts";
 import type { Home } from "../../mixins/kit/homes.ts";
 import { firstIdAt } from "../../mixins/kit/ids.ts";
 import type { SearchDoc } from "./model.ts";
 import { shelf } from "./shelves.ts";
-import type { Filter } from "mongodb";
 
 /** Filters that together cover everything the caller may find. Each uses its own index. */
 export interface Allowed {

@@ -23,6 +23,7 @@ export type RabbitmqCluster = Kind<
   "RabbitmqCluster",
   {
     replicas: 1 | 3 | 5;
+    image?: string;
     secretBackend?: { externalSecret: Ref };
     tls?: { secretName: string; caSecretName?: string; disableNonTLSListeners?: boolean };
     rabbitmq?: { additionalConfig?: string };

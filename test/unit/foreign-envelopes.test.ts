@@ -98,7 +98,10 @@ describe.each([
   it.each(["rose-house", "", buildingId.toUpperCase()])(
     "corrects the building %p",
     (old) => {
-      expect(from(old)).toMatchObject({ buildingId, eventId: GUID.toLowerCase() });
+      expect(from(old)).toMatchObject({
+        tenant: { buildingId },
+        eventId: GUID.toLowerCase(),
+      });
     },
   );
 

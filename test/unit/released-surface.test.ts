@@ -155,9 +155,9 @@ describe("an action", () => {
   });
 
   it("keeps its name, also outside the contract", async () => {
-    const actions = without(service.actions ?? {}, "outboxState");
+    const actions = without(service.actions ?? {}, "retained");
     expect(await ofService({ ...service, actions })).toEqual([
-      "action tickets.outboxState: it was removed",
+      "action tickets.retained: it was removed",
     ]);
   });
 

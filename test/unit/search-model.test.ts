@@ -1,12 +1,17 @@
 /** What search stores of a document, and who finds it. */
 
+import { describe, expect, it } from "@jest/globals";
+import fc from "fast-check";
 import type { Actor, RoleGrant } from "../../mixins/kit/actor.ts";
 import { firstIdAt } from "../../mixins/kit/ids.ts";
 import { allowedTo } from "../../services/search/access.ts";
-import { newerOf, type Change, type SearchDoc, withChange } from "../../services/search/model.ts";
+import {
+  type Change,
+  newerOf,
+  type SearchDoc,
+  withChange,
+} from "../../services/search/model.ts";
 import { shelfOf } from "../../services/search/shelves.ts";
-import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 
 describe("changes of a document", () => {
   const at = new Date("2030-01-01T00:00:00Z");

@@ -3,7 +3,7 @@ import type { MoneyHooks } from "../money-hooks.ts";
 import { forgetInInvoices } from "./forget.ts";
 import { invoiceJob } from "./from-payment.ts";
 import { creditJob } from "./from-refund.ts";
-import { receive, type InvoiceDoc } from "./model.ts";
+import { type InvoiceDoc, receive } from "./model.ts";
 import { INVOICES } from "./repository.ts";
 import { saveSettled } from "./save-settled.ts";
 

@@ -4,12 +4,13 @@ import Type from "typebox";
 import type { Backbone } from "../../../mixins/backbone.ts";
 import { createRegistry, type Registry } from "../../../mixins/contracts/registry.ts";
 import { DeadLetterOperations } from "../../../mixins/dead-letters/operations.ts";
-import { type QuestionName, questions } from "../../../mixins/dead-letters/questions.ts";
+import type { QuestionName } from "../../../mixins/dead-letters/questions.ts";
 import {
   type Actions,
   checkedAction,
   operatorOf,
 } from "../../../mixins/kit/checked-action.ts";
+import { questions } from "../../../mixins/kit/dead-letters.ts";
 import { namesOf } from "../../../mixins/kit/tables.ts";
 import { closed } from "../../../mixins/schema/fields.ts";
 

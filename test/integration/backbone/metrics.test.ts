@@ -60,6 +60,7 @@ describe("metrics", () => {
       (name) => !page.has(metrics.prometheusName(name)),
     );
     expect(missing).toEqual([
+      "consumer.foreign.total",
       "consumer.attempts.failed.total",
       "payments.total",
       "webhooks.lag.seconds",

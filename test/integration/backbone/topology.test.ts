@@ -11,11 +11,11 @@ import {
   topologyOf,
 } from "../../../mixins/amqp/topology.ts";
 import { backboneMiddlewares } from "../../../mixins/kit/backbone.ts";
-import { readEnv } from "../../../mixins/kit/env.ts";
 import { createRegistry } from "../../../mixins/kit/registry.ts";
 import { createVhost, management, testServers } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
+import { readEnv } from "../../../services/settings.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { vhost, bare, channel } = await setUp(async (defer) => {
