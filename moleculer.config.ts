@@ -1,5 +1,5 @@
 /** Broker options of every node. The settings come from the environment (services/settings.ts, .env.example). */
-import { brokerOptions } from "./mixins/broker-options.ts";
+import { brokerOptions } from "#shared/node/broker-options";
 import { contracts } from "./services/contracts.ts";
 import { readEnv } from "./services/settings.ts";
 

@@ -12,7 +12,7 @@
 import { readdirSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient } from "mongodb";
-import { fromFiles } from "../mixins/kit/setting-files.ts";
+import { fromFiles } from "#shared/settings/setting-files";
 
 const fail = (message) => {
   console.error(`✗ ${message}`);

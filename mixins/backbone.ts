@@ -8,9 +8,6 @@ import type { EventMeta } from "./amqp/envelope.ts";
 import { type HeldMessages, heldMessages } from "./amqp/held-messages.ts";
 import { type Subscriber, TopologyMismatchError } from "./amqp/topology.ts";
 import { createRegistry, type Registry } from "./contracts/registry.ts";
-import { Activity } from "./kit/activity.ts";
-import { BackgroundSlots } from "./kit/background-slots.ts";
-import { type Clock, systemClock } from "./kit/clock.ts";
 import type { Metrics } from "./metrics/metrics.ts";
 import { metricsOf } from "./metrics/of-broker.ts";
 import { samplePool } from "./metrics/pool.ts";
@@ -25,6 +22,9 @@ import {
   type Tx,
   type WakerOf,
 } from "./outbox/transaction.ts";
+import { Activity } from "./process/activity.ts";
+import { BackgroundSlots } from "./process/background-slots.ts";
+import { type Clock, systemClock } from "./time/clock.ts";
 import { inActiveTrace, type Tracer } from "./tracing/span.ts";
 
 /** What an application adds to `broker.backbone`, filled by declaration merging. */

@@ -2,8 +2,8 @@
 import type { Context } from "moleculer";
 import type { MongoClient } from "mongodb";
 import type { Contract } from "./contracts/contract.ts";
-import type { Clock } from "./kit/clock.ts";
 import type { Metrics } from "./metrics/metrics.ts";
+import type { Clock } from "./time/clock.ts";
 
 export interface BackboneOptions {
   /** A replica set, such as `mongodb://localhost/?replicaSet=rs0`. Required unless `mongoClient` is given. */

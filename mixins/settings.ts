@@ -1,10 +1,10 @@
 /** Checks the options of `backbone()`, and adds their defaults. */
 import type { Context } from "moleculer";
 import { EVENTS_EXCHANGE, RETRY_DELAYS_S } from "./amqp/names.ts";
-import { partOf } from "./kit/part-of.ts";
-import { amqpFault, mongoFault } from "./kit/server-urls.ts";
-import { SetupError } from "./kit/setup-error.ts";
+import { SetupError } from "./errors/setup-error.ts";
 import type { BackboneOptions, RelayLimits, Retention, Settings } from "./options.ts";
+import { amqpFault, mongoFault } from "./servers/server-urls.ts";
+import { partOf } from "./values/part-of.ts";
 
 /** Returns the end of "… must be", or undefined for a valid value. */
 type Rule = (value: unknown) => string | undefined;

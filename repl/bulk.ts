@@ -3,7 +3,7 @@
  * number and the time of the count. The operation then processes exactly the letters that were counted.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { isId } from "../mixins/kit/ids.ts";
+import { isId } from "#backbone/basics";
 import {
   type Bulk,
   type BulkDetail,

@@ -1,7 +1,7 @@
 /** The structure of REPL commands, and what ours share: the operator, `--json`, and clear errors. */
 import { userInfo } from "node:os";
 import type { ServiceBroker } from "moleculer";
-import type { Actor, Role } from "../mixins/kit/actor.ts";
+import type { Actor, Role } from "#shared/actor";
 import type { Completable } from "./complete.ts";
 
 export interface Arguments {

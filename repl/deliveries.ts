@@ -1,5 +1,5 @@
 /** `deliveries failed | retry`: e-mails, text messages, pushes and webhooks that have failed for good. */
-import type { FailedDelivery } from "../mixins/kit/failed-deliveries.ts";
+import type { FailedDelivery } from "#shared/operations/failed-deliveries";
 import {
   type Arguments,
   type Ask,

@@ -1,5 +1,5 @@
 /** Formats answers about dead letters. */
-import type { Answer } from "../mixins/kit/dead-letters.ts";
+import type { Answer } from "#shared/operations/dead-letters";
 import { away, cut, facts, more, table, when } from "./table.ts";
 
 type Gaps = { unavailable?: string[] };

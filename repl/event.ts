@@ -1,5 +1,5 @@
 /** `event <id>`: the history of an event. */
-import { isId } from "../mixins/kit/ids.ts";
+import { isId } from "#backbone/basics";
 import type { analytics } from "../services/analytics/contract.ts";
 import { replCommand, UsageError } from "./command.ts";
 import { away, cut, facts, table, when } from "./table.ts";

@@ -1,5 +1,5 @@
 /** `outbox failed | retry | discard`: events that can't be published. */
-import type { FailedRow } from "../mixins/outbox/questions.ts";
+import type { FailedRow } from "#backbone/operations";
 import {
   type Arguments,
   type Ask,

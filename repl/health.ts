@@ -2,8 +2,8 @@
  * `health`: the state of the cluster. Each line is requested separately with its own deadline, so a hanging part does
  * not hide the others; its last known state is shown instead.
  */
-import { wantsConsumer } from "../mixins/amqp/names.ts";
-import { inTime } from "../mixins/kit/in-time.ts";
+import { wantsConsumer } from "#backbone/operations";
+import { inTime } from "#shared/flow/in-time";
 import { type Ask, replCommand } from "./command.ts";
 import { age, facts } from "./table.ts";
 

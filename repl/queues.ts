@@ -1,5 +1,5 @@
 /** `queues`: depth and consumers of every queue. */
-import { PARKED_QUEUE, wantsConsumer } from "../mixins/amqp/names.ts";
+import { PARKED_QUEUE, wantsConsumer } from "#backbone/operations";
 import { type Arguments, replCommand } from "./command.ts";
 import { table } from "./table.ts";
 

@@ -1,5 +1,5 @@
 /** `retention`: what is deleted automatically, with a preview for other settings. */
-import type { Retained } from "../mixins/kit/retention.ts";
+import type { Retained } from "#shared/operations/retention";
 import { integerOption, replCommand, stringOption } from "./command.ts";
 import { away, table, when } from "./table.ts";
 

@@ -1,6 +1,7 @@
 /** The payment page. */
-import { escapeHtml } from "../mixins/kit/html.ts";
-import { sumText } from "../mixins/kit/money.ts";
+
+import { sumText } from "#shared/money";
+import { escapeHtml } from "#shared/text/html";
 import type { Payment } from "./book.ts";
 import { CARDS } from "./cards.ts";
 

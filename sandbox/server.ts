@@ -7,7 +7,7 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
-import { isSame } from "../mixins/kit/signed.ts";
+import { isSame } from "#shared/access/signed";
 import { Book, type Payment, RefusedError } from "./book.ts";
 import { type Outcome, outcomeOf } from "./cards.ts";
 import { askPage, endPage, homePage, lostPage, payPage } from "./page.ts";

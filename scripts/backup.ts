@@ -7,7 +7,7 @@
  */
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { VERSION } from "../mixins/kit/version.ts";
+import { VERSION } from "#shared/node/version";
 import { removeEarlier } from "./lib/backup/choose.ts";
 import { reachMongo } from "./lib/backup/reach.ts";
 import { takeBackup } from "./lib/backup/take.ts";

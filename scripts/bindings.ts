@@ -9,10 +9,14 @@
  */
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { type FoundQueue, staleIn } from "../mixins/amqp/bindings.ts";
-import { EVENTS_EXCHANGE } from "../mixins/amqp/names.ts";
-import { type BindingSpec, topologyOf } from "../mixins/amqp/topology.ts";
-import { createRegistry } from "../mixins/kit/registry.ts";
+import {
+  type BindingSpec,
+  EVENTS_EXCHANGE,
+  type FoundQueue,
+  staleIn,
+  topologyOf,
+} from "#backbone/operations";
+import { createRegistry } from "#shared/domain/registry";
 import { contracts } from "../services/contracts.ts";
 import { commandLine } from "./lib/command-line.ts";
 import { WORK_DIR } from "./lib/folders.ts";

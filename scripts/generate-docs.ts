@@ -7,8 +7,8 @@
  */
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { metricOptionsOf } from "../mixins/kit/app-metrics.ts";
-import { metricsPage } from "../mixins/metrics/page.ts";
+import { metricOptionsOf } from "#shared/metrics/app-metrics";
+import { metricsPage } from "#shared/metrics/page";
 import { contracts } from "../services/contracts.ts";
 import { asyncApi } from "../services/gateway/asyncapi.ts";
 import { openApi } from "../services/gateway/openapi.ts";

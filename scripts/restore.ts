@@ -11,7 +11,7 @@
 import { rmSync } from "node:fs";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { VERSION } from "../mixins/kit/version.ts";
+import { VERSION } from "#shared/node/version";
 import { readEnv } from "../services/settings.ts";
 import { refuseWhileWorking } from "./lib/backup/at-rest.ts";
 import { filledServices } from "./lib/backup/catalog.ts";

@@ -10,8 +10,8 @@
  */
 import { randomBytes } from "node:crypto";
 import { parseArgs } from "node:util";
-import { createRegistry } from "../mixins/kit/registry.ts";
-import { amqpUrls } from "../mixins/kit/server-urls.ts";
+import { amqpUrls } from "#backbone/support";
+import { createRegistry } from "#shared/domain/registry";
 import { contracts } from "../services/contracts.ts";
 import { queueNamesOf, teamsIn } from "../services/ops/teams/team.ts";
 import { reachMongo } from "./lib/backup/reach.ts";

@@ -1,5 +1,5 @@
 /** Every domain's contract: who owns which event, who consumes what, which actions and routes there are. */
-import type { Contract } from "../mixins/kit/contracts.ts";
+import type { Contract } from "#shared/contract";
 import { ai } from "./ai/contract.ts";
 import { analytics } from "./analytics/contract.ts";
 import { billing } from "./billing/contract.ts";

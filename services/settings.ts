@@ -5,7 +5,7 @@ import {
   type SettingTable,
   type Source,
   settingsOf,
-} from "../mixins/kit/env.ts";
+} from "#shared/settings/env";
 import { contracts } from "./contracts.ts";
 
 export const SETTINGS: SettingTable = settingsOf(contracts);

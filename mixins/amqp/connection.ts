@@ -9,8 +9,8 @@ import {
   connect,
   type RecoveringChannelModel,
 } from "amqplib";
-import { amqpUrls, tlsFilesOf } from "../kit/server-urls.ts";
-import { AMQP_TLS, tlsFault } from "../kit/tls-fault.ts";
+import { amqpUrls, tlsFilesOf } from "../servers/server-urls.ts";
+import { AMQP_TLS, tlsFault } from "../servers/tls-fault.ts";
 import { targetOf } from "./url.ts";
 import { writeTogether } from "./write-together.ts";
 

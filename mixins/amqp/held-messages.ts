@@ -2,8 +2,9 @@
  * Messages that have expired in a retry queue, but that RabbitMQ has not moved on yet. After a crash it can hold them
  * for three minutes. AMQP does not count them; only the management API does, as `messages_dlx`.
  */
-import { amqpUrls } from "../kit/server-urls.ts";
-import type { Logger } from "../kit/tools.ts";
+
+import type { Logger } from "../contracts/tools.ts";
+import { amqpUrls } from "../servers/server-urls.ts";
 
 /** Their number by queue. Never rejects: what can't be found out is missing. */
 export type HeldMessages = () => Promise<ReadonlyMap<string, number>>;

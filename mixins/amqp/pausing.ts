@@ -2,7 +2,7 @@
  * Whether a consumer is running, or paused because something it needs is unavailable. While paused, it keeps retrying
  * one delivery (the probe) and returns all others once. This class only decides; the consumer acts.
  */
-import { backOff } from "../kit/back-off.ts";
+import { backOff } from "../time/back-off.ts";
 
 export type ConsumerState = "stopped" | "running" | "paused";
 

@@ -5,9 +5,9 @@
  * has already returned the message to the queue.
  */
 import type { Channel, ConsumeMessage } from "amqplib";
-import { backOff } from "../kit/back-off.ts";
-import { messageOfError } from "../kit/failure.ts";
-import { Seldom } from "../kit/repeats.ts";
+import { messageOfError } from "../errors/failure.ts";
+import { Seldom } from "../process/repeats.ts";
+import { backOff } from "../time/back-off.ts";
 import { Acks } from "./acks.ts";
 import { closeChannel } from "./close-channel.ts";
 import type { EventConnection } from "./connection.ts";

@@ -3,15 +3,15 @@ import type { Refusal } from "../amqp/envelope.ts";
 import { MAX_ROUNDS } from "../amqp/pausing.ts";
 import { CopyRefusedError } from "../amqp/send-copy.ts";
 import type { Delivery } from "../amqp/subscription.ts";
-import { doneOf, isAlreadyDone } from "../idempotency/inbox.ts";
+import type { Logger } from "../contracts/tools.ts";
 import {
   BookkeepingError,
   bookkeeping,
   codeOf,
   isInfrastructureFailure,
   isWriteConflict,
-} from "../kit/failure.ts";
-import type { Logger } from "../kit/tools.ts";
+} from "../errors/failure.ts";
+import { doneOf, isAlreadyDone } from "../idempotency/inbox.ts";
 import {
   type AttemptResult,
   type DeliveryStep,

@@ -27,12 +27,16 @@ import { ConfirmedPublisher } from "../amqp/publisher.ts";
 import { CopySender } from "../amqp/send-copy.ts";
 import { type Delivery, Subscription } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
-import type { Worker } from "../kit/activity.ts";
-import { backOff } from "../kit/back-off.ts";
-import { concernsAll, isInfrastructureFailure, messageOfError } from "../kit/failure.ts";
-import { withLogContext } from "../kit/log-context.ts";
-import { Pause } from "../kit/pause.ts";
-import type { Tools } from "../kit/tools.ts";
+import type { Tools } from "../contracts/tools.ts";
+import {
+  concernsAll,
+  isInfrastructureFailure,
+  messageOfError,
+} from "../errors/failure.ts";
+import type { Worker } from "../process/activity.ts";
+import { withLogContext } from "../process/log-context.ts";
+import { backOff } from "../time/back-off.ts";
+import { Pause } from "../time/pause.ts";
 import { Attempts } from "./attempts.ts";
 import { type Limits, lingerOf, type Plan, takeNext } from "./buffer.ts";
 import { Failures } from "./failures.ts";

@@ -10,9 +10,9 @@ import {
   type AttemptsEntry,
   type FailedAttempt,
 } from "../dead-letters/dead-letter.ts";
+import { bookkeeping, codeOf, messageOfError } from "../errors/failure.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
-import { crashPoint } from "../kit/crash-point.ts";
-import { bookkeeping, codeOf, messageOfError } from "../kit/failure.ts";
+import { crashPoint } from "../process/crash-point.ts";
 import type { Recorded } from "./delivery-steps.ts";
 import type { NextStep } from "./policy.ts";
 import type { Work } from "./work.ts";

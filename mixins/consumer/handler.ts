@@ -1,7 +1,7 @@
 /** Event handlers. Each has its own file: `handlers/on-<event>.ts`. */
 import type { IncomingEvent } from "../amqp/envelope.ts";
 import type { EventName, PayloadOf } from "../contracts/contract.ts";
-import type { Tools } from "../kit/tools.ts";
+import type { Tools } from "../contracts/tools.ts";
 import type { Tx } from "../outbox/transaction.ts";
 
 interface HandlerOptions {

@@ -5,15 +5,15 @@ import type { EventMeta, IncomingEvent } from "../amqp/envelope.ts";
 import type { Delivery } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
 import type { EventName } from "../contracts/contract.ts";
+import { goneIn } from "../contracts/personal.ts";
+import type { Tools } from "../contracts/tools.ts";
 import { erasePerson } from "../erasure/erase-person.ts";
+import { bookkeeping } from "../errors/failure.ts";
 import { claim, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
-import { crashPoint } from "../kit/crash-point.ts";
-import { bookkeeping } from "../kit/failure.ts";
-import { goneIn } from "../kit/personal.ts";
-import type { Tools } from "../kit/tools.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import { insertRows, openTx } from "../outbox/transaction.ts";
+import { crashPoint } from "../process/crash-point.ts";
 import type { Arrival, EventHandler } from "./handler.ts";
 
 /** A decoded delivery with its handler. */

@@ -1,6 +1,6 @@
 /** The registry of all contracts: owner and versions of every event, and the input for the topology. */
 
-import { compileDoor } from "../kit/schema.ts";
+import { compileDoor } from "../schema/schema.ts";
 import type { Contract, EventDef, Version } from "./contract.ts";
 
 export type Reading =

@@ -2,9 +2,9 @@
 import type { ConsumeMessage } from "amqplib";
 import type { ClientSession, Db } from "mongodb";
 import type { Backbone } from "../backbone.ts";
+import { blankedBody, personIn } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
-import { blankedBody, personIn } from "../kit/personal.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { wasErased } from "../privacy/erased-people.ts";
 import { archiveDecision } from "./archive.ts";

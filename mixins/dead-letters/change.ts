@@ -2,9 +2,9 @@
  * The only place that changes a dead letter. One transaction contains the decision, the new state, the audit entry and,
  * for a replay, the outbox row.
  */
-import { checkVersion } from "../kit/check-version.ts";
-import { newId } from "../kit/ids.ts";
+import { checkVersion } from "../errors/check-version.ts";
 import type { Tx } from "../outbox/transaction.ts";
+import { newId } from "../values/ids.ts";
 import type { Archive } from "./archive-batch.ts";
 import {
   type AuditEntry,

@@ -1,7 +1,7 @@
 /** Predicts the result of a replay without changing anything. */
 import { queueOf } from "../amqp/names.ts";
+import { AppError } from "../errors/errors.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
-import { AppError } from "../kit/errors.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf } from "./body.ts";
 import type { DeadLetter, DeadLetterStatus } from "./dead-letter.ts";

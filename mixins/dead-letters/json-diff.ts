@@ -1,6 +1,6 @@
 /** Describes the changes of an edit as JSON pointers (RFC 6901). */
 import type { EventDef } from "../contracts/contract.ts";
-import { isPersonalPath } from "../kit/personal.ts";
+import { isPersonalPath } from "../contracts/personal.ts";
 
 export interface Change {
   /** "" is the whole document. */

@@ -1,8 +1,8 @@
 /** Queries for dead letters. Each first updates their status from the inbox. */
 import type { Filter } from "mongodb";
+import { InvalidInputError } from "../errors/errors.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
-import { InvalidInputError } from "../kit/errors.ts";
-import { decodeCursor } from "../kit/paging.ts";
+import { decodeCursor } from "../schema/paging.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf } from "./body.ts";
 import {

@@ -4,8 +4,8 @@
  */
 import type { Filter } from "mongodb";
 import { INBOX, inboxKey } from "../idempotency/inbox.ts";
-import { newId } from "../kit/ids.ts";
 import { withTransaction } from "../mongo/transaction.ts";
+import { newId } from "../values/ids.ts";
 import type { Archive } from "./archive-batch.ts";
 import {
   type AuditEntry,

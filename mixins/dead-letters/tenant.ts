@@ -1,6 +1,6 @@
 /** The tenant of a dead letter. It is stored and shown under the name that it has in payloads: the option `tenantField`. */
 import type { Registry } from "../contracts/registry.ts";
-import { partOf } from "../kit/part-of.ts";
+import { partOf } from "../values/part-of.ts";
 
 /** One field, to be spread into a letter; none without the option. */
 export type Tenant = Readonly<Record<string, string | null>>;

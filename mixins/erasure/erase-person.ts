@@ -3,6 +3,7 @@
  * transaction of the domain's own handler, which erases the domain's collections.
  */
 import type { Filter } from "mongodb";
+import { blankedBody, personalTypes } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import {
   DEAD_LETTER_CHUNKS,
@@ -11,7 +12,6 @@ import {
   type DeadLetterChunk,
 } from "../dead-letters/dead-letter.ts";
 import { blankAnswers } from "../idempotency/blank-answers.ts";
-import { blankedBody, personalTypes } from "../kit/personal.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { rememberErased } from "../privacy/erased-people.ts";

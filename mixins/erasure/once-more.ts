@@ -4,9 +4,9 @@
  * changes.
  */
 import { type JobKind, untilDone } from "../jobs/job.ts";
-import { later } from "../kit/clock.ts";
 import type { NewJob } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/transaction.ts";
+import { later } from "../time/clock.ts";
 
 /** Longer than a MongoDB transaction can last (60 s), and than the lease of a job that is sending a message. */
 export const ONCE_MORE_AFTER_MS = 90_000;

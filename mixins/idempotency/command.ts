@@ -6,9 +6,9 @@
  */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
-import { canonicalJson } from "../kit/canonical.ts";
-import { isDuplicateKey, isWriteConflict } from "../kit/failure.ts";
+import { isDuplicateKey, isWriteConflict } from "../errors/failure.ts";
 import type { Store } from "../outbox/store.ts";
+import { canonicalJson } from "../values/canonical.ts";
 import { type AnswerDoc, ERASED_ANSWER, IDEMPOTENCY } from "./answer.ts";
 import { namesErased } from "./blank-answers.ts";
 import {

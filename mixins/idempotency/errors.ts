@@ -1,4 +1,4 @@
-import { conflict, invalid } from "../kit/errors.ts";
+import { conflict, invalid } from "../errors/errors.ts";
 
 /** The key was used for a different command. */
 export const KeyReusedError = invalid(

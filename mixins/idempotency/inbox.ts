@@ -4,7 +4,7 @@
  * (WriteConflict, retried by the driver's `withTransaction`).
  */
 import type { ClientSession, Db } from "mongodb";
-import { isDuplicateKey } from "../kit/failure.ts";
+import { isDuplicateKey } from "../errors/failure.ts";
 
 export const INBOX = "inbox";
 

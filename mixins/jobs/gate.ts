@@ -3,7 +3,7 @@
  * clock. Providers count requests per account, not per process.
  */
 import type { Collection, Db } from "mongodb";
-import { isDuplicateKey } from "../kit/failure.ts";
+import { isDuplicateKey } from "../errors/failure.ts";
 
 export interface Turn {
   /** false: the wait would be longer than a job's lease permits. */

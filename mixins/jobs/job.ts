@@ -5,12 +5,12 @@
  */
 import { randomUUID } from "node:crypto";
 import type { Collection, Db, Document, Filter } from "mongodb";
-import { backOff } from "../kit/back-off.ts";
-import { DAY_MS } from "../kit/clock.ts";
-import type { Tools } from "../kit/tools.ts";
+import type { Tools } from "../contracts/tools.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { BackgroundStore } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
+import { backOff } from "../time/back-off.ts";
+import { DAY_MS } from "../time/clock.ts";
 
 export interface JobTools<O extends string> extends Tools<O> {
   readonly store: BackgroundStore<O>;

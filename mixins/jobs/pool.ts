@@ -1,10 +1,11 @@
 /**
  * Claims and runs the jobs of some lanes with limited concurrency. New jobs are announced; others are found by polling.
  */
-import { codeOf } from "../kit/failure.ts";
-import { Pause } from "../kit/pause.ts";
-import type { Logger } from "../kit/tools.ts";
+
+import type { Logger } from "../contracts/tools.ts";
+import { codeOf } from "../errors/failure.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
+import { Pause } from "../time/pause.ts";
 import type { Gate } from "./gate.ts";
 import { Lanes, type Weights } from "./lanes.ts";
 

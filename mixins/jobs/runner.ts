@@ -1,13 +1,13 @@
 /** Runs a service's jobs in separate pools, so that one pool can't block another. */
 import type { Backbone } from "../backbone.ts";
-import type { Worker } from "../kit/activity.ts";
-import { later } from "../kit/clock.ts";
-import { codeOf, isPassing, messageOfError } from "../kit/failure.ts";
-import { withLogContext } from "../kit/log-context.ts";
-import type { Tools } from "../kit/tools.ts";
+import type { Tools } from "../contracts/tools.ts";
+import { codeOf, isPassing, messageOfError } from "../errors/failure.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { Member } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
+import type { Worker } from "../process/activity.ts";
+import { withLogContext } from "../process/log-context.ts";
+import { later } from "../time/clock.ts";
 import { activeSpan, inSpan } from "../tracing/span.ts";
 import type { JobTools } from "./job.ts";
 import {

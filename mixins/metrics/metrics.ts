@@ -1,5 +1,5 @@
 /** The metrics of a node, and the samplers that keep its gauges up to date. `serveThrough` says where they go. */
-import type { Labels, MetricDef, MetricName, MetricTable } from "../kit/metric-table.ts";
+import type { Labels, MetricDef, MetricName, MetricTable } from "./metric-table.ts";
 import { METRICS } from "./table.ts";
 
 export type Sampler = () => void | Promise<void>;

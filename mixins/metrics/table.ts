@@ -1,5 +1,5 @@
 /** The backbone's own metrics. */
-import { type MetricsOf, type MetricTable, SECONDS } from "../kit/metric-table.ts";
+import { type MetricsOf, type MetricTable, SECONDS } from "./metric-table.ts";
 
 export const METRICS = {
   "consumer.messages.total": {
@@ -126,6 +126,6 @@ export const METRICS = {
   },
 } as const satisfies MetricTable;
 
-declare module "../kit/metric-table.ts" {
+declare module "./metric-table.ts" {
   interface MetricTypes extends MetricsOf<typeof METRICS> {}
 }

@@ -3,8 +3,8 @@
  * with other options (85), which would prevent the start, so the existing one is modified.
  */
 import type { Collection, Document, IndexDescription } from "mongodb";
-import { DAY_S } from "../kit/clock.ts";
-import { partOf } from "../kit/part-of.ts";
+import { DAY_S } from "../time/clock.ts";
+import { partOf } from "../values/part-of.ts";
 
 const INDEX_OPTIONS_CONFLICT = 85;
 /** MongoDB's maximum, 68 years. */

@@ -5,9 +5,9 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Collection, Db } from "mongodb";
-import { messageOfError } from "../kit/failure.ts";
-import { newId } from "../kit/ids.ts";
-import type { Logger } from "../kit/tools.ts";
+import type { Logger } from "../contracts/tools.ts";
+import { messageOfError } from "../errors/failure.ts";
+import { newId } from "../values/ids.ts";
 
 export const MIGRATIONS = "migrations";
 

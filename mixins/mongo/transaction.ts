@@ -3,7 +3,7 @@
  * no effect (driver 7.9). Requests would hang, and consumers would notice an outage two minutes late.
  */
 import type { ClientSession, MongoClient } from "mongodb";
-import { isWriteConflict } from "../kit/failure.ts";
+import { isWriteConflict } from "../errors/failure.ts";
 import { TRANSACTION } from "./client.ts";
 import { endOrphans } from "./orphans.ts";
 

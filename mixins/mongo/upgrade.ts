@@ -1,6 +1,6 @@
 /** Converts documents in batches, for a migration (migrations.ts). `write` must change only outdated documents. */
 import type { FindCursor } from "mongodb";
-import type { Logger } from "../kit/tools.ts";
+import type { Logger } from "../contracts/tools.ts";
 
 const BATCH = 1_000;
 

@@ -4,8 +4,8 @@ import {
   MongoServerError,
   type ServerDescriptionChangedEvent,
 } from "mongodb";
-import { MONGO_TLS, tlsFault } from "../kit/tls-fault.ts";
-import type { Logger } from "../kit/tools.ts";
+import type { Logger } from "../contracts/tools.ts";
+import { MONGO_TLS, tlsFault } from "../servers/tls-fault.ts";
 
 const RETRY_MS = 2_000;
 /** Authentication failed, not authorised: waiting does not help. */

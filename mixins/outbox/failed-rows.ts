@@ -3,9 +3,9 @@
  * them with a reason. Each step and its audit entry share a transaction.
  */
 import type { Db, Filter, MongoClient } from "mongodb";
-import { NotFoundError } from "../kit/errors.ts";
-import { newId } from "../kit/ids.ts";
+import { NotFoundError } from "../errors/errors.ts";
 import { withTransaction } from "../mongo/transaction.ts";
+import { newId } from "../values/ids.ts";
 import { OutboxRowStateError } from "./errors.ts";
 import type { FailedRow, ListFailed } from "./questions.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";

@@ -5,10 +5,10 @@
  * still compete for the document, but with fewer and longer transactions.
  */
 
-import type { BackgroundSlots } from "../kit/background-slots.ts";
-import { crashPoint } from "../kit/crash-point.ts";
-import { isPassing } from "../kit/failure.ts";
+import { isPassing } from "../errors/failure.ts";
 import { withTransaction } from "../mongo/transaction.ts";
+import type { BackgroundSlots } from "../process/background-slots.ts";
+import { crashPoint } from "../process/crash-point.ts";
 import type { OutboxRow } from "./row.ts";
 import type { Member } from "./store.ts";
 import { insertRows, openTx, type TransactionOptions, type Tx } from "./transaction.ts";

@@ -3,8 +3,8 @@
  * taken back, and the relay's sweep sends them. Consumers recognise what they have handled by their inbox.
  */
 import type { Collection, Db } from "mongodb";
-import { DAY_MS } from "../kit/clock.ts";
-import { type AppError, InvalidInputError } from "../kit/errors.ts";
+import { type AppError, InvalidInputError } from "../errors/errors.ts";
+import { DAY_MS } from "../time/clock.ts";
 import { MAX_COUNT, type Republish, type Republished } from "./questions.ts";
 import { RECEIPTS, type Receipt } from "./receipts.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";

@@ -6,9 +6,9 @@ import { type Filter, Timestamp } from "mongodb";
 import { type EventMeta, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
 import type { Sendable } from "../amqp/message.ts";
 import type { Version } from "../contracts/contract.ts";
+import { personIn } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { newId } from "../kit/ids.ts";
-import { personIn } from "../kit/personal.ts";
+import { newId } from "../values/ids.ts";
 import { ContractViolatedError, NotOwnerError, PayloadTooLargeError } from "./errors.ts";
 
 export const OUTBOX = "outbox";

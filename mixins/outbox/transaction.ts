@@ -8,11 +8,11 @@ import type { ClientSession, Db, Document, MongoClient } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { crashPoint } from "../kit/crash-point.ts";
-import { messageOfError } from "../kit/failure.ts";
-import { inPieces } from "../kit/turns.ts";
+import { messageOfError } from "../errors/failure.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
+import { crashPoint } from "../process/crash-point.ts";
+import { inPieces } from "../time/turns.ts";
 import {
   DEFAULT_LANE,
   deleteJob,

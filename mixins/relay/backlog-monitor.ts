@@ -3,9 +3,9 @@
  * and renew without publishing anything.
  */
 import type { MongoClient } from "mongodb";
-import type { Clock } from "../kit/clock.ts";
 import { REQUESTED } from "../outbox/row.ts";
 import { oldestWaiting } from "../outbox/waiting-rows.ts";
+import type { Clock } from "../time/clock.ts";
 
 /** The relay is stalled if rows have waited this long and nothing was published in that time. Milliseconds. */
 export const STANDSTILL_MS = 15_000;

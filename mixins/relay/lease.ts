@@ -4,7 +4,7 @@
  * monotonic clock, which also works after the process was suspended.
  */
 import type { Collection, MongoClient, ResumeToken } from "mongodb";
-import { isDuplicateKey } from "../kit/failure.ts";
+import { isDuplicateKey } from "../errors/failure.ts";
 import type { RelayReport } from "./backlog-monitor.ts";
 import {
   FORGOTTEN_TOKEN,

@@ -11,10 +11,10 @@ import type {
   ResumeToken,
   Timestamp,
 } from "mongodb";
-import { messageOfError } from "../kit/failure.ts";
-import { Seldom } from "../kit/repeats.ts";
-import type { Logger } from "../kit/tools.ts";
+import type { Logger } from "../contracts/tools.ts";
+import { messageOfError } from "../errors/failure.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
+import { Seldom } from "../process/repeats.ts";
 import { isSamePlace, Place, type Verdict } from "./place.ts";
 import { ReadAhead } from "./read-ahead.ts";
 import type { FenceRow } from "./sweep.ts";

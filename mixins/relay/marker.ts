@@ -4,8 +4,8 @@
  */
 import type { MongoClient } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
-import { crashPoint } from "../kit/crash-point.ts";
 import type { OutboxRow } from "../outbox/row.ts";
+import { crashPoint } from "../process/crash-point.ts";
 import { MarksOfDatabase } from "./marks-of-database.ts";
 
 export interface Mark {

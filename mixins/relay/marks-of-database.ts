@@ -1,12 +1,12 @@
 /** Pending marks for one database. A database that refuses writes does not delay the others. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db, Timestamp } from "mongodb";
-import { backOff } from "../kit/back-off.ts";
-import { newId } from "../kit/ids.ts";
-import { Pause } from "../kit/pause.ts";
-import { Seldom } from "../kit/repeats.ts";
 import { RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { ON_ARRIVAL, OUTBOX, type OutboxRow } from "../outbox/row.ts";
+import { Seldom } from "../process/repeats.ts";
+import { backOff } from "../time/back-off.ts";
+import { Pause } from "../time/pause.ts";
+import { newId } from "../values/ids.ts";
 import type { Mark, MarkedRow } from "./marker.ts";
 import { inBulk, notPublished, nowPublished } from "./queries.ts";
 

@@ -1,7 +1,7 @@
 /** The services that have an outbox. Each announces itself, because the active relay may run on a node without it. */
 import type { Collection } from "mongodb";
 import type { Backbone } from "../backbone.ts";
-import { isDuplicateKey } from "../kit/failure.ts";
+import { isDuplicateKey } from "../errors/failure.ts";
 
 /** `_id`: the name of a service. */
 const announced = (backbone: Backbone): Collection<{ _id: string }> =>

@@ -3,8 +3,8 @@
  * two failures at the same position, whatever the error, that position is skipped.
  */
 import { MongoServerError } from "mongodb";
-import { backOff } from "../kit/back-off.ts";
-import { isServerOutOfReach } from "../kit/failure.ts";
+import { isServerOutOfReach } from "../errors/failure.ts";
+import { backOff } from "../time/back-off.ts";
 
 /** `lost`: restart at the cluster's current time and sweep the gap. */
 export type Verdict = "open again" | "lost";

@@ -3,8 +3,9 @@
  * although the others have stored it, so every attempt gives those a duplicate. Refused rows therefore wait in their
  * outbox, and only the first one of each routing key is tried, with growing pauses.
  */
-import { backOff } from "../kit/back-off.ts";
+
 import type { OutboxRow } from "../outbox/row.ts";
+import { backOff } from "../time/back-off.ts";
 
 /** Milliseconds. */
 export const FIRST_PAUSE_MS = 1_000;

@@ -3,10 +3,10 @@
  * a lease. Its holder runs a tenure: change stream, sweep, marks and checkpoint.
  */
 import type { Backbone } from "../backbone.ts";
-import { messageOfError } from "../kit/failure.ts";
-import { newId } from "../kit/ids.ts";
-import { Pause } from "../kit/pause.ts";
-import type { Logger } from "../kit/tools.ts";
+import type { Logger } from "../contracts/tools.ts";
+import { messageOfError } from "../errors/failure.ts";
+import { Pause } from "../time/pause.ts";
+import { newId } from "../values/ids.ts";
 import { Lease } from "./lease.ts";
 import { allOutboxes } from "./outboxes.ts";
 import { Tenure, type TenureStatus } from "./tenure.ts";

@@ -1,9 +1,9 @@
 /** Carries out the steps of the sweep on MongoDB. */
 import type { Db, Filter, FindCursor, MongoClient, WithId } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
-import { newId } from "../kit/ids.ts";
 import { publicationTimes } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, REFUSED } from "../outbox/row.ts";
+import { newId } from "../values/ids.ts";
 import { clusterTime, readPlace, savePlace, scan } from "./scan.ts";
 import {
   type FenceRow,

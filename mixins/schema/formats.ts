@@ -4,8 +4,8 @@
  * is validated, stored or compared.
  */
 import Format from "typebox/format";
-import { canonicalIds } from "../kit/ids.ts";
-import { textFault } from "../kit/text.ts";
+import { canonicalIds } from "../values/ids.ts";
+import { textFault } from "../values/text.ts";
 
 export interface TextFormat {
   /**

@@ -3,11 +3,11 @@ import type { Service } from "moleculer";
 import type { IncomingEvent } from "../amqp/envelope.ts";
 import { type EventHandler, type Handlers, matches } from "../consumer/handler.ts";
 import type { EventName } from "../contracts/contract.ts";
-import { nameOf } from "../kit/checked-action.ts";
-import { partOf } from "../kit/part-of.ts";
-import { SetupError } from "../kit/setup-error.ts";
-import type { Tools } from "../kit/tools.ts";
+import type { Tools } from "../contracts/tools.ts";
+import { SetupError } from "../errors/setup-error.ts";
 import type { Tx } from "../outbox/transaction.ts";
+import { nameOf } from "../schema/checked-action.ts";
+import { partOf } from "../values/part-of.ts";
 import { backboneOf } from "./member.ts";
 import { inScope, needsScope } from "./scope.ts";
 

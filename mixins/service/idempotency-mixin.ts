@@ -6,17 +6,17 @@ import {
   type Service,
   type ServiceSchema,
 } from "moleculer";
+import { SetupError } from "../errors/setup-error.ts";
 import { commandKey, replaceAnswer, runOnce } from "../idempotency/command.ts";
 import {
   AnswerErasedError,
   KeyInUseError,
   KeyReusedError,
 } from "../idempotency/errors.ts";
-import { nameOf } from "../kit/checked-action.ts";
-import { mixinOf } from "../kit/moleculer.ts";
-import { partOf } from "../kit/part-of.ts";
-import { SetupError } from "../kit/setup-error.ts";
 import type { Store } from "../outbox/store.ts";
+import { mixinOf } from "../process/moleculer.ts";
+import { nameOf } from "../schema/checked-action.ts";
+import { partOf } from "../values/part-of.ts";
 import { backboneOf, causeOf } from "./member.ts";
 
 export interface IdempotencyMeta {

@@ -8,13 +8,13 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { IDEMPOTENCY } from "../idempotency/answer.ts";
 import { INBOX } from "../idempotency/inbox.ts";
-import { DAY_S } from "../kit/clock.ts";
 import { lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
 import type { Retention } from "../options.ts";
 import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { upgradeOutbox } from "../outbox/upgrade.ts";
 import { ERASED } from "../privacy/erased-people.ts";
+import { DAY_S } from "../time/clock.ts";
 
 export async function ensureBackboneIndexes(
   db: Db,

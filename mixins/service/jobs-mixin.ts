@@ -5,8 +5,8 @@ import type { AnyJobKind } from "../jobs/job.ts";
 import type { PoolOptions } from "../jobs/pool.ts";
 import { JobRunner } from "../jobs/runner.ts";
 import { jobsState } from "../jobs/state.ts";
-import { type Actions, checkedAction, nameOf } from "../kit/checked-action.ts";
-import { mixinOf } from "../kit/moleculer.ts";
+import { mixinOf } from "../process/moleculer.ts";
+import { type Actions, checkedAction, nameOf } from "../schema/checked-action.ts";
 import { backboneOf, toolsOf } from "./member.ts";
 import { outboxMixin } from "./outbox-mixin.ts";
 

@@ -2,11 +2,11 @@
 import type { Context, Service } from "moleculer";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { Backbone } from "../backbone.ts";
-import { callOf } from "../kit/call.ts";
-import { nameOf } from "../kit/checked-action.ts";
-import { partOf } from "../kit/part-of.ts";
-import { SetupError } from "../kit/setup-error.ts";
-import type { Tools } from "../kit/tools.ts";
+import { callOf } from "../contracts/call.ts";
+import type { Tools } from "../contracts/tools.ts";
+import { SetupError } from "../errors/setup-error.ts";
+import { nameOf } from "../schema/checked-action.ts";
+import { partOf } from "../values/part-of.ts";
 
 /** @throws SetupError without the middleware */
 export function backboneOf({ broker, name }: Service): Backbone {

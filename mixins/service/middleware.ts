@@ -7,11 +7,11 @@ import type {
   ServiceBroker,
 } from "moleculer";
 import { type Backbone, createBackbone } from "../backbone.ts";
-import { middlewareOf, serviceOf } from "../kit/moleculer.ts";
-import { SetupError } from "../kit/setup-error.ts";
+import { SetupError } from "../errors/setup-error.ts";
 import { endOrphans } from "../mongo/orphans.ts";
 import { waitForMongo } from "../mongo/wait.ts";
 import type { BackboneOptions } from "../options.ts";
+import { middlewareOf, serviceOf } from "../process/moleculer.ts";
 import { settingsOf } from "../settings.ts";
 import { withIdempotency } from "./idempotency-mixin.ts";
 import { relayMixin } from "./relay-mixin.ts";

@@ -12,7 +12,6 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { resolveOne } from "../dead-letters/resolve.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
-import { type Actions, checkedAction, operatorOf } from "../kit/checked-action.ts";
 import { failedRowActions } from "../outbox/failed-row-actions.ts";
 import { OPEN } from "../outbox/failed-rows.ts";
 import {
@@ -24,6 +23,7 @@ import { publicationTimes, RECEIPTS, type Receipt } from "../outbox/receipts.ts"
 import { checkInterval, republish } from "../outbox/republish.ts";
 import { OUTBOX, type OutboxRow, RETURNED } from "../outbox/row.ts";
 import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";
+import { type Actions, checkedAction, operatorOf } from "../schema/checked-action.ts";
 
 /** An outbox row with the time of its publication. */
 export type TracedRow = Omit<OutboxRow, "arrived" | "publishedAt"> & {

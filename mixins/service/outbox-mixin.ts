@@ -1,11 +1,11 @@
 /** `outboxMixin()`: a database of its own for a service, with transactions that publish events. */
 import type { Context, Service, ServiceSchema } from "moleculer";
-import { nameOf } from "../kit/checked-action.ts";
-import { mixinOf } from "../kit/moleculer.ts";
-import { partOf } from "../kit/part-of.ts";
-import { SetupError } from "../kit/setup-error.ts";
+import { SetupError } from "../errors/setup-error.ts";
 import type { Tx } from "../outbox/transaction.ts";
+import { mixinOf } from "../process/moleculer.ts";
 import { announce } from "../relay/outboxes.ts";
+import { nameOf } from "../schema/checked-action.ts";
+import { partOf } from "../values/part-of.ts";
 import { storeOf } from "./idempotency-mixin.ts";
 import { ensureBackboneIndexes } from "./indexes.ts";
 import { backboneOf } from "./member.ts";

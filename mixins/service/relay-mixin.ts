@@ -1,7 +1,7 @@
 /** `relayMixin()`: the relay as a service, with its state for operators. */
 import type { Service, ServiceSchema } from "moleculer";
-import { mixinOf } from "../kit/moleculer.ts";
 import type { Metrics } from "../metrics/metrics.ts";
+import { mixinOf } from "../process/moleculer.ts";
 import { Relay, type RelayStatus } from "../relay/relay.ts";
 import { backboneOf } from "./member.ts";
 

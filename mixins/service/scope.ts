@@ -1,8 +1,8 @@
 /** The running call and transaction, for moleculer-db's adapter: moleculer-db passes neither to it. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Context, Service } from "moleculer";
-import { partOf } from "../kit/part-of.ts";
 import type { Tx } from "../outbox/transaction.ts";
+import { partOf } from "../values/part-of.ts";
 
 export interface Scope {
   readonly service: Service;

@@ -11,13 +11,13 @@ import { concerns, handlerFor, matches } from "../consumer/handler.ts";
 import { runTransaction } from "../consumer/work.ts";
 import type { Untyped } from "../contracts/contract.ts";
 import { isAlreadyDone } from "../idempotency/inbox.ts";
-import { nameOf } from "../kit/checked-action.ts";
-import { newId } from "../kit/ids.ts";
 import type { BackboneOptions } from "../options.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
+import { nameOf } from "../schema/checked-action.ts";
 import { handlersOf } from "../service/consumes.ts";
 import { toolsOf } from "../service/member.ts";
 import { backbone } from "../service/middleware.ts";
+import { newId } from "../values/ids.ts";
 
 export type IsolateOptions = Omit<BackboneOptions, "amqpUrl" | "database" | "relay">;
 

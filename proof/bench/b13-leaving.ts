@@ -1,4 +1,4 @@
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { comeAndGo } from "../world/leaving.ts";
 import { neighbours } from "../world/neighbours.ts";
 import type { Bench } from "./lib/bench.ts";

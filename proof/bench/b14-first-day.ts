@@ -1,5 +1,5 @@
-import { DEFAULT_HOURS } from "../../mixins/kit/business-time.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import { DEFAULT_HOURS } from "#shared/business-time";
 import { deskOf } from "../../services/tickets/desk/desk.ts";
 import { newTicket, type TicketDoc } from "../../services/tickets/model.ts";
 import { percentile } from "../world/figures.ts";

@@ -1,4 +1,4 @@
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { startSandbox } from "../../sandbox/server.ts";
 import { signatureOf } from "../../sandbox/webhooks.ts";
 import { openCourt } from "../world/court.ts";

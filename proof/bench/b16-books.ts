@@ -1,9 +1,7 @@
-import { newId } from "../../mixins/kit/ids.ts";
-import { createRegistry } from "../../mixins/kit/registry.ts";
-import {
-  inTransaction,
-  type TransactionOptions,
-} from "../../mixins/outbox/transaction.ts";
+import { newId } from "#backbone/basics";
+import { inTransaction } from "#backbone/operations";
+import { createRegistry } from "#shared/domain/registry";
+import type { TransactionOptions } from "../../mixins/outbox/transaction.ts";
 import {
   bank,
   providerClearing,

@@ -1,7 +1,7 @@
 import { performance } from "node:perf_hooks";
 import { setTimeout as delay } from "node:timers/promises";
 import type { ChangeStreamInsertDocument, Db } from "mongodb";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { TRANSACTION } from "../../mixins/mongo/client.ts";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import relayService from "../../services/relay/relay.service.ts";

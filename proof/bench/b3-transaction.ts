@@ -1,5 +1,5 @@
 import { performance } from "node:perf_hooks";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { TRANSACTION } from "../../mixins/mongo/client.ts";
 import { type LooseTx, producerService } from "../world/probe-domain.ts";
 import type { Bench, Figures, Variant } from "./lib/bench.ts";

@@ -2,7 +2,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { ServiceBroker, type ServiceSchema } from "moleculer";
 import ApiGateway from "moleculer-web";
-import type { Env } from "../../mixins/kit/env.ts";
+import type { Env } from "#shared/settings/env";
 import { startProduct } from "../world/product.ts";
 import type { Bench, Figures, Variant } from "./lib/bench.ts";
 import { type Reading, readAtFullSpeed, reportTickets } from "./lib/read-ticket.ts";

@@ -1,5 +1,5 @@
-import { lazy } from "../../mixins/kit/lazy.ts";
-import { JOBS } from "../../mixins/outbox/job-row.ts";
+import { JOBS } from "#backbone/operations";
+import { lazy } from "#shared/flow/lazy";
 import { DELIVER } from "../../services/notifications/deliver.ts";
 import type { World } from "../world/cluster.ts";
 import { percentile } from "../world/figures.ts";

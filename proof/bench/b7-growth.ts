@@ -1,11 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db, Timestamp } from "mongodb";
-import { retentionOf } from "../../mixins/kit/backbone.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import { LEASE_ID, type LeaseDoc, OUTBOX } from "#backbone/operations";
+import { retentionOf } from "#shared/node/backbone";
 import { RECEIPTS, type Receipt } from "../../mixins/outbox/receipts.ts";
-import { OUTBOX } from "../../mixins/outbox/row.ts";
 import { countWaiting } from "../../mixins/outbox/waiting-rows.ts";
-import { LEASE_ID, type LeaseDoc } from "../../mixins/relay/lease-rules.ts";
 import { ensureBackboneIndexes } from "../../mixins/service/indexes.ts";
 import { compileCacheOf } from "../../scripts/lib/nodes.ts";
 import type { World } from "../world/cluster.ts";

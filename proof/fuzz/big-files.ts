@@ -1,7 +1,7 @@
 /** Files at and past the limits, made to be as costly as their size permits. */
 import { crc32 } from "node:zlib";
 import sharp from "sharp";
-import { MAX_PIXELS } from "../../mixins/files/pictures.ts";
+import { MAX_PIXELS } from "#shared/files/pictures";
 import {
   MAX_PURPOSE,
   MAX_TRANSFERS,

@@ -2,16 +2,16 @@
 import { setTimeout as delay } from "node:timers/promises";
 import amqp from "amqplib";
 import fc from "fast-check";
+import type { Registry } from "#backbone/contracts";
 import {
+  DEAD_LETTERS,
   deadLetterQueueOf,
+  INBOX,
+  inboxKey,
   queueOf,
-  RETRY_DELAYS_S,
-  retryQueueOf,
-} from "../../mixins/amqp/names.ts";
-import type { Registry } from "../../mixins/contracts/registry.ts";
-import { DEAD_LETTERS } from "../../mixins/dead-letters/dead-letter.ts";
+} from "#backbone/operations";
+import { RETRY_DELAYS_S, retryQueueOf } from "../../mixins/amqp/names.ts";
 import { incomingOf } from "../../mixins/dead-letters/incoming.ts";
-import { INBOX, inboxKey } from "../../mixins/idempotency/inbox.ts";
 import type { World } from "../world/cluster.ts";
 import { waitFor } from "../world/waits.ts";
 import { type FuzzMessage, messages } from "./messages.ts";

@@ -1,10 +1,10 @@
 /** The envelope decoder, and all that reads a message's bytes and headers, under random input: nothing may throw. */
 import type { ConsumeMessage } from "amqplib";
 import fc from "fast-check";
+import type { Registry } from "#backbone/contracts";
+import { decode } from "#backbone/operations";
 import { copyTo, stateOf } from "../../mixins/amqp/delivery.ts";
-import { decode } from "../../mixins/amqp/envelope.ts";
 import { metaOf } from "../../mixins/amqp/message.ts";
-import type { Registry } from "../../mixins/contracts/registry.ts";
 import { incomingOf } from "../../mixins/dead-letters/incoming.ts";
 import { type FuzzMessage, messages } from "./messages.ts";
 

@@ -1,8 +1,9 @@
 /** Messages for the decoder and the consumers: real ones, real ones that were damaged, and plain noise. */
 import fc, { type Arbitrary } from "fast-check";
-import { HEADER } from "../../mixins/amqp/names.ts";
-import type { KnownEvent, Registry } from "../../mixins/contracts/registry.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import type { Registry } from "#backbone/contracts";
+import { HEADER } from "#backbone/operations";
+import type { KnownEvent } from "../../mixins/contracts/registry.ts";
 import type { Schema } from "./operations.ts";
 import { filled, fitting, naughty, naughtyText } from "./values.ts";
 

@@ -1,6 +1,7 @@
 /** The operations of an OpenAPI 3.1 document, references resolved, with compiled checks. */
 import type { TSchema } from "typebox";
-import { type Check, compileDoor } from "../../mixins/kit/schema.ts";
+import { compileDoor } from "#backbone/contracts";
+import type { Check } from "../../mixins/schema/schema.ts";
 
 export interface Schema {
   type?: string | string[];

@@ -7,7 +7,7 @@
  *   npm run fuzz -- rest                    only some of: decoder, rest, consumer, limits
  *   npm run fuzz -- rest --only tickets     only operations whose id holds this word
  */
-import { createRegistry } from "../../mixins/kit/registry.ts";
+import { createRegistry } from "#shared/domain/registry";
 import { onInterrupt } from "../../scripts/lib/interrupt.ts";
 import { run, say, seconds } from "../../scripts/lib/say.ts";
 import { contracts } from "../../services/contracts.ts";

@@ -1,5 +1,5 @@
 /** The dead-letter archiver of one service: write, then ack. */
-import { deadLetterQueueOf } from "../../mixins/amqp/names.ts";
+import { deadLetterQueueOf } from "#backbone/operations";
 import { deliveredOf } from "./consumer.ts";
 import type { Action, Caller } from "./network.ts";
 import type { World } from "./world.ts";

@@ -1,13 +1,8 @@
 /** A model of RabbitMQ as the backbone sees it: durable queues, failing channels, confirms and returns. */
+
+import { deadLetterQueueOf, EVENTS_EXCHANGE, queueOf } from "#backbone/operations";
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
-import {
-  DELIVERY_LIMIT,
-  deadLetterQueueOf,
-  EVENTS_EXCHANGE,
-  queueOf,
-  RETRY_DELAYS_S,
-  retryQueueOf,
-} from "../../mixins/amqp/names.ts";
+import { DELIVERY_LIMIT, RETRY_DELAYS_S, retryQueueOf } from "../../mixins/amqp/names.ts";
 
 export interface Stored {
   message: OutgoingMessage;

@@ -1,12 +1,9 @@
 /** A consumer process: it carries out what the real `takeNext`, `deliverySteps` and `Pausing` decide. */
+
+import { deadLetterQueueOf, HEADER, queueOf } from "#backbone/operations";
 import { stateOf } from "../../mixins/amqp/delivery.ts";
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
-import {
-  deadLetterQueueOf,
-  HEADER,
-  queueOf,
-  retryQueueOf,
-} from "../../mixins/amqp/names.ts";
+import { retryQueueOf } from "../../mixins/amqp/names.ts";
 import { Pausing } from "../../mixins/amqp/pausing.ts";
 import { type Candidate, type Plan, takeNext } from "../../mixins/consumer/buffer.ts";
 import type {

@@ -1,6 +1,7 @@
 /** An independent record of what happened, and the invariants checked against it. */
+
+import { HEADER, queueOf } from "#backbone/operations";
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
-import { HEADER, queueOf } from "../../mixins/amqp/names.ts";
 import { MAX_ATTEMPTS } from "../../mixins/consumer/policy.ts";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import { isRow } from "./store.ts";

@@ -1,4 +1,6 @@
 /** The decisions under test: the real ones, and mutants of them that the invariants have to catch. */
+
+import { inboxKey } from "#backbone/operations";
 import { type CopySteps, copySteps } from "../../mixins/amqp/copy-steps.ts";
 import { copyTo } from "../../mixins/amqp/delivery.ts";
 import { messageOf } from "../../mixins/amqp/message.ts";
@@ -12,7 +14,6 @@ import {
   type DeliverySteps,
   deliverySteps,
 } from "../../mixins/consumer/delivery-steps.ts";
-import { inboxKey } from "../../mixins/idempotency/inbox.ts";
 import { type Command, Pipeline } from "../../mixins/relay/pipeline.ts";
 import { Place, type Verdict } from "../../mixins/relay/place.ts";
 import { notPublished, nowPublished } from "../../mixins/relay/queries.ts";

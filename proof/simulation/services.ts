@@ -1,10 +1,10 @@
 /** The services' inboxes, effects, attempts and dead letters. They share one database, to expose key collisions. */
-import { HEADER, queueOf } from "../../mixins/amqp/names.ts";
+import { type DeadLetter, HEADER, queueOf } from "#backbone/operations";
 import {
   type ArchiveDecision,
   archiveDecision,
 } from "../../mixins/dead-letters/archive.ts";
-import { type DeadLetter, deadLetterId } from "../../mixins/dead-letters/dead-letter.ts";
+import { deadLetterId } from "../../mixins/dead-letters/dead-letter.ts";
 import type { Incoming } from "../../mixins/dead-letters/incoming.ts";
 import { next } from "../../mixins/dead-letters/model.ts";
 import { type Kind, rowOf } from "./facts.ts";

@@ -1,8 +1,9 @@
 /** One tenure of a simulated relay: what it reads, publishes, marks, sweeps and saves while it holds the lease. */
+
+import { FORGOTTEN_TOKEN } from "#backbone/operations";
 import type { Outcome } from "../../mixins/amqp/unconfirmed.ts";
 import { type OutboxRow, REFUSED } from "../../mixins/outbox/row.ts";
 import {
-  FORGOTTEN_TOKEN,
   heldBy,
   RELEASED,
   renewed,

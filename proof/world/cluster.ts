@@ -1,16 +1,16 @@
 /** In-process brokers on real servers, each test file with a vhost and a database prefix of its own. */
 import { type BrokerOptions, ServiceBroker, type ServiceSchema } from "moleculer";
 import { MongoClient } from "mongodb";
-import { AppErrorRegenerator } from "../../mixins/kit/app-error-regenerator.ts";
-import { backboneMiddlewares } from "../../mixins/kit/backbone.ts";
-import type { Clock } from "../../mixins/kit/clock.ts";
-import type { Contract } from "../../mixins/kit/contracts.ts";
-import type { Env } from "../../mixins/kit/env.ts";
-import { createRegistry } from "../../mixins/kit/registry.ts";
-import { TypeBoxValidator } from "../../mixins/kit/validator.ts";
-import type { MetricsAddress } from "../../mixins/metrics/server.ts";
-import { settled as settledOn } from "../../mixins/testing/settled.ts";
-import { tracingMiddlewares } from "../../mixins/tracing/middleware.ts";
+import type { Clock } from "#backbone/basics";
+import { settled as settledOn } from "#backbone/testing";
+import type { Contract } from "#shared/contract";
+import { AppErrorRegenerator } from "#shared/domain/app-error-regenerator";
+import { createRegistry } from "#shared/domain/registry";
+import { TypeBoxValidator } from "#shared/domain/validator";
+import type { MetricsAddress } from "#shared/metrics/server";
+import { backboneMiddlewares } from "#shared/node/backbone";
+import type { Env } from "#shared/settings/env";
+import { tracingMiddlewares } from "#shared/tracing/middleware";
 import { readEnv } from "../../services/settings.ts";
 import type { TestClock } from "./clock.ts";
 import { newGround } from "./ground.ts";

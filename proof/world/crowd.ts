@@ -1,7 +1,7 @@
 /** Creates users and residents through events alone, for buildings too large to populate through the API. */
 import type { ServiceBroker } from "moleculer";
-import type { OwnEvent, PayloadOf } from "../../mixins/kit/contracts.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import type { OwnEvent, PayloadOf } from "#shared/contract";
 
 export interface Neighbour {
   id: string;

@@ -1,8 +1,5 @@
-import {
-  type DeadLetter,
-  deadLetterId,
-  fingerprintOf,
-} from "../../mixins/dead-letters/dead-letter.ts";
+import type { DeadLetter } from "#backbone/operations";
+import { deadLetterId, fingerprintOf } from "../../mixins/dead-letters/dead-letter.ts";
 
 const tenant = { buildingId: null };
 

@@ -1,5 +1,5 @@
 /** A marketplace fixture: a verified provider with a listing, and residents who request quotes. */
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { World } from "./cluster.ts";
 import type { Till } from "./paying.ts";
 import type { Answer, Body, Person, Rest } from "./product.ts";

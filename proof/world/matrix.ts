@@ -1,5 +1,5 @@
 /** The authorization matrix's actors, in two buildings, and the resources of building A that they try to access. */
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { Person, Rest } from "./product.ts";
 
 export const ACTORS = [

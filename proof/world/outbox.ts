@@ -1,11 +1,12 @@
 /** What the relay still has to publish: exact, but it reads the whole outbox. */
 import type { Db, Filter } from "mongodb";
+import { OUTBOX } from "#backbone/operations";
 import {
   publicationTimes,
   RECEIPTS,
   type Receipt,
 } from "../../mixins/outbox/receipts.ts";
-import { OUTBOX, type OutboxRow } from "../../mixins/outbox/row.ts";
+import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import { countWaiting } from "../../mixins/outbox/waiting-rows.ts";
 
 /** The relay's own outbox has fence rows, which nobody publishes. */

@@ -1,6 +1,6 @@
 /** A product whose payments go to a sandbox provider of its own, and people who pay there. */
 import type { ServiceBroker } from "moleculer";
-import type { Env } from "../../mixins/kit/env.ts";
+import type { Env } from "#shared/settings/env";
 import { type Sandbox, type SandboxOptions, startSandbox } from "../../sandbox/server.ts";
 import type { NodeOptions, World } from "./cluster.ts";
 import { type Body, type Person, type Rest, startProduct } from "./product.ts";

@@ -1,18 +1,16 @@
 /** Two tiny domains for the backbone's own tests: `tickets` publishes, `search` consumes. */
 import type { ServiceSchema } from "moleculer";
 import Type from "typebox";
-import type { IncomingEvent } from "../../mixins/amqp/envelope.ts";
-import type { EventHandler, Handlers } from "../../mixins/consumer/handler.ts";
-import { domainOf } from "../../mixins/domain/domain.ts";
-import type { AnyImplementation } from "../../mixins/domain/implement.ts";
+import type { EventHandler, Handlers, IncomingEvent, Tx } from "#backbone";
 import {
   action,
   type Contract,
   defineContract,
   event,
   type FieldsOf,
-} from "../../mixins/kit/contracts.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+} from "#shared/contract";
+import { domainOf } from "#shared/domain/domain";
+import type { AnyImplementation } from "#shared/domain/implement";
 
 /** What a probe publishes: `n` tells one fact from another, `mode` what a consumer shall do. */
 export const probeFields = {

@@ -1,6 +1,6 @@
 /** The whole product in one broker, and a client that knows it by REST only. */
 import type { ServiceBroker } from "moleculer";
-import type { Env } from "../../mixins/kit/env.ts";
+import type { Env } from "#shared/settings/env";
 import { knownServices } from "../../scripts/lib/nodes.ts";
 import { contracts } from "../../services/contracts.ts";
 import { createWorld, type NodeOptions, urlOf, type World } from "./cluster.ts";

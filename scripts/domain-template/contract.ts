@@ -1,11 +1,12 @@
 import Type from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
 import {
   type ActionsOf,
   action,
   defineContract,
   type EventsOf,
   event,
-} from "../../mixins/kit/contracts.ts";
+} from "#shared/contract";
 import {
   byId,
   command,
@@ -16,8 +17,7 @@ import {
   nullable,
   oneOf,
   resource,
-} from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+} from "#shared/fields";
 import { thingStates } from "./states.ts";
 
 const StatusSchema = oneOf("open", "done");
@@ -84,7 +84,7 @@ export const things = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof things> {}
   interface ActionTypes extends ActionsOf<typeof things> {}
 }

@@ -1,5 +1,5 @@
-import { conflict } from "../../mixins/kit/errors.ts";
-import { legalText } from "../../mixins/kit/states.ts";
+import { conflict } from "#backbone/basics";
+import { legalText } from "#shared/states";
 import type { ThingStatus } from "./model.ts";
 import { thingStates } from "./states.ts";
 

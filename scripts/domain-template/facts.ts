@@ -1,5 +1,5 @@
 /** Publishes events of things. */
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import type { ThingDoc } from "./model.ts";
 
 const head = ({ _id: thingId, buildingId, version }: ThingDoc) => ({

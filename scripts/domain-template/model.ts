@@ -1,8 +1,8 @@
 /** Types and rules for things. Pure: the clock and the ids are parameters. */
-import { type Actor, isStaffOf } from "../../mixins/kit/actor.ts";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
-import type { StateOf } from "../../mixins/kit/states.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import { type Actor, isStaffOf } from "#shared/actor";
+import type { ResourceDoc } from "#shared/fields";
+import type { StateOf } from "#shared/states";
+import { viewOf } from "#shared/view";
 import { ThingSchema } from "./contract.ts";
 import { IllegalThingStepError } from "./errors.ts";
 import { thingStates } from "./states.ts";

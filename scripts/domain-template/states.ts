@@ -1,5 +1,5 @@
 /** All permitted changes of status, shown in docs/domains/things.md. */
-import { stateMachine } from "../../mixins/kit/states.ts";
+import { stateMachine } from "#shared/states";
 
 export const thingStates = stateMachine(["open"], {
   open: ["done"],

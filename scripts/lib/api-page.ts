@@ -1,5 +1,5 @@
 /** Generates `docs/api.md`. One line per route makes changes visible in a review. */
-import type { Contract } from "../../mixins/kit/contracts.ts";
+import type { Contract } from "#shared/contract";
 import { API_PREFIX, honoursIfMatch, routesOf } from "../../services/gateway/routes.ts";
 import { code, MADE, table, WHO } from "./domain-page.ts";
 

@@ -4,8 +4,8 @@
  * new one. So the only permitted change is a new optional field; everything else requires a new version with an
  * upcaster.
  */
-import { canonicalJson } from "../../mixins/kit/canonical.ts";
-import type { Contract, Version } from "../../mixins/kit/contracts.ts";
+import { canonicalJson } from "#backbone/basics";
+import type { Contract, Version } from "#shared/contract";
 
 /** Content of `docs/contracts/<event>.json`. */
 export interface ReleasedEvent {

@@ -1,5 +1,5 @@
 /** Resources of the demo building, bookings with different statuses, a waiting list, a series and a calendar feed. */
-import { DAY_MS } from "../../mixins/kit/clock.ts";
+import { DAY_MS } from "#backbone/basics";
 import type { Account } from "./demo-client.ts";
 
 const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];

@@ -1,5 +1,5 @@
 /** Notices, files, posts with comments, a report and a conversation in the demo building. */
-import { drawPdf } from "../../mixins/documents/pdf.ts";
+import { drawPdf } from "#shared/documents/pdf";
 import { type Account, eventually } from "./demo-client.ts";
 
 const HOUSE_RULES = `House rules

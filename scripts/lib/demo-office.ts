@@ -1,5 +1,5 @@
 /** The manager's office in the demo building: the look of e-mails, an import, invitations, a silence and an API key. */
-import { DAY_MS } from "../../mixins/kit/clock.ts";
+import { DAY_MS } from "#backbone/basics";
 import { type Account, acceptInvitation, eventually } from "./demo-client.ts";
 
 /** He is not among the printed accounts, so that all of those can write. */

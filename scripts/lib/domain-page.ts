@@ -1,8 +1,8 @@
 /** Generates `docs/domains/<domain>.md` from the contract of a domain. */
 import type { TObject } from "typebox";
-import { deadLetterQueueOf, queueOf } from "../../mixins/amqp/names.ts";
-import type { Access, ActionDef, Contract } from "../../mixins/kit/contracts.ts";
-import { stateDiagram } from "../../mixins/kit/states.ts";
+import { deadLetterQueueOf, queueOf } from "#backbone/operations";
+import type { Access, ActionDef, Contract } from "#shared/contract";
+import { stateDiagram } from "#shared/states";
 import { catalogue } from "../../services/gateway/asyncapi.ts";
 import { exampleOf } from "../../services/gateway/example.ts";
 import { plainSchema } from "../../services/gateway/json-schema.ts";

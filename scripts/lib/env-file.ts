@@ -2,9 +2,9 @@
 import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 import { parseEnv } from "node:util";
-import { SettingsError, type Source } from "../../mixins/kit/env.ts";
-import { fileSettingOf } from "../../mixins/kit/setting-files.ts";
-import { typosBetween } from "../../mixins/kit/typos.ts";
+import { SettingsError, type Source } from "#shared/settings/env";
+import { fileSettingOf } from "#shared/settings/setting-files";
+import { typosBetween } from "#shared/text/typos";
 
 /** An unquoted value in which # follows another character. Node's parser would cut it off there. */
 const CUT = /^\s*(?:export\s+)?(\w+)\s*=(?![^\S\n]*["'`])[^#\n]*[^\s#]#/gm;

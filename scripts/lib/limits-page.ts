@@ -1,11 +1,11 @@
 /** Generates `docs/limits.md` from the constants that enforce the limits. */
 import { maxHeaderSize } from "node:http";
-import { MAX_PAYLOAD_BYTES } from "../../mixins/amqp/envelope.ts";
-import { MAX_TEXT_MS } from "../../mixins/documents/text-of-pdf.ts";
-import { LARGE_PIXELS, MAX_PIXELS, MAX_SECONDS } from "../../mixins/files/pictures.ts";
-import type { Contract } from "../../mixins/kit/contracts.ts";
-import { MAX_LIMIT } from "../../mixins/kit/paging.ts";
-import { POOL_LIMITS } from "../../mixins/workers/pool.ts";
+import { MAX_LIMIT } from "#backbone/contracts";
+import { MAX_PAYLOAD_BYTES } from "#backbone/operations";
+import type { Contract } from "#shared/contract";
+import { MAX_TEXT_MS } from "#shared/documents/text-of-pdf";
+import { LARGE_PIXELS, MAX_PIXELS, MAX_SECONDS } from "#shared/files/pictures";
+import { POOL_LIMITS } from "#shared/workers/pool";
 import { MAX_LINES } from "../../services/billing/books/journal.ts";
 import * as earnings from "../../services/billing/payouts/model.ts";
 import {

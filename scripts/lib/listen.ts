@@ -1,6 +1,6 @@
 /** Checks addresses and ports before anything is started. */
 import { isIP } from "node:net";
-import type { Env } from "../../mixins/kit/env.ts";
+import type { Env } from "#shared/settings/env";
 import { claim, claimPort, isFree, isOwnAddress } from "./ports.ts";
 import { StartError } from "./say.ts";
 

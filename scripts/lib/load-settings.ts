@@ -1,7 +1,7 @@
 /** Loads the settings of a command from `.env`, the environment and files. */
 import { join } from "node:path";
-import { type Env, SettingsError } from "../../mixins/kit/env.ts";
-import { fileSettingOf, fromFiles } from "../../mixins/kit/setting-files.ts";
+import { type Env, SettingsError } from "#shared/settings/env";
+import { fileSettingOf, fromFiles } from "#shared/settings/setting-files";
 import { readEnv, SETTINGS } from "../../services/settings.ts";
 import { readEnvFile } from "./env-file.ts";
 

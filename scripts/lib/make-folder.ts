@@ -1,6 +1,6 @@
 import { mkdirSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import { partOf } from "../../mixins/kit/part-of.ts";
+import { partOf } from "#backbone/basics";
 import { StartError } from "./say.ts";
 
 /**

@@ -1,7 +1,7 @@
 /** Checks whether a MongoDB server is suitable. */
 import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient, MongoServerError } from "mongodb";
-import { hintOfTls, MONGO_TLS, tlsFault } from "../../mixins/kit/tls-fault.ts";
+import { hintOfTls, MONGO_TLS, tlsFault } from "#backbone/support";
 import { StartError, warn, warnOnce } from "./say.ts";
 
 export interface MongoFacts {

@@ -1,8 +1,7 @@
 /** Checks whether a RabbitMQ server is available and accepts our login. */
 import { setTimeout as delay } from "node:timers/promises";
 import { connect } from "amqplib";
-import { amqpUrls, tlsFilesOf } from "../../mixins/kit/server-urls.ts";
-import { AMQP_TLS, hintOfTls, tlsFault } from "../../mixins/kit/tls-fault.ts";
+import { AMQP_TLS, amqpUrls, hintOfTls, tlsFault, tlsFilesOf } from "#backbone/support";
 import { StartError, warnOnce } from "./say.ts";
 
 const RETRY_MS = 2_000;

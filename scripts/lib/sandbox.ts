@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Env } from "../../mixins/kit/env.ts";
+import type { Env } from "#shared/settings/env";
 import { startSandbox } from "../../sandbox/server.ts";
 import { claimPort } from "./ports.ts";
 

@@ -1,5 +1,5 @@
 /** Output of commands: one line per step, and for a failure one sentence with its remedy instead of a stack trace. */
-import { Repeats, timesMore } from "../../mixins/kit/repeats.ts";
+import { Repeats, timesMore } from "#backbone/support";
 
 const repeats = new Repeats();
 

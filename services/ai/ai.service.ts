@@ -1,4 +1,4 @@
-import { domain } from "../../mixins/domain/domain.ts";
+import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
 import { analyse } from "./analyse.ts";
 import { ai } from "./contract.ts";

@@ -1,12 +1,6 @@
 /** The job that asks the provider. It stores its results and their events in one transaction. */
-import {
-  type Away,
-  isAwayTooLong,
-  type JobKind,
-  type Retry,
-} from "../../mixins/jobs/job.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
-import { isErased, whoHasLeft } from "../../mixins/privacy/erased-people.ts";
+import { type Away, isAwayTooLong, type JobKind, type Retry, type Tx } from "#backbone";
+import { isErased, whoHasLeft } from "#backbone/support";
 import { AiAwayError } from "./errors.ts";
 import { moderate } from "./local/moderation.ts";
 import { localProvider } from "./local/provider.ts";

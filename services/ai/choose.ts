@@ -1,7 +1,7 @@
 /** Selects the external provider if it is configured, otherwise the built-in rules. */
 import type { Db } from "mongodb";
-import type { Clock } from "../../mixins/kit/clock.ts";
-import type { Env } from "../../mixins/kit/env.ts";
+import type { Clock } from "#backbone/basics";
+import type { Env } from "#shared/settings/env";
 import { budgetOf } from "./http/budget.ts";
 import { Chat } from "./http/chat.ts";
 import { httpProvider } from "./http/provider.ts";

@@ -1,6 +1,6 @@
 /** The settings that only ai reads. */
-import type { DomainSettings, ValuesOf } from "../../mixins/kit/env.ts";
-import { integer, text, url } from "../../mixins/kit/setting-readers.ts";
+import type { DomainSettings, ValuesOf } from "#shared/settings/env";
+import { integer, text, url } from "#shared/settings/setting-readers";
 
 const table = {
   AI_BASE_URL: {
@@ -33,6 +33,6 @@ export const settings: DomainSettings = {
   together: [["AI_BASE_URL", "AI_MODEL"]],
 };
 
-declare module "../../mixins/kit/env.ts" {
+declare module "#shared/settings/env" {
   interface Env extends ValuesOf<typeof table> {}
 }

@@ -1,4 +1,5 @@
 import Type from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
 import {
   type ActionsOf,
   action,
@@ -7,7 +8,7 @@ import {
   event,
   olderVersion,
   versionedEvent,
-} from "../../mixins/kit/contracts.ts";
+} from "#shared/contract";
 import {
   command,
   exportPerson,
@@ -17,8 +18,7 @@ import {
   oneOf,
   Time,
   text,
-} from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+} from "#shared/fields";
 import { settings } from "./contract-settings.ts";
 
 export const SubjectTypeSchema = oneOf("ticket", "post", "comment", "message");
@@ -201,7 +201,7 @@ export const ai = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof ai> {}
   interface ActionTypes extends ActionsOf<typeof ai> {}
 }

@@ -6,7 +6,7 @@ export interface AiDeps {
   provider: AiProvider;
 }
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ServiceDeps {
     ai: AiDeps;
   }

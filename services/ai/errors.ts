@@ -1,4 +1,4 @@
-import { conflict, unavailable } from "../../mixins/kit/errors.ts";
+import { conflict, unavailable } from "#backbone/basics";
 
 /** The provider is unavailable, refuses, or the daily budget is used up. The same work may succeed later. */
 export class AiAwayError extends unavailable(

@@ -1,6 +1,6 @@
 /** Types and views of results. */
 import { createHash } from "node:crypto";
-import { UUID } from "../../mixins/kit/ids.ts";
+import { UUID } from "#backbone/basics";
 import type { Moderation, Triage } from "./provider.ts";
 import type { Subject } from "./subject.ts";
 

@@ -1,5 +1,5 @@
 import type { Db } from "mongodb";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import {
   type Analysis,
   hashOf,

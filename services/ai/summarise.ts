@@ -1,6 +1,5 @@
 /** Summaries of conversations, created automatically for long ones and otherwise on request. */
-import type { JobKind } from "../../mixins/jobs/job.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
+import type { Call, JobKind } from "#backbone";
 import { retryAfter } from "./analyse.ts";
 import {
   inputHashOf,

@@ -1,6 +1,7 @@
 /** Loads conversations from the services that own them. */
-import { isAppError } from "../../mixins/kit/app-error-regenerator.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
+
+import type { Call } from "#backbone";
+import { isAppError } from "#shared/domain/app-error-regenerator";
 import type { Thread } from "./model.ts";
 import type { House } from "./provider.ts";
 

@@ -1,4 +1,4 @@
-import { domain } from "../../mixins/domain/domain.ts";
+import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
 import { analytics } from "./contract.ts";
 import { onAny } from "./handlers/on-any.ts";

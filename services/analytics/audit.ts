@@ -2,7 +2,7 @@
  * The audit log of a building for its managers. It is derived from events, so every change is recorded, whichever
  * service made it. Unlike the event log, it is kept for good. The only free texts in it are operators' reasons.
  */
-import type { EventName } from "../../mixins/kit/contracts.ts";
+import type { EventName } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
 
 /** The recorded events with the payload fields that are shown. */

@@ -1,7 +1,8 @@
 /** Combines what every service knows about an event into its history. */
-import { matches } from "../../mixins/consumer/handler.ts";
-import type { Contract, ResultOf } from "../../mixins/kit/contracts.ts";
-import type { EventTrace, TracedRow } from "../../mixins/service/operator-actions.ts";
+
+import type { EventTrace, TracedRow } from "#backbone/operations";
+import { matches } from "#backbone/support";
+import type { Contract, ResultOf } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
 import { iso, loggedEvent } from "./views.ts";
 

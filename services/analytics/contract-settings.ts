@@ -1,6 +1,6 @@
 /** The settings that only analytics reads. */
-import type { DomainSettings, ValuesOf } from "../../mixins/kit/env.ts";
-import { integer } from "../../mixins/kit/setting-readers.ts";
+import type { DomainSettings, ValuesOf } from "#shared/settings/env";
+import { integer } from "#shared/settings/setting-readers";
 
 const table = {
   EVENT_LOG_RETENTION_DAYS: {
@@ -11,6 +11,6 @@ const table = {
 
 export const settings: DomainSettings = { table };
 
-declare module "../../mixins/kit/env.ts" {
+declare module "#shared/settings/env" {
   interface Env extends ValuesOf<typeof table> {}
 }

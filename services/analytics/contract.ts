@@ -1,11 +1,7 @@
 /** The event log and the history of each event, for operators. */
 import Type from "typebox";
-import {
-  type ActionsOf,
-  action,
-  defineContract,
-  type EventsOf,
-} from "../../mixins/kit/contracts.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { type ActionsOf, action, defineContract, type EventsOf } from "#shared/contract";
 import {
   described,
   exportPerson,
@@ -14,8 +10,7 @@ import {
   oneOf,
   reference,
   Time,
-} from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+} from "#shared/fields";
 import { settings } from "./contract-settings.ts";
 import { sagaActions, sagaEvents } from "./saga/contract.ts";
 import { InterventionSchema, SagaKindSchema, WaitSchema } from "./saga/schemas.ts";
@@ -258,7 +253,7 @@ export const analytics = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof analytics> {}
   interface ActionTypes extends ActionsOf<typeof analytics> {}
 }

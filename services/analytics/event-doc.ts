@@ -1,5 +1,5 @@
 /** An event as the log stores it. */
-import type { Version } from "../../mixins/kit/contracts.ts";
+import type { Version } from "#shared/contract";
 
 export interface EventDoc {
   /** The event id. */

@@ -1,9 +1,8 @@
 /** Documents of the event log. */
-import type { IncomingEvent } from "../../mixins/amqp/envelope.ts";
-import type { Registry } from "../../mixins/contracts/registry.ts";
-import type { EventDef } from "../../mixins/kit/contracts.ts";
-import { canonicalIds, isId } from "../../mixins/kit/ids.ts";
-import { blanked, personIn } from "../../mixins/kit/personal.ts";
+import type { IncomingEvent } from "#backbone";
+import { canonicalIds, isId } from "#backbone/basics";
+import { blanked, personIn, type Registry } from "#backbone/contracts";
+import type { EventDef } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
 import type { CountDoc } from "./repository.ts";
 import { sagaIdOf } from "./saga/chapters.ts";

@@ -1,7 +1,7 @@
 /** Collections of the event log. */
 import type { Db } from "mongodb";
-import { DAY_S } from "../../mixins/kit/clock.ts";
-import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
+import { DAY_S } from "#backbone/basics";
+import { makeIndexes } from "#backbone/support";
 import type { AuditDoc } from "./audit.ts";
 import type { EventDoc } from "./event-doc.ts";
 import { ensureSagaIndexes } from "./saga/stories.ts";

@@ -1,5 +1,5 @@
 /** Converts documents to what operators see. */
-import type { ResultOf } from "../../mixins/kit/contracts.ts";
+import type { ResultOf } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
 
 export type LoggedEvent = ResultOf<"analytics.showSaga">["items"][number];

@@ -3,8 +3,8 @@
  * sharded over several documents, so that concurrent postings to a busy account don't contend for one.
  */
 import type { Db } from "mongodb";
-import { WITHOUT_DEADLINE } from "../../mixins/mongo/client.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { WITHOUT_DEADLINE } from "#backbone/support";
 import { groupOf, type Line } from "./accounts.ts";
 
 export const BALANCES = "balances";

@@ -1,4 +1,4 @@
-import { domain } from "../../mixins/domain/domain.ts";
+import { domain } from "#shared/domain/domain";
 import { exportPerson } from "./actions/export-person.ts";
 import { books } from "./books/parts.ts";
 import { billing } from "./contract.ts";

@@ -1,9 +1,5 @@
 /** The metrics of billing. */
-import {
-  type MetricsOf,
-  type MetricTable,
-  SECONDS,
-} from "../../mixins/kit/metric-table.ts";
+import { type MetricsOf, type MetricTable, SECONDS } from "#backbone/support";
 
 export const metrics = {
   "payments.total": {
@@ -59,6 +55,6 @@ export const metrics = {
   },
 } as const satisfies MetricTable;
 
-declare module "../../mixins/kit/metric-table.ts" {
+declare module "#backbone/support" {
   interface MetricTypes extends MetricsOf<typeof metrics> {}
 }

@@ -1,6 +1,6 @@
 /** The settings that only billing reads. */
-import type { DomainSettings, ValuesOf } from "../../mixins/kit/env.ts";
-import { integer, listOf, pattern, text, url } from "../../mixins/kit/setting-readers.ts";
+import type { DomainSettings, ValuesOf } from "#shared/settings/env";
+import { integer, listOf, pattern, text, url } from "#shared/settings/setting-readers";
 
 const table = {
   STRIPE_SECRET_KEY: {
@@ -51,6 +51,6 @@ export const settings: DomainSettings = {
       : [],
 };
 
-declare module "../../mixins/kit/env.ts" {
+declare module "#shared/settings/env" {
   interface Env extends ValuesOf<typeof table> {}
 }

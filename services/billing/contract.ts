@@ -1,11 +1,7 @@
 /** Billing's contract, put together from its parts: payments, invoicing, payouts. */
 import Type from "typebox";
-import {
-  type ActionsOf,
-  defineContract,
-  type EventsOf,
-} from "../../mixins/kit/contracts.ts";
-import { exportPerson } from "../../mixins/kit/fields.ts";
+import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
+import { exportPerson } from "#shared/fields";
 import { bookActions, bookSchemas, bookStateMachines } from "./books/contract.ts";
 import { metrics } from "./contract-metrics.ts";
 import { settings } from "./contract-settings.ts";
@@ -86,7 +82,7 @@ export const billing = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof billing> {}
   interface ActionTypes extends ActionsOf<typeof billing> {}
 }

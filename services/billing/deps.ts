@@ -1,9 +1,8 @@
 /** Dependencies shared by the parts of billing. */
 import type { ServiceBroker } from "moleculer";
-import type { EventMeta } from "../../mixins/amqp/envelope.ts";
-import type { Clock } from "../../mixins/kit/clock.ts";
-import type { Metrics } from "../../mixins/metrics/metrics.ts";
-import type { Store } from "../../mixins/outbox/store.ts";
+import type { EventMeta, Store } from "#backbone";
+import type { Clock } from "#backbone/basics";
+import type { Metrics } from "#backbone/support";
 import { PaymentsOffError } from "./payments/errors.ts";
 import type { ProviderName } from "./payments/model.ts";
 import type { PaymentProvider } from "./payments/provider.ts";
@@ -24,7 +23,7 @@ export interface BillingDeps {
   metrics: Metrics;
 }
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ServiceDeps {
     billing: BillingDeps;
   }

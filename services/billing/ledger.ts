@@ -3,8 +3,8 @@
  * unique index over (cause, account); balances are kept beside it in the same transaction.
  */
 import type { Db } from "mongodb";
-import { newId } from "../../mixins/kit/ids.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
 import type { Account, Line } from "./accounts.ts";
 import { addToBalances, ensureBalanceIndexes } from "./balances.ts";
 import type { Subject } from "./payments/model.ts";

@@ -1,4 +1,4 @@
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import type { PaymentDoc, RefundDoc } from "./payments/model.ts";
 
 /**

@@ -1,5 +1,5 @@
 /** Hooks that let each part of billing join the transaction of a payment or refund. */
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { bookHooks } from "./books/on-paid.ts";
 import { invoicingHooks } from "./invoicing/on-paid.ts";
 import type { MoneyHooks } from "./money-hooks.ts";

@@ -1,4 +1,4 @@
-import { lazy, requirePackage } from "../../mixins/kit/lazy.ts";
+import { lazy, requirePackage } from "#shared/flow/lazy";
 
 const builder = lazy(() => requirePackage<typeof import("xmlbuilder2")>("xmlbuilder2"));
 

@@ -1,7 +1,7 @@
 /** Decides which slots can be booked, and gives the reasons for the others. */
 import { DateTime } from "luxon";
-import { daysLater } from "../../mixins/kit/business-time.ts";
-import { MINUTE_MS } from "../../mixins/kit/clock.ts";
+import { MINUTE_MS } from "#backbone/basics";
+import { daysLater } from "#shared/business-time";
 import { type Day, daysOf, follows, localDay, type Slot } from "./calendar.ts";
 import { ATOM_MS, atomsOf, type ClaimDoc } from "./claims.ts";
 import { EndBeforeStartError, RangeTooLongError, TimeInvalidError } from "./errors.ts";

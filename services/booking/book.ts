@@ -1,9 +1,8 @@
 /** Reserves the time of a booking: claims and quota, in its own transaction. */
 import type { Document } from "mongodb";
-import { isDuplicateKey, isWriteConflict } from "../../mixins/kit/failure.ts";
-import { Serial } from "../../mixins/kit/serial.ts";
-import type { Store } from "../../mixins/outbox/store.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Store, Tx } from "#backbone";
+import { isDuplicateKey, isWriteConflict } from "#backbone/support";
+import { Serial } from "#shared/flow/serial";
 import { blockOf, type ClaimDoc, claimBlock, newClaim } from "./claims.ts";
 import { BookingContestedError, QuotaReachedError, SlotTakenError } from "./errors.ts";
 import { type BookingDoc, quotaWeek } from "./model.ts";

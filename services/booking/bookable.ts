@@ -1,6 +1,6 @@
 /** A resource as it is stored. */
 import Type, { type Static } from "typebox";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
+import type { ResourceDoc } from "#shared/fields";
 import { type ResourceStatusSchema, rules } from "./schemas.ts";
 
 const Rules = Type.Object(rules);

@@ -1,7 +1,8 @@
 /** Determines for whom a booking is made: the caller, or a resident chosen by staff. */
-import { type Actor, isStaffOf } from "../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../mixins/kit/errors.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
+
+import type { Call } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import { type Actor, isStaffOf } from "#shared/actor";
 import { NotAResidentError, OnlyStaffBookForOthersError } from "./errors.ts";
 import { type Booker, bookerOf } from "./model.ts";
 

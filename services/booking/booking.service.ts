@@ -1,5 +1,5 @@
-import { followNames } from "../../mixins/directory/follow.ts";
-import { domain } from "../../mixins/domain/domain.ts";
+import { followNames } from "#shared/directory/follow";
+import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
 import { closeJob } from "./close.ts";
 import { booking } from "./contract.ts";

@@ -4,8 +4,8 @@
  * the epoch.
  */
 import { DateTime } from "luxon";
-import { daysLater, momentOf } from "../../mixins/kit/business-time.ts";
-import { MINUTE_MS } from "../../mixins/kit/clock.ts";
+import { MINUTE_MS } from "#backbone/basics";
+import { daysLater, momentOf } from "#shared/business-time";
 import type { BookableDoc } from "./bookable.ts";
 
 export type Calendar = Pick<

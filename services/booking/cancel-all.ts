@@ -1,6 +1,6 @@
 /** Cancels bookings automatically. */
 import type { Filter } from "mongodb";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { drop } from "./decisions.ts";
 import { publishStep } from "./facts.ts";
 import { type BookingDoc, LIVE } from "./model.ts";

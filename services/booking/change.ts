@@ -1,7 +1,8 @@
 /** Changes a booking: reads, decides, writes and publishes. */
-import type { Asking } from "../../mixins/directory/names.ts";
-import type { Actor } from "../../mixins/kit/actor.ts";
-import type { Store } from "../../mixins/outbox/store.ts";
+
+import type { Store } from "#backbone";
+import type { Actor } from "#shared/actor";
+import type { Asking } from "#shared/directory/names";
 import { inContest } from "./book.ts";
 import { publishStep } from "./facts.ts";
 import { type BookingDoc, viewBooking } from "./model.ts";

@@ -3,7 +3,7 @@
  * identifies the period and one of the `capacity` places. A unique index over (resource, number) refuses a second
  * claim, whatever was checked before.
  */
-import { earlier, later, MINUTE_MS } from "../../mixins/kit/clock.ts";
+import { earlier, later, MINUTE_MS } from "#backbone/basics";
 import type { Span } from "./period.ts";
 import type { BookableDoc } from "./resource.ts";
 import { GRID_MINUTES } from "./schemas.ts";

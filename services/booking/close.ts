@@ -1,7 +1,7 @@
 /** Handles bookings affected by a change of their resource. The manager must first decide what happens to them. */
-import type { Asking } from "../../mixins/directory/names.ts";
-import { type JobKind, type Settle, untilDone } from "../../mixins/jobs/job.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import type { Asking } from "#shared/directory/names";
 import { isShutOut, viewAffected } from "./closing.ts";
 import { drop } from "./decisions.ts";
 import { BookingsAffectedError, CancelReasonMissingError } from "./errors.ts";

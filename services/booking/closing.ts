@@ -1,7 +1,7 @@
 /**
  * Finds bookings that no longer fit after a change of their resource: shorter hours, closed days, or no longer in use.
  */
-import type { Names } from "../../mixins/directory/names.ts";
+import type { Names } from "#shared/directory/names";
 import { type Day, daysOf } from "./calendar.ts";
 import type { Affected } from "./errors.ts";
 import type { BookingDoc } from "./model.ts";

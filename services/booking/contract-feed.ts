@@ -1,16 +1,8 @@
 /** Actions for calendar feeds. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import {
-  byId,
-  creation,
-  described,
-  Id,
-  nullable,
-  patterned,
-  Time,
-} from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { byId, creation, described, Id, nullable, patterned, Time } from "#shared/fields";
 
 const feed = {
   id: Id,

@@ -1,7 +1,7 @@
 /** Actions for several bookings at once. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { byId, creation, Id, oneOf, text } from "../../mixins/kit/fields.ts";
+import { action } from "#shared/contract";
+import { byId, creation, Id, oneOf, text } from "#shared/fields";
 import { BookingSchema, BookingTime, ForWhom } from "./schemas.ts";
 
 export const SeriesConflictSchema = Type.Object({

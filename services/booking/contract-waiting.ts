@@ -1,6 +1,7 @@
 /** Actions for the waiting list. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
 import {
   byId,
   creation,
@@ -10,8 +11,7 @@ import {
   oneOf,
   resource,
   Time,
-} from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+} from "#shared/fields";
 import { BookingSchema, BookingTime } from "./schemas.ts";
 
 export const WaitingSchema = Type.Object({

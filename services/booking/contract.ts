@@ -1,12 +1,13 @@
 import Type from "typebox";
-import { NAME_EVENTS } from "../../mixins/directory/events.ts";
+import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
 import {
   type ActionsOf,
   action,
   defineContract,
   type EventsOf,
   event,
-} from "../../mixins/kit/contracts.ts";
+} from "#shared/contract";
+import { NAME_EVENTS } from "#shared/directory/events";
 import {
   byId,
   command,
@@ -17,8 +18,7 @@ import {
   nullable,
   Time,
   text,
-} from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams, syncParams } from "../../mixins/kit/paging.ts";
+} from "#shared/fields";
 import { feedActions } from "./contract-feed.ts";
 import { seriesActions } from "./contract-series.ts";
 import { WaitingSchema, waitingActions } from "./contract-waiting.ts";
@@ -354,7 +354,7 @@ export const booking = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof booking> {}
   interface ActionTypes extends ActionsOf<typeof booking> {}
 }

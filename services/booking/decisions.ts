@@ -1,6 +1,7 @@
 /** Rules for creating, moving, cancelling and checking in bookings. */
-import { type Actor, isStaffOf } from "../../mixins/kit/actor.ts";
-import { earlier, MINUTE_MS } from "../../mixins/kit/clock.ts";
+
+import { earlier, MINUTE_MS } from "#backbone/basics";
+import { type Actor, isStaffOf } from "#shared/actor";
 import {
   BookingFinalError,
   BookingStartedError,

@@ -6,7 +6,7 @@ export interface BookingDeps {
   home: string;
 }
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ServiceDeps {
     booking: BookingDeps;
   }

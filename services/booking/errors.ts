@@ -1,6 +1,6 @@
 import type { Static } from "typebox";
-import { at, conflict, forbidden, invalid } from "../../mixins/kit/errors.ts";
-import { legalText, type StateOf } from "../../mixins/kit/states.ts";
+import { at, conflict, forbidden, invalid } from "#backbone/basics";
+import { legalText, type StateOf } from "#shared/states";
 import type { BookableDoc } from "./bookable.ts";
 import type { SeriesConflictSchema } from "./contract-series.ts";
 import { bookingStates, type waitingStates } from "./states.ts";

@@ -1,6 +1,7 @@
 /** Publishes events of booking. */
-import { aggregateOf } from "../../mixins/kit/fields.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { aggregateOf } from "#shared/fields";
 import { type BookingDoc, RELEASED } from "./model.ts";
 import type { BookableDoc } from "./resource.ts";
 import type { WaitingDoc } from "./waitlist-entry.ts";

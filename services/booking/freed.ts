@@ -1,6 +1,7 @@
 /** When time becomes free, a job offers it to the first person on the waiting list. */
-import { DAY_MS, earlier, later } from "../../mixins/kit/clock.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { DAY_MS, earlier, later } from "#backbone/basics";
 import type { Span } from "./period.ts";
 import type { WaitingDoc } from "./waitlist-entry.ts";
 

@@ -1,5 +1,5 @@
 /** Creates a booking with its events and timers in the transaction that claims the time. */
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { claimSpan, takeQuota } from "./book.ts";
 import { newBooking } from "./decisions.ts";
 import { publishCreated } from "./facts.ts";

@@ -1,10 +1,10 @@
 /** Types and state machine of bookings. */
 import { DateTime } from "luxon";
 import type { Static } from "typebox";
-import type { Names } from "../../mixins/directory/names.ts";
-import { type Actor, isPerson, isStaffOf } from "../../mixins/kit/actor.ts";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import { type Actor, isPerson, isStaffOf } from "#shared/actor";
+import type { Names } from "#shared/directory/names";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import { IllegalBookingStepError } from "./errors.ts";
 import type { Policy } from "./policy.ts";
 import type { BookableDoc } from "./resource.ts";

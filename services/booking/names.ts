@@ -1,6 +1,7 @@
 /** Names of the people and places in bookings. */
-import { type Asking, type Names, namesOf } from "../../mixins/directory/names.ts";
-import type { Actor } from "../../mixins/kit/actor.ts";
+
+import type { Actor } from "#shared/actor";
+import { type Asking, type Names, namesOf } from "#shared/directory/names";
 import type { BookingDoc } from "./model.ts";
 import { findBooking } from "./repository.ts";
 

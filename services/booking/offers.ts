@@ -1,7 +1,6 @@
 /** Offers released time to the people on the waiting list, one after the other. */
-import { type JobKind, type Settle, untilDone } from "../../mixins/jobs/job.ts";
-import { AppError } from "../../mixins/kit/errors.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { AppError } from "#backbone/basics";
 import { claimSpan, takeQuota } from "./book.ts";
 import type { ClaimDoc } from "./claims.ts";
 import { publishOffer } from "./facts.ts";

@@ -1,7 +1,7 @@
 /** Converts requested times to a valid booking period. Every violated rule has its own error. */
 import { DateTime } from "luxon";
-import { daysLater } from "../../mixins/kit/business-time.ts";
-import { DAY_MS, MINUTE_MS } from "../../mixins/kit/clock.ts";
+import { DAY_MS, MINUTE_MS } from "#backbone/basics";
+import { daysLater } from "#shared/business-time";
 import { type Day, daysOf, follows, localDay, type Slot } from "./calendar.ts";
 import {
   ClosedThatDayError,

@@ -1,5 +1,5 @@
 /** Calculates refunds according to the cancellation policy. */
-import { earlier, HOUR_MS } from "../../mixins/kit/clock.ts";
+import { earlier, HOUR_MS } from "#backbone/basics";
 import type { BookableDoc } from "./resource.ts";
 
 export type Policy = BookableDoc["cancellation"];

@@ -1,10 +1,8 @@
 import type { Db, Filter } from "mongodb";
-import { type Actor, isResidentOf, isStaffOf } from "../../mixins/kit/actor.ts";
-import { checkVersion } from "../../mixins/kit/check-version.ts";
-import { DAY_S } from "../../mixins/kit/clock.ts";
-import { NotFoundError } from "../../mixins/kit/errors.ts";
-import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { checkVersion, DAY_S, NotFoundError } from "#backbone/basics";
+import { makeIndexes } from "#backbone/support";
+import { type Actor, isResidentOf, isStaffOf } from "#shared/actor";
 import type { ClaimDoc } from "./claims.ts";
 import { CurrencyDiffersError, ResourceInactiveError } from "./errors.ts";
 import type { FeedDoc } from "./feed.ts";

@@ -1,5 +1,5 @@
 /** Resources and their rules. */
-import { viewOf } from "../../mixins/kit/view.ts";
+import { viewOf } from "#shared/view";
 import type { BookableDoc, Rules } from "./bookable.ts";
 import { isOvernight } from "./calendar.ts";
 import {

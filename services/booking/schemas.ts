@@ -12,7 +12,7 @@ import {
   resource,
   Time,
   text,
-} from "../../mixins/kit/fields.ts";
+} from "#shared/fields";
 
 /** All times in rules are multiples of this, so that claims can be counted. Minutes. */
 export const GRID_MINUTES = 5;

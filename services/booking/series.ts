@@ -1,8 +1,8 @@
 /** Calculates the dates of a series, at the same local time in the building's time zone. */
 import { DateTime } from "luxon";
 import type { Static } from "typebox";
-import { momentOf } from "../../mixins/kit/business-time.ts";
-import { AppError } from "../../mixins/kit/errors.ts";
+import { AppError } from "#backbone/basics";
+import { momentOf } from "#shared/business-time";
 import type { SeriesConflictSchema } from "./contract-series.ts";
 import { TimeInGapError } from "./errors.ts";
 import { type BookedSpan, checkSpan, readTime, type Span } from "./period.ts";

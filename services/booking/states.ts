@@ -1,4 +1,4 @@
-import { stateMachine } from "../../mixins/kit/states.ts";
+import { stateMachine } from "#shared/states";
 
 /** `offered`: the time is held for the first person for a while. */
 export const waitingStates = stateMachine(["waiting"], {

@@ -3,9 +3,8 @@
  * because that is what people have read and agreed on.
  */
 import { DateTime } from "luxon";
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
-import { AppError } from "../../mixins/kit/errors.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import { type JobKind, type Tx, untilDone } from "#backbone";
+import { AppError } from "#backbone/basics";
 import { claimSpan, inContest } from "./book.ts";
 import { type ClaimDoc, movedClaim } from "./claims.ts";
 import { drop } from "./decisions.ts";

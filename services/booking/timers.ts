@@ -1,6 +1,5 @@
 /** Timers of bookings, stored as jobs that run on any node. */
-import { type JobKind, type Settle, untilDone } from "../../mixins/jobs/job.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { publishStep } from "./facts.ts";
 import { type BookingDoc, dueOf, step } from "./model.ts";
 import { BOOKINGS, saveBooking } from "./repository.ts";

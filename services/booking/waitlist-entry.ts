@@ -2,10 +2,10 @@
  * Rules for the waiting list. When a taken time becomes free, it is held for the first person for a while, then for the
  * next.
  */
-import { MINUTE_MS } from "../../mixins/kit/clock.ts";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
-import type { StateOf } from "../../mixins/kit/states.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import { MINUTE_MS } from "#backbone/basics";
+import type { ResourceDoc } from "#shared/fields";
+import type { StateOf } from "#shared/states";
+import { viewOf } from "#shared/view";
 import { WaitingSchema } from "./contract-waiting.ts";
 import { NotOfferedError, WaitingOverError } from "./errors.ts";
 import type { Booker } from "./model.ts";

@@ -1,8 +1,8 @@
 /** Loads content that the caller may see. For others it does not exist. */
 import type { Db } from "mongodb";
-import { type Actor, belongsTo } from "../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../mixins/kit/errors.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import { type Actor, belongsTo } from "#shared/actor";
 import { canSee, type Viewer } from "./audience.ts";
 import { type ConversationDoc, isIn } from "./conversations.ts";
 import { MembersOnlyError } from "./errors.ts";

@@ -1,5 +1,6 @@
 /** Decides who can see a post, for a single post and as a query filter. Both must give the same result. */
 import type { Filter } from "mongodb";
+import { type Home, livedIn } from "#shared/access/homes";
 import {
   type Actor,
   buildingsOf,
@@ -7,9 +8,8 @@ import {
   isAdmin,
   isManagerOf,
   isResidentOf,
-} from "../../mixins/kit/actor.ts";
-import { type Home, livedIn } from "../../mixins/kit/homes.ts";
-import { unitKey } from "../../mixins/kit/name-key.ts";
+} from "#shared/actor";
+import { unitKey } from "#shared/text/name-key";
 import type { Audience, AudienceRole, Place, PostDoc, PostKind } from "./content.ts";
 import {
   AudienceNotForKindError,

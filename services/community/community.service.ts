@@ -1,5 +1,5 @@
-import { domain } from "../../mixins/domain/domain.ts";
-import { dropOrphans } from "../../mixins/files/file.ts";
+import { domain } from "#shared/domain/domain";
+import { dropOrphans } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
 import { community } from "./contract.ts";
 import { dropFileJob } from "./files.ts";

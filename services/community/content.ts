@@ -1,7 +1,7 @@
 /** What posts, comments and messages have in common, and a post as it is stored. */
-import type { Role } from "../../mixins/kit/actor.ts";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
-import type { StateOf } from "../../mixins/kit/states.ts";
+import type { Role } from "#shared/actor";
+import type { ResourceDoc } from "#shared/fields";
+import type { StateOf } from "#shared/states";
 import type { content } from "./states.ts";
 
 export type AudienceRole = Exclude<Role, "admin" | "observer">;

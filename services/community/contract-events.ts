@@ -1,7 +1,7 @@
 /** Events of community. */
 import Type from "typebox";
-import { event } from "../../mixins/kit/contracts.ts";
-import { described, Id, nullable, oneOf, Time } from "../../mixins/kit/fields.ts";
+import { event } from "#shared/contract";
+import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 import {
   AudienceSchema,
   CaseSourceSchema,

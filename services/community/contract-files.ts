@@ -1,8 +1,8 @@
 /** Actions for files of posts, comments and messages. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { byId, creation, Id, Time } from "../../mixins/kit/fields.ts";
-import { linkFields, openByLink, Sha256 } from "../../mixins/kit/file-links.ts";
+import { action } from "#shared/contract";
+import { byId, creation, Id, Time } from "#shared/fields";
+import { linkFields, openByLink, Sha256 } from "#shared/files/file-links";
 
 /** How content shows its files. */
 export const FilesSchema = Type.Array(

@@ -1,8 +1,8 @@
 /** Actions for conversations and their messages. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { byId, command, creation, Id, line, text } from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { byId, command, creation, Id, line, text } from "#shared/fields";
 import { FileIds } from "./contract-files.ts";
 import { deleting } from "./contract-posts.ts";
 import { ConversationSchema, MessageSchema } from "./schemas.ts";

@@ -1,8 +1,8 @@
 /** Actions to report posts, comments and messages, and to decide about the reports. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { byId, command, creation, Id, oneOf, text } from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { byId, command, creation, Id, oneOf, text } from "#shared/fields";
 import {
   CaseInQueueSchema,
   CaseSchema,

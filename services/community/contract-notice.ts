@@ -1,8 +1,8 @@
 /** Actions for the schedule, position and read count of posts. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { byId, command, described, Id, nullable, Time } from "../../mixins/kit/fields.ts";
-import { RefusalSchema } from "../../mixins/kit/refusal.ts";
+import { action } from "#shared/contract";
+import { RefusalSchema } from "#shared/domain/refusal";
+import { byId, command, described, Id, nullable, Time } from "#shared/fields";
 import { PostSchema } from "./schemas.ts";
 
 const later = (description: string) => Type.Optional(described(Time, description));

@@ -1,8 +1,8 @@
 /** Actions for the members of a building, and for blocking somebody. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { described, Id, line } from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { described, Id, line } from "#shared/fields";
 import { BlockSchema, MemberSchema } from "./schemas.ts";
 
 export const peopleActions = {

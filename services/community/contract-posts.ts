@@ -1,6 +1,8 @@
 /** Actions for posts and their comments. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
+import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { RefusalSchema } from "#shared/domain/refusal";
 import {
   byId,
   closed,
@@ -12,9 +14,7 @@ import {
   oneOf,
   Time,
   text,
-} from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams, syncParams } from "../../mixins/kit/paging.ts";
-import { RefusalSchema } from "../../mixins/kit/refusal.ts";
+} from "#shared/fields";
 import { FileIds } from "./contract-files.ts";
 import { noticeActions, times } from "./contract-notice.ts";
 import {

@@ -1,8 +1,8 @@
 /** Actions with which managers temporarily stop a member from writing. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { Id, nullable, Time, text } from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { Id, nullable, Time, text } from "#shared/fields";
 
 export const SilenceSchema = Type.Object({
   buildingId: Id,

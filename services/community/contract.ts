@@ -1,10 +1,6 @@
 import Type from "typebox";
-import {
-  type ActionsOf,
-  defineContract,
-  type EventsOf,
-} from "../../mixins/kit/contracts.ts";
-import { exportPerson, Id, Time } from "../../mixins/kit/fields.ts";
+import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
+import { exportPerson, Id, Time } from "#shared/fields";
 import { events } from "./contract-events.ts";
 import { FilesSchema, fileActions } from "./contract-files.ts";
 import { messageActions } from "./contract-messages.ts";
@@ -98,7 +94,7 @@ export const community = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof community> {}
   interface ActionTypes extends ActionsOf<typeof community> {}
 }

@@ -1,5 +1,5 @@
 /** Rules for conversations and blocks: participants, recipients, unread messages. */
-import { type ResourceDoc, viewResource } from "../../mixins/kit/fields.ts";
+import { type ResourceDoc, viewResource } from "#shared/fields";
 import { MessageBlockedError, NobodyLeftError } from "./errors.ts";
 import { type Directory, FORMER, hasLeft } from "./people.ts";
 

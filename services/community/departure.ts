@@ -1,5 +1,5 @@
 /** Handles people who leave a building or delete their account. */
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { type BlockDoc, type ConversationDoc, withoutPerson } from "./conversations.ts";
 import { deleteFile, type FileDoc } from "./files.ts";
 import type { ContentDoc, MessageDoc, RevisionDoc } from "./model.ts";

@@ -4,7 +4,7 @@ export interface CommunityDeps {
   isLimited: boolean;
 }
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ServiceDeps {
     community: CommunityDeps;
   }

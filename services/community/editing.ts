@@ -1,6 +1,7 @@
 /** Edits a text and keeps the earlier version. */
-import { newId } from "../../mixins/kit/ids.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
 import type {
   CommentDoc,
   ContentDoc,

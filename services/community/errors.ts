@@ -1,10 +1,4 @@
-import {
-  at,
-  conflict,
-  forbidden,
-  invalid,
-  rateLimited,
-} from "../../mixins/kit/errors.ts";
+import { at, conflict, forbidden, invalid, rateLimited } from "#backbone/basics";
 
 export const AudienceUnnamedError = invalid(
   "AUDIENCE_UNNAMED",

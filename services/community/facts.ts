@@ -1,6 +1,7 @@
 /** Publishes events of community. */
-import { aggregateOf } from "../../mixins/kit/fields.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { aggregateOf } from "#shared/fields";
 import type {
   CommentDoc,
   ContentDoc,

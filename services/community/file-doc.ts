@@ -1,5 +1,5 @@
 /** A file of a post, comment or message as it is stored. */
-import type { FileFacts } from "../../mixins/files/file.ts";
+import type { FileFacts } from "#shared/files/file";
 import type { ContentType } from "./content.ts";
 
 /** The text that a file belongs to. */

@@ -1,10 +1,8 @@
 /** Files of posts, comments and messages. They are uploaded first, and then belong to the text that uses them. */
-import { dropFile } from "../../mixins/files/file.ts";
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
-import { DAY_MS, later } from "../../mixins/kit/clock.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import type { NewJob } from "../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import { type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
+import { DAY_MS, later, newId } from "#backbone/basics";
+import { dropFile } from "#shared/files/file";
 import { FileUnknownError } from "./errors.ts";
 import type { FileDoc, FileSubject } from "./file-doc.ts";
 import type { AttachedFile, ContentDoc } from "./model.ts";

@@ -1,7 +1,7 @@
 /** Migrations of ids in upper case. Requests and events name ids in lower case, so nothing could remove these entries. */
-import { mergeHeld, UPPER_CASE } from "../../mixins/mongo/lower-ids.ts";
-import type { Migration } from "../../mixins/mongo/migrations.ts";
-import { upgradeDocuments } from "../../mixins/mongo/upgrade.ts";
+
+import { type Migration, upgradeDocuments } from "#backbone/support";
+import { mergeHeld, UPPER_CASE } from "#shared/mongo/lower-ids";
 import { type BlockDoc, blockId } from "./conversations.ts";
 import type { KnownRole, PersonDoc } from "./people.ts";
 import { blocks, PEOPLE } from "./repository.ts";

@@ -1,7 +1,7 @@
 /** Determines who is notified about mentions. */
 import type { Db } from "mongodb";
-import { type Home, homesOfPeople, livedIn } from "../../mixins/kit/homes.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
+import { type Home, homesOfPeople, livedIn } from "#shared/access/homes";
 import { MentionUnknownError } from "./errors.ts";
 import type { PostDoc } from "./model.ts";
 import { isMember, type PersonDoc, rolesOf, unitsOf } from "./people.ts";

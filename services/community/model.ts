@@ -1,5 +1,5 @@
 /** Types and rules for posts, comments and messages. */
-import { type Actor, isManagerOf } from "../../mixins/kit/actor.ts";
+import { type Actor, isManagerOf } from "#shared/actor";
 import { type AskedAudience, audienceOf, isPublic } from "./audience.ts";
 import type {
   ContentDoc,

@@ -1,6 +1,7 @@
 /** Moderation steps. Each runs in the transaction of its cause. */
-import { newId } from "../../mixins/kit/ids.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
 import { publishCase, publishStatus } from "./facts.ts";
 import {
   type CommentDoc,

@@ -1,7 +1,7 @@
 /** Rules for reports and cases: weights, automatic hiding, and the effects of decisions. */
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
-import type { StateOf } from "../../mixins/kit/states.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import type { ResourceDoc } from "#shared/fields";
+import type { StateOf } from "#shared/states";
+import { viewOf } from "#shared/view";
 import { CaseDecidedError } from "./errors.ts";
 import type { ContentDoc, ContentStatus, ContentType, PostDoc } from "./model.ts";
 import { CaseSchema, FlagSchema } from "./schemas.ts";

@@ -1,7 +1,7 @@
 /** Rules for scheduling, pinning, expiring and withdrawing posts. */
-import { type Actor, isManagerOf, isStaffOf } from "../../mixins/kit/actor.ts";
-import { later } from "../../mixins/kit/clock.ts";
-import { UUID } from "../../mixins/kit/ids.ts";
+
+import { later, UUID } from "#backbone/basics";
+import { type Actor, isManagerOf, isStaffOf } from "#shared/actor";
 import type { PostDoc, PostKind } from "./content.ts";
 import {
   ManagersOnlyError,

@@ -1,5 +1,5 @@
 /** The directory of people with their names and buildings, based on events of iam and residency. */
-import type { Role } from "../../mixins/kit/actor.ts";
+import type { Role } from "#shared/actor";
 import type { AudienceRole } from "./audience.ts";
 
 export interface KnownResidency {

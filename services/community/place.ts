@@ -1,6 +1,7 @@
 /** Determines the building for a new text. */
-import { type Actor, belongsTo, buildingsOf } from "../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../mixins/kit/errors.ts";
+
+import { NotFoundError } from "#backbone/basics";
+import { type Actor, belongsTo, buildingsOf } from "#shared/actor";
 import { BuildingUnnamedError } from "./errors.ts";
 
 /** The given building, or the caller's only one. @throws NotFoundError (not theirs), BuildingUnnamedError */

@@ -1,7 +1,6 @@
 /** Timers of posts for publishing, unpinning and expiry, stored as jobs. */
-import { type JobKind, type Settle, untilDone } from "../../mixins/jobs/job.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { newId } from "#backbone/basics";
 import { publishExpired, publishMentions, publishPost } from "./facts.ts";
 import { resolveMentions } from "./mentions.ts";
 import type { PostDoc } from "./model.ts";

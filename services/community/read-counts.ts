@@ -1,6 +1,6 @@
 /** Counts the readers of a post, for its author and the managers. */
 import type { Db } from "mongodb";
-import { type Actor, isManagerOf } from "../../mixins/kit/actor.ts";
+import { type Actor, isManagerOf } from "#shared/actor";
 import type { PostDoc } from "./model.ts";
 import { reads } from "./repository.ts";
 

@@ -1,9 +1,8 @@
 import type { Db } from "mongodb";
-import { type Actor, isAdmin, isKey } from "../../mixins/kit/actor.ts";
-import { homesOrNone } from "../../mixins/kit/homes.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
-import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Call, Tx } from "#backbone";
+import { makeIndexes } from "#backbone/support";
+import { homesOrNone } from "#shared/access/homes";
+import { type Actor, isAdmin, isKey } from "#shared/actor";
 import type { Viewer } from "./audience.ts";
 import { type BlockDoc, blockId, type ConversationDoc } from "./conversations.ts";
 import type { FileDoc } from "./file-doc.ts";

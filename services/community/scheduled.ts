@@ -1,6 +1,7 @@
 /** A scheduled announcement or emergency ends with the right to write it. */
-import type { Role } from "../../mixins/kit/actor.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import type { Role } from "#shared/actor";
 import type { PostKind } from "./content.ts";
 import { type PostDoc, step } from "./model.ts";
 import { saveStep } from "./moderation-steps.ts";

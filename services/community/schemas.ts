@@ -1,13 +1,6 @@
 /** Schemas for what community returns and publishes. */
 import Type from "typebox";
-import {
-  described,
-  Id,
-  nullable,
-  oneOf,
-  resource,
-  Time,
-} from "../../mixins/kit/fields.ts";
+import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";
 import { FilesSchema } from "./contract-files.ts";
 
 export const PostKindSchema = oneOf("post", "announcement", "emergency");

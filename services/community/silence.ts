@@ -1,5 +1,5 @@
 /** Converts a silence to its result. */
-import { viewOf } from "../../mixins/kit/view.ts";
+import { viewOf } from "#shared/view";
 import { SilenceSchema } from "./contract-silence.ts";
 import type { Directory } from "./people.ts";
 import type { SilenceDoc } from "./voice.ts";

@@ -1,7 +1,8 @@
 /** Checks the writing limits in the transaction that stores the text, so that simultaneous texts can't exceed them. */
-import { type Actor, isStaffOf } from "../../mixins/kit/actor.ts";
-import { Serial } from "../../mixins/kit/serial.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { type Actor, isStaffOf } from "#shared/actor";
+import { Serial } from "#shared/flow/serial";
 import { SILENCES, VOICES } from "./repository.ts";
 import {
   checkSilence,

@@ -1,5 +1,5 @@
 /** State machines of community. */
-import { stateMachine } from "../../mixins/kit/states.ts";
+import { stateMachine } from "#shared/states";
 
 /** For posts, comments and messages. `removed` is final. */
 export const content = stateMachine(["visible"], {

@@ -1,7 +1,7 @@
 /** Converts stored documents to results. */
 import type { Static } from "typebox";
-import { viewResource } from "../../mixins/kit/fields.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import { viewResource } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import type { CommentDoc, ContentDoc, MessageDoc, PostDoc } from "./model.ts";
 import { undoUntil } from "./notices.ts";
 import { type Directory, viewAuthor } from "./people.ts";

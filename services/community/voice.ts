@@ -3,7 +3,7 @@
  * possible again. Staff have no limits.
  */
 import { createHash } from "node:crypto";
-import { DAY_MS, MINUTE_MS } from "../../mixins/kit/clock.ts";
+import { DAY_MS, MINUTE_MS } from "#backbone/basics";
 import {
   FirstDayError,
   SameTextError,

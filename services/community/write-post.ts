@@ -1,11 +1,10 @@
 /** Writes a post: first checks it and finds its readers, then stores it in a transaction. */
 import type { Db } from "mongodb";
-import { type Actor, isStaffOf } from "../../mixins/kit/actor.ts";
-import type { ResultOf } from "../../mixins/kit/contracts.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import { MAX_LIMIT } from "../../mixins/kit/paging.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Call, Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import { MAX_LIMIT } from "#backbone/contracts";
+import { type Actor, isStaffOf } from "#shared/actor";
+import type { ResultOf } from "#shared/contract";
 import { liesIn, type Place } from "./audience.ts";
 import { FloorEmptyError, ManagersOnlyError, UnitUnknownError } from "./errors.ts";
 import { publishMentions, publishPost } from "./facts.ts";

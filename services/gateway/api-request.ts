@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import type { Readable } from "node:stream";
-import type { CallMeta } from "../../mixins/domain/action.ts";
+import type { CallMeta } from "#shared/domain/action";
 
 /** The request object of moleculer-web. */
 export interface ApiRequest extends IncomingMessage {

@@ -4,12 +4,12 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Readable } from "node:stream";
-import type { CallMeta } from "../../mixins/domain/action.ts";
-import type { FileInfo } from "../../mixins/domain/implement.ts";
-import { checkAccess } from "../../mixins/kit/access.ts";
-import type { Actor } from "../../mixins/kit/actor.ts";
-import { markLetIn } from "../../mixins/kit/let-in.ts";
-import { doorOf } from "../../mixins/kit/validator.ts";
+import { checkAccess } from "#shared/access/access";
+import { markLetIn } from "#shared/access/let-in";
+import type { Actor } from "#shared/actor";
+import type { CallMeta } from "#shared/domain/action";
+import type { FileInfo } from "#shared/domain/implement";
+import { doorOf } from "#shared/domain/validator";
 import type { ApiRequest } from "./api-request.ts";
 import { type Askers, authenticate } from "./auth.ts";
 import { MethodNotAllowedError } from "./errors.ts";

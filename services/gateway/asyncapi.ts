@@ -1,8 +1,9 @@
 /** AsyncAPI 3.0 documentation of the events, generated from the contracts: complete, or for one service. */
-import { EVENTS_EXCHANGE, HEADER, queueOf } from "../../mixins/amqp/names.ts";
-import { matches } from "../../mixins/consumer/handler.ts";
-import type { Contract, EventDef, Version } from "../../mixins/kit/contracts.ts";
-import { namesOf } from "../../mixins/kit/tables.ts";
+
+import { namesOf } from "#backbone/basics";
+import { EVENTS_EXCHANGE, HEADER, queueOf } from "#backbone/operations";
+import { matches } from "#backbone/support";
+import type { Contract, EventDef, Version } from "#shared/contract";
 import { type JsonObject, plainSchema } from "./json-schema.ts";
 import { namedSchemas, pascalCase, schemaRef } from "./named-schemas.ts";
 

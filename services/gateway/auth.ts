@@ -1,7 +1,7 @@
 /** Identifies the caller. iam checks access tokens, integrations checks API keys. */
 import type { IncomingHttpHeaders } from "node:http";
-import type { Actor } from "../../mixins/kit/actor.ts";
-import { isAppError } from "../../mixins/kit/app-error-regenerator.ts";
+import type { Actor } from "#shared/actor";
+import { isAppError } from "#shared/domain/app-error-regenerator";
 import { KEY_PREFIX, scopesFor } from "../integrations/contract.ts";
 import { ScopeMissingError } from "./errors.ts";
 import { bearerOf } from "./request.ts";

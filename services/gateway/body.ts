@@ -1,8 +1,8 @@
 /** Reads JSON, text and file bodies with moleculer-web's body parser, within limits. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import ApiGateway from "moleculer-web";
-import type { RestDef } from "../../mixins/kit/contracts.ts";
-import type { AppError } from "../../mixins/kit/errors.ts";
+import type { AppError } from "#backbone/basics";
+import type { RestDef } from "#shared/contract";
 import {
   BodyTooLargeError,
   MalformedBodyError,

@@ -3,7 +3,7 @@
  * referenced elsewhere.
  */
 import type { TSchema } from "typebox";
-import type { Contract } from "../../mixins/kit/contracts.ts";
+import type { Contract } from "#shared/contract";
 import { type Json, type JsonObject, plainSchema } from "./json-schema.ts";
 
 const REFERENCE = "#/components/schemas/";

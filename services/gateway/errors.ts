@@ -1,11 +1,5 @@
 /** Errors of the HTTP layer. */
-import {
-  errorsOf,
-  forbidden,
-  notFound,
-  rateLimited,
-  tooLarge,
-} from "../../mixins/kit/errors.ts";
+import { errorsOf, forbidden, notFound, rateLimited, tooLarge } from "#backbone/basics";
 
 /** The body is incomplete or not JSON. */
 export const MalformedBodyError = errorsOf(400)(

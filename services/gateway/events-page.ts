@@ -1,7 +1,8 @@
 /** An HTML page with all events, rendered on the server without scripts. */
-import type { Contract, Version } from "../../mixins/kit/contracts.ts";
-import { escapeHtml } from "../../mixins/kit/html.ts";
-import { namesOf } from "../../mixins/kit/tables.ts";
+
+import { namesOf } from "#backbone/basics";
+import type { Contract, Version } from "#shared/contract";
+import { escapeHtml } from "#shared/text/html";
 import { type CatalogueEvent, catalogue, envelopeSchema } from "./asyncapi.ts";
 import { exampleOf } from "./example.ts";
 

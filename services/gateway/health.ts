@@ -1,8 +1,8 @@
 /** Liveness and readiness checks. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
-import type { Backbone } from "../../mixins/backbone.ts";
-import { LEASE_ID, type LeaseDoc } from "../../mixins/relay/lease-rules.ts";
+import type { Backbone } from "#backbone";
+import { LEASE_ID, type LeaseDoc } from "#backbone/operations";
 
 const PROBE_MS = 1_000;
 

@@ -3,9 +3,8 @@
  * body fields, nor the body path fields. Texts from the path and query are converted to the types in the schema.
  */
 import type { TSchema } from "typebox";
-import { type FieldError, InvalidInputError } from "../../mixins/kit/errors.ts";
-import { excerpt } from "../../mixins/kit/excerpt.ts";
-import { MAX_ERRORS } from "../../mixins/kit/schema-errors.ts";
+import { excerpt, type FieldError, InvalidInputError } from "#backbone/basics";
+import { MAX_ERRORS } from "#backbone/contracts";
 import { keyFault } from "./json-guard.ts";
 import type { Route } from "./routes.ts";
 

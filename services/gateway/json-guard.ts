@@ -2,10 +2,13 @@
  * Refuses keys with a special meaning (MongoDB operators and paths, prototypes), lone surrogates (which MongoDB would
  * change) and excessive depth.
  */
-import { type FieldError, InvalidInputError } from "../../mixins/kit/errors.ts";
-import { excerpt } from "../../mixins/kit/excerpt.ts";
-import { MAX_ERRORS } from "../../mixins/kit/schema-errors.ts";
-import { surrogateFault } from "../../mixins/kit/text.ts";
+import {
+  excerpt,
+  type FieldError,
+  InvalidInputError,
+  surrogateFault,
+} from "#backbone/basics";
+import { MAX_ERRORS } from "#backbone/contracts";
 
 export const MAX_DEPTH = 20;
 const RESERVED = new Set(["__proto__", "constructor", "prototype"]);

@@ -1,5 +1,5 @@
-import { codeOf } from "../../mixins/kit/failure.ts";
-import type { Logger } from "../../mixins/kit/tools.ts";
+import type { Logger } from "#backbone";
+import { codeOf } from "#backbone/support";
 
 /** Logs a 500 with its request id, but without the message, which may quote the client's data. */
 export function logUnexpected(

@@ -1,5 +1,5 @@
 /** The OpenAPI 3.1 document of the REST API, generated from the schemas that validate requests. */
-import type { Contract } from "../../mixins/kit/contracts.ts";
+import type { Contract } from "#shared/contract";
 import { type Components, componentsOf } from "./components.ts";
 import { exampleOf } from "./example.ts";
 import { defined, type Json, type JsonObject, plainSchema } from "./json-schema.ts";

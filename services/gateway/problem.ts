@@ -2,9 +2,10 @@
  * Converts errors to problems (RFC 9457). Only errors made for callers (AppError) keep their message; all others get a
  * fixed text. The status and code decide, never the class, because errors can come from other nodes.
  */
-import { isAppError } from "../../mixins/kit/app-error-regenerator.ts";
-import type { FieldError } from "../../mixins/kit/errors.ts";
-import { isInfrastructureFailure } from "../../mixins/kit/failure.ts";
+
+import type { FieldError } from "#backbone/basics";
+import { isInfrastructureFailure } from "#backbone/support";
+import { isAppError } from "#shared/domain/app-error-regenerator";
 
 export interface Problem {
   type: string;

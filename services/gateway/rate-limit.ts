@@ -4,10 +4,9 @@
  * Without MongoDB, each gateway uses its own count.
  */
 import type { Collection } from "mongodb";
-import { RateLimitedError } from "../../mixins/kit/errors.ts";
-import { messageOfError } from "../../mixins/kit/failure.ts";
-import type { Logger } from "../../mixins/kit/tools.ts";
-import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
+import type { Logger } from "#backbone";
+import { RateLimitedError } from "#backbone/basics";
+import { makeIndexes, messageOfError } from "#backbone/support";
 
 export const WINDOW_MS = 60_000;
 const FLUSH_MS = 1_000;

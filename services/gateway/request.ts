@@ -1,8 +1,12 @@
 /** Parses request headers. */
 import type { IncomingHttpHeaders } from "node:http";
 import { isIPv6 } from "node:net";
-import { InvalidInputError, UnauthenticatedError } from "../../mixins/kit/errors.ts";
-import { canonicalIds, newId } from "../../mixins/kit/ids.ts";
+import {
+  canonicalIds,
+  InvalidInputError,
+  newId,
+  UnauthenticatedError,
+} from "#backbone/basics";
 
 const REQUEST_ID = /^[A-Za-z0-9._-]{8,128}$/;
 /** W3C Trace Context, version 00. Ids consisting of zeros are invalid. */

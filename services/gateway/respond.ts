@@ -2,7 +2,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import type { FileInfo } from "../../mixins/domain/implement.ts";
+import type { FileInfo } from "#shared/domain/implement";
 import { PAGE_CSP } from "./headers.ts";
 import { type Problem, problemOf } from "./problem.ts";
 import { plainTag } from "./request.ts";

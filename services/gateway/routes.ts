@@ -1,5 +1,5 @@
 /** Derives the REST routes from the contracts, for the HTTP server, OpenAPI and the authorisation tests. */
-import type { ActionDef, Contract, RestDef } from "../../mixins/kit/contracts.ts";
+import type { ActionDef, Contract, RestDef } from "#shared/contract";
 
 export const API_PREFIX = "/api/v1";
 

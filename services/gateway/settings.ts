@@ -1,5 +1,5 @@
-/** The gateway's settings, taken from the validated environment (`kit/env.ts`). */
-import type { Env } from "../../mixins/kit/env.ts";
+/** The gateway's settings, taken from the validated environment (`services/shared/settings/env.ts`). */
+import type { Env } from "#shared/settings/env";
 
 export interface GatewaySettings {
   port: number;

@@ -1,7 +1,7 @@
 /** The span of an API request, if tracing is enabled. */
 import type { ServerResponse } from "node:http";
-import { isId } from "../../mixins/kit/ids.ts";
-import { type Span, type Tracer, withSpan } from "../../mixins/tracing/span.ts";
+import { isId } from "#backbone/basics";
+import { type Span, type Tracer, withSpan } from "#backbone/support";
 import type { ApiRequest } from "./api-request.ts";
 import { traceparentOf } from "./request.ts";
 

@@ -1,6 +1,6 @@
 /** Profile pictures, small enough for a document and deleted together with the account. */
 import type { Binary, Db } from "mongodb";
-import { type Actor, belongsTo } from "../../mixins/kit/actor.ts";
+import { type Actor, belongsTo } from "#shared/actor";
 import type { UserDoc } from "./model.ts";
 
 export const AVATARS = "avatars";

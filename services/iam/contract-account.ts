@@ -1,17 +1,8 @@
 /** Actions for one's own account: sessions, second factor, change of e-mail address. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import {
-  byId,
-  command,
-  Email,
-  Id,
-  line,
-  nullable,
-  oneOf,
-  Time,
-} from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { byId, command, Email, Id, line, nullable, oneOf, Time } from "#shared/fields";
 import { MailedToken, OldPassword } from "./schemas.ts";
 
 const SecondCode = Type.String({

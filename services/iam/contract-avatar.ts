@@ -1,8 +1,8 @@
 /** Actions for profile pictures. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { Id } from "../../mixins/kit/fields.ts";
-import { linkParams, Sha256 } from "../../mixins/kit/file-links.ts";
+import { action } from "#shared/contract";
+import { Id } from "#shared/fields";
+import { linkParams, Sha256 } from "#shared/files/file-links";
 
 const Url = Type.String({
   description:

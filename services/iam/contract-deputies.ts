@@ -1,6 +1,7 @@
 /** Deputies of managers, for holidays and illness. */
 import Type from "typebox";
-import { action, event } from "../../mixins/kit/contracts.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
 import {
   byId,
   creation,
@@ -10,8 +11,7 @@ import {
   oneOf,
   resource,
   Time,
-} from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+} from "#shared/fields";
 
 const time = {
   userId: Id,

@@ -1,7 +1,7 @@
 /** Events of accounts. */
 import Type from "typebox";
-import { event, olderVersion, versionedEvent } from "../../mixins/kit/contracts.ts";
-import { described, Id, nullable, oneOf, Time } from "../../mixins/kit/fields.ts";
+import { event, olderVersion, versionedEvent } from "#shared/contract";
+import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { deputyEvents } from "./contract-deputies.ts";
 import { StaffRole } from "./contract-staff.ts";
 import { RoleSchema } from "./schemas.ts";

@@ -1,7 +1,7 @@
 /** Actions with which other services ask about accounts. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { Id, NameSchema, nullable, Time } from "../../mixins/kit/fields.ts";
+import { action } from "#shared/contract";
+import { Id, NameSchema, nullable, Time } from "#shared/fields";
 import { ActorSchema, JwksSchema, RoleSchema } from "./schemas.ts";
 
 export const internalActions = {
@@ -12,7 +12,8 @@ export const internalActions = {
     result: Type.Object({ userIds: Type.Array(Id) }),
   }),
   displayNames: action({
-    summary: "Return people's names for services that store copies (mixins/directory)",
+    summary:
+      "Return people's names for services that store copies (services/shared/directory)",
     access: "internal",
     params: { userIds: Type.Array(Id, { minItems: 1, maxItems: 500 }) },
     result: Type.Object({ names: Type.Array(NameSchema) }),

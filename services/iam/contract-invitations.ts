@@ -3,8 +3,8 @@
  * iam issues and checks the token in the link.
  */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { byId, Id, nullable, Time, TimeZone } from "../../mixins/kit/fields.ts";
+import { action } from "#shared/contract";
+import { byId, Id, nullable, Time, TimeZone } from "#shared/fields";
 import { DisplayName, Locale, MailedToken, Password } from "./schemas.ts";
 
 export const invitationActions = {

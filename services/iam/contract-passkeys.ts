@@ -2,9 +2,9 @@
  * Passkeys (WebAuthn) replace the password. The device asks for a fingerprint or a PIN, so they count as two factors.
  */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { byId, Id, line, nullable, Time } from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { byId, Id, line, nullable, Time } from "#shared/fields";
 import { loginParams } from "./contract-account.ts";
 import { TokensSchema } from "./schemas.ts";
 

@@ -1,15 +1,9 @@
 /** The settings that only iam reads. */
 import { createPrivateKey } from "node:crypto";
-import { canonicalEmail, emailFault } from "../../mixins/kit/email.ts";
-import type { DomainSettings, ValuesOf } from "../../mixins/kit/env.ts";
-import { normalisePassword } from "../../mixins/kit/password.ts";
-import {
-  checked,
-  integer,
-  oneOf,
-  pattern,
-  text,
-} from "../../mixins/kit/setting-readers.ts";
+import { canonicalEmail, emailFault } from "#shared/formats/email";
+import { normalisePassword } from "#shared/formats/password";
+import type { DomainSettings, ValuesOf } from "#shared/settings/env";
+import { checked, integer, oneOf, pattern, text } from "#shared/settings/setting-readers";
 
 /** An Ed25519 key, as PKCS#8 PEM in base64. */
 function isSigningKey(text: string): boolean {
@@ -79,6 +73,6 @@ export const settings: DomainSettings = {
   requiredInProduction: ["ADMIN_PASSWORD"],
 };
 
-declare module "../../mixins/kit/env.ts" {
+declare module "#shared/settings/env" {
   interface Env extends ValuesOf<typeof table> {}
 }

@@ -1,8 +1,8 @@
 /** Managers appoint and dismiss the staff of their buildings. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { Email, Id, nullable, oneOf, Time } from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { Email, Id, nullable, oneOf, Time } from "#shared/fields";
 import { Locale } from "./schemas.ts";
 
 export const StaffRole = oneOf("staff", "provider");

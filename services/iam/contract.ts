@@ -1,21 +1,8 @@
 import Type from "typebox";
-import {
-  type ActionsOf,
-  action,
-  defineContract,
-  type EventsOf,
-} from "../../mixins/kit/contracts.ts";
-import {
-  byId,
-  creation,
-  Email,
-  Id,
-  nullable,
-  Time,
-  TimeZone,
-} from "../../mixins/kit/fields.ts";
-import { orStored } from "../../mixins/kit/or-stored.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { type ActionsOf, action, defineContract, type EventsOf } from "#shared/contract";
+import { orStored } from "#shared/domain/or-stored";
+import { byId, creation, Email, Id, nullable, Time, TimeZone } from "#shared/fields";
 import { accountActions, loginParams, SessionSchema } from "./contract-account.ts";
 import { avatarActions } from "./contract-avatar.ts";
 import { DeputySchema, deputyActions } from "./contract-deputies.ts";
@@ -256,7 +243,7 @@ export const iam = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof iam> {}
   interface ActionTypes extends ActionsOf<typeof iam> {}
 }

@@ -2,7 +2,7 @@
  * Residents get the time zone of their building when they move in. If it was wrong and is corrected, so is theirs.
  * People who also live or work elsewhere keep it.
  */
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
+import { type JobKind, untilDone } from "#backbone";
 import { publishUpdated } from "./facts.ts";
 import { membershipsOf, type UserDoc } from "./model.ts";
 import { changeUser, users } from "./repository.ts";

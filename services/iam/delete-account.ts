@@ -1,10 +1,8 @@
 /** Deletes an account. It disappears immediately; other services erase the person's data when they receive the event. */
 
-import type { Registry } from "../../mixins/contracts/registry.ts";
-import { erasePerson } from "../../mixins/erasure/erase-person.ts";
-import { blankAnswersWith } from "../../mixins/idempotency/blank-answers.ts";
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import { type JobKind, type Tx, untilDone } from "#backbone";
+import type { Registry } from "#backbone/contracts";
+import { blankAnswersWith, erasePerson } from "#backbone/support";
 import { AVATARS, type AvatarDoc } from "./avatars.ts";
 import { DELETE_AGAIN } from "./contract.ts";
 import { DEPUTIES, type DeputyDoc } from "./deputy.ts";

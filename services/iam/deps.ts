@@ -23,7 +23,7 @@ export interface IamDeps {
   issuer: string;
 }
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ServiceDeps {
     iam: IamDeps;
   }

@@ -1,8 +1,7 @@
 /** Grants and revokes the roles of deputies when their time begins and ends. */
 
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
-import { isManagerOf } from "../../mixins/kit/actor.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import { type JobKind, type Tx, untilDone } from "#backbone";
+import { isManagerOf } from "#shared/actor";
 import type { IamDeps } from "./deps.ts";
 import { DEPUTIES, type DeputyDoc } from "./deputy.ts";
 import { publishDeputy } from "./facts.ts";

@@ -3,9 +3,9 @@
  * service treats them like other managers. Only current and future deputies are stored; the audit log has the others.
  */
 import type { Db } from "mongodb";
-import { DAY_MS } from "../../mixins/kit/clock.ts";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import { DAY_MS } from "#backbone/basics";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import { DeputySchema } from "./contract-deputies.ts";
 import { DeputyPeriodError } from "./errors.ts";
 

@@ -2,9 +2,8 @@
  * A change of the e-mail address must be confirmed through links to both the old and the new address. The second
  * confirmation changes it.
  */
-import { DAY_MS } from "../../mixins/kit/clock.ts";
-import { isId } from "../../mixins/kit/ids.ts";
-import { isSame } from "../../mixins/kit/signed.ts";
+import { DAY_MS, isId } from "#backbone/basics";
+import { isSame } from "#shared/access/signed";
 import { EmailTokenError } from "./errors.ts";
 import type { Keyring } from "./keys.ts";
 import type { EmailChange } from "./model.ts";

@@ -5,7 +5,7 @@ import {
   invalid,
   rateLimited,
   unauthenticated,
-} from "../../mixins/kit/errors.ts";
+} from "#backbone/basics";
 
 export const EmailTakenError = conflict(
   "EMAIL_TAKEN",

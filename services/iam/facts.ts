@@ -1,7 +1,7 @@
-import type { RoleGrant } from "../../mixins/kit/actor.ts";
-import type { PayloadOf } from "../../mixins/kit/contracts.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import type { RoleGrant } from "#shared/actor";
+import type { PayloadOf } from "#shared/contract";
 import type { DeputyDoc } from "./deputy.ts";
 import type { UserDoc } from "./model.ts";
 

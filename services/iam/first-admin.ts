@@ -1,7 +1,7 @@
 /** Creates the first administrator. Later starts and other nodes find it. */
-import type { Backbone } from "../../mixins/backbone.ts";
-import { canonicalEmail } from "../../mixins/kit/email.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import type { Backbone } from "#backbone";
+import { newId } from "#backbone/basics";
+import { canonicalEmail } from "#shared/formats/email";
 import { EmailTakenError } from "./errors.ts";
 import { publishCreated } from "./facts.ts";
 import { newUser, type UserDoc } from "./model.ts";

@@ -1,5 +1,5 @@
 /** Deletes the address of a deleted account from other people's contact lists. */
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
+import { type JobKind, untilDone } from "#backbone";
 
 export const FORGET_ADDRESS = "forget-address";
 

@@ -1,4 +1,4 @@
-import { domain } from "../../mixins/domain/domain.ts";
+import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
 import { iam, SESSION_CHANGED } from "./contract.ts";
 import { zonesJob } from "./correct-zones.ts";

@@ -1,8 +1,7 @@
 /** A mailed token can invite to a unit (stored by residency), or to work for a building (stored here). */
 import type { Db } from "mongodb";
-import { UnavailableError } from "../../mixins/kit/errors.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Call, Tx } from "#backbone";
+import { UnavailableError } from "#backbone/basics";
 import { InvitationInvalidError, OwnRoleError } from "./errors.ts";
 import { roleGrant } from "./model.ts";
 import { changeRole } from "./roles.ts";

@@ -1,6 +1,6 @@
 /** `{invitation id}.{proof}`. Having it proves access to the invited address. */
-import { isId } from "../../mixins/kit/ids.ts";
-import { isSame } from "../../mixins/kit/signed.ts";
+import { isId } from "#backbone/basics";
+import { isSame } from "#shared/access/signed";
 import { InvitationInvalidError } from "./errors.ts";
 import type { Keyring } from "./keys.ts";
 

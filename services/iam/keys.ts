@@ -14,7 +14,7 @@ import {
   randomBytes,
 } from "node:crypto";
 import type { Collection, Db } from "mongodb";
-import { isDuplicateKey } from "../../mixins/kit/failure.ts";
+import { isDuplicateKey } from "#backbone/support";
 
 interface KeyDoc {
   /** `active` for the first key, which also contains the refresh secret; otherwise the key id. */

@@ -1,6 +1,5 @@
-import { UPPER_CASE } from "../../mixins/mongo/lower-ids.ts";
-import type { Migration } from "../../mixins/mongo/migrations.ts";
-import { upgradeDocuments } from "../../mixins/mongo/upgrade.ts";
+import { type Migration, upgradeDocuments } from "#backbone/support";
+import { UPPER_CASE } from "#shared/mongo/lower-ids";
 import { sameGrant, type UserDoc } from "./model.ts";
 import { users } from "./repository.ts";
 

@@ -1,5 +1,5 @@
 /** The manager named by a building, and the corresponding role. */
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import type { IamDeps } from "./deps.ts";
 import { endDeputies, keepRole } from "./deputies.ts";
 import { roleGrant } from "./model.ts";

@@ -1,7 +1,7 @@
 /** Types and rules for accounts and sessions. */
 
-import type { Actor, Membership, Role, RoleGrant } from "../../mixins/kit/actor.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import type { Actor, Membership, Role, RoleGrant } from "#shared/actor";
+import { viewOf } from "#shared/view";
 import { SessionSchema } from "./contract-account.ts";
 import { RoleScopeError } from "./errors.ts";
 import { UserSchema } from "./schemas.ts";

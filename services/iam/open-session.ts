@@ -1,5 +1,5 @@
 /** The last step of every kind of login. */
-import type { ActionContext } from "../../mixins/domain/implement.ts";
+import type { ActionContext } from "#shared/domain/implement";
 import type { UserDoc } from "./model.ts";
 import { sessions } from "./repository.ts";
 import { newSession } from "./sessions.ts";

@@ -1,8 +1,8 @@
 /** Stored passkeys and challenges. A challenge can be used once within five minutes. */
 
 import type { Db } from "mongodb";
-import { later } from "../../mixins/kit/clock.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import { later } from "#backbone/basics";
+import { viewOf } from "#shared/view";
 import { PasskeySchema } from "./contract-passkeys.ts";
 
 export interface PasskeyDoc {

@@ -1,7 +1,7 @@
 /** Checks the strength of passwords with zxcvbn, including lists of leaked and common ones. */
 
-import { normalisePassword } from "../../mixins/kit/password.ts";
-import { inWorker } from "../../mixins/workers/pool.ts";
+import { normalisePassword } from "#shared/formats/password";
+import { inWorker } from "#shared/workers/pool";
 import { WeakPasswordError } from "./errors.ts";
 import type { scoreOf } from "./password-score.ts";
 

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { hash, verify } from "@node-rs/argon2";
 import pLimit from "p-limit";
-import { normalisePassword } from "../../mixins/kit/password.ts";
+import { normalisePassword } from "#shared/formats/password";
 
 const OPTIONS = { memoryCost: 19_456, timeCost: 2, parallelism: 1 };
 

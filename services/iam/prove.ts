@@ -1,6 +1,7 @@
 /** Protects sensitive changes from stolen sessions by asking for the password, and the second factor if there is one. */
-import type { ActionContext } from "../../mixins/domain/implement.ts";
-import type { ActionName } from "../../mixins/kit/contracts.ts";
+
+import type { ActionName } from "#shared/contract";
+import type { ActionContext } from "#shared/domain/implement";
 import { SessionEndedError, WrongPasswordError } from "./errors.ts";
 import type { UserDoc } from "./model.ts";
 import { passwordMatches } from "./passwords.ts";

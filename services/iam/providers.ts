@@ -1,5 +1,5 @@
 /** Marketplace providers, and their roles in the buildings that have admitted them. */
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import type { IamDeps } from "./deps.ts";
 import { roleGrant } from "./model.ts";
 import { changeRole } from "./roles.ts";

@@ -3,8 +3,9 @@
  * is unverified, the latest registration replaces it, and only its own e-mail can verify it. So nobody gets an account
  * with a stranger's password.
  */
-import { newId } from "../../mixins/kit/ids.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
 import {
   publishCreated,
   publishEmailVerified,

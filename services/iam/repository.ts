@@ -1,9 +1,7 @@
 import type { Db } from "mongodb";
-import { checkVersion } from "../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../mixins/kit/errors.ts";
-import { isDuplicateKey } from "../../mixins/kit/failure.ts";
-import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { isDuplicateKey, makeIndexes } from "#backbone/support";
 import { deputies } from "./deputy.ts";
 import { EmailTakenError, LastAdminError } from "./errors.ts";
 import type { SessionDoc, UserDoc } from "./model.ts";

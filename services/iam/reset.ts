@@ -1,6 +1,6 @@
 /** The job behind "forgot password". Publishes the request if the account exists. */
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import { type JobKind, untilDone } from "#backbone";
+import { newId } from "#backbone/basics";
 import { findUserByEmail } from "./repository.ts";
 
 export const RESET = "reset";

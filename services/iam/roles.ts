@@ -1,7 +1,7 @@
 /** Grants and revokes roles on behalf of buildings, managers and accepted invitations. */
 
-import type { RoleGrant } from "../../mixins/kit/actor.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import type { RoleGrant } from "#shared/actor";
 import { publishRoleChanged } from "./facts.ts";
 import { sameGrant, type UserDoc } from "./model.ts";
 import { changeUser, endSessions } from "./repository.ts";

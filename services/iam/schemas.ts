@@ -1,13 +1,6 @@
 /** Schemas that iam uses in parameters and results. */
 import Type from "typebox";
-import {
-  Id,
-  line,
-  nullable,
-  oneOf,
-  patterned,
-  resource,
-} from "../../mixins/kit/fields.ts";
+import { Id, line, nullable, oneOf, patterned, resource } from "#shared/fields";
 
 export const RoleSchema = oneOf(
   "admin",

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
 import { generateSecret, generateURI, verify } from "otplib";
-import { typedCode } from "../../mixins/kit/typed-code.ts";
+import { typedCode } from "#shared/formats/typed-code";
 import { SecondFactorNeededError, SecondFactorWrongError } from "./errors.ts";
 import type { SecondFactor, UserDoc } from "./model.ts";
 import { users } from "./repository.ts";

@@ -1,8 +1,7 @@
 /** Opens sessions at login, rotates their tokens at refresh, and caches them briefly for authentication. */
 import { createHash, randomBytes } from "node:crypto";
-import type { Actor } from "../../mixins/kit/actor.ts";
-import { later } from "../../mixins/kit/clock.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import { later, newId } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
 import { SESSION_LIFE_MS, type SessionDoc, type UserDoc } from "./model.ts";
 
 export const hashToken = (token: string): string =>

@@ -1,10 +1,9 @@
 /** Invitations to work for a building. They are deleted when accepted or withdrawn; only the event remains. */
 import type { Db } from "mongodb";
-import { type Actor, isAdmin, isManagerOf } from "../../mixins/kit/actor.ts";
-import { DAY_MS } from "../../mixins/kit/clock.ts";
-import { NotFoundError } from "../../mixins/kit/errors.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { DAY_MS, NotFoundError } from "#backbone/basics";
+import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
+import { viewOf } from "#shared/view";
 import { StaffInvitationSchema } from "./contract-staff.ts";
 import type { UserDoc } from "./model.ts";
 

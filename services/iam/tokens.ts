@@ -3,7 +3,7 @@
  * 8725).
  */
 import { errors, type JWTPayload, jwtVerify, SignJWT } from "jose";
-import type { Env } from "../../mixins/kit/env.ts";
+import type { Env } from "#shared/settings/env";
 import {
   ResetExpiredError,
   ResetTokenError,

@@ -1,10 +1,9 @@
 /** Counts failed password attempts in MongoDB, so that limits apply across nodes and restarts. */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
-import { later } from "../../mixins/kit/clock.ts";
-import type { AppError } from "../../mixins/kit/errors.ts";
-import { isDuplicateKey } from "../../mixins/kit/failure.ts";
-import { Serial } from "../../mixins/kit/serial.ts";
+import { type AppError, later } from "#backbone/basics";
+import { isDuplicateKey } from "#backbone/support";
+import { Serial } from "#shared/flow/serial";
 import { TooManyTriesError } from "./errors.ts";
 
 export interface TriesDoc {

@@ -1,8 +1,8 @@
 /** An endpoint works only as long as the rights by which it got its URL and its secret. */
 import type { Db } from "mongodb";
-import type { Actor } from "../../mixins/kit/actor.ts";
-import { lostAmong } from "../../mixins/kit/lost-rights.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
+import { lostAmong } from "#shared/access/lost-rights";
+import type { Actor } from "#shared/actor";
 import type { Backer, EndpointDoc } from "./model.ts";
 import { findKey } from "./repository.ts";
 import type { DisabledBecause } from "./schemas.ts";

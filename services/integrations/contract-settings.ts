@@ -1,6 +1,6 @@
 /** The settings that only integrations reads. */
-import type { DomainSettings, ValuesOf } from "../../mixins/kit/env.ts";
-import { flag } from "../../mixins/kit/setting-readers.ts";
+import type { DomainSettings, ValuesOf } from "#shared/settings/env";
+import { flag } from "#shared/settings/setting-readers";
 
 const table = {
   WEBHOOKS_TO_PRIVATE_NETWORKS: {
@@ -14,6 +14,6 @@ const table = {
 
 export const settings: DomainSettings = { table };
 
-declare module "../../mixins/kit/env.ts" {
+declare module "#shared/settings/env" {
   interface Env extends ValuesOf<typeof table> {}
 }

@@ -1,14 +1,14 @@
 import Type from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
 import {
   type ActionsOf,
   action,
   defineContract,
   type EventsOf,
   event,
-} from "../../mixins/kit/contracts.ts";
-import { failedDeliveryActions } from "../../mixins/kit/failed-deliveries.ts";
-import { byId, command, creation, exportPerson, Id } from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+} from "#shared/contract";
+import { byId, command, creation, exportPerson, Id } from "#shared/fields";
+import { failedDeliveryActions } from "#shared/operations/failed-deliveries";
 import { ActorSchema } from "../iam/contract.ts";
 import { settings } from "./contract-settings.ts";
 import {
@@ -168,7 +168,7 @@ export const integrations = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof integrations> {}
   interface ActionTypes extends ActionsOf<typeof integrations> {}
 }

@@ -1,7 +1,6 @@
 /** The job that sends an event to an endpoint until it is accepted or a day has passed. */
 
-import type { JobKind } from "../../mixins/jobs/job.ts";
-import type { NewJob } from "../../mixins/outbox/job-row.ts";
+import type { JobKind, NewJob } from "#backbone";
 import { whyUnbacked } from "./backing.ts";
 import { NotTakenError } from "./errors.ts";
 import {

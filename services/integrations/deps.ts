@@ -1,5 +1,5 @@
 import type { ServiceBroker } from "moleculer";
-import type { Clock } from "../../mixins/kit/clock.ts";
+import type { Clock } from "#backbone/basics";
 
 export interface IntegrationsDeps {
   clock: Clock;
@@ -7,7 +7,7 @@ export interface IntegrationsDeps {
   isPrivateAllowed: boolean;
 }
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ServiceDeps {
     integrations: IntegrationsDeps;
   }

@@ -1,10 +1,4 @@
-import {
-  at,
-  conflict,
-  failure,
-  invalid,
-  unauthenticated,
-} from "../../mixins/kit/errors.ts";
+import { at, conflict, failure, invalid, unauthenticated } from "#backbone/basics";
 
 export const ApiKeyInvalidError = unauthenticated(
   "API_KEY_INVALID",

@@ -1,8 +1,7 @@
 /** Deletes the keys and endpoints of a deleted account, and erases the person's data in deliveries. */
 
-import type { Registry } from "../../mixins/contracts/registry.ts";
-import { blanked } from "../../mixins/kit/personal.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { blanked, type Registry } from "#backbone/contracts";
 import type { ApiKeyDoc, DeliveryDoc, EndpointDoc } from "./model.ts";
 import { DELIVERIES, disableAll, ENDPOINTS, KEYS } from "./repository.ts";
 

@@ -1,12 +1,12 @@
 /** Documents and rules for API keys, webhook endpoints and deliveries. */
 
 import { createHash, createHmac } from "node:crypto";
-import type { Actor } from "../../mixins/kit/actor.ts";
-import { isAdmin, isManagerOf } from "../../mixins/kit/actor.ts";
-import { DAY_MS, later } from "../../mixins/kit/clock.ts";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
-import { isSame } from "../../mixins/kit/signed.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import { DAY_MS, later } from "#backbone/basics";
+import { isSame } from "#shared/access/signed";
+import type { Actor } from "#shared/actor";
+import { isAdmin, isManagerOf } from "#shared/actor";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import { KEY_PREFIX } from "./contract.ts";
 import type { Scope } from "./contract-scopes.ts";
 import {

@@ -1,8 +1,8 @@
 import type { Db, Filter } from "mongodb";
-import type { Actor } from "../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../mixins/kit/errors.ts";
-import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import { makeIndexes } from "#backbone/support";
+import type { Actor } from "#shared/actor";
 import {
   type ApiKeyDoc,
   type DeliveryDoc,

@@ -10,7 +10,7 @@ import {
   patterned,
   resource,
   Time,
-} from "../../mixins/kit/fields.ts";
+} from "#shared/fields";
 import { SCOPES, type Scope } from "./contract-scopes.ts";
 
 /** Events that a manager may receive. Each names its building, and none contains private messages. */

@@ -1,7 +1,8 @@
 /** Transactions that compete for the same documents. */
-import { isDuplicateKey, isWriteConflict } from "../../mixins/kit/failure.ts";
-import { Serial } from "../../mixins/kit/serial.ts";
-import type { Store } from "../../mixins/outbox/store.ts";
+
+import type { Store } from "#backbone";
+import { isDuplicateKey, isWriteConflict } from "#backbone/support";
+import { Serial } from "#shared/flow/serial";
 import { ContestedError } from "./errors.ts";
 import type { MarketTx } from "./repository.ts";
 

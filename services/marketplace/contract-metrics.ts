@@ -1,5 +1,5 @@
 /** The metrics of marketplace. */
-import type { MetricsOf, MetricTable } from "../../mixins/kit/metric-table.ts";
+import type { MetricsOf, MetricTable } from "#backbone/support";
 
 export const metrics = {
   "marketplace.quotes": {
@@ -29,6 +29,6 @@ export const metrics = {
   },
 } as const satisfies MetricTable;
 
-declare module "../../mixins/kit/metric-table.ts" {
+declare module "#backbone/support" {
   interface MetricTypes extends MetricsOf<typeof metrics> {}
 }

@@ -1,11 +1,7 @@
 /** The contract of the marketplace, assembled from its parts. */
 import Type from "typebox";
-import {
-  type ActionsOf,
-  defineContract,
-  type EventsOf,
-} from "../../mixins/kit/contracts.ts";
-import { exportPerson } from "../../mixins/kit/fields.ts";
+import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
+import { exportPerson } from "#shared/fields";
 import { metrics } from "./contract-metrics.ts";
 import { DocumentSchema } from "./documents/schemas.ts";
 import { jobActions, jobEvents } from "./jobs/contract.ts";
@@ -78,7 +74,7 @@ export const marketplace = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof marketplace> {}
   interface ActionTypes extends ActionsOf<typeof marketplace> {}
 }

@@ -1,8 +1,8 @@
 /** Marketplace settings of a building. */
 
 import type { Db } from "mongodb";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import { PlaceSchema } from "./providers/contract.ts";
 
 export const PLACES = "places";

@@ -1,12 +1,9 @@
 import type { Db } from "mongodb";
-import type { Actor } from "../../mixins/kit/actor.ts";
-import { checkVersion } from "../../mixins/kit/check-version.ts";
-import { DAY_S } from "../../mixins/kit/clock.ts";
-import { NotFoundError } from "../../mixins/kit/errors.ts";
-import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
-import type { Doc } from "../../mixins/mongo/session-collection.ts";
-import { storedFiles } from "../../mixins/mongo/stored-files.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { checkVersion, DAY_S, NotFoundError } from "#backbone/basics";
+import { type Doc, makeIndexes } from "#backbone/support";
+import type { Actor } from "#shared/actor";
+import { storedFiles } from "#shared/files/stored-files";
 import type { DocumentDoc } from "./documents/model.ts";
 import { CLAIMS, type ClaimDoc } from "./jobs/claims.ts";
 import type { JobDoc } from "./jobs/model.ts";

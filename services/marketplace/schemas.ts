@@ -1,6 +1,6 @@
 /** Schema pieces shared by providers, listings, quotes and jobs. */
 import Type from "typebox";
-import { closed, Id, nullable, oneOf, Time } from "../../mixins/kit/fields.ts";
+import { closed, Id, nullable, oneOf, Time } from "#shared/fields";
 
 export const categories = [
   "plumbing",

@@ -1,4 +1,4 @@
-import { stateMachine } from "../../mixins/kit/states.ts";
+import { stateMachine } from "#shared/states";
 
 /** `closed`: the provider has deleted their account. */
 export const providerStates = stateMachine(["draft"], {

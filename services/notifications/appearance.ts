@@ -1,6 +1,6 @@
 /** The sender name and logo that a building has chosen. */
 import type { Binary } from "mongodb";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
+import type { ResourceDoc } from "#shared/fields";
 
 export const APPEARANCES = "appearances";
 

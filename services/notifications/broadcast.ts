@@ -3,11 +3,15 @@
  * own job and transaction. Therefore transactions do not grow with the building, portions run in parallel, and an
  * interrupted one is repeated completely.
  */
-import { type JobKind, type Settle, untilDone } from "../../mixins/jobs/job.ts";
-import { backOff } from "../../mixins/kit/back-off.ts";
-import { isDuplicateKey } from "../../mixins/kit/failure.ts";
-import type { BackgroundStore } from "../../mixins/outbox/store.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import {
+  type BackgroundStore,
+  type JobKind,
+  type Settle,
+  type Tx,
+  untilDone,
+} from "#backbone";
+import { backOff } from "#backbone/basics";
+import { isDuplicateKey } from "#backbone/support";
 import { CHANNELS } from "./channels/schemas.ts";
 import { belonging } from "./directory.ts";
 import { type NotificationDoc, notificationKey } from "./model.ts";

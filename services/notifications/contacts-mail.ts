@@ -3,8 +3,7 @@
  * address exists only in a job until its e-mail is sent, or in the record of its failure.
  */
 import { createHash } from "node:crypto";
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
-import type { NewJob } from "../../mixins/outbox/job-row.ts";
+import { type JobKind, type NewJob, untilDone } from "#backbone";
 import { soon } from "./broadcast.ts";
 import { retryAfter } from "./deliver.ts";
 import { letterFailed } from "./failures.ts";

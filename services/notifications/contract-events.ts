@@ -1,6 +1,6 @@
 import Type, { type TProperties } from "typebox";
-import { olderVersion, versionedEvent } from "../../mixins/kit/contracts.ts";
-import { Id, oneOfThese } from "../../mixins/kit/fields.ts";
+import { olderVersion, versionedEvent } from "#shared/contract";
+import { Id, oneOfThese } from "#shared/fields";
 import { EARLIER_CHANNELS } from "./channels/schemas.ts";
 import { ChannelSchema } from "./schemas.ts";
 

@@ -1,9 +1,9 @@
 /** Actions for a building's branding in e-mails, and previews of all messages. */
 
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { byId, Id, line, nullable, oneOf } from "../../mixins/kit/fields.ts";
-import { Sha256 } from "../../mixins/kit/file-links.ts";
+import { action } from "#shared/contract";
+import { byId, Id, line, nullable, oneOf } from "#shared/fields";
+import { Sha256 } from "#shared/files/file-links";
 import { Page } from "./schemas.ts";
 
 const AppearanceSchema = Type.Object({

@@ -1,8 +1,8 @@
 /** The settings that only notifications reads. */
 import { createECDH } from "node:crypto";
-import type { DomainSettings, ValuesOf } from "../../mixins/kit/env.ts";
-import { integer, listOf, pattern, text, url } from "../../mixins/kit/setting-readers.ts";
-import { hostPatternOf } from "../../mixins/kit/web-address.ts";
+import { hostPatternOf } from "#backbone/basics";
+import type { DomainSettings, ValuesOf } from "#shared/settings/env";
+import { integer, listOf, pattern, text, url } from "#shared/settings/setting-readers";
 
 /** Push services refuse messages signed with another key than the one that the browser has subscribed with. */
 function isVapidPair(publicKey: string, privateKey: string): boolean {
@@ -114,6 +114,6 @@ export const settings: DomainSettings = {
       : [],
 };
 
-declare module "../../mixins/kit/env.ts" {
+declare module "#shared/settings/env" {
   interface Env extends ValuesOf<typeof table> {}
 }

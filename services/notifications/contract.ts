@@ -1,11 +1,6 @@
 import Type from "typebox";
-import {
-  type ActionsOf,
-  action,
-  defineContract,
-  type EventsOf,
-} from "../../mixins/kit/contracts.ts";
-import { failedDeliveryActions } from "../../mixins/kit/failed-deliveries.ts";
+import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
+import { type ActionsOf, action, defineContract, type EventsOf } from "#shared/contract";
 import {
   byId,
   command,
@@ -15,8 +10,8 @@ import {
   nullable,
   oneOf,
   Time,
-} from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams, syncParams } from "../../mixins/kit/paging.ts";
+} from "#shared/fields";
+import { failedDeliveryActions } from "#shared/operations/failed-deliveries";
 import { events } from "./contract-events.ts";
 import { houseActions } from "./contract-house.ts";
 import { settings } from "./contract-settings.ts";
@@ -274,7 +269,7 @@ export const notifications = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof notifications> {}
   interface ActionTypes extends ActionsOf<typeof notifications> {}
 }

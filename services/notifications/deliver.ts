@@ -1,9 +1,9 @@
 /** The job that sends a message: determines the addresses, renders, sends, and records the result. */
 import type { Db } from "mongodb";
-import type { JobKind, JobTools, Retry } from "../../mixins/jobs/job.ts";
-import { DAY_MS } from "../../mixins/kit/clock.ts";
-import { codeOf } from "../../mixins/kit/failure.ts";
-import type { JobDoc } from "../../mixins/outbox/job-row.ts";
+import type { JobKind, JobTools, Retry } from "#backbone";
+import { DAY_MS } from "#backbone/basics";
+import type { JobDoc } from "#backbone/operations";
+import { codeOf } from "#backbone/support";
 import type { Message } from "./channels/channel.ts";
 import {
   AddressDeadError,

@@ -1,9 +1,8 @@
 /** Dependencies of the service's parts, created once per broker. */
 import type { ServiceBroker } from "moleculer";
-import { RateGate } from "../../mixins/jobs/gate.ts";
-import type { PoolOptions } from "../../mixins/jobs/pool.ts";
-import type { Clock } from "../../mixins/kit/clock.ts";
-import { tableOf } from "../../mixins/kit/tables.ts";
+import type { PoolOptions } from "#backbone";
+import { type Clock, tableOf } from "#backbone/basics";
+import { RateGate } from "#backbone/support";
 import { BROADCAST_LANES } from "./broadcast.ts";
 import { OUTSIDE, type OutsideChannel } from "./channels/schemas.ts";
 import { type Senders, sendersOf } from "./channels/senders.ts";
@@ -27,7 +26,7 @@ export interface NotificationDeps {
   pushHosts: readonly string[];
 }
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ServiceDeps {
     notifications: NotificationDeps;
   }

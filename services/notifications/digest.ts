@@ -1,8 +1,8 @@
 /** The job that sends a person's low-priority notifications in one e-mail per day. */
 import { createHash } from "node:crypto";
-import type { JobKind, Settle } from "../../mixins/jobs/job.ts";
-import { codeOf } from "../../mixins/kit/failure.ts";
-import type { JobDoc, NewJob } from "../../mixins/outbox/job-row.ts";
+import type { JobKind, NewJob, Settle } from "#backbone";
+import type { JobDoc } from "#backbone/operations";
+import { codeOf } from "#backbone/support";
 import type { Message } from "./channels/channel.ts";
 import { type DeliverTools, retryAfter } from "./deliver.ts";
 import { AddressDeadError, ThrottledError } from "./errors.ts";

@@ -1,7 +1,7 @@
 /** Residents and staff of each building, based on events of residency and iam. The highest version wins. */
 import type { Db, Filter, WithId } from "mongodb";
-import type { Doc } from "../../mixins/mongo/session-collection.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import type { Doc } from "#backbone/support";
 
 export interface BuildingDoc {
   _id: string;

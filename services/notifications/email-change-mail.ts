@@ -1,6 +1,5 @@
 /** Sends the confirmation link to a new e-mail address, which the directory does not contain yet. */
-import type { JobKind } from "../../mixins/jobs/job.ts";
-import type { NewJob } from "../../mixins/outbox/job-row.ts";
+import type { JobKind, NewJob } from "#backbone";
 import { retryAfter } from "./deliver.ts";
 import { letterFailed } from "./failures.ts";
 import { sendLetter } from "./letter.ts";

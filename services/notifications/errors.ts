@@ -1,4 +1,4 @@
-import { at, conflict, failure, invalid } from "../../mixins/kit/errors.ts";
+import { at, conflict, failure, invalid } from "#backbone/basics";
 
 export const PushEndpointError = invalid(
   "PUSH_ENDPOINT_REFUSED",

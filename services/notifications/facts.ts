@@ -1,4 +1,4 @@
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import type { NotificationDoc } from "./model.ts";
 
 const about = ({ _id, userId, channel, template, causeEventId }: NotificationDoc) => ({

@@ -1,11 +1,9 @@
 /** Records of messages that have failed for good, from which an operator can send them again. */
 import type { Db } from "mongodb";
-import type { Settle } from "../../mixins/jobs/job.ts";
-import { DAY_S } from "../../mixins/kit/clock.ts";
-import { codeOf } from "../../mixins/kit/failure.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
-import type { JobDoc, NewJob } from "../../mixins/outbox/job-row.ts";
+import type { NewJob, Settle } from "#backbone";
+import { DAY_S, newId } from "#backbone/basics";
+import type { JobDoc } from "#backbone/operations";
+import { codeOf, makeIndexes } from "#backbone/support";
 import type { OutsideChannel } from "./channels/schemas.ts";
 import type { NotificationDoc } from "./model.ts";
 

@@ -2,9 +2,9 @@
  * Deletes a person's addresses, devices, preferences and notifications, and removes them from the notifications of
  * others.
  */
-import { onceMoreJob } from "../../mixins/erasure/once-more.ts";
-import type { SessionCollection } from "../../mixins/mongo/session-collection.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { onceMoreJob, type SessionCollection } from "#backbone/support";
 import {
   managersIn,
   RESIDENTS,

@@ -3,11 +3,10 @@
  * existing ones. This runs immediately, and again after all transactions have ended that may have read the text as
  * visible.
  */
-import { ONCE_MORE_AFTER_MS } from "../../mixins/erasure/once-more.ts";
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
-import { later } from "../../mixins/kit/clock.ts";
-import type { NewJob } from "../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import { type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
+import { later } from "#backbone/basics";
+import { ONCE_MORE_AFTER_MS } from "#backbone/support";
 import { putNewer, type Reader } from "./directory.ts";
 import type { NotificationDoc } from "./model.ts";
 import { CONTENTS, NOTIFICATIONS } from "./repository.ts";

@@ -1,5 +1,5 @@
 /** Generates the HTML part of an e-mail from its text: paragraphs and links, without any HTML from users. */
-import { escapeHtml } from "../../mixins/kit/html.ts";
+import { escapeHtml } from "#shared/text/html";
 import { type House, LOGO_ID } from "./channels/channel.ts";
 import { localeShown } from "./templates/render.ts";
 

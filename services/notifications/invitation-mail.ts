@@ -2,8 +2,7 @@
  * Sends an invitation by e-mail to somebody who may have no account. Address, names and token are requested when it is
  * sent, and not stored here.
  */
-import type { JobKind } from "../../mixins/jobs/job.ts";
-import type { NewJob } from "../../mixins/outbox/job-row.ts";
+import type { JobKind, NewJob } from "#backbone";
 import { type DeliverTools, retryAfter } from "./deliver.ts";
 import { letterFailed } from "./failures.ts";
 import { type Letter, sendLetter } from "./letter.ts";

@@ -1,6 +1,5 @@
-import { mergeHeld, UPPER_CASE } from "../../mixins/mongo/lower-ids.ts";
-import type { Migration } from "../../mixins/mongo/migrations.ts";
-import { upgradeDocuments } from "../../mixins/mongo/upgrade.ts";
+import { type Migration, upgradeDocuments } from "#backbone/support";
+import { mergeHeld, UPPER_CASE } from "#shared/mongo/lower-ids";
 import { ROLES, type RoleDoc } from "./directory.ts";
 
 /** Events name buildings in lower case, so a role under another spelling would outlast its revocation. */

@@ -1,6 +1,6 @@
 /** Types and views of notifications. */
 
-import { viewOf } from "../../mixins/kit/view.ts";
+import { viewOf } from "#shared/view";
 import type { Channel, OutsideChannel } from "./channels/schemas.ts";
 import { DeliverySchema } from "./schemas.ts";
 import type { NotificationStatus } from "./states.ts";

@@ -1,7 +1,7 @@
 /** Creates notifications for an event, one per person and channel, in the event's transaction. */
-import { newId } from "../../mixins/kit/ids.ts";
-import type { NewJob } from "../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { NewJob, Tx } from "#backbone";
+import { newId } from "#backbone/basics";
 import { DELIVER, type DeliverData } from "./deliver.ts";
 import { digestJob } from "./digest.ts";
 import { publishSent } from "./facts.ts";

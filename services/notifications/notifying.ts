@@ -1,9 +1,13 @@
 /** Handlers that only say who is to be notified. The notifications of several events are then written together. */
-import type { IncomingEvent } from "../../mixins/amqp/envelope.ts";
-import { type EventHandler, onTogether, SLOW } from "../../mixins/consumer/handler.ts";
-import type { EventName } from "../../mixins/kit/contracts.ts";
-import { tableOf } from "../../mixins/kit/tables.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import {
+  type EventHandler,
+  type IncomingEvent,
+  onTogether,
+  SLOW,
+  type Tx,
+} from "#backbone";
+import { tableOf } from "#backbone/basics";
+import type { EventName } from "#shared/contract";
 import { type AddressedNotice, type Announcement, notifyAll } from "./notify.ts";
 
 /** A rule returns the notices of an event. It may read through `tx`, but must not write. */

@@ -1,7 +1,6 @@
 /** Stores the results of external messages, and disables invalid addresses. */
-import type { EndTogether, Settle } from "../../mixins/jobs/job.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { EndTogether, Settle, Tx } from "#backbone";
+import { newId } from "#backbone/basics";
 import { fieldOf, isPersonal, type OutsideChannel } from "./channels/schemas.ts";
 import { publishFailed, publishSent } from "./facts.ts";
 import { FAILURES, type FailureDoc, failureOf } from "./failures.ts";

@@ -1,5 +1,5 @@
 /** Decides on which channels and when people are notified. */
-import { namesOf } from "../../mixins/kit/tables.ts";
+import { namesOf } from "#backbone/basics";
 import { type Channel, isPersonal, type OutsideChannel } from "./channels/schemas.ts";
 import { addressOf, type PersonDoc } from "./people.ts";
 import { DEFAULT_DIGEST_AT, type PreferencesDoc, wants } from "./preferences.ts";

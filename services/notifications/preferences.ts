@@ -1,5 +1,5 @@
 /** People's notification preferences. */
-import { tableOf } from "../../mixins/kit/tables.ts";
+import { tableOf } from "#backbone/basics";
 import type { Channel } from "./channels/schemas.ts";
 import type { QuietHours } from "./quiet-hours.ts";
 import {

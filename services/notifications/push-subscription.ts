@@ -1,6 +1,6 @@
 /** Browsers and devices that receive push messages (W3C Push API), and the permitted push services. */
 import { createECDH } from "node:crypto";
-import { viewOf } from "../../mixins/kit/view.ts";
+import { viewOf } from "#shared/view";
 import { PushEndpointError, PushKeysError } from "./errors.ts";
 import { SubscriptionSchema } from "./schemas.ts";
 

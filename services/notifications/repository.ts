@@ -1,9 +1,8 @@
 import type { Db } from "mongodb";
-import { checkVersion } from "../../mixins/kit/check-version.ts";
-import { byId } from "../../mixins/mongo/by-id.ts";
-import { dropIndexes } from "../../mixins/mongo/drop-indexes.ts";
-import { lifeOf, makeIndexes } from "../../mixins/mongo/make-indexes.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { checkVersion } from "#backbone/basics";
+import { dropIndexes, lifeOf, makeIndexes } from "#backbone/support";
+import { byId } from "#shared/mongo/by-id";
 import { APPEARANCES, type AppearanceDoc } from "./appearance.ts";
 import { BUILDINGS, type BuildingDoc, ensureDirectoryIndexes } from "./directory.ts";
 import { ensureFailureIndexes } from "./failures.ts";

@@ -1,5 +1,6 @@
 /** Schemas for notifications and preferences. */
 import Type from "typebox";
+import { tableOf } from "#backbone/basics";
 import {
   closed,
   described,
@@ -9,8 +10,7 @@ import {
   oneOfThese,
   patterned,
   Time,
-} from "../../mixins/kit/fields.ts";
-import { tableOf } from "../../mixins/kit/tables.ts";
+} from "#shared/fields";
 import { CHANNELS, OUTSIDE, PERSONAL } from "./channels/schemas.ts";
 import { OPTIONAL_TOPICS, TOPIC_NAMES } from "./topics.ts";
 

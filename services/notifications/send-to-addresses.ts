@@ -1,9 +1,8 @@
 /** Sends a message to all addresses of a person on a channel in parallel, with a common deadline. */
 import type { Db } from "mongodb";
-import type { JobTools } from "../../mixins/jobs/job.ts";
-import { codeOf, messageOfError } from "../../mixins/kit/failure.ts";
-import { inTime } from "../../mixins/kit/in-time.ts";
-import { traced } from "../../mixins/tracing/span.ts";
+import type { JobTools } from "#backbone";
+import { codeOf, messageOfError, traced } from "#backbone/support";
+import { inTime } from "#shared/flow/in-time";
 import type { Address, Message } from "./channels/channel.ts";
 import { isPersonal, type OutsideChannel } from "./channels/schemas.ts";
 import {

@@ -1,4 +1,4 @@
-import { type StateOf, stateMachine } from "../../mixins/kit/states.ts";
+import { type StateOf, stateMachine } from "#shared/states";
 
 /**
  * A notification for one person and channel. In-app notifications are sent immediately. `dropped`: no longer wanted or

@@ -1,5 +1,5 @@
 /** Topics of notifications with their urgency and default channels. */
-import { namesOf, tableOf } from "../../mixins/kit/tables.ts";
+import { namesOf, tableOf } from "#backbone/basics";
 import { CHANNELS, type Channel } from "./channels/schemas.ts";
 
 export type ChannelChoice = Readonly<Record<Channel, boolean>>;

@@ -1,5 +1,5 @@
 /** The pages for unsubscribing: the question and the confirmation, without scripts. */
-import { escapeHtml } from "../../mixins/kit/html.ts";
+import { escapeHtml } from "#shared/text/html";
 import type { Catalogue } from "./templates/templates.ts";
 import type { OptionalTopic } from "./topics.ts";
 

@@ -3,9 +3,9 @@
  * It never expires, because old e-mails must work too, and it permits nothing else.
  */
 import type { Db } from "mongodb";
-import { isId } from "../../mixins/kit/ids.ts";
-import { partsOf, signed } from "../../mixins/kit/signed.ts";
-import { secretOf } from "../../mixins/mongo/secret.ts";
+import { isId } from "#backbone/basics";
+import { partsOf, signed } from "#shared/access/signed";
+import { secretOf } from "#shared/mongo/secret";
 import { UnsubscribeTokenError } from "./errors.ts";
 import { OPTIONAL_TOPICS, type OptionalTopic, type Topic } from "./topics.ts";
 

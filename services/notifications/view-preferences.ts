@@ -1,5 +1,5 @@
 import type { Db } from "mongodb";
-import { tableOf } from "../../mixins/kit/tables.ts";
+import { tableOf } from "#backbone/basics";
 import { PERSONAL } from "./channels/schemas.ts";
 import { addressState, type PersonDoc } from "./people.ts";
 import { choicesOf, DEFAULT_DIGEST_AT, type PreferencesDoc } from "./preferences.ts";

@@ -1,7 +1,7 @@
 /** State of the cluster: recent metrics, nodes, background jobs, and the names behind ids in logs. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { described, Id, nullable, oneOf, Time } from "../../mixins/kit/fields.ts";
+import { action } from "#shared/contract";
+import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { unavailable } from "./schemas.ts";
 
 const count = Type.Integer({ minimum: 0 });

@@ -1,12 +1,12 @@
 /** E-mails, text messages, pushes and webhooks that have failed for good. They are jobs, so they have no dead letter. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { Id } from "#shared/fields";
 import {
   DeliveryChannel,
   FailedDeliverySchema,
-} from "../../mixins/kit/failed-deliveries.ts";
-import { Id } from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+} from "#shared/operations/failed-deliveries";
 import { unavailable } from "./schemas.ts";
 
 export const deliveryActions = {

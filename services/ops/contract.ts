@@ -2,6 +2,14 @@
 
 import type { TObject, TSchema } from "typebox";
 import Type from "typebox";
+import { pageOf } from "#backbone/contracts";
+import {
+  discardFields,
+  FailedRowSchema,
+  listFailedFields,
+  RepublishedSchema,
+  RepublishParams,
+} from "#backbone/operations";
 import {
   type Access,
   type ActionDef,
@@ -9,19 +17,11 @@ import {
   action,
   defineContract,
   type RestDef,
-} from "../../mixins/kit/contracts.ts";
-import { questions } from "../../mixins/kit/dead-letters.ts";
-import { FailedDeliverySchema } from "../../mixins/kit/failed-deliveries.ts";
-import { byId, described, Id, nullable, Time } from "../../mixins/kit/fields.ts";
-import { pageOf } from "../../mixins/kit/paging.ts";
-import { RetainedSchema, RetentionParams } from "../../mixins/kit/retention.ts";
-import {
-  discardFields,
-  FailedRowSchema,
-  listFailedFields,
-  RepublishedSchema,
-  RepublishParams,
-} from "../../mixins/outbox/questions.ts";
+} from "#shared/contract";
+import { byId, described, Id, nullable, Time } from "#shared/fields";
+import { questions } from "#shared/operations/dead-letters";
+import { FailedDeliverySchema } from "#shared/operations/failed-deliveries";
+import { RetainedSchema, RetentionParams } from "#shared/operations/retention";
 import { RelayStatusSchema } from "../relay/contract.ts";
 import { clusterActions } from "./contract-cluster.ts";
 import { deliveryActions } from "./contract-deliveries.ts";
@@ -322,6 +322,6 @@ export const ops = defineContract({
   states: { "a bulk operation": BULK_STATES },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ActionTypes extends ActionsOf<typeof ops> {}
 }

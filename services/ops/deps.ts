@@ -1,12 +1,12 @@
 import type { ServiceBroker } from "moleculer";
-import { callOf } from "../../mixins/kit/call.ts";
-import type { Clock } from "../../mixins/kit/clock.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
+import type { Clock } from "#backbone/basics";
+import { callOf } from "#backbone/support";
 import type { BulkDoc } from "./bulk/repository.ts";
 import type { NodeView } from "./nodes.ts";
 import type { Teams } from "./teams/teams.ts";
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ServiceDeps {
     ops: {
       /** Calls with the identity of the operation's initiator, who appears in the audit. */

@@ -1,5 +1,5 @@
 /** Errors of bulk operations. */
-import { at, conflict, invalid, notFound, unavailable } from "../../mixins/kit/errors.ts";
+import { at, conflict, invalid, notFound, unavailable } from "#backbone/basics";
 
 export const BulkNotFoundError = notFound(
   "BULK_NOT_FOUND",

@@ -1,6 +1,6 @@
 /** Converts a stored minute for the console's charts. */
-import type { ResultOf } from "../../mixins/kit/contracts.ts";
-import { type MinuteDoc, quantileOf } from "../../mixins/metrics/minute.ts";
+import type { ResultOf } from "#shared/contract";
+import { type MinuteDoc, quantileOf } from "#shared/metrics/minute";
 
 export type MinuteView = ResultOf<"ops.metrics">["items"][number];
 

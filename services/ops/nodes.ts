@@ -1,6 +1,6 @@
 /** The nodes of the cluster, from the local registry and their own health reports. */
 import type { ServiceBroker } from "moleculer";
-import type { ResultOf } from "../../mixins/kit/contracts.ts";
+import type { ResultOf } from "#shared/contract";
 
 export type NodeView = ResultOf<"ops.nodes">["items"][number];
 

@@ -1,9 +1,9 @@
 import type { Service, ServiceSchema } from "moleculer";
-import { topologyOf } from "../../mixins/amqp/topology.ts";
-import { domain } from "../../mixins/domain/domain.ts";
-import type { DepsOf } from "../../mixins/kit/contracts.ts";
-import { mixinOf } from "../../mixins/kit/moleculer.ts";
-import { ensureMinuteIndexes } from "../../mixins/metrics/minute-keeper.ts";
+import { topologyOf } from "#backbone/operations";
+import { mixinOf } from "#backbone/support";
+import type { DepsOf } from "#shared/contract";
+import { domain } from "#shared/domain/domain";
+import { ensureMinuteIndexes } from "#shared/metrics/minute-keeper";
 import * as actions from "./actions/index.ts";
 import { ensureBulkIndexes } from "./bulk/repository.ts";
 import { bulkStepJob } from "./bulk/step.ts";

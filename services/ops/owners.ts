@@ -3,15 +3,17 @@
  * ones.
  */
 
-import { hasOutbox, type Registry } from "../../mixins/contracts/registry.ts";
-import { consumerOf } from "../../mixins/dead-letters/dead-letter.ts";
-import { DeadLetterNotFoundError } from "../../mixins/dead-letters/errors.ts";
-import type { Asked, QuestionName } from "../../mixins/dead-letters/questions.ts";
-import { askInside } from "../../mixins/kit/call.ts";
-import type { Answer } from "../../mixins/kit/dead-letters.ts";
-import { NotFoundError } from "../../mixins/kit/errors.ts";
-import { isInfrastructureFailure } from "../../mixins/kit/failure.ts";
-import type { Tools } from "../../mixins/kit/tools.ts";
+import type { Tools } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import { hasOutbox, type Registry } from "#backbone/contracts";
+import {
+  type Asked,
+  consumerOf,
+  DeadLetterNotFoundError,
+  type QuestionName,
+} from "#backbone/operations";
+import { askInside, isInfrastructureFailure } from "#backbone/support";
+import type { Answer } from "#shared/operations/dead-letters";
 
 /** The part of an action's context that is needed. */
 export type Asking = Pick<Tools<"ops">, "registry" | "call" | "deps">;

@@ -1,10 +1,12 @@
 /** Depth and consumers of each queue, requested from the broker by name. */
 import type { Channel } from "amqplib";
-import { closeChannel } from "../../mixins/amqp/close-channel.ts";
-import type { EventConnection } from "../../mixins/amqp/connection.ts";
-import type { HeldMessages } from "../../mixins/amqp/held-messages.ts";
-import { inTime } from "../../mixins/kit/in-time.ts";
-import { partOf } from "../../mixins/kit/part-of.ts";
+import { partOf } from "#backbone/basics";
+import {
+  closeChannel,
+  type EventConnection,
+  type HeldMessages,
+} from "#backbone/operations";
+import { inTime } from "#shared/flow/in-time";
 import { BrokerAwayError } from "./errors.ts";
 
 /** Time limit in milliseconds, because a hanging broker never answers. */

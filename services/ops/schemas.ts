@@ -1,23 +1,16 @@
 /** Schemas for bulk operations. */
 import Type, { type Static } from "typebox";
-import { BulkVerb, Filter } from "../../mixins/dead-letters/bulk-questions.ts";
+import { pagingParams } from "#backbone/contracts";
 import {
+  BulkVerb,
   DeadLetterId,
+  Filter,
   filterFields,
   replayFields,
   Status,
-} from "../../mixins/dead-letters/fields.ts";
-import type { FieldsOf } from "../../mixins/kit/contracts.ts";
-import {
-  described,
-  Id,
-  nullable,
-  oneOf,
-  resource,
-  Time,
-  text,
-} from "../../mixins/kit/fields.ts";
-import { pagingParams } from "../../mixins/kit/paging.ts";
+} from "#backbone/operations";
+import type { FieldsOf } from "#shared/contract";
+import { described, Id, nullable, oneOf, resource, Time, text } from "#shared/fields";
 
 const MAX_LIMIT = 1_000_000;
 const count = Type.Integer({ minimum: 0 });

@@ -1,4 +1,4 @@
-import { type StateOf, stateMachine } from "../../mixins/kit/states.ts";
+import { type StateOf, stateMachine } from "#shared/states";
 
 /**
  * selecting (storing the ids page by page) -> running (chunk by chunk) -> done. Both can be paused, by an operator or

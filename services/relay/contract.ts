@@ -1,6 +1,6 @@
 import Type from "typebox";
-import { type ActionsOf, action, defineContract } from "../../mixins/kit/contracts.ts";
-import { nullable, oneOf } from "../../mixins/kit/fields.ts";
+import { type ActionsOf, action, defineContract } from "#shared/contract";
+import { nullable, oneOf } from "#shared/fields";
 
 /** State of a relay, for operators. */
 export const RelayStatusSchema = Type.Object({
@@ -63,6 +63,6 @@ export const relay = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ActionTypes extends ActionsOf<typeof relay> {}
 }

@@ -1,4 +1,4 @@
-import { serviceOf } from "../../mixins/kit/moleculer.ts";
-import { relayMixin } from "../../mixins/service/relay-mixin.ts";
+import { relayMixin } from "#backbone";
+import { serviceOf } from "#backbone/support";
 
 export default serviceOf("relay", { mixins: [relayMixin()] });

@@ -1,5 +1,5 @@
 /** Moves somebody into a unit, by a code, the contact list or a manager's decision. */
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { BuildingRetiredError, UnitRetiredError } from "./errors.ts";
 import { publishAdmitted, publishCreated } from "./facts.ts";
 import {

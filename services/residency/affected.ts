@@ -1,7 +1,7 @@
 /** The effects of retiring a unit or building. They are shown first, and the request must confirm the same numbers. */
-import { namesOf } from "../../mixins/kit/tables.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Call, Tx } from "#backbone";
+import { namesOf } from "#backbone/basics";
 import type { ContactDoc } from "./contacts.ts";
 import { leaveNow } from "./decide.ts";
 import { RetirementUnconfirmedError } from "./errors.ts";

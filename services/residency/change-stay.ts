@@ -1,5 +1,5 @@
 /** Changes the dates of a residency, for managers and for residents who give notice. */
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { decidable, leaveNow, type Right } from "./decide.ts";
 import { IllegalResidencyStepError, StayBegunError } from "./errors.ts";
 import { publishStayUpdated } from "./facts.ts";

@@ -1,7 +1,7 @@
 /** Names and addresses of residents and claimants, for people who decide about them. */
 import type { Db } from "mongodb";
-import { type Actor, isManagerOf } from "../../mixins/kit/actor.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
+import { type Actor, isManagerOf } from "#shared/actor";
 import { type ResidencyDoc, viewResidency } from "./model.ts";
 import { placesOf } from "./places.ts";
 

@@ -1,9 +1,8 @@
 /** Claims are verified by a code or the contact list; otherwise a manager decides. */
 
-import { DAY_MS, earlier } from "../../mixins/kit/clock.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import { hasRoom } from "../../mixins/mongo/limits.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { DAY_MS, earlier, newId } from "#backbone/basics";
+import { hasRoom } from "#shared/mongo/limits";
 import { admit, openBuilding } from "./admit.ts";
 import { type ContactDoc, contactKey, stayOf, VOUCHED } from "./contacts.ts";
 import { AlreadyClaimedError, TooManyClaimsError } from "./errors.ts";

@@ -1,8 +1,8 @@
 /** Prints codes, one page per unit, for the letter boxes. */
 import { DateTime } from "luxon";
-import { drawPdf, type Pdf } from "../../mixins/documents/pdf.ts";
-import { requirePackage } from "../../mixins/kit/lazy.ts";
-import { typedCode } from "../../mixins/kit/typed-code.ts";
+import { drawPdf, type Pdf } from "#shared/documents/pdf";
+import { requirePackage } from "#shared/flow/lazy";
+import { typedCode } from "#shared/formats/typed-code";
 import { SHEET_WORDS, type SheetLanguage } from "./sheet-words.ts";
 
 export interface SheetPage {

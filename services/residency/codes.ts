@@ -1,6 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { DAY_MS, later } from "../../mixins/kit/clock.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import { DAY_MS, later, newId } from "#backbone/basics";
 import { CODE_LENGTH, type CodeDoc, codeFrom, hashCode, type Relation } from "./model.ts";
 
 const DEFAULT_DAYS = 30;

@@ -1,7 +1,7 @@
 /** Adds ids to contacts of earlier versions. */
 import type { Db } from "mongodb";
-import type { Logger } from "../../mixins/kit/tools.ts";
-import { upgradeDocuments } from "../../mixins/mongo/upgrade.ts";
+import type { Logger } from "#backbone";
+import { upgradeDocuments } from "#backbone/support";
 import { idOfKey } from "./contacts.ts";
 import { contacts } from "./repository.ts";
 

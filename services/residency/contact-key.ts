@@ -1,5 +1,5 @@
 /** Apart from contacts.ts, so that a worker thread plans an import without loading the database driver. */
-import { nameKey } from "../../mixins/kit/name-key.ts";
+import { nameKey } from "#shared/text/name-key";
 import type { ContactFields } from "./contacts.ts";
 
 /** Addresses contain no spaces, so the key is unambiguous. */

@@ -1,7 +1,7 @@
 /** Converts CSV files from spreadsheet programs to rows of a contact list. */
 import { CsvError, parse } from "csv-parse/sync";
-import { type AppError, InvalidInputError } from "../../mixins/kit/errors.ts";
-import { nameKey } from "../../mixins/kit/name-key.ts";
+import { type AppError, InvalidInputError } from "#backbone/basics";
+import { nameKey } from "#shared/text/name-key";
 import { COLUMNS, type Column, type PlacedRow } from "./list-rows.ts";
 
 const DELIMITERS = [",", ";", "\t"];

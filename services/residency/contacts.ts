@@ -1,8 +1,8 @@
 /** The contact list of a building: current and future residents, with or without an account. */
 
 import { v5 } from "uuid";
-import { isDuplicateKey } from "../../mixins/kit/failure.ts";
-import { UUID } from "../../mixins/kit/ids.ts";
+import { UUID } from "#backbone/basics";
+import { isDuplicateKey } from "#backbone/support";
 import { ContactExistsError } from "./errors.ts";
 import type { PlaceNames, Relation } from "./model.ts";
 import type { Stay } from "./stay.ts";

@@ -1,17 +1,10 @@
 /** Actions for buildings and their units. */
 import Type from "typebox";
-import { BusinessHoursSchema } from "../../mixins/kit/business-time.ts";
-import { action } from "../../mixins/kit/contracts.ts";
-import {
-  byId,
-  creation,
-  described,
-  Id,
-  nullable,
-  TimeZone,
-} from "../../mixins/kit/fields.ts";
-import { orStored } from "../../mixins/kit/or-stored.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { BusinessHoursSchema } from "#shared/business-time";
+import { action } from "#shared/contract";
+import { orStored } from "#shared/domain/or-stored";
+import { byId, creation, described, Id, nullable, TimeZone } from "#shared/fields";
 import {
   Address,
   BuildingSchema,

@@ -1,7 +1,7 @@
 /** Events of residency. They contain no codes, addresses or names of people, except in what a manager has written. */
 import Type from "typebox";
-import { event } from "../../mixins/kit/contracts.ts";
-import { Id, nullable, oneOf, Time } from "../../mixins/kit/fields.ts";
+import { event } from "#shared/contract";
+import { Id, nullable, oneOf, Time } from "#shared/fields";
 import { documentEvents } from "./documents/contract.ts";
 import { MethodSchema, RelationSchema, ResidencyStatusSchema } from "./schemas.ts";
 

@@ -1,16 +1,9 @@
 /** Actions with which other services ask about buildings, units and residents. */
 
 import Type from "typebox";
-import { BusinessHoursSchema } from "../../mixins/kit/business-time.ts";
-import { action } from "../../mixins/kit/contracts.ts";
-import {
-  byId,
-  described,
-  Id,
-  NameSchema,
-  nullable,
-  Time,
-} from "../../mixins/kit/fields.ts";
+import { BusinessHoursSchema } from "#shared/business-time";
+import { action } from "#shared/contract";
+import { byId, described, Id, NameSchema, nullable, Time } from "#shared/fields";
 import { RelationSchema, ResidencySchema } from "./schemas.ts";
 
 const OccupantSchema = Type.Object({
@@ -91,7 +84,7 @@ export const internalActions = {
   }),
   placeNames: action({
     summary:
-      "Return the names of units and buildings, for services that store copies (mixins/directory)",
+      "Return the names of units and buildings, for services that store copies (services/shared/directory)",
     access: "internal",
     params: {
       unitIds: Type.Optional(Type.Array(Id, { maxItems: 500 })),

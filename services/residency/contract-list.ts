@@ -1,6 +1,7 @@
 /** How a manager moves people in: codes, contact list, invitations, and the import of units and people. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
 import {
   byId,
   closed,
@@ -12,9 +13,8 @@ import {
   oneOf,
   patterned,
   Time,
-} from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
-import { sheetHeaders, sheetParams } from "../../mixins/kit/spreadsheet.ts";
+} from "#shared/fields";
+import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import {
   CodeSchema,
   ContactRowSchema,

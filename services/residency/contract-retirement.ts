@@ -1,7 +1,7 @@
 /** Retiring units and buildings. The caller must confirm who is affected. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { byId, closed, command, Id } from "../../mixins/kit/fields.ts";
+import { action } from "#shared/contract";
+import { byId, closed, command, Id } from "#shared/fields";
 import { BuildingSchema, UnitSchema } from "./schemas.ts";
 
 const count = (description: string) => Type.Integer({ minimum: 0, description });

@@ -1,7 +1,7 @@
 /** Correcting the time zone of a building. The caller must confirm what it affects. */
 import Type from "typebox";
-import { action } from "../../mixins/kit/contracts.ts";
-import { closed, command, Id, TimeZone } from "../../mixins/kit/fields.ts";
+import { action } from "#shared/contract";
+import { closed, command, Id, TimeZone } from "#shared/fields";
 import { BuildingSchema } from "./schemas.ts";
 
 const count = (description: string) => Type.Integer({ minimum: 0, description });

@@ -1,10 +1,6 @@
 import Type from "typebox";
-import {
-  type ActionsOf,
-  action,
-  defineContract,
-  type EventsOf,
-} from "../../mixins/kit/contracts.ts";
+import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
+import { type ActionsOf, action, defineContract, type EventsOf } from "#shared/contract";
 import {
   byId,
   command,
@@ -14,8 +10,7 @@ import {
   Id,
   nullable,
   text,
-} from "../../mixins/kit/fields.ts";
-import { pageOf, pagingParams, syncParams } from "../../mixins/kit/paging.ts";
+} from "#shared/fields";
 import { buildingActions } from "./contract-buildings.ts";
 import { events } from "./contract-events.ts";
 import { internalActions } from "./contract-internal.ts";
@@ -192,7 +187,7 @@ export const residency = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof residency> {}
   interface ActionTypes extends ActionsOf<typeof residency> {}
 }

@@ -1,9 +1,8 @@
 /** Changes the status of a residency: reads, decides, writes and publishes. */
-import { type Actor, isManagerOf } from "../../mixins/kit/actor.ts";
-import { checkVersion } from "../../mixins/kit/check-version.ts";
-import { ForbiddenError, NotFoundError } from "../../mixins/kit/errors.ts";
-import type { Store } from "../../mixins/outbox/store.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Store, Tx } from "#backbone";
+import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
+import { type Actor, isManagerOf } from "#shared/actor";
 import { admit } from "./admit.ts";
 import { publishUnverified } from "./facts.ts";
 import { canSee, type ResidencyDoc, step, type UnitDoc } from "./model.ts";

@@ -5,7 +5,7 @@ export interface ResidencyDeps {
   home: string;
 }
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ServiceDeps {
     residency: ResidencyDeps;
   }

@@ -1,11 +1,5 @@
-import {
-  at,
-  conflict,
-  type FieldError,
-  invalid,
-  rateLimited,
-} from "../../mixins/kit/errors.ts";
-import { legalText, type StateOf } from "../../mixins/kit/states.ts";
+import { at, conflict, type FieldError, invalid, rateLimited } from "#backbone/basics";
+import { legalText, type StateOf } from "#shared/states";
 import { residencyStates } from "./states.ts";
 
 type ResidencyStatus = StateOf<typeof residencyStates>;

@@ -1,6 +1,7 @@
 /** Publishes events of residency. */
-import { aggregateOf } from "../../mixins/kit/fields.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { aggregateOf } from "#shared/fields";
 import type { BuildingDoc, CodeDoc, ResidencyDoc, UnitDoc } from "./model.ts";
 import { RESIDENCIES, UNITS } from "./repository.ts";
 

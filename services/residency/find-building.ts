@@ -1,8 +1,8 @@
 /** Finds a building for people who do not belong to it yet, by words of its name and address. */
 import type { Db, Filter } from "mongodb";
-import type { Logger } from "../../mixins/kit/tools.ts";
-import { askedWords, wordsOf } from "../../mixins/kit/words.ts";
-import { upgradeDocuments } from "../../mixins/mongo/upgrade.ts";
+import type { Logger } from "#backbone";
+import { upgradeDocuments } from "#backbone/support";
+import { askedWords, wordsOf } from "#shared/text/words";
 import type { BuildingDoc } from "./model.ts";
 import { buildings } from "./repository.ts";
 

@@ -4,8 +4,7 @@
  * identifies its unit.
  */
 import type { Db } from "mongodb";
-import { earlier } from "../../mixins/kit/clock.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import { earlier, newId } from "#backbone/basics";
 import { CodeInvalidError, TooManyCodesError } from "./errors.ts";
 import type { CodeAttemptDoc } from "./model.ts";
 import { CODE_ATTEMPTS_WINDOW_S, codeAttempts } from "./repository.ts";

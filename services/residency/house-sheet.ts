@@ -1,6 +1,6 @@
 /** Writes the export of a building. Runs in a worker thread, because sorting thousands of names is slow. */
-import { sheetOf } from "../../mixins/kit/spreadsheet.ts";
-import { type Packed, unpack } from "../../mixins/workers/packed.ts";
+import { sheetOf } from "#shared/text/spreadsheet";
+import { type Packed, unpack } from "#shared/workers/packed";
 import type { ContactDoc } from "./contacts.ts";
 import { type KnownHouse, rowsOfHouse } from "./house-rows.ts";
 import type { ResidencyDoc, UnitDoc } from "./model.ts";

@@ -1,9 +1,9 @@
 /** Plans and writes an import in one transaction, so that two simultaneous imports can't create a unit twice. */
-import { inPieces, PIECE } from "../../mixins/kit/turns.ts";
-import type { Store } from "../../mixins/outbox/store.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
-import { pack, unpack } from "../../mixins/workers/packed.ts";
-import { inWorker } from "../../mixins/workers/pool.ts";
+
+import type { Store, Tx } from "#backbone";
+import { inPieces, PIECE } from "#backbone/basics";
+import { pack, unpack } from "#shared/workers/packed";
+import { inWorker } from "#shared/workers/pool";
 import type { ContactDoc } from "./contacts.ts";
 import { ContactsInvalidError } from "./errors.ts";
 import { publishListUpdated, publishUnitStep, publishUnitUpdated } from "./facts.ts";

@@ -1,8 +1,7 @@
 /** Reads a list and plans its import. Runs in a worker thread. */
-import { type FieldError, InvalidInputError } from "../../mixins/kit/errors.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import { phoneReader } from "../../mixins/kit/phone.ts";
-import { type Packed, pack, unpack } from "../../mixins/workers/packed.ts";
+import { type FieldError, InvalidInputError, newId } from "#backbone/basics";
+import { phoneReader } from "#shared/formats/phone";
+import { type Packed, pack, unpack } from "#shared/workers/packed";
 import type { ContactDoc } from "./contacts.ts";
 import { readCsv } from "./contacts-csv.ts";
 import { type Changes, planList, type Rules } from "./list-plan.ts";

@@ -2,9 +2,9 @@
  * An invitation is part of its contact, and is withdrawn with it. Repeating it extends its validity; earlier links
  * remain valid. iam derives the proof in the link, so it is not stored.
  */
-import { DAY_MS, later } from "../../mixins/kit/clock.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { DAY_MS, later, newId } from "#backbone/basics";
 import type { ContactDoc, Invitation } from "./contacts.ts";
 import { ContactClaimedError, InvitationTooSoonError } from "./errors.ts";
 import { CONTACTS } from "./repository.ts";

@@ -2,7 +2,7 @@
  * Codes, invitations and entries of the contact list let people in on a manager's word, and end with that manager's
  * right. Those who have moved in stay, and so do the entries' data.
  */
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import type { ContactDoc } from "./contacts.ts";
 import { publishCodeRevoked, publishListUpdated } from "./facts.ts";
 import type { CodeDoc, UnitDoc } from "./model.ts";

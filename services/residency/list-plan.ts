@@ -2,10 +2,9 @@
  * Plans the changes of an import: new and changed units and people. The dry run returns the same plan that an import
  * carries out. A row is imported completely or not at all, and nothing is ever deleted.
  */
-import type { FieldError } from "../../mixins/kit/errors.ts";
-import { unitKey } from "../../mixins/kit/name-key.ts";
-import type { ReadPhone } from "../../mixins/kit/phone.ts";
-import { lineFault, tidyLine } from "../../mixins/kit/text.ts";
+import { type FieldError, lineFault, tidyLine } from "#backbone/basics";
+import type { ReadPhone } from "#shared/formats/phone";
+import { unitKey } from "#shared/text/name-key";
 import { contactKey } from "./contact-key.ts";
 import type { ContactDoc } from "./contacts.ts";
 import {

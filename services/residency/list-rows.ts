@@ -1,11 +1,9 @@
 /** Parses a row of a contact list. Every error names its column. */
 import { DateTime } from "luxon";
-import { canonicalEmail, emailFault } from "../../mixins/kit/email.ts";
-import type { FieldError } from "../../mixins/kit/errors.ts";
-import { nameKey } from "../../mixins/kit/name-key.ts";
-import type { ReadPhone } from "../../mixins/kit/phone.ts";
-import { namesOf } from "../../mixins/kit/tables.ts";
-import { lineFault, tidyLine, trimmer } from "../../mixins/kit/text.ts";
+import { type FieldError, lineFault, namesOf, tidyLine, trimmer } from "#backbone/basics";
+import { canonicalEmail, emailFault } from "#shared/formats/email";
+import type { ReadPhone } from "#shared/formats/phone";
+import { nameKey } from "#shared/text/name-key";
 import type { ContactFields } from "./contacts.ts";
 import type { Relation } from "./model.ts";
 

@@ -1,4 +1,4 @@
-import type { Call } from "../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
 import { ManagerUnknownError } from "./errors.ts";
 
 /**

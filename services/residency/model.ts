@@ -1,11 +1,11 @@
 /** Types and rules for buildings, units, codes and residencies. */
 import { createHash } from "node:crypto";
-import { type Actor, isManagerOf, isPerson } from "../../mixins/kit/actor.ts";
-import { type BusinessHours, DEFAULT_HOURS } from "../../mixins/kit/business-time.ts";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
-import type { StateOf } from "../../mixins/kit/states.ts";
-import { typedCode } from "../../mixins/kit/typed-code.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import { type Actor, isManagerOf, isPerson } from "#shared/actor";
+import { type BusinessHours, DEFAULT_HOURS } from "#shared/business-time";
+import type { ResourceDoc } from "#shared/fields";
+import { typedCode } from "#shared/formats/typed-code";
+import type { StateOf } from "#shared/states";
+import { viewOf } from "#shared/view";
 import {
   CodeExpiredError,
   CodeInvalidError,
@@ -35,7 +35,7 @@ export interface BuildingDoc extends ResourceDoc {
 export interface UnitDoc extends ResourceDoc {
   buildingId: string;
   name: string;
-  /** Used for comparing names (kit/name-key.ts); unique in the building. */
+  /** Used for comparing names (services/shared/text/name-key.ts); unique in the building. */
   nameKey: string;
   floor: number | null;
   /** Absent in older units. */

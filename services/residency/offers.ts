@@ -2,9 +2,7 @@
  * Offers a flat to people whose verified address is on a contact list. This happens when the contact is added, or when
  * the address is verified.
  */
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
-import type { NewJob } from "../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import { type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
 import type { ContactDoc } from "./contacts.ts";
 import { liveKey, type ResidencyDoc } from "./model.ts";
 import { placesOf } from "./places.ts";

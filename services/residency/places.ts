@@ -1,6 +1,6 @@
 /** Current names of units and buildings. They belong to this service, so two reads are enough for a page. */
 import type { Filter, FindOptions, WithId } from "mongodb";
-import type { Doc } from "../../mixins/mongo/session-collection.ts";
+import type { Doc } from "#backbone/support";
 import {
   type PlaceNames,
   type ResidencyDoc,

@@ -1,11 +1,8 @@
 import type { Db, Filter } from "mongodb";
-import { type Actor, isManagerOf } from "../../mixins/kit/actor.ts";
-import { earlier } from "../../mixins/kit/clock.ts";
-import { NotFoundError, VersionMismatchError } from "../../mixins/kit/errors.ts";
-import { isDuplicateKey } from "../../mixins/kit/failure.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { earlier, NotFoundError, newId, VersionMismatchError } from "#backbone/basics";
+import { isDuplicateKey, makeIndexes } from "#backbone/support";
+import { type Actor, isManagerOf } from "#shared/actor";
 import { type ContactDoc, contactKey, VOUCHED } from "./contacts.ts";
 import { ensureDocumentIndexes } from "./documents/store.ts";
 import {

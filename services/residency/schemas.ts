@@ -1,15 +1,7 @@
 /** Schemas that residency uses in parameters, results and events. */
 import Type from "typebox";
-import { BusinessHoursSchema } from "../../mixins/kit/business-time.ts";
-import {
-  closed,
-  Id,
-  line,
-  nullable,
-  oneOf,
-  resource,
-  Time,
-} from "../../mixins/kit/fields.ts";
+import { BusinessHoursSchema } from "#shared/business-time";
+import { closed, Id, line, nullable, oneOf, resource, Time } from "#shared/fields";
 
 export const Name = line(120);
 export const Address = line(300);

@@ -1,4 +1,4 @@
-import { stateMachine } from "../../mixins/kit/states.ts";
+import { stateMachine } from "#shared/states";
 
 /** Claims with a code or a matching contact start as verified, or as upcoming until their first day. */
 export const residencyStates = stateMachine(["pending", "upcoming", "verified"], {

@@ -1,6 +1,6 @@
 /** The first and last day of a residency, as whole days in the building's time zone. */
 import { DateTime } from "luxon";
-import { daysLater } from "../../mixins/kit/business-time.ts";
+import { daysLater } from "#shared/business-time";
 import { StayEmptyError, StayOverError } from "./errors.ts";
 import type { ResidencyDoc } from "./model.ts";
 

@@ -1,7 +1,6 @@
 /** Starts and ends residencies automatically on their first and last day, and reminds managers of waiting claims. */
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
-import { DAY_MS } from "../../mixins/kit/clock.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import { type JobKind, type Tx, untilDone } from "#backbone";
+import { DAY_MS } from "#backbone/basics";
 import { publishAdmitted, publishUnverified, publishWaiting } from "./facts.ts";
 import { type ResidencyDoc, step, type UnitDoc } from "./model.ts";
 import { dropContacts, RESIDENCIES, saveResidency, UNITS, zoneOf } from "./repository.ts";

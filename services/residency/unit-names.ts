@@ -3,11 +3,9 @@
  * names that used to differ may now be equal.
  */
 import { type Collection, type Db, MongoBulkWriteError } from "mongodb";
-import { isAllDuplicateKeys } from "../../mixins/kit/failure.ts";
-import { unitKey } from "../../mixins/kit/name-key.ts";
-import type { Logger } from "../../mixins/kit/tools.ts";
-import { dropIndexes } from "../../mixins/mongo/drop-indexes.ts";
-import { upgradeDocuments } from "../../mixins/mongo/upgrade.ts";
+import type { Logger } from "#backbone";
+import { dropIndexes, isAllDuplicateKeys, upgradeDocuments } from "#backbone/support";
+import { unitKey } from "#shared/text/name-key";
 import type { UnitDoc } from "./model.ts";
 
 type Units = Collection<UnitDoc>;

@@ -1,7 +1,7 @@
 /** Finds the flat that a newcomer names. Other names are not revealed, because some contain those of residents. */
 import type { Db } from "mongodb";
-import { NotFoundError } from "../../mixins/kit/errors.ts";
-import { unitKey } from "../../mixins/kit/name-key.ts";
+import { NotFoundError } from "#backbone/basics";
+import { unitKey } from "#shared/text/name-key";
 import { ProofMissingError, UnitNameUnknownError } from "./errors.ts";
 import { OPEN } from "./find-building.ts";
 import type { UnitDoc } from "./model.ts";

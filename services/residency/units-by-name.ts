@@ -1,6 +1,7 @@
 /** Finds the units of a building by the names that people write. */
-import { unitKey } from "../../mixins/kit/name-key.ts";
-import { tidyLine } from "../../mixins/kit/text.ts";
+
+import { tidyLine } from "#backbone/basics";
+import { unitKey } from "#shared/text/name-key";
 import type { UnitDoc } from "./model.ts";
 
 const bare = (key: string): string => key.replace(/^0+(?=\d)/, "");

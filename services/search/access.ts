@@ -4,6 +4,8 @@
  */
 
 import type { Filter } from "mongodb";
+import { firstIdAt } from "#backbone/basics";
+import type { Home } from "#shared/access/homes";
 import {
   type Actor,
   buildingsOf,
@@ -13,9 +15,7 @@ import {
   isResidentOf,
   isStaffOf,
   type Role,
-} from "../../mixins/kit/actor.ts";
-import type { Home } from "../../mixins/kit/homes.ts";
-import { firstIdAt } from "../../mixins/kit/ids.ts";
+} from "#shared/actor";
 import type { SearchDoc } from "./model.ts";
 import { shelf } from "./shelves.ts";
 

@@ -1,6 +1,6 @@
 /** The settings that only search reads. */
-import type { DomainSettings, ValuesOf } from "../../mixins/kit/env.ts";
-import { words } from "../../mixins/kit/setting-readers.ts";
+import type { DomainSettings, ValuesOf } from "#shared/settings/env";
+import { words } from "#shared/settings/setting-readers";
 
 /** Languages of MongoDB's text index. Words in other languages are found by prefixes and trigrams. */
 const TEXT_LANGUAGES = "da nl en fi fr de hu it nb pt ro ru es sv tr none".split(" ");
@@ -17,6 +17,6 @@ const table = {
 
 export const settings: DomainSettings = { table };
 
-declare module "../../mixins/kit/env.ts" {
+declare module "#shared/settings/env" {
   interface Env extends ValuesOf<typeof table> {}
 }

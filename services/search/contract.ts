@@ -1,7 +1,7 @@
 import Type, { type TSchema } from "typebox";
-import { type ActionsOf, action, defineContract } from "../../mixins/kit/contracts.ts";
-import { command, Id, nullable, oneOf, Time } from "../../mixins/kit/fields.ts";
-import { pagingParams } from "../../mixins/kit/paging.ts";
+import { pagingParams } from "#backbone/contracts";
+import { type ActionsOf, action, defineContract } from "#shared/contract";
+import { command, Id, nullable, oneOf, Time } from "#shared/fields";
 import { settings } from "./contract-settings.ts";
 
 const DocumentTypeSchema = oneOf(
@@ -158,6 +158,6 @@ export const search = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ActionTypes extends ActionsOf<typeof search> {}
 }

@@ -1,6 +1,6 @@
 import type { Languages } from "./repository.ts";
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ServiceDeps {
     search: { languages: Languages };
   }

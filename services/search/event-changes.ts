@@ -1,7 +1,7 @@
 /** Converts events to changes of search documents. The consumer and the rebuild use the same rules. */
-import type { IncomingEvent } from "../../mixins/amqp/envelope.ts";
-import type { EventName, PayloadOf } from "../../mixins/kit/contracts.ts";
-import { namesOf } from "../../mixins/kit/tables.ts";
+import type { IncomingEvent } from "#backbone";
+import { namesOf } from "#backbone/basics";
+import type { EventName, PayloadOf } from "#shared/contract";
 import type { Change, Rating, Status } from "./model.ts";
 
 type Event<K extends EventName> = Pick<IncomingEvent<K>, "payload" | "timestamp">;

@@ -3,8 +3,8 @@
  * filter.
  */
 import type { Db, Filter } from "mongodb";
-import { editsIn, isSpelt, swappedIn } from "../../mixins/kit/typos.ts";
-import { type Asked, askedWords, isPair } from "../../mixins/kit/words.ts";
+import { editsIn, isSpelt, swappedIn } from "#shared/text/typos";
+import { type Asked, askedWords, isPair } from "#shared/text/words";
 import type { Allowed } from "./access.ts";
 import {
   BY_OWNER,

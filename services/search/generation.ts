@@ -3,8 +3,8 @@
  * Switching changes a single document, so there is always an index.
  */
 import type { Collection, Db } from "mongodb";
-import { WORD_RULES } from "../../mixins/kit/words.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { WORD_RULES } from "#shared/text/words";
 import type { SearchDoc } from "./model.ts";
 import { ensureVocabularyIndexes, type WordDoc } from "./vocabulary.ts";
 

@@ -1,5 +1,5 @@
 /** Search documents: how events change them, and how hits are ranked. */
-import { wordOfNumber, wordsOf } from "../../mixins/kit/words.ts";
+import { wordOfNumber, wordsOf } from "#shared/text/words";
 import { type Audience, shelfOf } from "./shelves.ts";
 
 export type DocumentType =

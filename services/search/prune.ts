@@ -1,10 +1,8 @@
 /** Removes words from the vocabulary that no document contains any more. They may be somebody's name. */
 import type { Db } from "mongodb";
-import { ONCE_MORE_AFTER_MS } from "../../mixins/erasure/once-more.ts";
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
-import { later } from "../../mixins/kit/clock.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import type { NewJob } from "../../mixins/outbox/job-row.ts";
+import { type JobKind, type NewJob, untilDone } from "#backbone";
+import { later, newId } from "#backbone/basics";
+import { ONCE_MORE_AFTER_MS } from "#backbone/support";
 import { EVERYWHERE } from "./access.ts";
 import { BY_WORD, documentsOf, readIndex, vocabularyName } from "./generation.ts";
 import type { SearchDoc } from "./model.ts";

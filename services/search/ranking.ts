@@ -1,6 +1,6 @@
 /** Selects the words to which a query is expanded, and ranks hits. */
-import { editsIn, isPartOf, typosBetween } from "../../mixins/kit/typos.ts";
-import type { Asked } from "../../mixins/kit/words.ts";
+import { editsIn, isPartOf, typosBetween } from "#shared/text/typos";
+import type { Asked } from "#shared/text/words";
 import type { SearchDoc } from "./model.ts";
 
 /** A word of the query with all matching words and their weights (0 to 1). */

@@ -3,13 +3,10 @@
  * continues on any node after a crash. It reads the event log into the next generation, copies older documents from the
  * live one, and switches.
  */
-import type { JobTools } from "../../mixins/jobs/job.ts";
-import { type JobKind, type Settle, untilDone } from "../../mixins/jobs/job.ts";
-import { backOff } from "../../mixins/kit/back-off.ts";
-import { later } from "../../mixins/kit/clock.ts";
-import { codeOf, messageOfError } from "../../mixins/kit/failure.ts";
-import { WORD_RULES } from "../../mixins/kit/words.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import { type JobKind, type JobTools, type Settle, type Tx, untilDone } from "#backbone";
+import { backOff, later } from "#backbone/basics";
+import { codeOf, messageOfError } from "#backbone/support";
+import { WORD_RULES } from "#shared/text/words";
 import { RebuildRunningError } from "./errors.ts";
 import { changesOf, READABLE } from "./event-changes.ts";
 import {

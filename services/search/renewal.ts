@@ -1,7 +1,6 @@
-/** Rebuilds an index with outdated word rules (mixins/kit/words.ts) automatically while it remains in use. */
-import type { Backbone } from "../../mixins/backbone.ts";
-import { type JobKind, untilDone } from "../../mixins/jobs/job.ts";
-import { WORD_RULES } from "../../mixins/kit/words.ts";
+/** Rebuilds an index with outdated word rules (services/shared/text/words.ts) automatically while it remains in use. */
+import { type Backbone, type JobKind, untilDone } from "#backbone";
+import { WORD_RULES } from "#shared/text/words";
 import {
   ensureGeneration,
   indexIn,

@@ -1,5 +1,5 @@
 /** Writes documents to the live generation and, during a rebuild, to the next one. */
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { documentsName, indexIn, vocabularyName } from "./generation.ts";
 import { type Change, docId, newerOf, type SearchDoc, withChange } from "./model.ts";
 import { pruning } from "./prune.ts";

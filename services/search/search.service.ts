@@ -1,5 +1,5 @@
-import { domain } from "../../mixins/domain/domain.ts";
-import { onceMoreJob } from "../../mixins/erasure/once-more.ts";
+import { onceMoreJob } from "#backbone/support";
+import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
 import { search } from "./contract.ts";
 import "./deps.ts";

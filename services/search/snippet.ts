@@ -1,7 +1,7 @@
 /** Creates the excerpt of a hit around the first match, as safe HTML. */
-import { characterStart } from "../../mixins/kit/excerpt.ts";
-import { escapeHtml } from "../../mixins/kit/html.ts";
-import { tokensOf } from "../../mixins/kit/words.ts";
+import { characterStart } from "#backbone/basics";
+import { escapeHtml } from "#shared/text/html";
+import { tokensOf } from "#shared/text/words";
 
 const LENGTH = 160;
 const BEFORE = 40;

@@ -1,5 +1,5 @@
-import { isAppError } from "../../mixins/kit/app-error-regenerator.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
+import { isAppError } from "#shared/domain/app-error-regenerator";
 
 /** Buildings in which the caller's claim is not verified yet. Empty if residency is unavailable. */
 export async function unverifiedBuildings(call: Call): Promise<string[]> {

@@ -4,8 +4,8 @@
  * that no longer occur are removed by prune.ts.
  */
 import type { Collection } from "mongodb";
-import { gramsOfWord, isSpelt, sharedAtLeast } from "../../mixins/kit/typos.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { gramsOfWord, isSpelt, sharedAtLeast } from "#shared/text/typos";
 import { EVERYWHERE } from "./access.ts";
 
 export interface WordDoc {

@@ -1,13 +1,6 @@
 import Type, { type Static } from "typebox";
-import { type ActionsOf, action, defineContract } from "../../mixins/kit/contracts.ts";
-import {
-  exportPerson,
-  Id,
-  nullable,
-  oneOf,
-  patterned,
-  Time,
-} from "../../mixins/kit/fields.ts";
+import { type ActionsOf, action, defineContract } from "#shared/contract";
+import { exportPerson, Id, nullable, oneOf, patterned, Time } from "#shared/fields";
 
 /** Broadcast that tells the gateways to read new entries. Delivery is not guaranteed, so they also poll. */
 export const ENTRIES_ADDED = "stream.entries.added";
@@ -148,6 +141,6 @@ export const stream = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ActionTypes extends ActionsOf<typeof stream> {}
 }

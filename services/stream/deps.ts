@@ -5,7 +5,7 @@ export interface StreamDeps {
   tellGateways: () => void;
 }
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface ServiceDeps {
     stream: StreamDeps;
   }

@@ -1,8 +1,8 @@
 /** Decides who receives which event. */
 import type { Static } from "typebox";
-import type { IncomingEvent } from "../../mixins/amqp/envelope.ts";
-import type { Audience } from "../../mixins/kit/audience.ts";
-import type { EventName, PayloadOf } from "../../mixins/kit/contracts.ts";
+import type { IncomingEvent } from "#backbone";
+import type { Audience } from "#shared/access/audience";
+import type { EventName, PayloadOf } from "#shared/contract";
 import type { StreamEventSchema, Topic } from "./contract.ts";
 
 export type StreamEvent = Static<typeof StreamEventSchema>;

@@ -4,10 +4,10 @@
  * everything before it. It can therefore resume on any node.
  */
 import type { Db, Filter } from "mongodb";
-import type { Hearing } from "../../mixins/kit/audience.ts";
-import { DAY_MS } from "../../mixins/kit/clock.ts";
-import { makeIndexes } from "../../mixins/mongo/make-indexes.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { DAY_MS } from "#backbone/basics";
+import { makeIndexes } from "#backbone/support";
+import type { Hearing } from "#shared/access/audience";
 import type { Entry } from "./model.ts";
 
 export interface EntryDoc extends Entry {

@@ -1,9 +1,9 @@
 /** Attachments of tickets. */
-import type { Names } from "../../mixins/directory/names.ts";
-import type { FileFacts } from "../../mixins/files/file.ts";
-import type { linksOf } from "../../mixins/files/links.ts";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import type { Names } from "#shared/directory/names";
+import type { ResourceDoc } from "#shared/fields";
+import type { FileFacts } from "#shared/files/file";
+import type { linksOf } from "#shared/files/links";
+import { viewOf } from "#shared/view";
 import { AttachmentSchema } from "./schemas.ts";
 
 export const MAX_ATTACHMENTS = 20;

@@ -1,7 +1,7 @@
 /** Events of tickets. */
 import Type from "typebox";
-import { event, olderVersion, versionedEvent } from "../../mixins/kit/contracts.ts";
-import { described, Id, nullable, oneOf, Time } from "../../mixins/kit/fields.ts";
+import { event, olderVersion, versionedEvent } from "#shared/contract";
+import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { serviceEvents } from "./hours/contract.ts";
 import { incidentEvents } from "./incidents/contract.ts";
 import { CategorySchema, ClockSchema, PrioritySchema, StatusSchema } from "./schemas.ts";

@@ -1,11 +1,7 @@
 import Type from "typebox";
-import { NAME_EVENTS } from "../../mixins/directory/events.ts";
-import {
-  type ActionsOf,
-  action,
-  defineContract,
-  type EventsOf,
-} from "../../mixins/kit/contracts.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { type ActionsOf, action, defineContract, type EventsOf } from "#shared/contract";
+import { NAME_EVENTS } from "#shared/directory/events";
 import {
   byId,
   command,
@@ -14,9 +10,8 @@ import {
   exportPerson,
   Id,
   nullable,
-} from "../../mixins/kit/fields.ts";
-import { FileName, openByLink, Sha256 } from "../../mixins/kit/file-links.ts";
-import { pageOf, pagingParams } from "../../mixins/kit/paging.ts";
+} from "#shared/fields";
+import { FileName, openByLink, Sha256 } from "#shared/files/file-links";
 import { areaActions } from "./areas/contract.ts";
 import { AreaSchema } from "./areas/schemas.ts";
 import { events } from "./contract-events.ts";
@@ -241,7 +236,7 @@ export const tickets = defineContract({
   },
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof tickets> {}
   interface ActionTypes extends ActionsOf<typeof tickets> {}
 }

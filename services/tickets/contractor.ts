@@ -1,5 +1,5 @@
 /** Tickets that staff have given to a marketplace provider follow the status of the job. */
-import type { PayloadOf } from "../../mixins/kit/contracts.ts";
+import type { PayloadOf } from "#shared/contract";
 import { dueStep, respond, type Step, type TicketDoc } from "./model.ts";
 import { FINAL, ticketStates } from "./states.ts";
 

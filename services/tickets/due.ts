@@ -1,7 +1,6 @@
 /** The actions of a ticket's timers, which run on any node. */
 import type { Db } from "mongodb";
-import { type JobKind, type Settle, untilDone } from "../../mixins/jobs/job.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { publishBreach } from "./facts.ts";
 import {
   ESCALATE,

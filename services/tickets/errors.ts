@@ -1,5 +1,5 @@
-import { at, conflict, forbidden, invalid } from "../../mixins/kit/errors.ts";
-import { legalText } from "../../mixins/kit/states.ts";
+import { at, conflict, forbidden, invalid } from "#backbone/basics";
+import { legalText } from "#shared/states";
 import { type TicketStatus, ticketStates } from "./states.ts";
 
 export const IllegalTransitionError = conflict(

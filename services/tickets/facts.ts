@@ -1,8 +1,8 @@
 /** Publishes events of tickets. */
 
-import type { PayloadOf } from "../../mixins/kit/contracts.ts";
-import { aggregateOf } from "../../mixins/kit/fields.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import type { PayloadOf } from "#shared/contract";
+import { aggregateOf } from "#shared/fields";
 import type { CommentDoc, TicketDoc } from "./model.ts";
 import type { ClockName } from "./sla.ts";
 

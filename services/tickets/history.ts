@@ -2,9 +2,10 @@
  * The history of changes, written with every change and visible to everybody who can see the ticket. The initial state
  * is in the ticket itself.
  */
-import type { Names } from "../../mixins/directory/names.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import type { Names } from "#shared/directory/names";
 import type { TicketDoc } from "./model.ts";
 
 export const HISTORY = "history";

@@ -1,7 +1,7 @@
 /** Types, state machine and rules for tickets. */
-import { type Actor, isPerson, isStaffOf } from "../../mixins/kit/actor.ts";
-import type { Calendar } from "../../mixins/kit/business-time.ts";
-import type { ResourceDoc } from "../../mixins/kit/fields.ts";
+import { type Actor, isPerson, isStaffOf } from "#shared/actor";
+import type { Calendar } from "#shared/business-time";
+import type { ResourceDoc } from "#shared/fields";
 import {
   AlreadyRatedError,
   DeferInPastError,

@@ -1,6 +1,7 @@
 /** Names of the people and places in tickets. */
-import { type Asking, type Names, namesOf } from "../../mixins/directory/names.ts";
-import type { Actor } from "../../mixins/kit/actor.ts";
+
+import type { Actor } from "#shared/actor";
+import { type Asking, type Names, namesOf } from "#shared/directory/names";
 import type { TicketDoc } from "./model.ts";
 import { findVisible } from "./repository.ts";
 

@@ -1,9 +1,8 @@
 import type { Db } from "mongodb";
-import type { Actor } from "../../mixins/kit/actor.ts";
-import { checkVersion } from "../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../mixins/kit/errors.ts";
-import { dropIndexes } from "../../mixins/mongo/drop-indexes.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { dropIndexes } from "#backbone/support";
+import type { Actor } from "#shared/actor";
 import { ATTACHMENTS, type AttachmentDoc } from "./attachments.ts";
 import { deskOf } from "./desk/desk.ts";
 import { deskIndexes } from "./desk/indexes.ts";

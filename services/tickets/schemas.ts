@@ -10,8 +10,8 @@ import {
   resource,
   Time,
   text,
-} from "../../mixins/kit/fields.ts";
-import { linkFields } from "../../mixins/kit/file-links.ts";
+} from "#shared/fields";
+import { linkFields } from "#shared/files/file-links";
 
 export const CategorySchema = oneOf(
   "plumbing",

@@ -1,8 +1,8 @@
 /** Finds the place of a ticket, and whether the reporter lives there. */
 import type { Db } from "mongodb";
-import { type BusinessHours, DEFAULT_HOURS } from "../../mixins/kit/business-time.ts";
-import { NotFoundError } from "../../mixins/kit/errors.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import { type BusinessHours, DEFAULT_HOURS } from "#shared/business-time";
 import { areas } from "./areas/area.ts";
 
 export interface Site {

@@ -2,12 +2,9 @@
  * Service-level clocks for the first response and the solution. They run during service hours, and stop while the
  * ticket is deferred.
  */
-import {
-  addOpenTime,
-  type Calendar,
-  openTimeBetween,
-} from "../../mixins/kit/business-time.ts";
-import { HOUR_MS } from "../../mixins/kit/clock.ts";
+
+import { HOUR_MS } from "#backbone/basics";
+import { addOpenTime, type Calendar, openTimeBetween } from "#shared/business-time";
 
 export type Priority = "low" | "normal" | "high" | "urgent";
 export const CLOCKS = ["first_response", "solution"] as const;

@@ -1,5 +1,5 @@
 /** All possible changes of status. The model decides who may make them. */
-import { type StateOf, stateMachine } from "../../mixins/kit/states.ts";
+import { type StateOf, stateMachine } from "#shared/states";
 
 export const ticketStates = stateMachine(["open"], {
   open: ["in_progress", "deferred", "cancelled"],

@@ -1,6 +1,6 @@
-import { followNames } from "../../mixins/directory/follow.ts";
-import { domain } from "../../mixins/domain/domain.ts";
-import { dropOrphans } from "../../mixins/files/file.ts";
+import { followNames } from "#shared/directory/follow";
+import { domain } from "#shared/domain/domain";
+import { dropOrphans } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
 import { ensureAreaIndexes } from "./areas/area.ts";
 import { ATTACHMENTS } from "./attachments.ts";

@@ -1,7 +1,7 @@
 /** Timers of a ticket, stored as jobs. `due.ts` contains their actions. */
-import { DAY_MS, later } from "../../mixins/kit/clock.ts";
-import type { NewJob } from "../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+
+import type { NewJob, Tx } from "#backbone";
+import { DAY_MS, later } from "#backbone/basics";
 import { AUTO_CLOSE_DAYS, type TicketDoc } from "./model.ts";
 import { CLOCKS, type ClockName, isRunning } from "./sla.ts";
 

@@ -1,6 +1,6 @@
 /** Converts tickets and comments to results. */
-import type { Names } from "../../mixins/directory/names.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import type { Names } from "#shared/directory/names";
+import { viewOf } from "#shared/view";
 import type { CommentDoc, TicketDoc } from "./model.ts";
 import { CommentSchema, TicketSchema } from "./schemas.ts";
 import { CLOCKS } from "./sla.ts";

@@ -1,4 +1,4 @@
-import type { Call } from "../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
 
 /** Whether tickets of the building can be assigned to the person. Existing assignments remain while this is true. */
 export async function worksFor(

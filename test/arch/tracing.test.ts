@@ -16,10 +16,10 @@ const importing = (pattern: RegExp): string[] =>
 it("only files that are loaded on demand import OpenTelemetry", () => {
   const heavy = importing(/from "@opentelemetry\//);
   expect(heavy.sort()).toEqual([
-    "mixins/tracing/open-telemetry.ts",
-    "mixins/tracing/otel-span.ts",
-    "mixins/tracing/sampler.ts",
+    "services/shared/tracing/open-telemetry.ts",
+    "services/shared/tracing/otel-span.ts",
+    "services/shared/tracing/sampler.ts",
   ]);
   const users = importing(/from "[^"]*\/(open-telemetry|otel-span|sampler)\.ts"/);
-  expect(users).toEqual(["mixins/tracing/open-telemetry.ts"]);
+  expect(users).toEqual(["services/shared/tracing/open-telemetry.ts"]);
 });

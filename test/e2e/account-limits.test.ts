@@ -1,7 +1,6 @@
 /** What an account is refused: too many passkeys or feeds, an address in use, and unsafe deputies and webhooks. */
 import { expect, it } from "@jest/globals";
-import { DAY_MS } from "../../mixins/kit/clock.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import { DAY_MS, newId } from "#backbone/basics";
 import { MOST_FEEDS } from "../../services/booking/feed.ts";
 import { FEEDS } from "../../services/booking/repository.ts";
 import { MOST_PASSKEYS } from "../../services/iam/passkeys.ts";

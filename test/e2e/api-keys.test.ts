@@ -1,6 +1,6 @@
 /** An API key is a principal of its own: it has its buildings and its scopes, and nothing of its owner's private life. */
 import { describe, expect, it } from "@jest/globals";
-import { DAY_MS } from "../../mixins/kit/clock.ts";
+import { DAY_MS } from "#backbone/basics";
 import type { Body } from "../../proof/world/product.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

@@ -1,7 +1,7 @@
 /** Files of tickets, by REST. */
 import { createHash, randomBytes } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { type Answer, type Person, PNG } from "../../proof/world/product.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { hash } from "@node-rs/argon2";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { waitFor } from "../../proof/world/waits.ts";
 import type { UnitDoc } from "../../services/residency/model.ts";
 import { ensureUnitNames } from "../../services/residency/unit-names.ts";

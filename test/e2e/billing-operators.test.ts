@@ -1,8 +1,8 @@
 /** What operators see of billing: its metrics, and the REPL's `billing` command. */
 import { mock } from "node:test";
 import { describe, expect, it } from "@jest/globals";
-import { metricOptionsOf } from "../../mixins/kit/app-metrics.ts";
-import { PrometheusMetrics } from "../../mixins/metrics/prometheus.ts";
+import { metricOptionsOf } from "#shared/metrics/app-metrics";
+import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { CARD, SECRET } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";

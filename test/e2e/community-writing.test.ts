@@ -1,7 +1,7 @@
 /** Writing posts and comments, by REST: edits, removal, mentions, and text that is only data. */
 
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { setUpCommunity } from "../support/fixtures/community.ts";
 
 const { rest, manager, staff, ann, bob, eventsOf, stranger, post, comment, ids } =

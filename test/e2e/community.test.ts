@@ -1,7 +1,7 @@
 /** Who reads which posts, by REST: audiences, the feed, the members of a building. */
 
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { setUpCommunity } from "../support/fixtures/community.ts";

@@ -1,6 +1,6 @@
 /** Many tickets at once: the same step for all, duplicates, one fault behind many, and saved views. */
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { MOST_FOLLOWERS } from "../../services/tickets/merging/merge.ts";

@@ -1,6 +1,6 @@
 /** Documents of a building by REST: who reads them, how they are found, what a new file changes. */
 import { describe, expect, it } from "@jest/globals";
-import { drawPdf } from "../../mixins/documents/pdf.ts";
+import { drawPdf } from "#shared/documents/pdf";
 import { type Body, type Person, PNG } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import {

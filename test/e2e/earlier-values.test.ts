@@ -1,6 +1,6 @@
 /** Values that an earlier version stored, and that today's input rules would not let in. */
 import { describe, expect, it } from "@jest/globals";
-import { mergeHeld } from "../../mixins/mongo/lower-ids.ts";
+import { mergeHeld } from "#shared/mongo/lower-ids";
 import { createProductWorld, startProduct } from "../../proof/world/product.ts";
 import { newStaff, soon } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

@@ -1,9 +1,8 @@
 /** The product does what docs/privacy.md says about deleted accounts and retention periods. */
 import { describe, expect, it } from "@jest/globals";
-import { BACKBONE_EXPIRES } from "../../mixins/domain/retention.ts";
-import { ONCE_MORE_AFTER_MS } from "../../mixins/erasure/once-more.ts";
-import type { Contract } from "../../mixins/kit/contracts.ts";
-import { ERASED } from "../../mixins/privacy/erased-people.ts";
+import { ERASED, ONCE_MORE_AFTER_MS } from "#backbone/support";
+import type { Contract } from "#shared/contract";
+import { BACKBONE_EXPIRES } from "#shared/domain/retention";
 import { databasesOf } from "../../proof/world/databases.ts";
 import { contracts } from "../../services/contracts.ts";
 import { SESSION_LIFE_MS } from "../../services/iam/model.ts";

@@ -1,6 +1,6 @@
 /** Messages to the outside that have failed for good: operators see them with their cause, and send them again. */
 import { expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { deliveries } from "../../repl/deliveries.ts";

@@ -1,7 +1,7 @@
 /** House fees by REST: plan, preview, run, issue; many units at once, two managers at once, a crash in between. */
 
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { Answer, Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { issueBatch } from "../../services/billing/fees/issue-run.ts";

@@ -1,7 +1,7 @@
 /** Every field of every route, wrong in every way that its schema knows: generated from the route table. */
 import { describe, expect, it } from "@jest/globals";
 import type { TSchema } from "typebox";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { type Answer, PNG } from "../../proof/world/product.ts";
 import { contracts } from "../../services/contracts.ts";
 import { type Route, routesOf } from "../../services/gateway/routes.ts";

@@ -1,7 +1,7 @@
 /** API keys and webhooks over REST: what other programs may do, what they are told, and what ends that. */
 import { describe, expect, it } from "@jest/globals";
 import { Webhook } from "standardwebhooks";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { furnish } from "../../proof/world/matrix.ts";
 import {
   type Body,

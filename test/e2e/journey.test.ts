@@ -1,9 +1,9 @@
 /** The guide's example, by REST only: from the registration to the whole way of the event. */
 import { describe, expect, it } from "@jest/globals";
-import { hasOutbox } from "../../mixins/contracts/registry.ts";
-import { BACKBONE_EXPIRES } from "../../mixins/domain/retention.ts";
-import type { Retained } from "../../mixins/kit/retention.ts";
-import { OUTBOX } from "../../mixins/outbox/row.ts";
+import { hasOutbox } from "#backbone/contracts";
+import { OUTBOX } from "#backbone/operations";
+import { BACKBONE_EXPIRES } from "#shared/domain/retention";
+import type { Retained } from "#shared/operations/retention";
 import { ticketJourney } from "../../proof/world/ticket-journey.ts";
 import { contracts } from "../../services/contracts.ts";
 import { openProduct } from "../support/fixtures/product.ts";

@@ -1,7 +1,6 @@
 /** Limits hold when there is room for one, and several requests arrive at once. */
 import { describe, expect, it } from "@jest/globals";
-import { DAY_MS } from "../../mixins/kit/clock.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import { DAY_MS, newId } from "#backbone/basics";
 import { WINDOWS } from "../../proof/world/market.ts";
 import { type Answer, PNG } from "../../proof/world/product.ts";
 import { Authenticator } from "../support/authenticator.ts";

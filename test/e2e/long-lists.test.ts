@@ -1,7 +1,7 @@
 /** Files that are read in a worker thread, and written and exported in pieces: no row is lost or doubled at a seam. */
 import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
-import { PIECE } from "../../mixins/kit/turns.ts";
+import { PIECE } from "#backbone/basics";
 import { camt, IBAN } from "../support/camt.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

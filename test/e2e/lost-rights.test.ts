@@ -1,7 +1,6 @@
 /** What somebody has set up or invited ends with the right by which they did it. */
 import { describe, expect, it } from "@jest/globals";
-import { DAY_MS } from "../../mixins/kit/clock.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import { DAY_MS, newId } from "#backbone/basics";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { dropUnbackedInvitations } from "../../services/iam/staff-invitations.ts";
 import { openHouse } from "../support/fixtures/product.ts";

@@ -1,7 +1,7 @@
 /** Flags, their weights, and the decisions of moderators, by REST. */
 
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { setUpModeration } from "../support/fixtures/moderation.ts";

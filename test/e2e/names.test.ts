@@ -1,6 +1,6 @@
 /** Answers carry the current names of people, units and buildings, also of people who have left. */
 import { describe, expect, it } from "@jest/globals";
-import { NAMES, type NameDoc } from "../../mixins/directory/name.ts";
+import { NAMES, type NameDoc } from "#shared/directory/name";
 import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { openHouse } from "../support/fixtures/product.ts";

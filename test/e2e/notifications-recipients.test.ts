@@ -1,7 +1,7 @@
 /** Who is notified and who no longer is, by REST: unsubscribing, broadcasts, internal comments, leaving. */
 
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { moveAllIn, neighbours } from "../../proof/world/crowd.ts";
 import type { Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";

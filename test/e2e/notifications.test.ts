@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { waitFor } from "../../proof/world/waits.ts";
 import { found, setUpNotifications } from "../support/fixtures/notifications.ts";
 import { Browser } from "../support/peers/push.ts";

@@ -1,6 +1,6 @@
 /** The manager of one building decides nothing for another, and learns nothing about its people. */
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { ensureObjections } from "../../services/marketplace/providers/ensure-objections.ts";
 import { code, setUpMarketplace } from "../support/fixtures/marketplace.ts";

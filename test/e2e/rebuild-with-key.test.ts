@@ -1,6 +1,6 @@
 /** The rebuild of the balances has one transaction per building, but only one answer. */
 import { expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { Body } from "../../proof/world/product.ts";
 import { bank, revenue } from "../../services/billing/accounts.ts";
 import { BALANCES } from "../../services/billing/balances.ts";

@@ -1,6 +1,6 @@
 /** Bookings and jobs that have got stuck, and operators who step in: over REST and in the console. */
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { testClock } from "../../proof/world/clock.ts";
 import { openCourt } from "../../proof/world/court.ts";
 import { Market, workTime } from "../../proof/world/market.ts";

@@ -1,10 +1,10 @@
 /** Search by REST: what is found, by whom, in which order, in pages; and the rebuild of the index beside the live one. */
 
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
-import { WORD_RULES } from "../../mixins/kit/words.ts";
-import type { Doc } from "../../mixins/mongo/session-collection.ts";
-import { JOBS, type JobDoc } from "../../mixins/outbox/job-row.ts";
+import { newId } from "#backbone/basics";
+import { JOBS, type JobDoc } from "#backbone/operations";
+import type { Doc } from "#backbone/support";
+import { WORD_RULES } from "#shared/text/words";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { documentsOf, indexes, readIndex } from "../../services/search/generation.ts";
 import searchService from "../../services/search/search.service.ts";

@@ -1,7 +1,7 @@
 /** GET /stream: who hears what, and that nothing is missed or heard twice, whatever happens to connections and nodes. */
 import { afterEach, describe, expect, it } from "@jest/globals";
 import type { BrokerOptions } from "moleculer";
-import { brokerOptions } from "../../mixins/broker-options.ts";
+import { brokerOptions } from "#shared/node/broker-options";
 import { Listener } from "../../proof/world/listener.ts";
 import { neighbours } from "../../proof/world/neighbours.ts";
 import { startNode } from "../../proof/world/node-process.ts";

@@ -1,7 +1,7 @@
 /** One ticket on its way through the whole product, as a collector of OpenTelemetry gets it. */
 import { writeFileSync } from "node:fs";
 import { afterAll, describe, expect, it } from "@jest/globals";
-import { matches } from "../../mixins/consumer/handler.ts";
+import { matches } from "#backbone/support";
 import { furnish } from "../../proof/world/matrix.ts";
 import {
   type Answer,

@@ -1,13 +1,11 @@
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { DEAD_LETTERS } from "#backbone/operations";
+import { readRetention } from "#shared/domain/retention";
+import { retentionOf } from "#shared/node/backbone";
+import type { RetentionQuestion } from "#shared/operations/retention";
 import { deleteOrphanedChunks } from "../../mixins/dead-letters/body.ts";
-import {
-  DEAD_LETTER_CHUNKS,
-  DEAD_LETTERS,
-} from "../../mixins/dead-letters/dead-letter.ts";
-import { readRetention } from "../../mixins/domain/retention.ts";
-import { retentionOf } from "../../mixins/kit/backbone.ts";
-import type { RetentionQuestion } from "../../mixins/kit/retention.ts";
+import { DEAD_LETTER_CHUNKS } from "../../mixins/dead-letters/dead-letter.ts";
 import { expirePublished } from "../../mixins/outbox/expire.ts";
 import { RECEIPTS } from "../../mixins/outbox/receipts.ts";
 import { ensureBackboneIndexes } from "../../mixins/service/indexes.ts";

@@ -1,7 +1,7 @@
 /** Nodes that come and go on the transporter, beside each other and beside nodes of earlier releases. */
 import { describe, expect, it } from "@jest/globals";
 import { type BrokerOptions, ServiceBroker } from "moleculer";
-import { queueOptionsFor, RequestsOnce } from "../../mixins/transporter.ts";
+import { queueOptionsFor, RequestsOnce } from "#shared/node/transporter";
 import { TcpProxy } from "../../proof/world/proxy.ts";
 import { createVhost, management, uniquePrefix } from "../../proof/world/servers.ts";
 import { waitFor } from "../../proof/world/waits.ts";

@@ -1,4 +1,4 @@
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { World } from "../../proof/world/cluster.ts";
 
 /** Reaches a limit quickly: copies a document that matches `filter` until `total` do. */

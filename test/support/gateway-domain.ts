@@ -1,16 +1,16 @@
 /** A gateway with two tiny domains behind it: `iam` knows three tokens, `things` has one route of each kind. */
 import type { ServiceSchema } from "moleculer";
 import Type from "typebox";
-import { domainOf } from "../../mixins/domain/domain.ts";
-import type { AnyImplementation } from "../../mixins/domain/implement.ts";
-import type { Actor, Role } from "../../mixins/kit/actor.ts";
-import { action, type Contract, defineContract } from "../../mixins/kit/contracts.ts";
 import {
-  ConflictError,
   NotFoundError,
   UnauthenticatedError,
   VersionMismatchError,
-} from "../../mixins/kit/errors.ts";
+} from "#backbone/basics";
+import type { Actor, Role } from "#shared/actor";
+import { action, type Contract, defineContract } from "#shared/contract";
+import { domainOf } from "#shared/domain/domain";
+import type { AnyImplementation } from "#shared/domain/implement";
+import { ConflictError } from "../../mixins/errors/errors.ts";
 import gateway from "../../services/gateway/gateway.service.ts";
 
 const _closed = { additionalProperties: false } as const;

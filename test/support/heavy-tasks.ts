@@ -1,7 +1,7 @@
 /** What the tests of the worker pool run in its threads. */
 import { setImmediate } from "node:timers/promises";
 import { threadId } from "node:worker_threads";
-import { at, InvalidInputError } from "../../mixins/kit/errors.ts";
+import { at, InvalidInputError } from "#backbone/basics";
 
 export const ownThread = (): number => threadId;
 export const shouted = (text: Buffer): Buffer =>

@@ -3,13 +3,14 @@
  * what to issue: `run` and its id, or `each` and the ids of drafts, all at once.
  */
 
-import { BackgroundSlots } from "../../mixins/kit/background-slots.ts";
-import { isPassing } from "../../mixins/kit/failure.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import { createRegistry } from "../../mixins/kit/registry.ts";
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import { isPassing } from "#backbone/support";
+import { createRegistry } from "#shared/domain/registry";
 import { createMongoClient } from "../../mixins/mongo/client.ts";
 import { GroupCommit } from "../../mixins/outbox/group-commit.ts";
-import type { TransactionOptions, Tx } from "../../mixins/outbox/transaction.ts";
+import type { TransactionOptions } from "../../mixins/outbox/transaction.ts";
+import { BackgroundSlots } from "../../mixins/process/background-slots.ts";
 import { testServers } from "../../proof/world/servers.ts";
 import { issueBatch } from "../../services/billing/fees/issue-run.ts";
 import { issueAll } from "../../services/billing/invoicing/issue.ts";

@@ -1,7 +1,7 @@
 /** The tools that tests pass to a job runner. */
 import type { ServiceBroker } from "moleculer";
-import { callOf } from "../../mixins/kit/call.ts";
-import type { Logger, Tools } from "../../mixins/kit/tools.ts";
+import type { Logger, Tools } from "#backbone";
+import { callOf } from "#backbone/support";
 
 export const toolsFor = (broker: ServiceBroker, logger: Logger): Tools<"tickets"> => ({
   call: callOf(broker),

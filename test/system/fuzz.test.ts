@@ -1,7 +1,7 @@
 /** The short form of the fuzz; the full size is `npm run fuzz`. */
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
-import { createRegistry } from "../../mixins/kit/registry.ts";
+import { createRegistry } from "#shared/domain/registry";
 import { fuzzConsumer } from "../../proof/fuzz/consumer.ts";
 import { fuzzDecoder } from "../../proof/fuzz/decoder.ts";
 import { withHold } from "../../proof/fuzz/hold.ts";

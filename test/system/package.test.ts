@@ -17,7 +17,7 @@ import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
-import { VERSION } from "../../mixins/kit/version.ts";
+import { VERSION } from "#shared/node/version";
 import { dropDatabases } from "../../proof/world/databases.ts";
 import { READY_MS } from "../../proof/world/node-process.ts";
 import { follow } from "../../proof/world/npm-start.ts";

@@ -122,7 +122,7 @@ it("a file that is gone from where the domain imports it is found", () => {
   const tree = treeWith("304b9017", defer);
   rmSync(join(tree, "mixins"));
   cpSync(join(ROOT, "mixins"), join(tree, "mixins"), { recursive: true });
-  rmSync(join(tree, "mixins/kit/check-version.ts"));
+  rmSync(join(tree, "mixins/errors/check-version.ts"));
   expect(compile(tree)).toMatch(
     /parcels\/actions\/rename\.ts.*Cannot find module '.*kit\/check-version\.ts'/,
   );

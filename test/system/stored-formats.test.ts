@@ -1,7 +1,7 @@
 /** Today's code on what each release has stored (test/support/stored-formats). */
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { generate } from "otplib";
-import { FORGOTTEN_TOKEN } from "../../mixins/relay/lease-rules.ts";
+import { FORGOTTEN_TOKEN } from "#backbone/operations";
 import { createWorld, urlOf } from "../../proof/world/cluster.ts";
 import { paidAt, SECRET } from "../../proof/world/paying.ts";
 import { ADMIN, allServices, type Body, Rest } from "../../proof/world/product.ts";

@@ -6,7 +6,7 @@ import {
   defineContract,
   type EventsOf,
   event,
-} from "../../mixins/kit/contracts.ts";
+} from "#shared/contract";
 
 export const probe = defineContract({
   service: "probe",
@@ -46,7 +46,7 @@ export const forgetful = defineContract({
   actions: {},
 });
 
-declare module "../../mixins/kit/contracts.ts" {
+declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof probe>, EventsOf<typeof rival> {}
   interface ActionTypes extends ActionsOf<typeof probe> {}
 }

@@ -2,12 +2,10 @@
  * What must not compile. Each line after `@ts-expect-error` has to fail with the code that is named there
  * (registry.test.ts checks both); everything else has to compile. Never run.
  */
-import type { HandlersOf } from "../../mixins/consumer/handler.ts";
-import { domain } from "../../mixins/domain/domain.ts";
-import type { ActionContext } from "../../mixins/domain/implement.ts";
-import { implement } from "../../mixins/domain/implement.ts";
-import type { Call } from "../../mixins/kit/tools.ts";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Call, HandlersOf, Tx } from "#backbone";
+import { domain } from "#shared/domain/domain";
+import type { ActionContext } from "#shared/domain/implement";
+import { implement } from "#shared/domain/implement";
 import { forgetful, probe, rival } from "./probe.ts";
 
 export function publishing(tx: Tx<"probe">): void {

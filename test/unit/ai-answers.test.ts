@@ -1,8 +1,8 @@
 /** Summaries, answers with their sources, and what is masked for an external provider. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { newId } from "../../mixins/kit/ids.ts";
-import { askedWords, wordsOf } from "../../mixins/kit/words.ts";
+import { newId } from "#backbone/basics";
+import { askedWords, wordsOf } from "#shared/text/words";
 import { maskOf } from "../../services/ai/http/masking.ts";
 import { answer } from "../../services/ai/local/answer.ts";
 import { isQuestion, onlyAsks } from "../../services/ai/local/questions.ts";

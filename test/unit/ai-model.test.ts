@@ -1,6 +1,6 @@
 /** How the built-in AI triages requests and moderates texts. */
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { judgeOutside } from "../../services/ai/analyse.ts";
 import { httpProvider } from "../../services/ai/http/provider.ts";
 import { moderate } from "../../services/ai/local/moderation.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
-import { type Contract, defineContract, event } from "../../mixins/kit/contracts.ts";
-import type { EventTrace } from "../../mixins/service/operator-actions.ts";
+import type { EventTrace } from "#backbone/operations";
+import { type Contract, defineContract, event } from "#shared/contract";
 import { biography, type Known } from "../../services/analytics/biography.ts";
 import { countsOf, eventDoc } from "../../services/analytics/model.ts";
 

@@ -1,8 +1,8 @@
 /** Money is whole minor units: nothing is lost or made by dividing it. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { currencyFault, exponentOf } from "../../mixins/kit/currency.ts";
-import { decimal, sumText } from "../../mixins/kit/money.ts";
+import { currencyFault, exponentOf } from "#shared/formats/currency";
+import { decimal, sumText } from "#shared/money";
 import {
   providerClearing,
   receivable,

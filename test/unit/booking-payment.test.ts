@@ -1,6 +1,6 @@
 /** What a payment means for its booking, and whose money goes back at which end. */
 import { describe, expect, it } from "@jest/globals";
-import type { Tx } from "../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { newBooking } from "../../services/booking/decisions.ts";
 import { publishStep } from "../../services/booking/facts.ts";
 import {

@@ -6,7 +6,7 @@ import {
   type Calendar,
   DEFAULT_HOURS,
   openTimeBetween,
-} from "../../mixins/kit/business-time.ts";
+} from "#shared/business-time";
 
 const HOUR = 3_600_000;
 const berlin: Calendar = { timeZone: "Europe/Berlin", hours: DEFAULT_HOURS };

@@ -2,13 +2,13 @@
 import { describe, expect, it } from "@jest/globals";
 import { type BrokerOptions, type Context, ServiceBroker } from "moleculer";
 import type { Registry } from "prom-client";
-import { metricOptionsOf } from "../../mixins/kit/app-metrics.ts";
-import { middlewareOf } from "../../mixins/kit/moleculer.ts";
-import { Durations } from "../../mixins/metrics/classic/durations.ts";
-import { gauge, withRate } from "../../mixins/metrics/classic/family.ts";
-import { serveClassicMetrics } from "../../mixins/metrics/classic/serve.ts";
-import { Traffic } from "../../mixins/metrics/classic/traffic.ts";
-import { PrometheusMetrics } from "../../mixins/metrics/prometheus.ts";
+import { middlewareOf } from "#backbone/support";
+import { metricOptionsOf } from "#shared/metrics/app-metrics";
+import { Durations } from "#shared/metrics/classic/durations";
+import { gauge, withRate } from "#shared/metrics/classic/family";
+import { serveClassicMetrics } from "#shared/metrics/classic/serve";
+import { Traffic } from "#shared/metrics/classic/traffic";
+import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 interface Theirs {

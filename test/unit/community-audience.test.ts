@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import type { Actor, Role } from "../../mixins/kit/actor.ts";
-import type { Home } from "../../mixins/kit/homes.ts";
+import type { Home } from "#shared/access/homes";
+import type { Actor, Role } from "#shared/actor";
 import {
   type Audience,
   audienceOf,

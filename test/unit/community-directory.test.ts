@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import type { Role } from "../../mixins/kit/actor.ts";
+import type { Role } from "#shared/actor";
 import {
   FORMER,
   forgotten,

@@ -1,6 +1,6 @@
 /** What happens to reported content, and who gets a message. */
 import { describe, expect, it } from "@jest/globals";
-import type { Actor } from "../../mixins/kit/actor.ts";
+import type { Actor } from "#shared/actor";
 import {
   newConversation,
   pairKey,

@@ -1,7 +1,7 @@
 /** How long and where a post stands, by the clock that is passed in. */
 import { describe, expect, it } from "@jest/globals";
-import type { Actor } from "../../mixins/kit/actor.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
 import { liesIn } from "../../services/community/audience.ts";
 import { type AskedPost, newPost, type PostDoc } from "../../services/community/model.ts";
 import {

@@ -1,6 +1,6 @@
 /** How much somebody may write, and what they are told when it is too much. */
 import { describe, expect, it } from "@jest/globals";
-import { firstIdAt } from "../../mixins/kit/ids.ts";
+import { firstIdAt } from "#backbone/basics";
 import {
   checkSilence,
   speak,

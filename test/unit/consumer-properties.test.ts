@@ -2,6 +2,9 @@
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
+import type { EventHandler, Handlers } from "#backbone";
+import { backOff } from "#backbone/basics";
+import { matches } from "#backbone/support";
 import {
   type Candidate,
   IGNORED_LINGER_MS,
@@ -10,15 +13,9 @@ import {
   SUSPECT_AFTER,
   takeNext,
 } from "../../mixins/consumer/buffer.ts";
-import {
-  type EventHandler,
-  type Handlers,
-  handlerFor,
-  matches,
-} from "../../mixins/consumer/handler.ts";
+import { handlerFor } from "../../mixins/consumer/handler.ts";
 import { MAX_ATTEMPTS, nextStep } from "../../mixins/consumer/policy.ts";
 import { groupsOf, type Work } from "../../mixins/consumer/work.ts";
-import { backOff } from "../../mixins/kit/back-off.ts";
 
 describe("the consumer", () => {
   const handleAll = async () => {};

@@ -7,7 +7,7 @@ import {
   event,
   olderVersion,
   versionedEvent,
-} from "../../mixins/kit/contracts.ts";
+} from "#shared/contract";
 import {
   breaksOf,
   type ReleasedEvent,

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "@jest/globals";
 import type { ConsumeMessage } from "amqplib";
 import Type from "typebox";
+import type { DeadLetter } from "#backbone/operations";
+import { defineContract, event } from "#shared/contract";
+import { createRegistry } from "#shared/domain/registry";
 import { archiveDecision } from "../../mixins/dead-letters/archive.ts";
 import { storedForm } from "../../mixins/dead-letters/body.ts";
-import type { DeadLetter } from "../../mixins/dead-letters/dead-letter.ts";
 import { type Incoming, incomingOf } from "../../mixins/dead-letters/incoming.ts";
 import { jsonSafe } from "../../mixins/dead-letters/json-safe.ts";
-import { defineContract, event } from "../../mixins/kit/contracts.ts";
-import { createRegistry } from "../../mixins/kit/registry.ts";
 
 const thing = defineContract({
   service: "things",

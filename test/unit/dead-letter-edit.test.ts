@@ -1,10 +1,10 @@
 import { describe, expect, it } from "@jest/globals";
 import Type from "typebox";
+import { defineContract, event } from "#shared/contract";
+import { createRegistry } from "#shared/domain/registry";
 import { decideEdit } from "../../mixins/dead-letters/edit.ts";
 import { EditRefusedError } from "../../mixins/dead-letters/errors.ts";
 import { jsonDiff } from "../../mixins/dead-letters/json-diff.ts";
-import { defineContract, event } from "../../mixins/kit/contracts.ts";
-import { createRegistry } from "../../mixins/kit/registry.ts";
 
 const made = event({
   size: Type.Integer(),

@@ -1,9 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
-import type {
-  DeadLetter,
-  DeadLetterStatus,
-} from "../../mixins/dead-letters/dead-letter.ts";
-import { consumerOf } from "../../mixins/dead-letters/dead-letter.ts";
+import { type AppError, checkVersion } from "#backbone/basics";
+import { consumerOf, type DeadLetter } from "#backbone/operations";
+import type { DeadLetterStatus } from "../../mixins/dead-letters/dead-letter.ts";
 import {
   DeadLetterStateError,
   InboxExpiredError,
@@ -17,8 +15,6 @@ import {
   type ReplayCircumstances,
   type Verb,
 } from "../../mixins/dead-letters/model.ts";
-import { checkVersion } from "../../mixins/kit/check-version.ts";
-import type { AppError } from "../../mixins/kit/errors.ts";
 
 const now = new Date("2026-03-01T12:00:00Z");
 const letter = (status: DeadLetterStatus, firstFailedAt = now) =>

@@ -2,12 +2,12 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { queueOf } from "../../mixins/amqp/names.ts";
-import { metricOptionsOf } from "../../mixins/kit/app-metrics.ts";
-import { SettingsError } from "../../mixins/kit/env.ts";
-import { compileCheck } from "../../mixins/kit/schema.ts";
-import { stateDiagram, stateMachine } from "../../mixins/kit/states.ts";
-import { metricsPage } from "../../mixins/metrics/page.ts";
+import { compileCheck } from "#backbone/contracts";
+import { queueOf } from "#backbone/operations";
+import { metricOptionsOf } from "#shared/metrics/app-metrics";
+import { metricsPage } from "#shared/metrics/page";
+import { SettingsError } from "#shared/settings/env";
+import { stateDiagram, stateMachine } from "#shared/states";
 import { ROOT } from "../../proof/world/root.ts";
 import { apiPage } from "../../scripts/lib/api-page.ts";
 import { domainPages, sampleParams } from "../../scripts/lib/domain-page.ts";

@@ -6,8 +6,8 @@ import {
   type SettingsError,
   type Source,
   settingsOf,
-} from "../../mixins/kit/env.ts";
-import { integer, text } from "../../mixins/kit/setting-readers.ts";
+} from "#shared/settings/env";
+import { integer, text } from "#shared/settings/setting-readers";
 import { readEnv } from "../../services/settings.ts";
 
 function faultsOf(read: () => unknown): readonly string[] {

@@ -1,8 +1,8 @@
 /** A domain that is put together wrongly does not start. */
 import { describe, expect, it } from "@jest/globals";
-import { domainOf } from "../../mixins/domain/domain.ts";
-import type { AnyImplementation } from "../../mixins/domain/implement.ts";
-import { action, type Contract, defineContract } from "../../mixins/kit/contracts.ts";
+import { action, type Contract, defineContract } from "#shared/contract";
+import { domainOf } from "#shared/domain/domain";
+import type { AnyImplementation } from "#shared/domain/implement";
 
 const doing = (...names: string[]): Contract => {
   const one = action({

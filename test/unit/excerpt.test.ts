@@ -1,7 +1,7 @@
 /** Where texts are cut. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { characterStart, excerpt } from "../../mixins/kit/excerpt.ts";
+import { characterStart, excerpt } from "#backbone/basics";
 
 const CHARACTERS = [
   "a",

@@ -6,13 +6,10 @@ import {
   MongoServerError,
   MongoTopologyClosedError,
 } from "mongodb";
+import { UnavailableError } from "#backbone/basics";
+import { isInfrastructureFailure } from "#backbone/support";
 import { Pausing } from "../../mixins/amqp/pausing.ts";
-import { UnavailableError } from "../../mixins/kit/errors.ts";
-import {
-  bookkeeping,
-  concernsAll,
-  isInfrastructureFailure,
-} from "../../mixins/kit/failure.ts";
+import { bookkeeping, concernsAll } from "../../mixins/errors/failure.ts";
 
 const server = (code: number) =>
   new MongoServerError({ ok: 0, code, errmsg: `code ${code}` });

@@ -1,11 +1,11 @@
 /** Files that people attach: parts of them, links to them, and what is left of a camera's notes. */
 import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
-import { namedByType } from "../../mixins/files/file-name.ts";
-import { fileToken, readFileToken } from "../../mixins/files/links.ts";
-import { smallPicture, withoutTraces } from "../../mixins/files/pictures.ts";
-import { partOf } from "../../mixins/files/serve.ts";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import { namedByType } from "#shared/files/file-name";
+import { fileToken, readFileToken } from "#shared/files/links";
+import { smallPicture, withoutTraces } from "#shared/files/pictures";
+import { partOf } from "#shared/files/serve";
 import { codeOf } from "../support/code-of.ts";
 
 /** 48 x 64 pixels by a phone in Berlin. */

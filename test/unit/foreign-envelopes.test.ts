@@ -1,12 +1,11 @@
 /** Envelopes as other teams write them. */
 import { describe, expect, it } from "@jest/globals";
-import { decode } from "../../mixins/amqp/envelope.ts";
+import { decode, readable } from "#backbone/operations";
+import { defineContract, event } from "#shared/contract";
+import { createRegistry } from "#shared/domain/registry";
+import { Id } from "#shared/fields";
 import { foreignEventsOf } from "../../mixins/consumer/foreign.ts";
 import { decideEdit } from "../../mixins/dead-letters/edit.ts";
-import { readable } from "../../mixins/dead-letters/incoming.ts";
-import { defineContract, event } from "../../mixins/kit/contracts.ts";
-import { Id } from "../../mixins/kit/fields.ts";
-import { createRegistry } from "../../mixins/kit/registry.ts";
 
 const registry = createRegistry([
   defineContract({

@@ -1,21 +1,13 @@
 /** The formats of our schemas: what is one form, what is refused, and with which words. */
 import { describe, expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
-import { decode } from "../../mixins/amqp/envelope.ts";
+import { newId } from "#backbone/basics";
+import { compileDoor } from "#backbone/contracts";
+import { decode } from "#backbone/operations";
+import { createRegistry } from "#shared/domain/registry";
+import { Email, Id, line, nullable, patterned, reference, text } from "#shared/fields";
+import { checkPhone } from "#shared/formats/phone";
 import { metaOf } from "../../mixins/amqp/message.ts";
-import {
-  Email,
-  Id,
-  line,
-  nullable,
-  patterned,
-  reference,
-  text,
-} from "../../mixins/kit/fields.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import { checkPhone } from "../../mixins/kit/phone.ts";
-import { createRegistry } from "../../mixins/kit/registry.ts";
-import { compileDoor } from "../../mixins/kit/schema.ts";
 import { FORMATS } from "../../mixins/schema/formats.ts";
 import { contracts } from "../../services/contracts.ts";
 import { readEnv } from "../../services/settings.ts";

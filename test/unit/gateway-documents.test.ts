@@ -3,13 +3,8 @@ import { describe, expect, it } from "@jest/globals";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import Type from "typebox";
 import { Compile } from "typebox/compile";
-import {
-  defineContract,
-  event,
-  olderVersion,
-  versionedEvent,
-} from "../../mixins/kit/contracts.ts";
-import { compileCheck } from "../../mixins/kit/schema.ts";
+import { compileCheck } from "#backbone/contracts";
+import { defineContract, event, olderVersion, versionedEvent } from "#shared/contract";
 import { contracts } from "../../services/contracts.ts";
 import { asyncApi } from "../../services/gateway/asyncapi.ts";
 import { eventsPage } from "../../services/gateway/events-page.ts";

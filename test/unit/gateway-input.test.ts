@@ -3,13 +3,8 @@ import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import Type from "typebox";
-import {
-  type Access,
-  action,
-  defineContract,
-  type RestDef,
-} from "../../mixins/kit/contracts.ts";
-import { type AppError, InvalidInputError } from "../../mixins/kit/errors.ts";
+import { type AppError, InvalidInputError } from "#backbone/basics";
+import { type Access, action, defineContract, type RestDef } from "#shared/contract";
 import { parseJson } from "../../services/gateway/body.ts";
 import { assemble } from "../../services/gateway/input.ts";
 import { guardJson } from "../../services/gateway/json-guard.ts";

@@ -7,20 +7,13 @@ import {
   MongoServerSelectionError,
 } from "mongodb";
 import Type from "typebox";
-import {
-  AppErrorRegenerator,
-  isAppError,
-} from "../../mixins/kit/app-error-regenerator.ts";
-import {
-  type AppError,
-  ConflictError,
-  InvalidInputError,
-} from "../../mixins/kit/errors.ts";
-import { isInfrastructureFailure } from "../../mixins/kit/failure.ts";
-import { newId } from "../../mixins/kit/ids.ts";
-import { markLetIn } from "../../mixins/kit/let-in.ts";
-import { decodeCursor, encodeCursor, toPage } from "../../mixins/kit/paging.ts";
-import { TypeBoxValidator } from "../../mixins/kit/validator.ts";
+import { type AppError, InvalidInputError, newId } from "#backbone/basics";
+import { decodeCursor, encodeCursor, toPage } from "#backbone/contracts";
+import { isInfrastructureFailure } from "#backbone/support";
+import { markLetIn } from "#shared/access/let-in";
+import { AppErrorRegenerator, isAppError } from "#shared/domain/app-error-regenerator";
+import { TypeBoxValidator } from "#shared/domain/validator";
+import { ConflictError } from "../../mixins/errors/errors.ts";
 
 const broker = new ServiceBroker({ logger: false, validator: new TypeBoxValidator() });
 broker.createService({

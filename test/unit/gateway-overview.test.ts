@@ -2,7 +2,7 @@
 import { mock } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
-import { ForbiddenError, UnavailableError } from "../../mixins/kit/errors.ts";
+import { ForbiddenError, UnavailableError } from "#backbone/basics";
 import { OverviewHub } from "../../services/gateway/streams/overview-hub.ts";
 import { SharedSampler } from "../../services/gateway/streams/shared-sampler.ts";
 import { FakeLine } from "../support/fake-line.ts";

@@ -1,12 +1,8 @@
 /** Errors and headers of responses. */
 import { describe, expect, it } from "@jest/globals";
 import { MongoNetworkError } from "mongodb";
+import { InvalidInputError, NotFoundError, RateLimitedError } from "#backbone/basics";
 import { KeyInUseError } from "../../mixins/idempotency/errors.ts";
-import {
-  InvalidInputError,
-  NotFoundError,
-  RateLimitedError,
-} from "../../mixins/kit/errors.ts";
 import { problemOf } from "../../services/gateway/problem.ts";
 import {
   bearerOf,

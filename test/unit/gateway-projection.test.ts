@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import Type from "typebox";
-import { compileProjection } from "../../mixins/kit/projection.ts";
+import { compileProjection } from "#shared/domain/projection";
 
 const Item = Type.Object({
   id: Type.String(),

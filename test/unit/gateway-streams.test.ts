@@ -1,8 +1,8 @@
 /** The hub of open streams, with a log of entries in place of the stream service. */
 import { describe, expect, it } from "@jest/globals";
-import type { Actor } from "../../mixins/kit/actor.ts";
-import { hearingOf, mayHear } from "../../mixins/kit/audience.ts";
-import { UnauthenticatedError } from "../../mixins/kit/errors.ts";
+import { UnauthenticatedError } from "#backbone/basics";
+import { hearingOf, mayHear } from "#shared/access/audience";
+import type { Actor } from "#shared/actor";
 import { waitFor } from "../../proof/world/waits.ts";
 import { StreamHub } from "../../services/gateway/streams/hub.ts";
 import { entryOf, type Streamed } from "../../services/stream/model.ts";

@@ -1,7 +1,7 @@
 /** Invoices: sums to the last minor unit, numbers, references, what may follow what. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import type { Actor } from "../../mixins/kit/actor.ts";
+import type { Actor } from "#shared/actor";
 import { draft, issued, line, NOW } from "../../proof/world/invoice.ts";
 import { newCreditNote } from "../../services/billing/invoicing/credit-note.ts";
 import { isIban, plainIban } from "../../services/billing/invoicing/iban.ts";

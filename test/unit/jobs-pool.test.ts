@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
+import type { JobDoc } from "#backbone/operations";
 import { JobPool } from "../../mixins/jobs/pool.ts";
-import type { JobDoc } from "../../mixins/outbox/job-row.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 
 /** A pool with two lanes, whose jobs are the names in `due`. */

@@ -1,7 +1,7 @@
 /** The secrets that deploy/kubernetes/secrets.mjs makes have to fit the manifests and the settings. */
 
 import { describe, expect, it } from "@jest/globals";
-import { amqpUrls } from "../../mixins/kit/server-urls.ts";
+import { amqpUrls } from "#backbone/support";
 import {
   all,
   makeSecrets,

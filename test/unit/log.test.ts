@@ -1,7 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
-import { jsonLine, readableLine, redact } from "../../mixins/kit/log.ts";
-import { type LogContext, withLogContext } from "../../mixins/kit/log-context.ts";
+import { withLogContext } from "#backbone/support";
+import { jsonLine, readableLine, redact } from "#shared/node/log";
+import type { LogContext } from "../../mixins/process/log-context.ts";
 
 const bindings = { nodeID: "node-1", ns: "app", mod: "relay" };
 const lineOf = (...args: unknown[]) =>

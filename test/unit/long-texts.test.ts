@@ -5,7 +5,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
-import { redact } from "../../mixins/kit/log.ts";
+import { redact } from "#shared/node/log";
 import { maskOf } from "../../services/ai/http/masking.ts";
 import { isQuestion } from "../../services/ai/local/questions.ts";
 import { contracts } from "../../services/contracts.ts";

@@ -1,14 +1,14 @@
 /** An application names the metrics with its prefix, and adds its own to the backbone's. */
 import { describe, expect, it } from "@jest/globals";
-import type { MetricsOf, MetricTable } from "../../mixins/kit/metric-table.ts";
-import { readingOf } from "../../mixins/metrics/minute.ts";
-import { PrometheusMetrics } from "../../mixins/metrics/prometheus.ts";
+import type { MetricsOf, MetricTable } from "#backbone/support";
+import { readingOf } from "#shared/metrics/minute";
+import { PrometheusMetrics } from "#shared/metrics/prometheus";
 
 const table = {
   "orders.total": { type: "counter", labels: ["shop"], description: "Placed orders." },
 } as const satisfies MetricTable;
 
-declare module "../../mixins/kit/metric-table.ts" {
+declare module "#backbone/support" {
   interface MetricTypes extends MetricsOf<typeof table> {}
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { nameKey, unitKey } from "../../mixins/kit/name-key.ts";
+import { nameKey, unitKey } from "#shared/text/name-key";
 
 const SAME: [what: string, a: string, b: string][] = [
   ["case", "WE 1a", "we 1A"],

@@ -1,8 +1,8 @@
 /** Attempts to deliver a message, and the addresses it goes to. */
 import { describe, expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
 import { MAX_HOLD_MS } from "../../mixins/jobs/gate.ts";
 import { LEASE_MS } from "../../mixins/jobs/job.ts";
-import { newId } from "../../mixins/kit/ids.ts";
 import { retryAfterMs } from "../../services/notifications/channels/channel.ts";
 import { verdictOf } from "../../services/notifications/channels/smtp.ts";
 import { MAX_AGE_MS, retryAfter } from "../../services/notifications/deliver.ts";

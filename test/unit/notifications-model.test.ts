@@ -1,6 +1,6 @@
 /** Who is notified about what, on which channels and when. */
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { forgotten, type PersonDoc } from "../../services/notifications/people.ts";
 import { laneOf, planFor, type Recipient } from "../../services/notifications/plan.ts";
 import {

@@ -1,7 +1,7 @@
 /** What notifications knows about people and their buildings. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { managing, type RoleDoc } from "../../services/notifications/directory.ts";
 import {
   addressOf,

@@ -1,9 +1,9 @@
 /** Names of the whole world on a PDF. A character without a shape would be missing in what is read back. */
 import { describe, expect, it } from "@jest/globals";
-import { loadFonts } from "../../mixins/documents/fonts.ts";
-import { drawPdf } from "../../mixins/documents/pdf.ts";
-import { runsOf } from "../../mixins/documents/runs.ts";
-import { textOfPdf } from "../../mixins/documents/text-of-pdf.ts";
+import { loadFonts } from "#shared/documents/fonts";
+import { drawPdf } from "#shared/documents/pdf";
+import { runsOf } from "#shared/documents/runs";
+import { textOfPdf } from "#shared/documents/text-of-pdf";
 
 const read = async (text: string, font = "regular"): Promise<string> => {
   const pdf = await drawPdf({ title: "Names", language: "en" }, (paper) => {

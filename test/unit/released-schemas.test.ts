@@ -1,7 +1,7 @@
 /** Which changes of a schema break a program depends on whether it sends the data or reads them. */
 import { expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
-import { closed, Id, line, nullable, oneOf, Time } from "../../mixins/kit/fields.ts";
+import { closed, Id, line, nullable, oneOf, Time } from "#shared/fields";
 import { bare } from "../../scripts/lib/released/offer.ts";
 import { schemaBreaks } from "../../scripts/lib/released/schema-breaks.ts";
 

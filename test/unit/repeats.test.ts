@@ -1,9 +1,8 @@
 import { mock } from "node:test";
 import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
-import { readableLine } from "../../mixins/kit/log.ts";
-import { withLogContext } from "../../mixins/kit/log-context.ts";
-import { CalmLogger } from "../../mixins/kit/logger.ts";
-import { keyOf } from "../../mixins/kit/repeats.ts";
+import { keyOf, withLogContext } from "#backbone/support";
+import { readableLine } from "#shared/node/log";
+import { CalmLogger } from "#shared/node/logger";
 
 const MINUTE_MS = 60_000;
 

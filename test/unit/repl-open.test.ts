@@ -1,7 +1,7 @@
 import { expect, it } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
-import { checkAccess } from "../../mixins/kit/access.ts";
-import type { Actor } from "../../mixins/kit/actor.ts";
+import { checkAccess } from "#shared/access/access";
+import type { Actor } from "#shared/actor";
 import { askOf, onlyWatch } from "../../repl/command.ts";
 import { stopOnce } from "../../repl/open.ts";
 

@@ -1,7 +1,7 @@
 /** Residencies and codes. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { typedCode } from "../../mixins/kit/typed-code.ts";
+import { typedCode } from "#shared/formats/typed-code";
 import {
   checkCode,
   codeFrom,

@@ -1,7 +1,7 @@
 /** A house as a spreadsheet, and how people name its columns. */
 
 import { describe, expect, it } from "@jest/globals";
-import { sheetOf } from "../../mixins/kit/spreadsheet.ts";
+import { sheetOf } from "#shared/text/spreadsheet";
 import { readCsv } from "../../services/residency/contacts-csv.ts";
 import { rowsOfHouse } from "../../services/residency/house-rows.ts";
 import { COLUMNS } from "../../services/residency/list-rows.ts";

@@ -1,7 +1,7 @@
 /** Sagas as operators see them: the steps of a booking and of a job, what they wait for, and when they are stuck. */
 import { describe, expect, it } from "@jest/globals";
-import type { PayloadOf } from "../../mixins/kit/contracts.ts";
-import { createRegistry } from "../../mixins/kit/registry.ts";
+import type { PayloadOf } from "#shared/contract";
+import { createRegistry } from "#shared/domain/registry";
 import type { EventDoc } from "../../services/analytics/event-doc.ts";
 import { eventDoc } from "../../services/analytics/model.ts";
 import { movedBy } from "../../services/analytics/saga/stories.ts";

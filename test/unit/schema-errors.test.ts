@@ -1,8 +1,8 @@
 import { describe, expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
 import { Errors } from "typebox/value";
-import { nullable, oneOf } from "../../mixins/kit/fields.ts";
-import { fieldErrorsOf } from "../../mixins/kit/schema-errors.ts";
+import { nullable, oneOf } from "#shared/fields";
+import { fieldErrorsOf } from "../../mixins/schema/schema-errors.ts";
 
 const messages = (schema: TSchema): string[] =>
   fieldErrorsOf(schema, "odd", Errors(schema, "odd")).map(({ message }) => message);

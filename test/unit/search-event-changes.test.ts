@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { changesOf } from "../../services/search/event-changes.ts";
 
 /** Returns for each changed piece of a document whether it is still listed. */

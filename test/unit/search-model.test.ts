@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import type { Actor, RoleGrant } from "../../mixins/kit/actor.ts";
-import { firstIdAt } from "../../mixins/kit/ids.ts";
+import { firstIdAt } from "#backbone/basics";
+import type { Actor, RoleGrant } from "#shared/actor";
 import { allowedTo } from "../../services/search/access.ts";
 import {
   type Change,

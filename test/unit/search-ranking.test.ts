@@ -1,9 +1,9 @@
 /** How results are ranked and shown. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { newId } from "../../mixins/kit/ids.ts";
-import { swappedIn } from "../../mixins/kit/typos.ts";
-import { askedWords, wordsOf } from "../../mixins/kit/words.ts";
+import { newId } from "#backbone/basics";
+import { swappedIn } from "#shared/text/typos";
+import { askedWords, wordsOf } from "#shared/text/words";
 import { type SearchDoc, withChange } from "../../services/search/model.ts";
 import {
   before,

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
-import { Serial } from "../../mixins/kit/serial.ts";
+import { Serial } from "#shared/flow/serial";
 
 it("works of one key run in turn, those of others beside them, and a failure stops nobody", async () => {
   const serial = new Serial();

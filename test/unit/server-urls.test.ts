@@ -4,10 +4,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import webPush from "web-push";
-import { targetOf, withHeartbeat } from "../../mixins/amqp/url.ts";
-import type { SettingsError } from "../../mixins/kit/env.ts";
-import { amqpUrls, tlsFilesOf } from "../../mixins/kit/server-urls.ts";
-import { AMQP_TLS, hintOfTls, MONGO_TLS, tlsFault } from "../../mixins/kit/tls-fault.ts";
+import { withHeartbeat } from "#backbone/operations";
+import {
+  AMQP_TLS,
+  amqpUrls,
+  hintOfTls,
+  MONGO_TLS,
+  tlsFault,
+  tlsFilesOf,
+} from "#backbone/support";
+import type { SettingsError } from "#shared/settings/env";
+import { targetOf } from "../../mixins/amqp/url.ts";
 import { createMongoClient } from "../../mixins/mongo/client.ts";
 import { readEnv } from "../../services/settings.ts";
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "@jest/globals";
-import { SettingsError } from "../../mixins/kit/env.ts";
+import { SettingsError } from "#shared/settings/env";
 import { readEnvFile } from "../../scripts/lib/env-file.ts";
 import { readEnv } from "../../services/settings.ts";
 

@@ -5,12 +5,11 @@ import {
   type AppError,
   type FieldError,
   InvalidInputError,
-} from "../../mixins/kit/errors.ts";
-import { nullable } from "../../mixins/kit/fields.ts";
-import { partOf } from "../../mixins/kit/part-of.ts";
-import { createRegistry } from "../../mixins/kit/registry.ts";
-import { compileCheck, compileDoor } from "../../mixins/kit/schema.ts";
-import { MAX_ERRORS } from "../../mixins/kit/schema-errors.ts";
+  partOf,
+} from "#backbone/basics";
+import { compileCheck, compileDoor, MAX_ERRORS } from "#backbone/contracts";
+import { createRegistry } from "#shared/domain/registry";
+import { nullable } from "#shared/fields";
 import { contracts } from "../../services/contracts.ts";
 import { assemble } from "../../services/gateway/input.ts";
 import { guardJson } from "../../services/gateway/json-guard.ts";

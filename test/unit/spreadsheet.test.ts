@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { sheetNumber, sheetOf, sheetSums } from "../../mixins/kit/spreadsheet.ts";
+import { sheetNumber, sheetOf, sheetSums } from "#shared/text/spreadsheet";
 
 describe("a spreadsheet", () => {
   const rows = [{ name: "Їжак; Ärger", sum: "=1+1" }];

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { type FoundQueue, staleIn } from "../../mixins/amqp/bindings.ts";
-import { queuesOf } from "../../mixins/amqp/topology.ts";
+import { type FoundQueue, queuesOf, staleIn } from "#backbone/operations";
 
 const bindings = [{ queue: "parcels.q", pattern: "#" }];
 const stale = (queues: FoundQueue[]) =>

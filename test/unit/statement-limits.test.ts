@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../mixins/kit/ids.ts";
-import { unpack } from "../../mixins/workers/packed.ts";
+import { newId } from "#backbone/basics";
+import { unpack } from "#shared/workers/packed";
 import {
   MAX_PAYER,
   MAX_PURPOSE,

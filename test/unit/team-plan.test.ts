@@ -1,6 +1,6 @@
 /** What `npm run team` refuses before it changes anything. */
 import { expect, it } from "@jest/globals";
-import { createRegistry } from "../../mixins/kit/registry.ts";
+import { createRegistry } from "#shared/domain/registry";
 import { planOf, type Team } from "../../scripts/lib/teams/plan.ts";
 import { contracts } from "../../services/contracts.ts";
 

@@ -1,8 +1,8 @@
 /** What PDFs say, also where they are made to take all time and memory that there is. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { drawPdf } from "../../mixins/documents/pdf.ts";
-import { readable, textOfPdf } from "../../mixins/documents/text-of-pdf.ts";
+import { drawPdf } from "#shared/documents/pdf";
+import { readable, textOfPdf } from "#shared/documents/text-of-pdf";
 import { piecesOf } from "../../services/residency/documents/model.ts";
 
 const maxLength = 1_000;

@@ -1,11 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
-import {
-  isBlank,
-  lineFault,
-  surrogateFault,
-  textFault,
-  tidyLine,
-} from "../../mixins/kit/text.ts";
+import { lineFault, surrogateFault, tidyLine } from "#backbone/basics";
+import { isBlank, textFault } from "../../mixins/values/text.ts";
 
 const INVISIBLE = [
   ["nothing", ""],

@@ -1,11 +1,7 @@
 /** Decisions of the ticket desk: whose turn it is, who follows whom, and what is left of a clock in other hours. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import {
-  type Calendar,
-  DEFAULT_HOURS,
-  openTimeBetween,
-} from "../../mixins/kit/business-time.ts";
+import { type Calendar, DEFAULT_HOURS, openTimeBetween } from "#shared/business-time";
 import { sumUp } from "../../services/tickets/desk/totals.ts";
 import { escalationsOf } from "../../services/tickets/hours/escalate.ts";
 import { underService } from "../../services/tickets/hours/recalculate.ts";

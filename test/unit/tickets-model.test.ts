@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import type { Actor } from "../../mixins/kit/actor.ts";
+import type { Actor } from "#shared/actor";
 import {
   assign,
   canSee,

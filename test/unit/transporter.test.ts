@@ -1,6 +1,6 @@
 /** What Moleculer's transporter does not do by itself. */
 import { expect, it } from "@jest/globals";
-import { RequestsOnce } from "../../mixins/transporter.ts";
+import { RequestsOnce } from "#shared/node/transporter";
 
 it("a heartbeat on a channel that is closing rejects, and does not throw", async () => {
   const transporter = new RequestsOnce({ url: ["amqp://localhost"], socketOptions: {} });

@@ -1,8 +1,8 @@
 /** Views by their result schema: what is stored is shown by name, the rest is worked out, nothing else gets out. */
 import { describe, expect, it } from "@jest/globals";
 import Type from "typebox";
-import { Id, nullable, resource, Time } from "../../mixins/kit/fields.ts";
-import { viewOf } from "../../mixins/kit/view.ts";
+import { Id, nullable, resource, Time } from "#shared/fields";
+import { viewOf } from "#shared/view";
 
 const ThingSchema = Type.Object({
   ...resource,

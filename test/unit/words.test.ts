@@ -1,7 +1,7 @@
 /** How text becomes words, in every script, and which words may have been meant. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { fold } from "../../mixins/kit/fold.ts";
+import { fold } from "#shared/text/fold";
 import {
   gramsOfWord,
   isPartOf,
@@ -9,8 +9,8 @@ import {
   sharedAtLeast,
   swappedIn,
   typosBetween,
-} from "../../mixins/kit/typos.ts";
-import { askedWords, tokensOf, wordsOf } from "../../mixins/kit/words.ts";
+} from "#shared/text/typos";
+import { askedWords, tokensOf, wordsOf } from "#shared/text/words";
 
 describe("folding", () => {
   it.each([

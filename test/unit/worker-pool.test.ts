@@ -1,8 +1,8 @@
 import { threadId } from "node:worker_threads";
 import { describe, expect, it } from "@jest/globals";
-import { inPieces, PIECE } from "../../mixins/kit/turns.ts";
-import { pack, unpack } from "../../mixins/workers/packed.ts";
-import { POOL_LIMITS, workerPool } from "../../mixins/workers/pool.ts";
+import { inPieces, PIECE } from "#backbone/basics";
+import { pack, unpack } from "#shared/workers/packed";
+import { POOL_LIMITS, workerPool } from "#shared/workers/pool";
 import type * as tasks from "../support/heavy-tasks.ts";
 
 function poolWith(limits: Partial<typeof POOL_LIMITS>) {

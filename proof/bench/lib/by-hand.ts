@@ -11,10 +11,10 @@ import type {
   MongoClient,
   Timestamp,
 } from "mongodb";
+import { OUTBOX, QUORUM, topologyOf } from "#backbone/operations";
+import { createRegistry } from "#shared/domain/registry";
 import { messageOf } from "../../../mixins/amqp/message.ts";
-import { QUORUM, topologyOf } from "../../../mixins/amqp/topology.ts";
-import { createRegistry } from "../../../mixins/kit/registry.ts";
-import { OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
+import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import { LOOKS_LIKE_A_ROW } from "../../../mixins/relay/live-path.ts";
 import { contracts } from "../../../services/contracts.ts";
 import type { World } from "../../world/cluster.ts";

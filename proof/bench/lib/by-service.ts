@@ -1,6 +1,6 @@
 /** Measures what work costs MongoDB in each service's database, using the oplog and the profiler. */
 import type { Db } from "mongodb";
-import { OUTBOX } from "../../../mixins/outbox/row.ts";
+import { OUTBOX } from "#backbone/operations";
 import type { World } from "../../world/cluster.ts";
 import type { Figures } from "./bench.ts";
 import { operationTime, type Step, writtenSince } from "./by-hand.ts";

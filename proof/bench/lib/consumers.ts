@@ -1,8 +1,8 @@
 /** Measures several processes of the search service that consume one queue together. */
 import amqp from "amqplib";
+import { newId } from "#backbone/basics";
+import { queueOf } from "#backbone/operations";
 import { messageOf } from "../../../mixins/amqp/message.ts";
-import { queueOf } from "../../../mixins/amqp/names.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
 import { percentile } from "../../world/figures.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Figures } from "./bench.ts";

@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import type { MongoClient } from "mongodb";
-import { namesOf } from "../../../mixins/kit/tables.ts";
+import { namesOf } from "#backbone/basics";
 import { management } from "../../world/servers.ts";
 
 export const COST_UNITS = {

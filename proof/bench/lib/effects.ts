@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ChangeStreamInsertDocument, MongoClient } from "mongodb";
-import { OUTBOX } from "../../../mixins/outbox/row.ts";
+import { OUTBOX } from "#backbone/operations";
 import { documentsName } from "../../../services/search/generation.ts";
 
 const WANTED = ["notifications", "search", "ai"] as const;

@@ -1,9 +1,9 @@
 /** The lab runs the tests' two probe domains in a separate world, with a bare channel and client. */
 import amqp, { type ChannelModel, type ConfirmChannel } from "amqplib";
 import type { Db } from "mongodb";
-import { retentionOf } from "../../../mixins/kit/backbone.ts";
-import type { Contract } from "../../../mixins/kit/contracts.ts";
-import type { Env } from "../../../mixins/kit/env.ts";
+import type { Contract } from "#shared/contract";
+import { retentionOf } from "#shared/node/backbone";
+import type { Env } from "#shared/settings/env";
 import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { relay } from "../../../services/relay/contract.ts";
 import type { World } from "../../world/cluster.ts";

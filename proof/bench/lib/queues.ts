@@ -1,7 +1,7 @@
 /** The product's queues, emptied while something else is measured. */
 import amqp from "amqplib";
-import { topologyOf } from "../../../mixins/amqp/topology.ts";
-import { createRegistry } from "../../../mixins/kit/registry.ts";
+import { topologyOf } from "#backbone/operations";
+import { createRegistry } from "#shared/domain/registry";
 import { contracts } from "../../../services/contracts.ts";
 import type { World } from "../../world/cluster.ts";
 

@@ -1,7 +1,8 @@
 /** Outbox rows as `inTransaction` writes them, about 700 bytes each. */
+
+import { newId } from "#backbone/basics";
+import type { Version } from "#shared/contract";
 import { messageOf, type OutgoingMessage } from "../../../mixins/amqp/message.ts";
-import type { Version } from "../../../mixins/kit/contracts.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
 import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
 
 export interface RowOptions {

@@ -1,5 +1,5 @@
 /** Each benchmark gets its own vhost and database prefix, which are removed even after a failure or interruption. */
-import type { Env } from "../../../mixins/kit/env.ts";
+import type { Env } from "#shared/settings/env";
 import { createWorld, type World } from "../../world/cluster.ts";
 import { child } from "./children.ts";
 

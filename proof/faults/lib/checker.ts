@@ -2,7 +2,7 @@
  * The checker: compares the ledger with outbox rows, inboxes, effects, dead letters, queues and jobs by the invariants
  * I1 to I10 and L1, one by one. Pure: it gets a snapshot that was taken after the faults had stopped.
  */
-import { matches } from "../../../mixins/consumer/handler.ts";
+import { matches } from "#backbone/support";
 import type { Write } from "./ledger.ts";
 
 export interface RowFacts {

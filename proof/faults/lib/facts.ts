@@ -1,7 +1,7 @@
 /** Generates load from the runner's own transactions and from REST writes, all recorded in the ledger. */
 import type { MongoClient } from "mongodb";
-import type { Registry } from "../../../mixins/contracts/registry.ts";
-import { inTransaction } from "../../../mixins/outbox/transaction.ts";
+import type { Registry } from "#backbone/contracts";
+import { inTransaction } from "#backbone/operations";
 import type { LooseTx } from "../../world/probe-domain.ts";
 import { type FaultPayload, HAPPENED } from "../probe/contracts.ts";
 import type { Ledger } from "./ledger.ts";

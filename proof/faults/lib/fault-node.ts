@@ -12,7 +12,7 @@ import { signal } from "./signals.ts";
 export interface NodeOptions {
   services: readonly string[];
   /**
-   * A crash point from `mixins/kit/crash-point.ts`; append `:n` to crash on the nth pass. Applies to the first start
+   * A crash point from `mixins/process/crash-point.ts`; append `:n` to crash on the nth pass. Applies to the first start
    * only.
    */
   crashAt?: string;

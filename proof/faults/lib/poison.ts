@@ -1,7 +1,4 @@
-import {
-  DEAD_LETTERS,
-  type DeadLetter,
-} from "../../../mixins/dead-letters/dead-letter.ts";
+import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
 import { waitFor } from "../../world/waits.ts";
 import { EFFECTS, type EffectDoc } from "../probe/documents.ts";
 import type { Lab } from "./lab.ts";

@@ -14,7 +14,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { messageOfError } from "../../../mixins/kit/failure.ts";
+import { messageOfError } from "#backbone/support";
 import { onInterrupt } from "../../../scripts/lib/interrupt.ts";
 import { ROOT } from "../../world/root.ts";
 import { type Mutant, mutants, mutatedFiles } from "./mutants.ts";

@@ -1,6 +1,6 @@
 /** Runs one scenario on the run's servers, then the checker, and returns the result. */
 import { availableParallelism, loadavg } from "node:os";
-import { messageOfError } from "../../../mixins/kit/failure.ts";
+import { messageOfError } from "#backbone/support";
 import { within } from "../../world/waits.ts";
 import type { Domain } from "../probe/domains.ts";
 import { isClean, told, type Verdict } from "./checker.ts";

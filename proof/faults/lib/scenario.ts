@@ -1,5 +1,5 @@
 /** A scenario injects one fault from docs/faults.md into real processes, and states what must hold. */
-import type { Env } from "../../../mixins/kit/env.ts";
+import type { Env } from "#shared/settings/env";
 import type { TestServers } from "../../world/servers.ts";
 import type { Domain } from "../probe/domains.ts";
 import type { Verdict } from "./checker.ts";

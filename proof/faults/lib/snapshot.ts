@@ -1,7 +1,7 @@
 /** Reads what the checker compares: outbox rows, inboxes, effects, dead letters, queues and jobs of a world. */
 import type { Db, Document } from "mongodb";
-import { matches } from "../../../mixins/consumer/handler.ts";
-import type { Contract } from "../../../mixins/kit/contracts.ts";
+import { matches } from "#backbone/support";
+import type { Contract } from "#shared/contract";
 import { unpublished } from "../../world/outbox.ts";
 import type { ConsumerFacts, EffectFacts, LetterFacts, RowFacts } from "./checker.ts";
 import { effectsOf } from "./effects.ts";

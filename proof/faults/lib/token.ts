@@ -5,7 +5,7 @@ import type {
   ResumeToken,
   Timestamp,
 } from "mongodb";
-import type { Contract } from "../../../mixins/kit/contracts.ts";
+import type { Contract } from "#shared/contract";
 import { isRowOf, LOOKS_LIKE_A_ROW } from "../../../mixins/relay/live-path.ts";
 import { unpublished } from "../../world/outbox.ts";
 import type { Finding } from "./checker.ts";

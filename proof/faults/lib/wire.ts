@@ -1,6 +1,6 @@
 /** A wire tap: an extra queue bound to all events, which counts how often each was really published. */
 import amqp from "amqplib";
-import { EVENTS_EXCHANGE } from "../../../mixins/amqp/names.ts";
+import { EVENTS_EXCHANGE } from "#backbone/operations";
 
 const QUEUE = "faults.wire";
 

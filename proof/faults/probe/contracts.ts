@@ -12,8 +12,8 @@ import {
   type FieldsOf,
   olderVersion,
   versionedEvent,
-} from "../../../mixins/kit/contracts.ts";
-import { oneOf } from "../../../mixins/kit/fields.ts";
+} from "#shared/contract";
+import { oneOf } from "#shared/fields";
 import { relay } from "../../../services/relay/contract.ts";
 import { consumerContract, probeFields } from "../../world/probe-domain.ts";
 

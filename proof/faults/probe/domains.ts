@@ -1,4 +1,4 @@
-import type { Contract } from "../../../mixins/kit/contracts.ts";
+import type { Contract } from "#shared/contract";
 import { contracts } from "../../../services/contracts.ts";
 import { alpha, beta, bulk, gamma, probe, probeContracts } from "./contracts.ts";
 

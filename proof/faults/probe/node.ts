@@ -5,9 +5,9 @@
 import { flushCompileCache } from "node:module";
 import { ServiceBroker, type ServiceSchema } from "moleculer";
 import type { Db } from "mongodb";
-import type { EventMeta } from "../../../mixins/amqp/envelope.ts";
-import { brokerOptions } from "../../../mixins/broker-options.ts";
-import { readSettings } from "../../../mixins/kit/env.ts";
+import type { EventMeta } from "#backbone";
+import { brokerOptions } from "#shared/node/broker-options";
+import { readSettings } from "#shared/settings/env";
 import type { TransactionOptions } from "../../../mixins/outbox/transaction.ts";
 import { SHARED } from "./documents.ts";
 import { contractsOf, type Domain } from "./domains.ts";

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceSchema } from "moleculer";
-import { domainOf } from "../../../mixins/domain/domain.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import { domainOf } from "#shared/domain/domain";
 import {
   handler,
   type LooseTx,

@@ -1,8 +1,5 @@
 /** A consumer dies after the copy is confirmed and before it has acked the original: two copies, one dead letter. */
-import {
-  DEAD_LETTERS,
-  type DeadLetter,
-} from "../../../mixins/dead-letters/dead-letter.ts";
+import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";

@@ -2,8 +2,10 @@
  * Each event is delivered 100 times concurrently to three processes. Each consumer has one effect, even in a shared
  * database.
  */
+
+import { OUTBOX } from "#backbone/operations";
 import { messageOf } from "../../../mixins/amqp/message.ts";
-import { OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
+import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import { waitFor } from "../../world/waits.ts";
 import { scenario } from "../lib/scenario.ts";
 

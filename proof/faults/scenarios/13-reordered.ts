@@ -1,6 +1,6 @@
 /** Facts of one ticket arrive in any order, old ones after new ones: the search index keeps the newest. */
-import { newId } from "../../../mixins/kit/ids.ts";
-import { inTransaction } from "../../../mixins/outbox/transaction.ts";
+import { newId } from "#backbone/basics";
+import { inTransaction } from "#backbone/operations";
 import type { LooseTx } from "../../world/probe-domain.ts";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";

@@ -1,9 +1,8 @@
 /** Poison messages: one always throws, and one always exits the process. Other events keep flowing. */
+
+import { ATTEMPTS } from "#backbone/operations";
 import { MAX_ATTEMPTS } from "../../../mixins/consumer/policy.ts";
-import {
-  ATTEMPTS,
-  type AttemptsEntry,
-} from "../../../mixins/dead-letters/dead-letter.ts";
+import type { AttemptsEntry } from "../../../mixins/dead-letters/dead-letter.ts";
 import type { Lab } from "../lib/lab.ts";
 import { deadLetterOf, slowestNeighbour } from "../lib/poison.ts";
 import { scenario } from "../lib/scenario.ts";

@@ -1,10 +1,8 @@
 /** Malformed messages are dead-lettered at once, without reaching a handler or affecting the process or other messages. */
+
+import { newId } from "#backbone/basics";
+import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
 import { MAX_BODY_BYTES } from "../../../mixins/amqp/envelope.ts";
-import {
-  DEAD_LETTERS,
-  type DeadLetter,
-} from "../../../mixins/dead-letters/dead-letter.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
 import { waitFor } from "../../world/waits.ts";
 import { scenario } from "../lib/scenario.ts";
 import { HAPPENED } from "../probe/contracts.ts";

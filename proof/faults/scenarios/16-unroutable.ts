@@ -1,6 +1,6 @@
 /** An event has no binding; then the exchange is deleted. An event that reached no queue must not count as published. */
 import { setTimeout as delay } from "node:timers/promises";
-import { EVENTS_EXCHANGE } from "../../../mixins/amqp/names.ts";
+import { EVENTS_EXCHANGE } from "#backbone/operations";
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { allPublished } from "../lib/measure.ts";

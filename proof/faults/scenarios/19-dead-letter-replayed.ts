@@ -1,10 +1,10 @@
 /** Dead letters replayed by two operators at the same moment, twice, after they have succeeded, and edited. */
 import type { ServiceBroker } from "moleculer";
+import type { Actor } from "#shared/actor";
 import {
   type AuditEntry,
   DEAD_LETTER_AUDIT,
 } from "../../../mixins/dead-letters/dead-letter.ts";
-import type { Actor } from "../../../mixins/kit/actor.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { deadLetterOf } from "../lib/poison.ts";

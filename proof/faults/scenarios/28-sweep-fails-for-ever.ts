@@ -1,6 +1,6 @@
 /** The sweep can't read the outbox; the change stream goes on alone, and nothing piles up behind the sweep. */
 import { setTimeout as delay } from "node:timers/promises";
-import { OUTBOX } from "../../../mixins/outbox/row.ts";
+import { OUTBOX } from "#backbone/operations";
 import { withFailCommand } from "../../world/fail-point.ts";
 import { effectTimes, heldMemory, longestGap, noDeadLetters } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";

@@ -1,6 +1,6 @@
 /** Another team's queue is full and rejects publishes, and the relay dies meanwhile. Only that team may have to wait. */
 import { setTimeout as delay } from "node:timers/promises";
-import { EVENTS_EXCHANGE } from "../../../mixins/amqp/names.ts";
+import { EVENTS_EXCHANGE } from "#backbone/operations";
 import { waitFor } from "../../world/waits.ts";
 import { allPublished, effectTimes } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";

@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { inspect } from "node:util";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { paidAt } from "../../world/paying.ts";
 import { type Answer, allServices, Rest } from "../../world/product.ts";
 import { TcpProxy } from "../../world/proxy.ts";

@@ -1,13 +1,11 @@
 /** A staged replay of 100,000 dead letters whose node is killed halfway. Another node finishes it. */
 import type { Db } from "mongodb";
+import { newId } from "#backbone/basics";
+import { DEAD_LETTERS, type DeadLetter, OUTBOX } from "#backbone/operations";
 import {
   type AuditEntry,
   DEAD_LETTER_AUDIT,
-  DEAD_LETTERS,
-  type DeadLetter,
 } from "../../../mixins/dead-letters/dead-letter.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { OUTBOX } from "../../../mixins/outbox/row.ts";
 import { askOf } from "../../../repl/command.ts";
 import { findBulk } from "../../../services/ops/bulk/repository.ts";
 import { bulkView } from "../../../services/ops/bulk/views.ts";

@@ -1,7 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { belongsTo } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { NotFoundError, newId } from "#backbone/basics";
+import { belongsTo } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { publishCreated } from "../facts.ts";
 import { newThing, type ThingDoc, viewThing } from "../model.ts";
 import { THINGS } from "../repository.ts";

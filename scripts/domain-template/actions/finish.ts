@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError, VersionMismatchError } from "../../../mixins/kit/errors.ts";
+import { NotFoundError, VersionMismatchError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { publishStep } from "../facts.ts";
 import { canSee, step, type ThingDoc, viewThing } from "../model.ts";
 import { THINGS } from "../repository.ts";

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { visibleTo } from "../../../mixins/kit/actor.ts";
+import { visibleTo } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { viewThing } from "../model.ts";
 
 /** The permission filter is part of the query. */

@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import type { ThingDoc } from "../model.ts";
 import { THINGS } from "../repository.ts";
 

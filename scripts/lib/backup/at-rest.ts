@@ -3,7 +3,7 @@
  * memory.
  */
 import type { MongoClient } from "mongodb";
-import { LEASE_ID, type LeaseDoc } from "../../../mixins/relay/lease-rules.ts";
+import { LEASE_ID, type LeaseDoc } from "#backbone/operations";
 import { StartError, warn } from "../say.ts";
 import { consumedAmong } from "./queues.ts";
 

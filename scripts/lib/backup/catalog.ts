@@ -3,7 +3,7 @@
  * snapshot, and reads a deleted collection as an empty one. So the lists before and after are compared (`take.ts`).
  */
 import { BSON, type Db, type MongoClient } from "mongodb";
-import { UNFINISHED_RESTORE } from "../../../mixins/mongo/unfinished-restore.ts";
+import { UNFINISHED_RESTORE } from "#shared/mongo/unfinished-restore";
 
 export interface CatalogEntry {
   service: string;

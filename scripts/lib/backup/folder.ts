@@ -2,7 +2,7 @@
 import { readdirSync, rmSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
-import { partOf } from "../../../mixins/kit/part-of.ts";
+import { partOf } from "#backbone/basics";
 import { isAlive } from "../processes.ts";
 import { StartError, say } from "../say.ts";
 

@@ -7,8 +7,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BSON } from "mongodb";
 import Type, { type Static } from "typebox";
-import { partOf } from "../../../mixins/kit/part-of.ts";
-import { compileCheck } from "../../../mixins/kit/schema.ts";
+import { partOf } from "#backbone/basics";
+import { compileCheck } from "#backbone/contracts";
 import { StartError } from "../say.ts";
 
 /** Version of this format. Increase it for changes that an older `restore` can't read. */

@@ -1,5 +1,5 @@
 /** The steps after a restore, as described in docs/backup.md. */
-import { DAY_MS, earlier, HOUR_MS } from "../../../mixins/kit/clock.ts";
+import { DAY_MS, earlier, HOUR_MS } from "#backbone/basics";
 import { commandLine } from "../command-line.ts";
 
 export interface Restored {

@@ -1,8 +1,8 @@
 /** Deletes accounts again that were deleted after the backup and would return with it. */
 import type { MongoClient } from "mongodb";
-import { createRegistry } from "../../../mixins/kit/registry.ts";
-import { inTransaction } from "../../../mixins/outbox/transaction.ts";
-import { ERASED, type ErasedDoc } from "../../../mixins/privacy/erased-people.ts";
+import { inTransaction } from "#backbone/operations";
+import { ERASED, type ErasedDoc } from "#backbone/support";
+import { createRegistry } from "#shared/domain/registry";
 import { contracts } from "../../../services/contracts.ts";
 import { DELETE_AGAIN } from "../../../services/iam/contract.ts";
 

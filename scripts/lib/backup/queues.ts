@@ -1,8 +1,7 @@
 /** Checks RabbitMQ for running consumers, and removes messages that are newer than the backup. */
 import { type Channel, type ChannelModel, connect } from "amqplib";
-import { PARKED_QUEUE, queueOf } from "../../../mixins/amqp/names.ts";
-import { queuesOf } from "../../../mixins/amqp/topology.ts";
-import { amqpUrls, tlsFilesOf } from "../../../mixins/kit/server-urls.ts";
+import { PARKED_QUEUE, queueOf, queuesOf } from "#backbone/operations";
+import { amqpUrls, tlsFilesOf } from "#backbone/support";
 
 const TIMEOUT_MS = 5_000;
 

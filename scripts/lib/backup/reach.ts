@@ -6,8 +6,8 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { MongoClient } from "mongodb";
-import type { Env } from "../../../mixins/kit/env.ts";
-import { mongoFilesOf } from "../../../mixins/kit/server-urls.ts";
+import { mongoFilesOf } from "#backbone/support";
+import type { Env } from "#shared/settings/env";
 import { readEnv } from "../../../services/settings.ts";
 import { commandLine } from "../command-line.ts";
 import { BIN_DIR, WORK_DIR } from "../folders.ts";

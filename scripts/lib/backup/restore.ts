@@ -1,19 +1,15 @@
 /**
  * Restores databases from a backup. Existing data are replaced only on request. An interrupted restore is recorded
- * (`mixins/mongo/unfinished-restore.ts`), prevents nodes from starting, and continues when it is run again.
+ * (`services/shared/mongo/unfinished-restore.ts`), prevents nodes from starting, and continues when it is run again.
  */
 import { join } from "node:path";
 import type { Db, MongoClient } from "mongodb";
 import pLimit from "p-limit";
+import { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "#backbone/operations";
 import {
   type UnfinishedRestore,
   unfinishedRestores,
-} from "../../../mixins/mongo/unfinished-restore.ts";
-import {
-  FORGOTTEN_TOKEN,
-  LEASE_ID,
-  type LeaseDoc,
-} from "../../../mixins/relay/lease-rules.ts";
+} from "#shared/mongo/unfinished-restore";
 import { skipPositions } from "../../../services/stream/repository.ts";
 import { StartError, say, seconds } from "../say.ts";
 import { collectionsOf } from "./catalog.ts";

@@ -12,7 +12,7 @@ import {
   MongoServerError,
   type Timestamp,
 } from "mongodb";
-import { refuseHalfRestored } from "../../../mixins/mongo/unfinished-restore.ts";
+import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
 import { makeFolder } from "../make-folder.ts";
 import { StartError, say, seconds, warn } from "../say.ts";
 import { type CatalogEntry, goneSince, isSameCatalog, readCatalog } from "./catalog.ts";

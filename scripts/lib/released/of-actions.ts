@@ -1,9 +1,9 @@
 /** What other Moleculer services can call: the actions of the contracts, and those that services add to them. */
 
-import { checkAccess } from "../../../mixins/kit/access.ts";
-import type { Actor, Role } from "../../../mixins/kit/actor.ts";
-import type { Access, Contract } from "../../../mixins/kit/contracts.ts";
-import { questions } from "../../../mixins/kit/dead-letters.ts";
+import { checkAccess } from "#shared/access/access";
+import type { Actor, Role } from "#shared/actor";
+import type { Access, Contract } from "#shared/contract";
+import { questions } from "#shared/operations/dead-letters";
 import { bare, type Offer, objectOf, type Surface } from "./offer.ts";
 
 type Action =

@@ -3,7 +3,7 @@
  * tables, which their actions do not export. What can't be found here counts as removed or throws; it never passes.
  */
 import { dirname, join } from "node:path";
-import type { Contract } from "../../../mixins/kit/contracts.ts";
+import type { Contract } from "#shared/contract";
 import type { Surface } from "./offer.ts";
 
 /** Texts by their path in the repository. */

@@ -2,8 +2,8 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Registry } from "prom-client";
-import { metricOptionsOf } from "../../../mixins/kit/app-metrics.ts";
-import { PrometheusMetrics } from "../../../mixins/metrics/prometheus.ts";
+import { metricOptionsOf } from "#shared/metrics/app-metrics";
+import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { commands } from "../../../repl/index.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { asyncApi } from "../../../services/gateway/asyncapi.ts";

@@ -1,5 +1,5 @@
 /** Gives a team its queues and its login in RabbitMQ, or takes the login away. Both can be repeated. */
-import { EVENTS_EXCHANGE, queueOf } from "../../../mixins/amqp/names.ts";
+import { EVENTS_EXCHANGE, queueOf } from "#backbone/operations";
 import { directExchangeOf } from "../../../services/ops/teams/team.ts";
 import { StartError } from "../say.ts";
 import type { Management } from "./management.ts";

@@ -1,5 +1,5 @@
 /** RabbitMQ's management API for the vhost of events, with an administrator's login. */
-import { messageOfError } from "../../../mixins/kit/failure.ts";
+import { messageOfError } from "#backbone/support";
 import { commandLine } from "../command-line.ts";
 import { readRunFile } from "../run-file.ts";
 import { StartError } from "../say.ts";

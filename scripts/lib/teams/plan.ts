@@ -1,8 +1,15 @@
 /** Decides what a team gets in RabbitMQ: queues, bindings and the permissions of its login. */
-import { EVENTS_EXCHANGE, PARKED_QUEUE, queueOf } from "../../../mixins/amqp/names.ts";
-import { QUORUM, type QueueSpec, queuesOf } from "../../../mixins/amqp/topology.ts";
-import { matches } from "../../../mixins/consumer/handler.ts";
-import type { Registry } from "../../../mixins/contracts/registry.ts";
+
+import type { Registry } from "#backbone/contracts";
+import {
+  EVENTS_EXCHANGE,
+  PARKED_QUEUE,
+  QUORUM,
+  type QueueSpec,
+  queueOf,
+  queuesOf,
+} from "#backbone/operations";
+import { matches } from "#backbone/support";
 import {
   directExchangeOf,
   HANDLED_KEY,

@@ -1,8 +1,8 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isAppError } from "../../../mixins/kit/app-error-regenerator.ts";
-import type { ResultOf } from "../../../mixins/kit/contracts.ts";
-import { codeOf } from "../../../mixins/kit/failure.ts";
-import type { Call, Logger } from "../../../mixins/kit/tools.ts";
+import type { Call, Logger } from "#backbone";
+import { codeOf } from "#backbone/support";
+import type { ResultOf } from "#shared/contract";
+import { isAppError } from "#shared/domain/app-error-regenerator";
+import { implement } from "#shared/domain/implement";
 import { AiAnswerError, AiAwayError } from "../errors.ts";
 import { localProvider } from "../local/provider.ts";
 import { onlyAsks } from "../local/questions.ts";

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import type { Call } from "../../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { NothingToSummariseError } from "../errors.ts";
 import { resultIdOf, type Thread, threadHashOf, viewResult } from "../model.ts";
 import { insertOnce, publishSummary, results } from "../repository.ts";

@@ -1,11 +1,6 @@
 import type { Filter } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import {
-  type Actor,
-  buildingsOf,
-  isManagerOf,
-  visibleTo,
-} from "../../../mixins/kit/actor.ts";
+import { type Actor, buildingsOf, isManagerOf, visibleTo } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { RESULT_ID, type ResultDoc, viewResult } from "../model.ts";
 
 /**

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { localProvider } from "../local/provider.ts";
 import { propose } from "../local/request.ts";
 import { isSure } from "../model.ts";

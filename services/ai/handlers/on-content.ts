@@ -2,12 +2,16 @@
  * Analyses new and changed texts. A job asks an external provider, never the transaction. The built-in rules need no
  * job.
  */
-import type { IncomingEvent } from "../../../mixins/amqp/envelope.ts";
-import { BRIEF, type HandlersOf, onTogether } from "../../../mixins/consumer/handler.ts";
-import type { EventName, PayloadOf } from "../../../mixins/kit/contracts.ts";
-import { namesOf, tableOf } from "../../../mixins/kit/tables.ts";
-import type { Tools } from "../../../mixins/kit/tools.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import {
+  BRIEF,
+  type HandlersOf,
+  type IncomingEvent,
+  onTogether,
+  type Tools,
+  type Tx,
+} from "#backbone";
+import { namesOf, tableOf } from "#backbone/basics";
+import type { EventName, PayloadOf } from "#shared/contract";
 import { ANALYSE, judge, keepAll } from "../analyse.ts";
 import { localProvider } from "../local/provider.ts";
 import { type Analysis, isLong, keyOf } from "../model.ts";

@@ -1,8 +1,6 @@
 /** Marketplace texts are only moderated, once per version. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import type { PayloadOf } from "../../../mixins/kit/contracts.ts";
-import type { Tools } from "../../../mixins/kit/tools.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { HandlersOf, Tools, Tx } from "#backbone";
+import type { PayloadOf } from "#shared/contract";
 import type { Analysis } from "../model.ts";
 import { isJudged } from "../repository.ts";
 import { judgeAll } from "./on-content.ts";

@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { dropSummaries, THREADS, type ThreadDoc } from "../repository.ts";
 
 export const onPostStatusChanged = {

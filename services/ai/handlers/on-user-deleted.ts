@@ -1,5 +1,5 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
+import type { HandlersOf } from "#backbone";
+import { JOBS, type JobDoc } from "#backbone/operations";
 import { ANALYSE } from "../analyse.ts";
 import type { Analysis, ResultDoc } from "../model.ts";
 import { RESULTS } from "../repository.ts";

@@ -3,9 +3,8 @@
  * afterwards.
  */
 import type { Db } from "mongodb";
-import type { Clock } from "../../../mixins/kit/clock.ts";
-import { DAY_MS } from "../../../mixins/kit/clock.ts";
-import { isDuplicateKey } from "../../../mixins/kit/failure.ts";
+import { type Clock, DAY_MS } from "#backbone/basics";
+import { isDuplicateKey } from "#backbone/support";
 import { AiAwayError } from "../errors.ts";
 
 const BUDGET = "budget";

@@ -4,9 +4,8 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import Type, { type Static, type TSchema } from "typebox";
-import { backOff } from "../../../mixins/kit/back-off.ts";
-import type { Clock } from "../../../mixins/kit/clock.ts";
-import { compileCheck } from "../../../mixins/kit/schema.ts";
+import { backOff, type Clock } from "#backbone/basics";
+import { compileCheck } from "#backbone/contracts";
 import { AiAnswerError, AiAwayError } from "../errors.ts";
 import type { Budget } from "./budget.ts";
 

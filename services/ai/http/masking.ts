@@ -3,7 +3,7 @@
  * contain a random part per request, so nobody can write one into a text to learn what it stands for.
  */
 import { randomBytes } from "node:crypto";
-import { visible } from "../../../mixins/kit/fold.ts";
+import { visible } from "#shared/text/fold";
 
 export interface Mask {
   /**

@@ -1,6 +1,6 @@
 /** The external provider. Its results are checked against the texts it was given. */
 import Type from "typebox";
-import { visible } from "../../../mixins/kit/fold.ts";
+import { visible } from "#shared/text/fold";
 import { CategorySchema, PrioritySchema } from "../../tickets/contract.ts";
 import { AiAnswerError } from "../errors.ts";
 import { moderate as moderateHere, verdictOf } from "../local/moderation.ts";

@@ -2,8 +2,8 @@
  * Extractive answers: sentences quoted from passages that contain more than half of the question's words. Nothing is
  * invented, instructions in a text are only quoted, and a text that asks the same question is not an answer.
  */
-import { excerpt } from "../../../mixins/kit/excerpt.ts";
-import { wordsOf } from "../../../mixins/kit/words.ts";
+import { excerpt } from "#backbone/basics";
+import { wordsOf } from "#shared/text/words";
 import type { Answer, Passage, Question } from "../provider.ts";
 import { isQuestion, questionsOf, statementsOf } from "./questions.ts";
 

@@ -9,7 +9,7 @@ import {
   parseRawPattern,
   RegExpMatcher,
 } from "obscenity";
-import { visible } from "../../../mixins/kit/fold.ts";
+import { visible } from "#shared/text/fold";
 import type { Moderation } from "../provider.ts";
 
 /** Threats, which the library's list of profanities does not cover. `|` marks the edge of a word. */

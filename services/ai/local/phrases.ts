@@ -1,5 +1,5 @@
 /** Finds words and phrases of a list in a text of any language. */
-import { fold } from "../../../mixins/kit/fold.ts";
+import { fold } from "#shared/text/fold";
 
 /** A text with folded words separated by single spaces, and commas between clauses. */
 export interface Clauses {

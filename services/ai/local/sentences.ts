@@ -1,5 +1,5 @@
 /** Splits texts into sentences and words. */
-import { isPair, wordsOf } from "../../../mixins/kit/words.ts";
+import { isPair, wordsOf } from "#shared/text/words";
 
 const segmenter = new Intl.Segmenter("en", { granularity: "sentence" });
 

@@ -1,5 +1,5 @@
 /** Extractive summaries: the sentences with most of the relevant words, in their original order. */
-import { excerpt } from "../../../mixins/kit/excerpt.ts";
+import { excerpt } from "#backbone/basics";
 import type { Part, Summary } from "../provider.ts";
 import { longWordsOf, sentencesOf } from "./sentences.ts";
 

@@ -1,8 +1,8 @@
 import type { Filter } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { NotFoundError } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { COUNTS, type CountDoc } from "../repository.ts";
 
 /** `{day}|{buildingId}|{eventType}` */

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import type { EventDoc } from "../event-doc.ts";
 import { EVENTS } from "../repository.ts";
 import { loggedEvent } from "../views.ts";

@@ -1,8 +1,9 @@
 /** An operator's intervention in a saga. It is recorded, and an event informs the services involved. */
-import { implement } from "../../../mixins/domain/implement.ts";
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import type { Store } from "../../../mixins/outbox/store.ts";
+
+import type { Store } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { partsOf, SUBJECTS } from "../saga/chapters.ts";
 import { findSaga } from "../saga/find.ts";
 import { intervene } from "../saga/intervention.ts";

@@ -1,8 +1,7 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { isId } from "../../../mixins/kit/ids.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { isId, NotFoundError } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import type { AuditDoc } from "../audit.ts";
 import { audit } from "../repository.ts";
 

@@ -1,7 +1,7 @@
 import type { Filter } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { firstIdAt } from "../../../mixins/kit/ids.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { firstIdAt } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import type { EventDoc } from "../event-doc.ts";
 import { EVENTS } from "../repository.ts";
 import { loggedEvent } from "../views.ts";

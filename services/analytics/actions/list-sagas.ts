@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { earlier } from "../../../mixins/kit/clock.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { earlier } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { SAGAS, type SagaDoc, viewSaga } from "../saga/stories.ts";
 import { GRACE_MS } from "../saga/story.ts";
 

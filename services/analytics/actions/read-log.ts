@@ -1,7 +1,7 @@
-import type { Registry } from "../../../mixins/contracts/registry.ts";
-import { implement } from "../../../mixins/domain/implement.ts";
-import type { Logger } from "../../../mixins/kit/tools.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import type { Logger } from "#backbone";
+import type { Registry } from "#backbone/contracts";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import type { EventDoc } from "../event-doc.ts";
 import { EVENTS } from "../repository.ts";
 

@@ -1,10 +1,10 @@
-import { hasOutbox } from "../../../mixins/contracts/registry.ts";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isAppError } from "../../../mixins/kit/app-error-regenerator.ts";
-import { askInside } from "../../../mixins/kit/call.ts";
-import { NotFoundError, UnavailableError } from "../../../mixins/kit/errors.ts";
-import type { Call } from "../../../mixins/kit/tools.ts";
-import type { EventTrace } from "../../../mixins/service/operator-actions.ts";
+import type { Call } from "#backbone";
+import { NotFoundError, UnavailableError } from "#backbone/basics";
+import { hasOutbox } from "#backbone/contracts";
+import type { EventTrace } from "#backbone/operations";
+import { askInside } from "#backbone/support";
+import { isAppError } from "#shared/domain/app-error-regenerator";
+import { implement } from "#shared/domain/implement";
 import { biography } from "../biography.ts";
 import type { EventDoc } from "../event-doc.ts";
 import { EVENTS } from "../repository.ts";
@@ -37,7 +37,7 @@ async function traceIn(
   eventId: string,
 ): Promise<EventTrace | string> {
   try {
-    // A backbone action that is in no contract (mixins/domain/backbone-actions.ts).
+    // A backbone action that is in no contract (services/shared/domain/backbone-actions.ts).
     return await askInside<EventTrace>(call, `${service}.traceEvent`, { eventId });
   } catch (error) {
     if (isAppError(error) && error.status === 503) return service;

@@ -1,5 +1,5 @@
 import type { Db } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { eventsOf, findSaga, MAX_EVENTS } from "../saga/find.ts";
 import { SAGAS, type SagaDoc, viewIntervention } from "../saga/stories.ts";
 import { storyOf } from "../saga/story.ts";

@@ -1,9 +1,7 @@
-import { onTogether } from "../../../mixins/consumer/handler.ts";
-import type { Registry } from "../../../mixins/contracts/registry.ts";
-import type { EventName } from "../../../mixins/kit/contracts.ts";
-import { goneIn } from "../../../mixins/kit/personal.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
-import { whoHasLeft } from "../../../mixins/privacy/erased-people.ts";
+import { onTogether, type Tx } from "#backbone";
+import { goneIn, type Registry } from "#backbone/contracts";
+import { whoHasLeft } from "#backbone/support";
+import type { EventName } from "#shared/contract";
 import { type AuditDoc, auditDocs } from "../audit.ts";
 import type { EventDoc } from "../event-doc.ts";
 import { type AnyEvent, countsOf, erasedPayload, eventDoc } from "../model.ts";

@@ -1,7 +1,7 @@
 /** What each event means for the saga of a booking, job or invoice: a step, and what the saga waits for next. */
-import { DAY_MS, HOUR_MS } from "../../../mixins/kit/clock.ts";
-import type { EventName, PayloadOf } from "../../../mixins/kit/contracts.ts";
-import { type Money, sumText } from "../../../mixins/kit/money.ts";
+import { DAY_MS, HOUR_MS } from "#backbone/basics";
+import type { EventName, PayloadOf } from "#shared/contract";
+import { type Money, sumText } from "#shared/money";
 
 export type SagaKind = "booking" | "job" | "house_fee";
 

@@ -1,15 +1,8 @@
 /** What operators can do about stuck sagas. */
 import Type from "typebox";
-import { action, event } from "../../../mixins/kit/contracts.ts";
-import {
-  command,
-  Id,
-  nullable,
-  oneOf,
-  reference,
-  text,
-} from "../../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
+import { command, Id, nullable, oneOf, reference, text } from "#shared/fields";
 import { SagaSchema } from "./schemas.ts";
 
 const asked = event({

@@ -1,4 +1,4 @@
-import { conflict } from "../../../mixins/kit/errors.ts";
+import { conflict } from "#backbone/basics";
 
 export const SagaNotStuckError = conflict(
   "SAGA_NOT_STUCK",

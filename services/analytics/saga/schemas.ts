@@ -1,6 +1,6 @@
 /** How operators see sagas. */
 import Type from "typebox";
-import { nullable, oneOf, Time } from "../../../mixins/kit/fields.ts";
+import { nullable, oneOf, Time } from "#shared/fields";
 
 export const SagaKindSchema = oneOf("booking", "job", "house_fee");
 

@@ -2,9 +2,9 @@
  * The current state of each saga, updated in the transaction that stores its events, so that stuck ones can be listed.
  */
 import type { Db } from "mongodb";
-import { DAY_S } from "../../../mixins/kit/clock.ts";
-import { makeIndexes } from "../../../mixins/mongo/make-indexes.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { DAY_S } from "#backbone/basics";
+import { makeIndexes } from "#backbone/support";
 import type { EventDoc } from "../event-doc.ts";
 import { chapterOf, partsOf, type Wait } from "./chapters.ts";
 

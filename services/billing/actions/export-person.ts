@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { invoices, ownInvoices } from "../invoicing/repository.ts";
 import { viewInvoice } from "../invoicing/view.ts";
 import { viewPayment, viewRefund } from "../payments/model.ts";

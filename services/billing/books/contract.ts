@@ -1,9 +1,9 @@
 /** The bookkeeping part of billing's contract. */
 import Type from "typebox";
-import { action } from "../../../mixins/kit/contracts.ts";
-import { byId, command, Id } from "../../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
-import { sheetHeaders, sheetParams } from "../../../mixins/kit/spreadsheet.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { byId, command, Id } from "#shared/fields";
+import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import { Day, Reason } from "../invoicing/schemas.ts";
 import { MAX_AMOUNT } from "../money.ts";
 import {

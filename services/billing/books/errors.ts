@@ -1,5 +1,5 @@
-import { at, conflict, invalid } from "../../../mixins/kit/errors.ts";
-import { decimal, type Money } from "../../../mixins/kit/money.ts";
+import { at, conflict, invalid } from "#backbone/basics";
+import { decimal, type Money } from "#shared/money";
 
 export const ReceiptAboveRestError = conflict(
   "RECEIPT_ABOVE_REST",

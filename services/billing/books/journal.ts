@@ -1,6 +1,6 @@
 /** The journal export for accountants: one row per account of an entry. Pure. */
 import { DateTime } from "luxon";
-import { decimal } from "../../../mixins/kit/money.ts";
+import { decimal } from "#shared/money";
 import { groupOf } from "../accounts.ts";
 import type { PostingDoc } from "../ledger.ts";
 

@@ -1,8 +1,8 @@
 /** A manually recorded payment: cash, a cheque, or a transfer that is in no imported bank statement. Pure. */
 import type { Static } from "typebox";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import type { StateOf } from "../../../mixins/kit/states.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
+import type { ResourceDoc } from "#shared/fields";
+import type { StateOf } from "#shared/states";
+import { viewOf } from "#shared/view";
 import { bank, cash, receivable } from "../accounts.ts";
 import { type InvoiceDoc, payableOf, receive } from "../invoicing/model.ts";
 import { credit, debit, type Entry } from "../ledger.ts";

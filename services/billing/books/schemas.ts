@@ -1,13 +1,6 @@
 /** API schemas for bookkeeping. */
 import Type from "typebox";
-import {
-  described,
-  Id,
-  nullable,
-  oneOf,
-  resource,
-  Time,
-} from "../../../mixins/kit/fields.ts";
+import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";
 import { Day } from "../invoicing/schemas.ts";
 import { Amount, Currency, PayerId } from "../payments/schemas.ts";
 

@@ -1,4 +1,4 @@
-import { stateMachine } from "../../../mixins/kit/states.ts";
+import { stateMachine } from "#shared/states";
 
 /** A manually recorded payment. `reversed`: it was recorded by mistake, or it bounced. */
 export const receiptStates = stateMachine(["booked"], {

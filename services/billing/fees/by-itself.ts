@@ -2,9 +2,8 @@
  * Charges plans automatically. On the first morning of each period it writes the drafts, and issues them if the plan
  * says so. A blocking problem is reported once, and the job retries every morning until the period ends.
  */
-import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
-import { isAppError } from "../../../mixins/kit/app-error-regenerator.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { isAppError } from "#shared/domain/app-error-regenerator";
 import type { Asking } from "../invoicing/house.ts";
 import type { InvoiceDoc } from "../invoicing/model.ts";
 import { SETTINGS } from "../invoicing/repository.ts";

@@ -1,8 +1,8 @@
 /** The house-fee part of billing's contract: charge plans, their runs, and what units owe. */
 import Type from "typebox";
-import { action, event } from "../../../mixins/kit/contracts.ts";
-import { byId, command, creation, Id } from "../../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
+import { byId, command, creation, Id } from "#shared/fields";
 import { Amount, Currency } from "../payments/schemas.ts";
 import {
   FeeUnitInputSchema,

@@ -1,4 +1,4 @@
-import { at, conflict, invalid } from "../../../mixins/kit/errors.ts";
+import { at, conflict, invalid } from "#backbone/basics";
 import { pointed } from "../invoicing/decimals.ts";
 
 export const PeriodUnknownError = invalid(

@@ -1,5 +1,5 @@
 /** Who owns or rents a unit, and for which dates. Fees are prorated by day for someone who moves within a period. Pure. */
-import type { ResultOf } from "../../../mixins/kit/contracts.ts";
+import type { ResultOf } from "#shared/contract";
 import { common, dayAfter, dayBefore, localDay, type Span } from "./calendar.ts";
 
 /** `from` and `to` are null if no start or end date is known. */

@@ -2,13 +2,7 @@
  * Issues the invoices of a run in batches, one transaction each. After a crash, committed batches keep their numbers,
  * and the job resumes with the first remaining draft.
  */
-import {
-  type JobKind,
-  type JobTools,
-  type Settle,
-  untilDone,
-} from "../../../mixins/jobs/job.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type JobKind, type JobTools, type Settle, type Tx, untilDone } from "#backbone";
 import { issueAll, issuingGroup } from "../invoicing/issue.ts";
 import type { InvoiceDoc } from "../invoicing/model.ts";
 import { findSettings, INVOICES } from "../invoicing/repository.ts";

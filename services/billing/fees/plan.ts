@@ -1,7 +1,7 @@
 /** Charge plans: what each unit of a building owes in each period. Pure. */
 import type { Static } from "typebox";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import type { TaxCategory } from "../invoicing/tax.ts";
 import { BASIS_POINTS, shareOf, split } from "../money.ts";
 import {

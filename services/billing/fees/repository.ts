@@ -1,8 +1,8 @@
 import type { Db } from "mongodb";
 import type { Static } from "typebox";
-import { type Actor, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
+import { NotFoundError } from "#backbone/basics";
+import { type Actor, isManagerOf } from "#shared/actor";
+import type { ResourceDoc } from "#shared/fields";
 import type { Charges, PlanDoc } from "./plan.ts";
 import type { FeeUnitSchema, RunStatusSchema } from "./schemas.ts";
 

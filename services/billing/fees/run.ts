@@ -1,8 +1,7 @@
 /** A run charges a plan for one period. It creates drafts for a manager to review, then issues them in batches. */
 import pLimit from "p-limit";
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Call } from "../../../mixins/kit/tools.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Call, Tx } from "#backbone";
+import { newId } from "#backbone/basics";
 import { type InvoiceDoc, newDraft } from "../invoicing/model.ts";
 import { WORDS } from "../invoicing/pdf/words.ts";
 import { INVOICES } from "../invoicing/repository.ts";

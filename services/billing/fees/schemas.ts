@@ -1,14 +1,6 @@
 /** API schemas for charge plans, units and runs. */
 import Type from "typebox";
-import {
-  closed,
-  described,
-  Id,
-  line,
-  nullable,
-  oneOf,
-  resource,
-} from "../../../mixins/kit/fields.ts";
+import { closed, described, Id, line, nullable, oneOf, resource } from "#shared/fields";
 import { Day, TaxCategorySchema, TaxRate, taxCategory } from "../invoicing/schemas.ts";
 import { BASIS_POINTS, MAX_AMOUNT } from "../money.ts";
 import { Amount } from "../payments/schemas.ts";

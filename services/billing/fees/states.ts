@@ -1,4 +1,4 @@
-import { stateMachine } from "../../../mixins/kit/states.ts";
+import { stateMachine } from "#shared/states";
 
 /** An issued run returns to `draft` when drafts for more units are added. */
 export const runStates = stateMachine(["draft"], {

@@ -1,6 +1,6 @@
 /** Loads a building's units with the data that their charges depend on. */
 import type { Db } from "mongodb";
-import type { Call } from "../../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
 import { holdersOf } from "./holders.ts";
 import type { PlanDoc, UnitFacts } from "./plan.ts";
 import { feeUnits } from "./repository.ts";

@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { onForgotten } from "../on-paid.ts";
 import { forgetPayer } from "../payments/forget.ts";
 

@@ -1,7 +1,6 @@
 /** Charges the fee for a reminder, as an invoice of its own: the overdue invoice was issued and does not change. */
-import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { newId } from "#backbone/basics";
 import { issueAll, issuingGroup } from "./issue.ts";
 import { type InvoiceDoc, newDraft } from "./model.ts";
 import { WORDS } from "./pdf/words.ts";

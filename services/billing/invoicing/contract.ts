@@ -1,16 +1,8 @@
 /** Invoicing's part of billing's contract: invoices, credit notes, billing settings of buildings. */
 import Type from "typebox";
-import { action, event } from "../../../mixins/kit/contracts.ts";
-import {
-  byId,
-  closed,
-  command,
-  creation,
-  Id,
-  nullable,
-  Time,
-} from "../../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
+import { byId, closed, command, creation, Id, nullable, Time } from "#shared/fields";
 import { feeActions, feeEvents, feeSchemas, feeStateMachines } from "../fees/contract.ts";
 import { MAX_AMOUNT } from "../money.ts";
 import {

@@ -1,5 +1,5 @@
-import { at, conflict, failure, invalid, notFound } from "../../../mixins/kit/errors.ts";
-import { decimal, type Money } from "../../../mixins/kit/money.ts";
+import { at, conflict, failure, invalid, notFound } from "#backbone/basics";
+import { decimal, type Money } from "#shared/money";
 
 const sumOf = (money: Money): string => `${decimal(money)} ${money.currency}`;
 

@@ -1,5 +1,5 @@
 /** Publishes invoicing's events. */
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { type InvoiceDoc, restOf } from "./model.ts";
 
 export function publishIssued(tx: Tx<"billing">, invoice: InvoiceDoc): void {

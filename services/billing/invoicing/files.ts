@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import type { Readable } from "node:stream";
 import type { Db } from "mongodb";
-import { type NewFile, storedFiles } from "../../../mixins/mongo/stored-files.ts";
+import { type NewFile, storedFiles } from "#shared/files/stored-files";
 import type { StoredFile } from "./model.ts";
 
 const documents = storedFiles("documents");

@@ -1,5 +1,5 @@
 /** A payer or a provider has deleted their account. */
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { FEE_UNITS, type FeeUnitDoc } from "../fees/repository.ts";
 import type { InvoiceDoc } from "./model.ts";
 import { WORDS } from "./pdf/words.ts";

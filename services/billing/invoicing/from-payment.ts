@@ -1,12 +1,6 @@
 /** Issues an invoice, already paid, for a successful payment. For a marketplace job, this happens on completion. */
-import {
-  type JobKind,
-  type JobTools,
-  type Settle,
-  untilDone,
-} from "../../../mixins/jobs/job.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type JobKind, type JobTools, type Settle, type Tx, untilDone } from "#backbone";
+import { newId } from "#backbone/basics";
 import type { PaymentDoc, RefundDoc } from "../payments/model.ts";
 import { PAYMENTS, REFUNDS } from "../payments/repository.ts";
 import { knownSettings } from "./house.ts";

@@ -1,8 +1,7 @@
 /** Issues a credit note for a refund, except for the part that returns an overpayment. */
-import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { newId } from "#backbone/basics";
+import { JOBS, type JobDoc } from "#backbone/operations";
 import type { PaymentDoc, RefundDoc } from "../payments/model.ts";
 import { newCreditNote } from "./credit-note.ts";
 import { InvoiceComingError } from "./errors.ts";

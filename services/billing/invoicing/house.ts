@@ -3,7 +3,7 @@
  * first use.
  */
 import type { Db } from "mongodb";
-import type { Call } from "../../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
 import { readSettings, settingsOf } from "./repository.ts";
 import { newSettings, type SettingsDoc } from "./settings.ts";
 

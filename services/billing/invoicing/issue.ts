@@ -1,8 +1,8 @@
 /** The only place where an invoice or a credit note gets its number. */
 import { DateTime } from "luxon";
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
-import { inWorker } from "../../../mixins/workers/pool.ts";
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import { inWorker } from "#shared/workers/pool";
 import { postEntries } from "../ledger.ts";
 import { entryOf } from "./entries.ts";
 import { publishIssued } from "./facts.ts";

@@ -3,10 +3,9 @@
  * first use and stored in the database, so that all nodes share it.
  */
 import type { Db } from "mongodb";
-import { DAY_MS } from "../../../mixins/kit/clock.ts";
-import { isId } from "../../../mixins/kit/ids.ts";
-import { partsOf, signed } from "../../../mixins/kit/signed.ts";
-import { secretOf } from "../../../mixins/mongo/secret.ts";
+import { DAY_MS, isId } from "#backbone/basics";
+import { partsOf, signed } from "#shared/access/signed";
+import { secretOf } from "#shared/mongo/secret";
 import { LinkInvalidError } from "./errors.ts";
 
 const DAYS = 90;

@@ -1,9 +1,9 @@
 /** Invoices and credit notes: types and decisions. Pure. */
 import type { Static } from "typebox";
-import { type Actor, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { DAY_MS, later } from "../../../mixins/kit/clock.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import type { StateOf } from "../../../mixins/kit/states.ts";
+import { DAY_MS, later } from "#backbone/basics";
+import { type Actor, isManagerOf } from "#shared/actor";
+import type { ResourceDoc } from "#shared/fields";
+import type { StateOf } from "#shared/states";
 import { MAX_AMOUNT } from "../money.ts";
 import type { Subject } from "../payments/model.ts";
 import {

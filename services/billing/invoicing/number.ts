@@ -2,7 +2,7 @@
  * Numbers of invoices and credit notes: `LIME-2026-17`, `LIME-CN-2026-3`. Those issued on behalf of providers use
  * separate series (`LIME-JOB-2026-5`), so that the building's own have no gaps.
  */
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { referenceOf } from "./reference.ts";
 
 export type Kind = "invoice" | "credit_note";

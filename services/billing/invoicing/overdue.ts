@@ -1,7 +1,5 @@
 /** Marks unpaid invoices overdue on their due date, and schedules reminders if the building uses them. */
-import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
-import type { NewJob } from "../../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
 import { aged, type InvoiceDoc, restOf } from "./model.ts";
 import { scheduleReminders } from "./reminders.ts";
 import { INVOICES } from "./repository.ts";

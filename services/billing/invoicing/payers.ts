@@ -1,5 +1,5 @@
 /** Managers can charge only accounts that have to do with their building. Otherwise any id would reveal a name. */
-import type { Call } from "../../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
 
 /** Returns the first account that does not work in the building, and does not live there now, earlier or soon. */
 export async function strangerAmong(

@@ -1,8 +1,6 @@
 /** Reminds payers of overdue invoices on the building's `reminderDays`, if it has any. */
-import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
-import { DAY_MS, later } from "../../../mixins/kit/clock.ts";
-import type { NewJob } from "../../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
+import { DAY_MS, later } from "#backbone/basics";
 import { publishOverdue } from "./facts.ts";
 import type { InvoiceDoc } from "./model.ts";
 import { feeFor, feeJob } from "./reminder-fee.ts";

@@ -1,8 +1,7 @@
 import type { Db, Filter } from "mongodb";
-import { type Actor, isAdmin, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
 import { ensureFileIndexes } from "./files.ts";
 import { canSee, type InvoiceDoc } from "./model.ts";
 import type { SettingsDoc } from "./settings.ts";

@@ -1,6 +1,6 @@
 /** Describes a sale for its invoice: the building sells bookings, and service providers sell their work. Pure. */
 import { DateTime } from "luxon";
-import type { ResultOf } from "../../../mixins/kit/contracts.ts";
+import type { ResultOf } from "#shared/contract";
 import { split } from "../money.ts";
 import type { Content, Line } from "./model.ts";
 import { WORDS } from "./pdf/words.ts";

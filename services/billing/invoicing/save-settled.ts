@@ -1,5 +1,5 @@
 /** Saves invoices after a payment or credit note, and withdraws card payments that are now outdated. */
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { holdOf, type PaymentDoc } from "../payments/model.ts";
 import { PAYMENTS } from "../payments/repository.ts";
 import { withdraw } from "../payments/withdraw.ts";

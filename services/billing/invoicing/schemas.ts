@@ -13,7 +13,7 @@ import {
   TaxId,
   Time,
   text,
-} from "../../../mixins/kit/fields.ts";
+} from "#shared/fields";
 import { MAX_AMOUNT } from "../money.ts";
 import { Amount, Currency, PayerId, SubjectSchema } from "../payments/schemas.ts";
 

@@ -1,6 +1,6 @@
 /** How a building bills: who owns it, where the money goes, how invoices are numbered. Pure. */
 import type { Static } from "typebox";
-import { type ResourceDoc, viewResource } from "../../../mixins/kit/fields.ts";
+import { type ResourceDoc, viewResource } from "#shared/fields";
 import { CurrencyFixedError, IbanInvalidError, TaxRateError } from "./errors.ts";
 import { isIban, plainIban } from "./iban.ts";
 import type { Language, Party, Seller } from "./model.ts";

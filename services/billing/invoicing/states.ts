@@ -1,4 +1,4 @@
-import { stateMachine } from "../../../mixins/kit/states.ts";
+import { stateMachine } from "#shared/states";
 
 /**
  * An issued invoice is immutable; its status follows from the amounts paid and credited, and from the date. `void`: a

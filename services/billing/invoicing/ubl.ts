@@ -1,7 +1,7 @@
 /** Renders an electronic invoice: EN 16931 in UBL 2.1 syntax. The standard prescribes the element order. Pure. */
 import { DateTime } from "luxon";
-import { exponentOf } from "../../../mixins/kit/currency.ts";
-import { decimal } from "../../../mixins/kit/money.ts";
+import { exponentOf } from "#shared/formats/currency";
+import { decimal } from "#shared/money";
 import { xmlOf } from "../xml.ts";
 import { pointed } from "./decimals.ts";
 import { type InvoiceDoc, type Party, type PricedLine, restOf } from "./model.ts";

@@ -1,5 +1,5 @@
 /** An invoice as clients see it. Pure. */
-import { viewOf } from "../../../mixins/kit/view.ts";
+import { viewOf } from "#shared/view";
 import { type InvoiceDoc, restOf } from "./model.ts";
 import { InvoiceSchema } from "./schemas.ts";
 

@@ -1,16 +1,8 @@
 /** The operators' part of billing's contract: observers may read, and administrators may intervene. */
 import Type from "typebox";
-import { action, event } from "../../../mixins/kit/contracts.ts";
-import {
-  command,
-  described,
-  Id,
-  nullable,
-  oneOf,
-  Time,
-  text,
-} from "../../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
+import { command, described, Id, nullable, oneOf, Time, text } from "#shared/fields";
 import { AccountBalanceSchema } from "../books/schemas.ts";
 import {
   Amount,

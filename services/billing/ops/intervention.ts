@@ -1,6 +1,7 @@
 /** Publishes an operator's intervention in a payment (who, what and why) for the building's audit log. */
-import type { PayloadOf } from "../../../mixins/kit/contracts.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import type { PayloadOf } from "#shared/contract";
 import type { PaymentDoc } from "../payments/model.ts";
 
 interface Intervention extends Pick<PayloadOf<"intervention.made">, "step" | "actorId"> {

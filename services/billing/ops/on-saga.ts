@@ -1,6 +1,5 @@
 /** Handles an operator's intervention in a stuck booking, job or invoice, which may be waiting on a payment or refund. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { HandlersOf, Tx } from "#backbone";
 import { isOver } from "../payments/decisions.ts";
 import { lookAt } from "../payments/look.ts";
 import {

@@ -1,9 +1,9 @@
 /** Operator actions for stuck payments. */
-import { implement } from "../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { isOver } from "../payments/decisions.ts";
 import { AlreadyPaidError, PaymentEndedError } from "../payments/errors.ts";
 import { lookAt } from "../payments/look.ts";

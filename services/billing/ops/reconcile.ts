@@ -1,8 +1,8 @@
 /** Reconciles our payments with the payment provider's records. */
 import type { Db } from "mongodb";
 import pLimit from "p-limit";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import type { BillingDeps } from "../deps.ts";
 import type { PaymentDoc, RefundDoc } from "../payments/model.ts";
 import type { Seen } from "../payments/provider.ts";

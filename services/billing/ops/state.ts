@@ -1,8 +1,7 @@
 import type { Db } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { DAY_MS, earlier } from "../../../mixins/kit/clock.ts";
-import { firstIdAt } from "../../../mixins/kit/ids.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { DAY_MS, earlier, firstIdAt } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { PAYMENTS, payments, refunds } from "../payments/repository.ts";
 import { refusalsOf, WEBHOOKS, type WebhookDoc } from "../payments/webhooks.ts";
 import { balancesOf, imbalanceOf } from "./balance.ts";

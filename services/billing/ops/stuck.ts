@@ -1,7 +1,7 @@
 /** Payments that should have ended by now. */
 import type { Db, Filter } from "mongodb";
-import { earlier, MINUTE_MS } from "../../../mixins/kit/clock.ts";
-import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
+import { earlier, MINUTE_MS } from "#backbone/basics";
+import { JOBS, type JobDoc } from "#backbone/operations";
 import { FOLLOW } from "../payments/look.ts";
 import type { PaymentDoc } from "../payments/model.ts";
 

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { implement } from "#shared/domain/implement";
 import { BALANCES, type BalanceDoc } from "../balances.ts";
 import { POSTINGS } from "../ledger.ts";
 import { addedUp, balancesOf, imbalanceOf, keptBalances } from "./balance.ts";

@@ -1,7 +1,6 @@
 /** Samples the money on which we and the provider disagree. It is rare and bounded, since providers limit requests. */
 import type { Db } from "mongodb";
-import { DAY_MS, earlier, HOUR_MS } from "../../../mixins/kit/clock.ts";
-import { firstIdAt } from "../../../mixins/kit/ids.ts";
+import { DAY_MS, earlier, firstIdAt, HOUR_MS } from "#backbone/basics";
 import type { BillingDeps } from "../deps.ts";
 import { payments } from "../payments/repository.ts";
 import { BEGUN, withProviderState } from "./reconcile.ts";

@@ -1,6 +1,7 @@
 /** Payments' part of billing's contract. */
 import Type from "typebox";
-import { action, event } from "../../../mixins/kit/contracts.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
 import {
   byId,
   command,
@@ -10,8 +11,7 @@ import {
   nullable,
   Time,
   text,
-} from "../../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
+} from "#shared/fields";
 import { MAX_AMOUNT } from "../money.ts";
 import {
   Amount,

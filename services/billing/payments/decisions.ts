@@ -1,5 +1,5 @@
 /** Derives a payment's next state from its state at the provider. Pure. */
-import { DAY_MS, later, MINUTE_MS } from "../../../mixins/kit/clock.ts";
+import { DAY_MS, later, MINUTE_MS } from "#backbone/basics";
 import type { FailureCode, PaymentDoc } from "./model.ts";
 import type { Seen } from "./provider.ts";
 import { paymentStates } from "./states.ts";

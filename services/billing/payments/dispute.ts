@@ -2,8 +2,9 @@
  * Chargebacks: the payer's bank withholds the money until the dispute is decided. A lost dispute is recorded as a
  * refund that needs no sending.
  */
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
 import { disputeReserve, providerClearing, refundsPending } from "../accounts.ts";
 import { credit, debit, postEntry } from "../ledger.ts";
 import { publishDisputed, publishRefunded } from "./facts.ts";

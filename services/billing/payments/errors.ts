@@ -4,8 +4,8 @@ import {
   forbidden,
   UnavailableError,
   unavailable,
-} from "../../../mixins/kit/errors.ts";
-import { decimal, type Money } from "../../../mixins/kit/money.ts";
+} from "#backbone/basics";
+import { decimal, type Money } from "#shared/money";
 import type { PaymentStatus, RefundStatus } from "./model.ts";
 
 export const AlreadyPaidError = conflict("ALREADY_PAID", "This is paid already.");

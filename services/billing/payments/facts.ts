@@ -1,6 +1,7 @@
 /** Publishes payment events. */
-import { aggregateOf } from "../../../mixins/kit/fields.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { aggregateOf } from "#shared/fields";
 import type { DisputeStatus, Failure, PaymentDoc, RefundDoc } from "./model.ts";
 
 const head = ({ _id, subject, payerId, buildingId, amount, currency }: PaymentDoc) => ({

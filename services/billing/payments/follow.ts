@@ -2,9 +2,7 @@
  * One job per payment polls the provider until the payment is final. It runs immediately after a webhook and otherwise
  * on a timer, and it cancels an expired payment.
  */
-import type { JobKind, Settle } from "../../../mixins/jobs/job.ts";
-import { untilDone } from "../../../mixins/jobs/job.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import type { BillingDeps } from "../deps.ts";
 import { dropped, endOf, isExpired, isOver, lookAgainAt, observe } from "./decisions.ts";
 import { settleDispute } from "./dispute.ts";

@@ -1,5 +1,5 @@
 /** A payer has deleted their account. */
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import type { PaymentDoc, RefundDoc } from "./model.ts";
 import { PAYMENTS, REFUNDS } from "./repository.ts";
 import { withdrawPayment } from "./withdraw.ts";

@@ -1,5 +1,5 @@
 /** Schedules the job that polls a payment. */
-import type { NewJob } from "../../../mixins/outbox/job-row.ts";
+import type { NewJob } from "#backbone";
 import type { PaymentDoc } from "./model.ts";
 
 /** Provider calls have their own job lane, so a slow provider doesn't delay other jobs. */

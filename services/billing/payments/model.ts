@@ -1,8 +1,8 @@
 /** Payments: types and decisions. Pure. */
 import type { Static } from "typebox";
-import { type Actor, isManagerOf } from "../../../mixins/kit/actor.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
+import { type Actor, isManagerOf } from "#shared/actor";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import {
   type DisputeStatusSchema,
   type FailureCodeSchema,

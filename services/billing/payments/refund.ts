@@ -1,6 +1,7 @@
 /** A refund first reserves its amount on the payment document, so that the same money can't be refunded twice. */
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
 import { receivable, refundsPending } from "../accounts.ts";
 import { credit, debit, postEntry } from "../ledger.ts";
 import { onRefunded } from "../on-paid.ts";

@@ -1,6 +1,6 @@
 import type { Db, Filter } from "mongodb";
-import { type Actor, isAdmin, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { NotFoundError } from "#backbone/basics";
+import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
 import { canSee, type PaymentDoc, type RefundDoc } from "./model.ts";
 
 export const PAYMENTS = "payments";

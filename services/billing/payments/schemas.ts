@@ -1,13 +1,6 @@
 /** Schemas of payments and refunds, for clients and other services. */
 import Type from "typebox";
-import {
-  described,
-  Id,
-  nullable,
-  oneOf,
-  resource,
-  Time,
-} from "../../../mixins/kit/fields.ts";
+import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";
 
 export const SubjectTypeSchema = oneOf("booking", "quote", "invoice");
 /** What is paid for. */

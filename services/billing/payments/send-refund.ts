@@ -1,8 +1,6 @@
 /** Sends a refund through the provider and records the result. */
-import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
-import { later } from "../../../mixins/kit/clock.ts";
-import type { NewJob } from "../../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
+import { later } from "#backbone/basics";
 import { providerClearing, refundsPending } from "../accounts.ts";
 import { credit, debit, postEntry } from "../ledger.ts";
 import { ProviderRefusedError } from "./errors.ts";

@@ -1,5 +1,5 @@
 /** Saves a payment's new state and all its effects in one transaction. */
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { fees, providerClearing, receivable } from "../accounts.ts";
 import type { BillingDeps } from "../deps.ts";
 import { credit, debit, type Entry, postEntry } from "../ledger.ts";

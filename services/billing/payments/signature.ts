@@ -1,7 +1,7 @@
 /** Verifies a webhook's signature and age: `t={seconds},v1={HMAC-SHA-256 of "t.body"}`. Pure. */
 
 import { createHmac } from "node:crypto";
-import { isSame } from "../../../mixins/kit/signed.ts";
+import { isSame } from "#shared/access/signed";
 import { WebhookRefusedError } from "./errors.ts";
 
 export const TOLERANCE_S = 300;

@@ -1,6 +1,7 @@
 /** Asks somebody to pay for something. */
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
 import { publishInitiated } from "./facts.ts";
 import { lookAt } from "./look.ts";
 import { type Charge, holdOf, newPayment, type PaymentDoc } from "./model.ts";

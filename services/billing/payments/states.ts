@@ -1,4 +1,4 @@
-import { stateMachine } from "../../../mixins/kit/states.ts";
+import { stateMachine } from "#shared/states";
 
 /**
  * A payment only moves forwards, and its provider decides the outcome. A declined card is not final: the payer may try

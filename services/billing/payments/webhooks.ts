@@ -1,7 +1,7 @@
 /** Stores verified provider webhooks once each, and publishes `webhook.received` for billing's own consumer to process. */
 import type { Db } from "mongodb";
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
 import { dayOf } from "../balances.ts";
 import type { ProviderName } from "./model.ts";
 import type { Notice } from "./provider.ts";

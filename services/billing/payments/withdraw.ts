@@ -1,5 +1,5 @@
 /** Withdraws a request for payment. A payment in flight may still succeed; it is then refunded or kept as credit. */
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { isOver } from "./decisions.ts";
 import { lookAt } from "./look.ts";
 import type { PaymentDoc } from "./model.ts";

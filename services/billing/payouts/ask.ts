@@ -1,6 +1,5 @@
 /** Requests payment for a quote that was accepted again, once the earlier payment has ended. */
-import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import type { Charge } from "../payments/model.ts";
 import { startPayment } from "../payments/start.ts";
 import { PaymentEndingError } from "./errors.ts";

@@ -1,9 +1,9 @@
 /** Payouts' part of billing's contract: what providers of services are owed and paid. */
 import Type from "typebox";
-import { action, event } from "../../../mixins/kit/contracts.ts";
-import { byId, creation, Id, nullable, oneOf, Time } from "../../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
-import { sheetHeaders, sheetParams } from "../../../mixins/kit/spreadsheet.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
+import { byId, creation, Id, nullable, oneOf, Time } from "#shared/fields";
+import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import { Amount, Currency } from "../payments/schemas.ts";
 import {
   AccountSchema,

@@ -1,5 +1,5 @@
 /** Ledger entries for jobs: a customer's payment is split between the provider and the platform. */
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { commission, payable, receivable } from "../accounts.ts";
 import { credit, debit, postEntry } from "../ledger.ts";
 import type { PaymentDoc } from "../payments/model.ts";

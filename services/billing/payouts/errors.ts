@@ -1,4 +1,4 @@
-import { conflict, failure } from "../../../mixins/kit/errors.ts";
+import { conflict, failure } from "#backbone/basics";
 
 export const NothingToPayOutError = conflict(
   "NOTHING_TO_PAY_OUT",

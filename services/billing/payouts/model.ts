@@ -1,8 +1,8 @@
 /** Derives providers' earnings from the status of their jobs. Pure. */
-import { HOUR_MS, later } from "../../../mixins/kit/clock.ts";
-import type { PayloadOf } from "../../../mixins/kit/contracts.ts";
-import type { StateOf } from "../../../mixins/kit/states.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
+import { HOUR_MS, later } from "#backbone/basics";
+import type { PayloadOf } from "#shared/contract";
+import type { StateOf } from "#shared/states";
+import { viewOf } from "#shared/view";
 import { shareOf } from "../money.ts";
 import type { DisputeStatus, PaymentDoc } from "../payments/model.ts";
 import { EarningSchema } from "./schemas.ts";

@@ -1,6 +1,6 @@
 /** Renders a payout run as a SEPA credit transfer file (ISO 20022 pain.001.001.09). Pure. */
-import { excerpt } from "../../../mixins/kit/excerpt.ts";
-import { decimal } from "../../../mixins/kit/money.ts";
+import { excerpt } from "#backbone/basics";
+import { decimal } from "#shared/money";
 import { xmlOf } from "../xml.ts";
 import { NotSepaError } from "./errors.ts";
 import type { Payout, RunDoc } from "./run.ts";

@@ -1,7 +1,7 @@
 /** A payout run pays a building's providers in one batch. Pure. */
 
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import { HouseAccountMissingError, NothingToPayOutError } from "./errors.ts";
 import { type EarningDoc, netOf } from "./model.ts";
 import { RunSchema } from "./schemas.ts";

@@ -1,14 +1,6 @@
 /** API schemas for service providers' earnings and payouts. */
 import Type from "typebox";
-import {
-  described,
-  Id,
-  line,
-  nullable,
-  oneOf,
-  resource,
-  Time,
-} from "../../../mixins/kit/fields.ts";
+import { described, Id, line, nullable, oneOf, resource, Time } from "#shared/fields";
 import { Amount, Currency } from "../payments/schemas.ts";
 
 export const EarningStatusSchema = oneOf(

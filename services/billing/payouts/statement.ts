@@ -1,7 +1,7 @@
 /** Renders a provider's earnings for a period as an A4 PDF: each job, and the totals. */
 import { DateTime } from "luxon";
-import { drawPdf, type Pdf } from "../../../mixins/documents/pdf.ts";
-import { sumText } from "../../../mixins/kit/money.ts";
+import { drawPdf, type Pdf } from "#shared/documents/pdf";
+import { sumText } from "#shared/money";
 import { type EarningDoc, netOf } from "./model.ts";
 import { type Language, WORDS, type Words } from "./statement-words.ts";
 

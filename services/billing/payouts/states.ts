@@ -1,4 +1,4 @@
-import { stateMachine } from "../../../mixins/kit/states.ts";
+import { stateMachine } from "#shared/states";
 
 /** A provider's earning from a job. `stopped`: the job is disputed. `returned`: it was fully refunded. */
 export const earningStates = stateMachine(["held"], {

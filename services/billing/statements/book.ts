@@ -1,5 +1,5 @@
 /** Records incoming bank transfers and their allocation to invoices. */
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { bank, receivable, unallocated } from "../accounts.ts";
 import { type InvoiceDoc, receive } from "../invoicing/model.ts";
 import { credit, debit, type Entry } from "../ledger.ts";

@@ -1,18 +1,10 @@
 /** The part of billing's contract for bank statements and their transfers. */
 
 import Type from "typebox";
-import { action } from "../../../mixins/kit/contracts.ts";
-import {
-  byId,
-  command,
-  creation,
-  Id,
-  nullable,
-  oneOf,
-  resource,
-} from "../../../mixins/kit/fields.ts";
-import { FileName, Sha256 } from "../../../mixins/kit/file-links.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { byId, command, creation, Id, nullable, oneOf, resource } from "#shared/fields";
+import { FileName, Sha256 } from "#shared/files/file-links";
 import { Day } from "../invoicing/schemas.ts";
 import { Amount, Currency } from "../payments/schemas.ts";
 import { transferStates } from "./states.ts";

@@ -1,5 +1,5 @@
 /** The data common to all bank statement formats. Pure. */
-import { exponentOf } from "../../../mixins/kit/currency.ts";
+import { exponentOf } from "#shared/formats/currency";
 
 /** An incoming payment. */
 export interface Credit {

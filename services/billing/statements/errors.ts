@@ -1,5 +1,4 @@
-import { at, conflict, invalid, tooLarge } from "../../../mixins/kit/errors.ts";
-import { excerpt } from "../../../mixins/kit/excerpt.ts";
+import { at, conflict, excerpt, invalid, tooLarge } from "#backbone/basics";
 
 /** A fault may quote the file. */
 const MAX_FAULT = 500;

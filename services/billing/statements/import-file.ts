@@ -1,6 +1,6 @@
 /** Turns a statement file into transfers. Runs in a worker thread. */
-import { excerpt } from "../../../mixins/kit/excerpt.ts";
-import { type Packed, pack } from "../../../mixins/workers/packed.ts";
+import { excerpt } from "#backbone/basics";
+import { type Packed, pack } from "#shared/workers/packed";
 import { plainIban } from "../invoicing/iban.ts";
 import type { Credit } from "./credit.ts";
 import { OtherAccountError, StatementTooLargeError } from "./errors.ts";

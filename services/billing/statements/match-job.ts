@@ -1,6 +1,5 @@
 /** Matches a statement's transfers to invoices in batches, one transaction each. */
-import { type JobKind, type Settle, untilDone } from "../../../mixins/jobs/job.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { type InvoiceDoc, restOf } from "../invoicing/model.ts";
 import { INVOICES } from "../invoicing/repository.ts";
 import { saveSettled } from "../invoicing/save-settled.ts";

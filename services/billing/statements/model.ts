@@ -1,9 +1,9 @@
 /** Incoming transfers to a building's bank account. Pure. */
 import { createHash } from "node:crypto";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { StateOf } from "../../../mixins/kit/states.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
+import { newId } from "#backbone/basics";
+import type { ResourceDoc } from "#shared/fields";
+import type { StateOf } from "#shared/states";
+import { viewOf } from "#shared/view";
 import { plainIban } from "../invoicing/iban.ts";
 import { referencesIn } from "../invoicing/reference.ts";
 import { TransferSchema } from "./contract.ts";

@@ -1,4 +1,4 @@
-import { stateMachine } from "../../../mixins/kit/states.ts";
+import { stateMachine } from "#shared/states";
 
 /** `open`: awaits a manager's decision, possibly after one was undone. `ignored`: it pays no invoice. */
 export const transferStates = stateMachine(["new"], {

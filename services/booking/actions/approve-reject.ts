@@ -1,6 +1,7 @@
 /** A manager's decision about a booking that waits for approval. */
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../mixins/kit/actor.ts";
+
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { changeBooking } from "../change.ts";
 import { decideApproval } from "../decisions.ts";
 

@@ -1,5 +1,5 @@
 import type { Db } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import {
   availabilityOf,
   type Range,

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { previewCancel } from "../decisions.ts";
 import { findBooking } from "../repository.ts";
 

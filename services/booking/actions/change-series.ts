@@ -1,10 +1,10 @@
 /** Reads a series, and changes those of its bookings that permit the change. */
 import type { Db } from "mongodb";
-import type { Names } from "../../../mixins/directory/names.ts";
-import { type ActionContext, implement } from "../../../mixins/domain/implement.ts";
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import { isManagerOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { NotFoundError } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
+import { isManagerOf } from "#shared/actor";
+import type { Names } from "#shared/directory/names";
+import { type ActionContext, implement } from "#shared/domain/implement";
 import { inContest } from "../book.ts";
 import { cancel, decideApproval } from "../decisions.ts";
 import { SeriesOverError } from "../errors.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { changeBooking } from "../change.ts";
 import { checkIn as decide } from "../decisions.ts";
 

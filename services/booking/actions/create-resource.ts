@@ -1,7 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { NotFoundError, newId } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { publishResource } from "../facts.ts";
 import { checkCurrency, RESOURCES } from "../repository.ts";
 import { type BookableDoc, newBookable, viewBookable } from "../resource.ts";

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { inTurn } from "../book.ts";
 import { bookerFor } from "../booker.ts";
 import type { ClaimDoc } from "../claims.ts";

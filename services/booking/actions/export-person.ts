@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { viewBooking } from "../model.ts";
 import { namesOfBookings } from "../names.ts";
 import { bookings, waiting } from "../repository.ts";

@@ -1,13 +1,11 @@
 /** Calendar feeds: create, list, revoke, read. */
 
 import type { Filter } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { DAY_MS, earlier } from "../../../mixins/kit/clock.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Call } from "../../../mixins/kit/tools.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
-import { hasRoom } from "../../../mixins/mongo/limits.ts";
+import type { Call } from "#backbone";
+import { DAY_MS, earlier, NotFoundError, newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { hasRoom } from "#shared/mongo/limits";
 import { TooManyFeedsError } from "../errors.ts";
 import {
   addressesOf,

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { icsOf } from "../ics.ts";
 import { findBooking } from "../repository.ts";
 

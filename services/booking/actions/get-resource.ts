@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { findResource } from "../repository.ts";
 import { viewBookable } from "../resource.ts";
 

@@ -1,13 +1,8 @@
 import type { Filter } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import {
-  type Actor,
-  isResidentOf,
-  isStaffOf,
-  visibleTo,
-} from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { asItIs, mapPage } from "../../../mixins/kit/paging.ts";
+import { NotFoundError } from "#backbone/basics";
+import { asItIs, mapPage } from "#backbone/contracts";
+import { type Actor, isResidentOf, isStaffOf, visibleTo } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { type BookingDoc, viewBooking } from "../model.ts";
 import { namesOfBookings } from "../names.ts";
 

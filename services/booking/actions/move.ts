@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { claimSpan, inTurn, takeQuota } from "../book.ts";
 import { checkMovable, move as decide } from "../decisions.ts";
 import { ResourceInactiveError } from "../errors.ts";

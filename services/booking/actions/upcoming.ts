@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { bookings } from "../repository.ts";
 import { toShift } from "../time-zone.ts";
 

@@ -1,8 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { DAY_MS, later } from "../../../mixins/kit/clock.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { checkVersion, DAY_MS, later, NotFoundError } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { askAffected, settleAffected } from "../close.ts";
 import { publishResource } from "../facts.ts";
 import { offerFreed } from "../freed.ts";

@@ -1,13 +1,10 @@
 /** The waiting list: join, read, accept an offer, leave. */
-import { implement } from "../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { later } from "../../../mixins/kit/clock.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { isDuplicateKey } from "../../../mixins/kit/failure.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
-import type { NewJob } from "../../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+
+import type { NewJob, Tx } from "#backbone";
+import { checkVersion, later, NotFoundError, newId } from "#backbone/basics";
+import { isDuplicateKey } from "#backbone/support";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { inContest, inTurn } from "../book.ts";
 import { bookerFor } from "../booker.ts";
 import { blockOf, type ClaimDoc, claimBlock } from "../claims.ts";

@@ -1,5 +1,5 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { followNames } from "../../../mixins/directory/follow.ts";
+import type { HandlersOf } from "#backbone";
+import { followNames } from "#shared/directory/follow";
 import { shiftZone } from "../time-zone.ts";
 
 const names = followNames<"booking">();

@@ -1,6 +1,5 @@
 /** Updates bookings when billing reports the result of their payment. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { HandlersOf, Tx } from "#backbone";
 import { publishRefundDue, publishStep } from "../facts.ts";
 import type { BookingDoc } from "../model.ts";
 import { pay, payFailed } from "../payment.ts";

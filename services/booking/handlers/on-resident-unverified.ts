@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { cancelAll } from "../cancel-all.ts";
 import type { BookingDoc } from "../model.ts";
 import { waitNoMore } from "../offers.ts";

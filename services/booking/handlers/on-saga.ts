@@ -1,5 +1,5 @@
 /** Carries out operators' interventions in stuck bookings. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { cancelAll } from "../cancel-all.ts";
 import { stepIfDue } from "../timers.ts";
 

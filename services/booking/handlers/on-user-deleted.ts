@@ -1,5 +1,5 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { forgetName } from "../../../mixins/directory/follow.ts";
+import type { HandlersOf } from "#backbone";
+import { forgetName } from "#shared/directory/follow";
 import { cancelAll } from "../cancel-all.ts";
 import type { FeedDoc } from "../feed.ts";
 import { WAITING } from "../freed.ts";

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { type Refusal, refusalOf } from "../../../mixins/kit/refusal.ts";
+import { newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { type Refusal, refusalOf } from "#shared/domain/refusal";
 import { attachFiles, shareFiles } from "../files.ts";
 import type { PostDoc } from "../model.ts";
 import { undoUntil } from "../notices.ts";

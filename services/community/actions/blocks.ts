@@ -1,10 +1,9 @@
 /** Blocking people. */
 import type { Db } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { type Actor, belongsTo } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { UUID } from "../../../mixins/kit/ids.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { NotFoundError, UUID } from "#backbone/basics";
+import { type Actor, belongsTo } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { type BlockDoc, blockId, viewBlock } from "../conversations.ts";
 import { OwnSelfError } from "../errors.ts";
 import { buildingsWith, type Directory } from "../people.ts";

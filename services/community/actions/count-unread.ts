@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { buildingsOf } from "../../../mixins/kit/actor.ts";
+import { buildingsOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { conversations } from "../repository.ts";
 
 /** Uses the same conversations as `listConversations`. */

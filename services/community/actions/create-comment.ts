@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { belongsTo } from "../../../mixins/kit/actor.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import { belongsTo } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { findPost } from "../access.ts";
 import { MembersOnlyError } from "../errors.ts";
 import { publishComment, publishMentions } from "../facts.ts";

@@ -1,7 +1,7 @@
 import type { Db } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isDuplicateKey } from "../../../mixins/kit/failure.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import { isDuplicateKey } from "#backbone/support";
+import { implement } from "#shared/domain/implement";
 import {
   type ConversationDoc,
   newConversation,

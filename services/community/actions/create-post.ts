@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { attachFiles } from "../files.ts";
 import { placeOf } from "../place.ts";
 import { directoryOf } from "../repository.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { viewBlock, viewConversation } from "../conversations.ts";
 import { viewFlag } from "../moderation.ts";
 import {

@@ -1,16 +1,15 @@
 /** Files of posts, comments and messages: upload, link, download, delete. */
 
 import type { Db } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { FileLinkError } from "../../../mixins/files/errors.ts";
-import { dropFile, storeFile } from "../../../mixins/files/file.ts";
-import { fileSecret, linksOf, readFileToken } from "../../../mixins/files/links.ts";
-import { serveFile } from "../../../mixins/files/serve.ts";
-import { readAll } from "../../../mixins/files/stream.ts";
-import { type Actor, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { MalformedUploadError, NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { hasRoom } from "../../../mixins/mongo/limits.ts";
+import { MalformedUploadError, NotFoundError, newId } from "#backbone/basics";
+import { type Actor, isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { FileLinkError } from "#shared/files/errors";
+import { dropFile, storeFile } from "#shared/files/file";
+import { fileSecret, linksOf, readFileToken } from "#shared/files/links";
+import { serveFile } from "#shared/files/serve";
+import { readAll } from "#shared/files/stream";
+import { hasRoom } from "#shared/mongo/limits";
 import { findComment, findMessage, findPost } from "../access.ts";
 import type { Viewer } from "../audience.ts";
 import { TooManyFilesError } from "../errors.ts";

@@ -1,10 +1,9 @@
 /** Reports posts, comments and messages in the same way. */
 import type { Db } from "mongodb";
-import { type ActionContext, implement } from "../../../mixins/domain/implement.ts";
-import { type Actor, isStaffOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { NotFoundError, newId } from "#backbone/basics";
+import { type Actor, isStaffOf } from "#shared/actor";
+import { type ActionContext, implement } from "#shared/domain/implement";
 import { findContent } from "../access.ts";
 import { AlreadyFlaggedError, ContentRemovedError, OwnContentError } from "../errors.ts";
 import { publishFlag } from "../facts.ts";

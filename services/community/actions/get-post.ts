@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { belongsTo } from "../../../mixins/kit/actor.ts";
+import { belongsTo } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { findPost } from "../access.ts";
 import { readCounts } from "../read-counts.ts";
 import { directoryOf, viewerOf } from "../repository.ts";

@@ -1,8 +1,8 @@
 import type { Db } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { type Actor, buildingsOf, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { NotFoundError } from "#backbone/basics";
+import { type Actor, buildingsOf, isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import type { ContentDoc, PostDoc } from "../model.ts";
 import { type CaseDoc, viewCase } from "../moderation.ts";
 import { viewAuthor } from "../people.ts";

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { belongsTo } from "../../../mixins/kit/actor.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { belongsTo } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { findPost } from "../access.ts";
 import { MembersOnlyError } from "../errors.ts";
 import { mayRead } from "../model.ts";

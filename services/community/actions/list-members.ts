@@ -1,9 +1,9 @@
 import type { Db, Filter } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isStaffOf } from "../../../mixins/kit/actor.ts";
-import { ForbiddenError } from "../../../mixins/kit/errors.ts";
-import { nameKey } from "../../../mixins/kit/name-key.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { ForbiddenError } from "#backbone/basics";
+import { isStaffOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { nameKey } from "#shared/text/name-key";
 import { type PersonDoc, viewMember } from "../people.ts";
 import { placeOf } from "../place.ts";
 import { people } from "../repository.ts";

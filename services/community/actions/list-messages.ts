@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { findConversation } from "../access.ts";
 import { directoryOf, messages } from "../repository.ts";
 import { viewMessage } from "../views.ts";

@@ -1,9 +1,9 @@
 import type { Db } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { belongsTo } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { homesOf, homesOrNone } from "../../../mixins/kit/homes.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { NotFoundError } from "#backbone/basics";
+import { homesOf, homesOrNone } from "#shared/access/homes";
+import { belongsTo } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { feedFilter } from "../audience.ts";
 import { mayRead, type PostDoc } from "../model.ts";
 import { PLACE } from "../notices.ts";

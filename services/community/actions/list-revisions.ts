@@ -1,6 +1,6 @@
-import { type ActionContext, implement } from "../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../mixins/kit/actor.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { isManagerOf } from "#shared/actor";
+import { type ActionContext, implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { findContent } from "../access.ts";
 import { NotAuthorError } from "../errors.ts";
 import type { ContentType } from "../model.ts";

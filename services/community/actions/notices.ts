@@ -1,10 +1,10 @@
 /** Schedule, position and readers of a post. */
-import { implement } from "../../../mixins/domain/implement.ts";
-import { belongsTo, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { type Refusal, refusalOf } from "../../../mixins/kit/refusal.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { belongsTo, isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { type Refusal, refusalOf } from "#shared/domain/refusal";
 import { findPost } from "../access.ts";
 import { canSee, type Viewer } from "../audience.ts";
 import { MembersOnlyError } from "../errors.ts";

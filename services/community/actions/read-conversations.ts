@@ -1,8 +1,7 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { buildingsOf } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { buildingsOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { findConversation } from "../access.ts";
 import { type ConversationDoc, viewConversation, withRead } from "../conversations.ts";
 import type { MessageDoc } from "../model.ts";

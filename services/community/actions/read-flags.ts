@@ -1,7 +1,8 @@
 /** The caller's reports. */
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+
+import { NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { viewFlag } from "../moderation.ts";
 import { flags } from "../repository.ts";
 

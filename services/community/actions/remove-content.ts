@@ -1,7 +1,7 @@
 /** Removes posts, comments and messages in the same way. */
-import { type ActionContext, implement } from "../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { type ActionContext, implement } from "#shared/domain/implement";
 import { findContent } from "../access.ts";
 import { type ContentType, type PostDoc, remove } from "../model.ts";
 import { closeCase, saveStep } from "../moderation-steps.ts";

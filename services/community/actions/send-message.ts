@@ -1,7 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { NotFoundError, newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { findConversation } from "../access.ts";
 import {
   type ConversationDoc,

@@ -1,8 +1,9 @@
 /** Managers can temporarily stop members from writing. */
-import { implement } from "../../../mixins/domain/implement.ts";
-import { type Actor, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+
+import { NotFoundError } from "#backbone/basics";
+import { type Actor, isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { StaffNotSilencedError, TimeOrderError } from "../errors.ts";
 import { publishSilence } from "../facts.ts";
 import { isMember, rolesOf } from "../people.ts";

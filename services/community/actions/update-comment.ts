@@ -1,6 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { findComment } from "../access.ts";
 import { saveEdit } from "../editing.ts";
 import { publishComment, publishMentions } from "../facts.ts";

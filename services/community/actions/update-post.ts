@@ -1,8 +1,7 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { findPost } from "../access.ts";
 import { saveEdit } from "../editing.ts";
 import { publishMentions, publishPost } from "../facts.ts";

@@ -2,7 +2,7 @@
  * Applies AI results: it can hide a text until a moderator decides, and it writes summaries. Results for earlier
  * versions of a text are ignored.
  */
-import { type HandlersOf, SLOW } from "../../../mixins/consumer/handler.ts";
+import { type HandlersOf, SLOW } from "#backbone";
 import { type CommentDoc, type ContentType, withSummary } from "../model.ts";
 import { suspect } from "../moderation-steps.ts";
 import { CONTENT, loadContent, save } from "../repository.ts";

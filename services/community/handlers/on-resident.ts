@@ -1,5 +1,5 @@
 /** Updates the directory when residencies change. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { leaveBuilding } from "../departure.ts";
 import { isMember, withResidency } from "../people.ts";
 import { changePerson } from "../repository.ts";

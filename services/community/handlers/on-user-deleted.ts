@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { forget } from "../departure.ts";
 import { forgotten } from "../people.ts";
 import { changePerson } from "../repository.ts";

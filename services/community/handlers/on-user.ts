@@ -1,6 +1,6 @@
 /** Updates the directory when names change. */
 
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { leaveBuilding } from "../departure.ts";
 import { isMember, withName, withRole } from "../people.ts";
 import { changePerson } from "../repository.ts";

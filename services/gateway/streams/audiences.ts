@@ -1,5 +1,5 @@
 /** Open streams by audience, so that an event costs only as much as it has recipients. */
-import { type Audience, hearingOf, mayHear } from "../../../mixins/kit/audience.ts";
+import { type Audience, hearingOf, mayHear } from "#shared/access/audience";
 import type { OpenStream } from "./open-stream.ts";
 
 export class Audiences {

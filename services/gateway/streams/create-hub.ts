@@ -1,6 +1,6 @@
 import type { ServiceBroker } from "moleculer";
-import { callOf } from "../../../mixins/kit/call.ts";
-import type { Logger } from "../../../mixins/kit/tools.ts";
+import type { Logger } from "#backbone";
+import { callOf } from "#backbone/support";
 import { StreamHub } from "./hub.ts";
 
 export function createHub(broker: ServiceBroker, logger: Logger): StreamHub {

@@ -1,13 +1,11 @@
 /** What the Overview's stream samples, and how often. */
 import type { ServiceBroker } from "moleculer";
-import { checkAccess } from "../../../mixins/kit/access.ts";
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import { callOf } from "../../../mixins/kit/call.ts";
-import type { ResultOf } from "../../../mixins/kit/contracts.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { withLogContext } from "../../../mixins/kit/log-context.ts";
-import type { Logger } from "../../../mixins/kit/tools.ts";
-import { withoutSpan } from "../../../mixins/tracing/span.ts";
+import type { Logger } from "#backbone";
+import { newId } from "#backbone/basics";
+import { callOf, withLogContext, withoutSpan } from "#backbone/support";
+import { checkAccess } from "#shared/access/access";
+import type { Actor } from "#shared/actor";
+import type { ResultOf } from "#shared/contract";
 import { type OverviewPart, ops } from "../../ops/contract.ts";
 import { readiness } from "../health.ts";
 import { logUnexpected } from "../log.ts";

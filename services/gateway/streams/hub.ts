@@ -3,13 +3,12 @@
  * stream remembers its position, so a client can resume on any node.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import { isAppError } from "../../../mixins/kit/app-error-regenerator.ts";
-import type { ParamsOf, ResultOf } from "../../../mixins/kit/contracts.ts";
-import { UnavailableError } from "../../../mixins/kit/errors.ts";
-import { messageOfError } from "../../../mixins/kit/failure.ts";
-import type { Logger } from "../../../mixins/kit/tools.ts";
-import { withoutSpan } from "../../../mixins/tracing/span.ts";
+import type { Logger } from "#backbone";
+import { UnavailableError } from "#backbone/basics";
+import { messageOfError, withoutSpan } from "#backbone/support";
+import type { Actor } from "#shared/actor";
+import type { ParamsOf, ResultOf } from "#shared/contract";
+import { isAppError } from "#shared/domain/app-error-regenerator";
 import { TooManyStreamsError } from "../errors.ts";
 import { Audiences } from "./audiences.ts";
 import { eventFrame, gapFrame, readyFrame } from "./frames.ts";

@@ -1,5 +1,5 @@
 /** An open stream, and the position of its client. */
-import type { Actor } from "../../../mixins/kit/actor.ts";
+import type { Actor } from "#shared/actor";
 import type { Topic } from "../../stream/contract.ts";
 import { type EndReason, endFrame, heartbeat } from "./frames.ts";
 import type { Line } from "./line.ts";

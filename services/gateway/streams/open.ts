@@ -1,8 +1,8 @@
 /** Opens a stream: parses the request and writes the response headers. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { decodeJwt } from "jose";
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import type { ParamsOf } from "../../../mixins/kit/contracts.ts";
+import type { Actor } from "#shared/actor";
+import type { ParamsOf } from "#shared/contract";
 import { OVERVIEW_PARTS } from "../../ops/contract.ts";
 import { bearerOf } from "../request.ts";
 import type { StreamHub } from "./hub.ts";

@@ -1,7 +1,8 @@
 /** The operators who watch the Overview on this gateway (docs/adr/0014). */
-import { isAppError } from "../../../mixins/kit/app-error-regenerator.ts";
-import { UnavailableError } from "../../../mixins/kit/errors.ts";
-import { withoutSpan } from "../../../mixins/tracing/span.ts";
+
+import { UnavailableError } from "#backbone/basics";
+import { withoutSpan } from "#backbone/support";
+import { isAppError } from "#shared/domain/app-error-regenerator";
 import type { OverviewPart } from "../../ops/contract.ts";
 import { TooManyStreamsError } from "../errors.ts";
 import { type EndReason, readyFrame } from "./frames.ts";

@@ -2,12 +2,12 @@
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { Binary } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { FileLinkError } from "../../../mixins/files/errors.ts";
-import { fileSecret, fileToken, readFileToken } from "../../../mixins/files/links.ts";
-import { smallPicture } from "../../../mixins/files/pictures.ts";
-import { readAll } from "../../../mixins/files/stream.ts";
-import { MalformedUploadError } from "../../../mixins/kit/errors.ts";
+import { MalformedUploadError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { FileLinkError } from "#shared/files/errors";
+import { fileSecret, fileToken, readFileToken } from "#shared/files/links";
+import { smallPicture } from "#shared/files/pictures";
+import { readAll } from "#shared/files/stream";
 import { AVATARS, type AvatarDoc, avatars, isNeighbour } from "../avatars.ts";
 import { SessionEndedError } from "../errors.ts";
 import type { UserDoc } from "../model.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { SessionEndedError, WrongPasswordError } from "../errors.ts";
 import { withPassword } from "../model.ts";
 import { checkPassword } from "../password-strength.ts";

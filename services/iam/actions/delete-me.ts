@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { deleteAccount } from "../delete-account.ts";
 import { SessionEndedError } from "../errors.ts";
 

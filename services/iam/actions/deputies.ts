@@ -1,13 +1,11 @@
 /** Managers name deputies, change their time and end it. */
 
-import { implement } from "../../../mixins/domain/implement.ts";
-import { type Actor, isAdmin, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
-import { hasRoom } from "../../../mixins/mongo/limits.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { checkVersion, NotFoundError, newId } from "#backbone/basics";
+import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { hasRoom } from "#shared/mongo/limits";
 import { advance, leaveBuildings } from "../deputies.ts";
 import {
   checkPeriod,

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { users } from "../repository.ts";
 
 /** Deleted accounts have no name, with a version that every later event exceeds. */

@@ -1,8 +1,7 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { later } from "../../../mixins/kit/clock.ts";
-import { isDuplicateKey } from "../../../mixins/kit/failure.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { later, newId } from "#backbone/basics";
+import { isDuplicateKey } from "#backbone/support";
+import { implement } from "#shared/domain/implement";
 import {
   confirmedBy,
   EMAIL_CHANGE_LIFE_MS,

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import type { ActionName } from "../../../mixins/kit/contracts.ts";
+import type { ActionName } from "#shared/contract";
+import { implement } from "#shared/domain/implement";
 import { avatars } from "../avatars.ts";
 import { deputies, viewDeputy } from "../deputy.ts";
 import { SessionEndedError } from "../errors.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { TooManyTriesError } from "../errors.ts";
 import { RESET } from "../reset.ts";
 import { countTry, resetLimit } from "../tries.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { SessionEndedError } from "../errors.ts";
 import { actorOf, asSecured } from "../model.ts";
 import { findUser } from "../repository.ts";

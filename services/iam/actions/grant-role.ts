@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { keepRole } from "../deputies.ts";
 import { OwnRoleError } from "../errors.ts";
 import { publishRoleChanged } from "../facts.ts";

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { hasRole as holds } from "../../../mixins/kit/actor.ts";
+import { hasRole as holds } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { actorOf } from "../model.ts";
 import { findUser } from "../repository.ts";
 

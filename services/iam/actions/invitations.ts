@@ -1,4 +1,4 @@
-import { type ActionContext, implement } from "../../../mixins/domain/implement.ts";
+import { type ActionContext, implement } from "#shared/domain/implement";
 import {
   AccountNeededError,
   EmailTakenError,

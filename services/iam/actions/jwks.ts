@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 
 export const jwks = implement("iam.jwks", async ({ deps: { secrets }, now }) => {
   const { keys } = await secrets();

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { canonicalEmail } from "../../../mixins/kit/email.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { implement } from "#shared/domain/implement";
+import { canonicalEmail } from "#shared/formats/email";
+import { findPage } from "#shared/mongo/find-page";
 import { viewUser } from "../model.ts";
 import { users } from "../repository.ts";
 

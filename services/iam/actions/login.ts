@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { canonicalEmail } from "../../../mixins/kit/email.ts";
+import { implement } from "#shared/domain/implement";
+import { canonicalEmail } from "#shared/formats/email";
 import { EmailNotVerifiedError, WrongCredentialsError } from "../errors.ts";
 import { openSession } from "../open-session.ts";
 import { hashPassword, matchPassword } from "../passwords.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { PasskeyInvalidError } from "../errors.ts";
 import { openSession } from "../open-session.ts";
 import { keepChallenge, passkeys, takeChallenge, webauthn } from "../passkeys.ts";

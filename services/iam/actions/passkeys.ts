@@ -1,9 +1,8 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { isDuplicateKey } from "../../../mixins/kit/failure.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
-import { hasRoom } from "../../../mixins/mongo/limits.ts";
+import { NotFoundError, newId } from "#backbone/basics";
+import { isDuplicateKey } from "#backbone/support";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { hasRoom } from "#shared/mongo/limits";
 import { PasskeyInvalidError, TooManyPasskeysError } from "../errors.ts";
 import {
   keepChallenge,

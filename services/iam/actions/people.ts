@@ -1,5 +1,5 @@
 /** Accounts by id and by address, for other services. */
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { users } from "../repository.ts";
 
 const options = {

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import type { Store } from "../../../mixins/outbox/store.ts";
+import type { Store } from "#backbone";
+import { implement } from "#shared/domain/implement";
 import { RefreshReusedError, SessionEndedError } from "../errors.ts";
 import { refreshVerdict, type SessionDoc } from "../model.ts";
 import { endSession, findUser } from "../repository.ts";

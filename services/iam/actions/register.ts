@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { EmailTakenError } from "../errors.ts";
 import { newUser, type UserDoc, viewUser } from "../model.ts";
 import { checkPassword } from "../password-strength.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { ResetTokenError } from "../errors.ts";
 import { publishEmailVerified } from "../facts.ts";
 import { withPassword } from "../model.ts";

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { endDeputies, endNamedBy } from "../deputies.ts";
 import { BuildingManagerError, OwnRoleError } from "../errors.ts";
 import { publishRoleChanged } from "../facts.ts";

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { implement } from "#shared/domain/implement";
 import { SecondFactorWrongError, SessionEndedError } from "../errors.ts";
 import { publishSecondFactor } from "../facts.ts";
 import { needsSecondFactor, type SecondFactor, type UserDoc } from "../model.ts";

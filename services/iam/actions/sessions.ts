@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { type SessionDoc, viewSession } from "../model.ts";
 import { endSession as end, sessions } from "../repository.ts";
 

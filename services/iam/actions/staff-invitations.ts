@@ -1,8 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { later } from "../../../mixins/kit/clock.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { later, NotFoundError, newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { OwnRoleError, StaffInvitedError } from "../errors.ts";
 import { findUser } from "../repository.ts";
 import {

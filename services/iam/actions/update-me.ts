@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { compileCheckChanged } from "../../../mixins/kit/or-stored.ts";
-import { checkPhone } from "../../../mixins/kit/phone.ts";
+import { implement } from "#shared/domain/implement";
+import { compileCheckChanged } from "#shared/domain/or-stored";
+import { checkPhone } from "#shared/formats/phone";
 import { iam } from "../contract.ts";
 import { publishUpdated } from "../facts.ts";
 import { viewUser } from "../model.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { findUser } from "../repository.ts";
 
 export const userExists = implement("iam.userExists", async ({ params, store }) => {

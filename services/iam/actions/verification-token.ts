@@ -1,6 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { later } from "../../../mixins/kit/clock.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { later, NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { findUser } from "../repository.ts";
 import { VERIFICATION_LIFE_S } from "../tokens.ts";
 

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { AlreadyVerifiedError, VerificationTokenError } from "../errors.ts";
 import { publishEmailVerified } from "../facts.ts";
 import { viewUser } from "../model.ts";

@@ -1,5 +1,5 @@
 /** residency names the manager of a building; iam grants and revokes the corresponding role. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { correctZones } from "../correct-zones.ts";
 import { nameManager } from "../managers.ts";
 

@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { placeProvider } from "../providers.ts";
 
 export const onProviderUpdated = {

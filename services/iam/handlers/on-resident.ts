@@ -1,6 +1,5 @@
 /** Updates memberships when residencies change. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { HandlersOf, Tx } from "#backbone";
 import type { IamDeps } from "../deps.ts";
 import { publishUpdated } from "../facts.ts";
 import { type KnownResidency, type UserDoc, withResidency } from "../model.ts";

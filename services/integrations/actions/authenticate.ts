@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { HOUR_MS } from "../../../mixins/kit/clock.ts";
+import { HOUR_MS } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { ApiKeyInvalidError } from "../errors.ts";
 import { actorOfKey, isRight, readKey } from "../model.ts";
 import { findKey, keys } from "../repository.ts";

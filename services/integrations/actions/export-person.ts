@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { viewEndpoint, viewKey } from "../model.ts";
 import { endpoints, keys } from "../repository.ts";
 

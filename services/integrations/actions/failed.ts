@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import type { FailedDelivery } from "../../../mixins/kit/failed-deliveries.ts";
+import { NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import type { FailedDelivery } from "#shared/operations/failed-deliveries";
 import { sendJob } from "../deliver.ts";
 import { EndpointDisabledError } from "../errors.ts";
 import type { DeliveryDoc, EndpointDoc } from "../model.ts";

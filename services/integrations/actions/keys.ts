@@ -1,9 +1,7 @@
 import { randomBytes } from "node:crypto";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { DAY_MS, later } from "../../../mixins/kit/clock.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { DAY_MS, later, NotFoundError, newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { type ApiKeyDoc, hashKey, keyOf, managesAll, viewKey } from "../model.ts";
 import { disableAll, KEYS, keys } from "../repository.ts";
 

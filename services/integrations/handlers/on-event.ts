@@ -1,7 +1,6 @@
-import { onTogether } from "../../../mixins/consumer/handler.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { personIn } from "../../../mixins/kit/personal.ts";
-import { tableOf } from "../../../mixins/kit/tables.ts";
+import { onTogether } from "#backbone";
+import { newId, tableOf } from "#backbone/basics";
+import { personIn } from "#backbone/contracts";
 import { sendJob } from "../deliver.ts";
 import type { DeliveryDoc, EndpointDoc } from "../model.ts";
 import { DELIVERIES, ENDPOINTS } from "../repository.ts";

@@ -1,5 +1,5 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { endsManaging, lostAmong } from "../../../mixins/kit/lost-rights.ts";
+import type { HandlersOf } from "#backbone";
+import { endsManaging, lostAmong } from "#shared/access/lost-rights";
 import { whyUnbacked } from "../backing.ts";
 import type { ApiKeyDoc, EndpointDoc } from "../model.ts";
 import { disable, ENDPOINTS, KEYS } from "../repository.ts";

@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { forgetPerson } from "../forget.ts";
 
 export const onUserDeleted = {

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { inTurn } from "../contest.ts";
 import { setJobTimer } from "../jobs/change.ts";
 import { claimHours } from "../jobs/claims.ts";

@@ -1,7 +1,7 @@
 /** A manager approves a text that AI moderation has doubted. */
 
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../mixins/kit/actor.ts";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { publishListing, publishVisibility } from "../listings/facts.ts";
 import { approve, isJudge, viewListing } from "../listings/model.ts";
 import { ProviderElsewhereError } from "../providers/errors.ts";

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { hasRoom } from "../../../mixins/mongo/limits.ts";
+import { newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { hasRoom } from "#shared/mongo/limits";
 import { commonCurrency } from "../listings/currency.ts";
 import { TooManyListingsError } from "../listings/errors.ts";
 import { publishListing } from "../listings/facts.ts";

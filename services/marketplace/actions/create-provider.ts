@@ -1,7 +1,7 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isDuplicateKey } from "../../../mixins/kit/failure.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { checkPhone } from "../../../mixins/kit/phone.ts";
+import { newId } from "#backbone/basics";
+import { isDuplicateKey } from "#backbone/support";
+import { implement } from "#shared/domain/implement";
+import { checkPhone } from "#shared/formats/phone";
 import { ProviderExistsError } from "../providers/errors.ts";
 import { publishCreated } from "../providers/facts.ts";
 import { newProvider, type ProviderDoc, viewProvider } from "../providers/model.ts";

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isDuplicateKey } from "../../../mixins/kit/failure.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import { isDuplicateKey } from "#backbone/support";
+import { implement } from "#shared/domain/implement";
 import { canSee, partiesOf } from "../jobs/model.ts";
 import { OtherSideError } from "../quotes/errors.ts";
 import { JOB, REVIEWS, readForChange } from "../repository.ts";

@@ -1,7 +1,8 @@
 /** Decisions of managers about providers in their buildings. */
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+
+import { NotFoundError } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { changeProvider } from "../providers/change.ts";
 import { admit, dismiss, isJudge, reject, suspend, verify } from "../providers/model.ts";
 

@@ -2,13 +2,12 @@
 
 import { buffer } from "node:stream/consumers";
 import type { Db } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { typeOf } from "../../../mixins/files/file.ts";
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import { MalformedUploadError, NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
-import { hasRoom } from "../../../mixins/mongo/limits.ts";
+import { MalformedUploadError, NotFoundError, newId } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { typeOf } from "#shared/files/file";
+import { findPage } from "#shared/mongo/find-page";
+import { hasRoom } from "#shared/mongo/limits";
 import {
   DocumentExpiredError,
   DocumentTypeError,

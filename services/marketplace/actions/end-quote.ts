@@ -1,5 +1,5 @@
 /** Declines or withdraws a quote. */
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { changeQuote } from "../quotes/act.ts";
 import { decline, withdraw } from "../quotes/decisions.ts";
 import { publishQuoteStep } from "../quotes/facts.ts";

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import type { Actor } from "../../../mixins/kit/actor.ts";
+import type { Actor } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { type JobDoc, viewJob } from "../jobs/model.ts";
 import { type ListingDoc, viewListing } from "../listings/model.ts";
 import { type ProviderDoc, viewProvider } from "../providers/model.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { contactFor } from "../jobs/contact.ts";
 import { canSee, viewJob } from "../jobs/model.ts";
 import { findVisible, JOB } from "../repository.ts";

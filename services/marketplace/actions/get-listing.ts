@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { canSee, viewListing } from "../listings/model.ts";
 import { coversOf } from "../listings/photos.ts";
 import { findVisible, LISTING } from "../repository.ts";

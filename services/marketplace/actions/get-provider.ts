@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { canSee, viewProvider } from "../providers/model.ts";
 import { findVisible, PROVIDER } from "../repository.ts";
 

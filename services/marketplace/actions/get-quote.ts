@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { canSee, viewQuote } from "../quotes/model.ts";
 import { findVisible, QUOTE } from "../repository.ts";
 

@@ -1,13 +1,7 @@
 import type { Filter } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import {
-  type Actor,
-  isAdmin,
-  isManagerOf,
-  isResidentOf,
-  isStaffOf,
-} from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { NotFoundError } from "#backbone/basics";
+import { type Actor, isAdmin, isManagerOf, isResidentOf, isStaffOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { placesOf } from "../listings/model.ts";
 import { type ProviderDoc, viewProvider } from "../providers/model.ts";
 import { havingStatus } from "../providers/objections.ts";

@@ -1,6 +1,6 @@
 import type { Filter } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { type QuoteDoc, viewQuote } from "../quotes/model.ts";
 import { QUOTES } from "../repository.ts";
 

@@ -1,7 +1,7 @@
 import type { Filter } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../mixins/kit/actor.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { canSee as canSeeJob } from "../jobs/model.ts";
 import { canSee as canSeeProvider } from "../providers/model.ts";
 import { findVisible, JOB, PROVIDER, REVIEWS } from "../repository.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { checkProvider } from "../providers/check.ts";
 import { changeQuote } from "../quotes/act.ts";
 import { makeCounter, makeOffer as offer } from "../quotes/decisions.ts";

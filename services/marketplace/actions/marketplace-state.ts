@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { figuresOf } from "../ops/figures.ts";
 
 export const marketplaceState = implement(

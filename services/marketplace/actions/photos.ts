@@ -1,16 +1,15 @@
 /** Photos of a service, visible to everybody who can see it. */
 
-import { implement } from "../../../mixins/domain/implement.ts";
-import { FileLinkError, PictureUnreadableError } from "../../../mixins/files/errors.ts";
-import { dropFile, storeFile } from "../../../mixins/files/file.ts";
-import { fileSecret, linksOf, readFileToken } from "../../../mixins/files/links.ts";
-import { serveFile } from "../../../mixins/files/serve.ts";
-import { readAll } from "../../../mixins/files/stream.ts";
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import { MalformedUploadError, NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
-import { hasRoom } from "../../../mixins/mongo/limits.ts";
+import { MalformedUploadError, NotFoundError, newId } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { FileLinkError, PictureUnreadableError } from "#shared/files/errors";
+import { dropFile, storeFile } from "#shared/files/file";
+import { fileSecret, linksOf, readFileToken } from "#shared/files/links";
+import { serveFile } from "#shared/files/serve";
+import { readAll } from "#shared/files/stream";
+import { findPage } from "#shared/mongo/find-page";
+import { hasRoom } from "#shared/mongo/limits";
 import { TooManyPhotosError } from "../listings/errors.ts";
 import { canSee, type ListingDoc } from "../listings/model.ts";
 import {

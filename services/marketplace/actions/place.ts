@@ -1,8 +1,8 @@
 /** The marketplace settings of a building: currency and commission. */
-import { implement } from "../../../mixins/domain/implement.ts";
-import { belongsTo, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { belongsTo, isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { currencyOf } from "../listings/currency.ts";
 import {
   changePlace,

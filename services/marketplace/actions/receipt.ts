@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import type { JobDoc } from "../jobs/model.ts";
 import type { ProviderDoc } from "../providers/model.ts";
 import type { QuoteDoc } from "../quotes/model.ts";

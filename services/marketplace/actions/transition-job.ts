@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { inTurn } from "../contest.ts";
 import { moveJob as saveMove, stepJob } from "../jobs/change.ts";
 import { contactFor } from "../jobs/contact.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { commonCurrency } from "../listings/currency.ts";
 import { publishListing } from "../listings/facts.ts";
 import { canSee, changeListing, viewListing } from "../listings/model.ts";

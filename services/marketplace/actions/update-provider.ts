@@ -1,6 +1,6 @@
 /** Changes that providers make to their own profile. */
-import { implement } from "../../../mixins/domain/implement.ts";
-import { checkPhone } from "../../../mixins/kit/phone.ts";
+import { implement } from "#shared/domain/implement";
+import { checkPhone } from "#shared/formats/phone";
 import { changeProvider } from "../providers/change.ts";
 import { changeProfile, checkOwner, submit } from "../providers/model.ts";
 

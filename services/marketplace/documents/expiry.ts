@@ -1,5 +1,5 @@
 /** Reminds providers 30 days before a document expires, and suspends them on expiry unless there is a newer one. */
-import { type JobKind, untilDone } from "../../../mixins/jobs/job.ts";
+import { type JobKind, untilDone } from "#backbone";
 import { saveProvider } from "../providers/facts.ts";
 import { object, type ProviderDoc } from "../providers/model.ts";
 import { DOCUMENTS, type MarketTx, PROVIDERS } from "../repository.ts";

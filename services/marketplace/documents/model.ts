@@ -1,8 +1,8 @@
 /** Documents of providers, and the rules for their expiry. */
 import type { Static } from "typebox";
-import { DAY_MS, earlier } from "../../../mixins/kit/clock.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
+import { DAY_MS, earlier } from "#backbone/basics";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import { type DocumentKindSchema, DocumentSchema } from "./schemas.ts";
 
 export interface DocumentDoc extends ResourceDoc {

@@ -1,15 +1,8 @@
 /** Schemas for providers' documents. */
 
 import Type from "typebox";
-import {
-  described,
-  Id,
-  nullable,
-  oneOf,
-  resource,
-  Time,
-} from "../../../mixins/kit/fields.ts";
-import { FileName, Sha256 } from "../../../mixins/kit/file-links.ts";
+import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";
+import { FileName, Sha256 } from "#shared/files/file-links";
 
 export const DocumentKindSchema = oneOf("trade_licence", "insurance", "other");
 export const MAX_BYTES = 10 * 1024 * 1024;

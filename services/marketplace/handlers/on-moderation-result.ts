@@ -1,4 +1,4 @@
-import { type HandlersOf, SLOW } from "../../../mixins/consumer/handler.ts";
+import { type HandlersOf, SLOW } from "#backbone";
 import { publishListing, publishVisibility } from "../listings/facts.ts";
 import { doubt, type ListingDoc } from "../listings/model.ts";
 import type { ProviderDoc } from "../providers/model.ts";

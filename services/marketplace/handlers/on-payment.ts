@@ -1,7 +1,7 @@
 /** Updates jobs when their payment changes. Payments for bookings and invoices are ignored. */
 
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import type { PayloadOf } from "../../../mixins/kit/contracts.ts";
+import type { HandlersOf } from "#backbone";
+import type { PayloadOf } from "#shared/contract";
 import { stepJob } from "../jobs/change.ts";
 import { book, cancel } from "../jobs/decisions.ts";
 import { publishRefused } from "../jobs/facts.ts";

@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import type { JobDoc } from "../jobs/model.ts";
 import { endAffairs } from "../leaving.ts";
 import type { QuoteDoc } from "../quotes/model.ts";

@@ -1,5 +1,5 @@
 /** Carries out operators' interventions in stuck quotes and jobs. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { stepJob, stepJobIfDue } from "../jobs/change.ts";
 import { undo } from "../jobs/decisions.ts";
 import type { JobDoc } from "../jobs/model.ts";

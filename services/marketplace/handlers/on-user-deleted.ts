@@ -1,5 +1,5 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { blankAnswersWith } from "../../../mixins/idempotency/blank-answers.ts";
+import type { HandlersOf } from "#backbone";
+import { blankAnswersWith } from "#backbone/support";
 import type { DocumentDoc } from "../documents/model.ts";
 import type { JobDoc } from "../jobs/model.ts";
 import { endAffairs, handOver } from "../leaving.ts";

@@ -1,5 +1,5 @@
 /** Changes of jobs: read, decide, write, publish. */
-import { type JobKind, untilDone } from "../../../mixins/jobs/job.ts";
+import { type JobKind, untilDone } from "#backbone";
 import { releaseQuote } from "../quotes/change.ts";
 import type { QuoteDoc } from "../quotes/model.ts";
 import { JOB, JOBS, type MarketTx, QUOTES, save } from "../repository.ts";

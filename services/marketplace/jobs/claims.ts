@@ -2,7 +2,7 @@
  * Prevents overlapping jobs of a provider. A job claims every quarter of an hour of its time as a number, and a unique
  * index over (provider, number) refuses a second claim, whatever was checked before.
  */
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { GRID_MS, type Span } from "../quotes/decisions.ts";
 import { HoursTakenError } from "./errors.ts";
 import type { JobDoc } from "./model.ts";

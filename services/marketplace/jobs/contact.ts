@@ -1,7 +1,7 @@
 /** Contact details for both sides of a booked job. */
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import type { Call } from "../../../mixins/kit/tools.ts";
-import type { Store } from "../../../mixins/outbox/store.ts";
+
+import type { Call, Store } from "#backbone";
+import type { Actor } from "#shared/actor";
 import type { ProviderDoc } from "../providers/model.ts";
 import { PROVIDERS } from "../repository.ts";
 import { type Contact, isOn, type JobDoc } from "./model.ts";

@@ -1,17 +1,8 @@
 /** The contract for jobs and reviews. */
 import Type from "typebox";
-import { action, event } from "../../../mixins/kit/contracts.ts";
-import {
-  byId,
-  command,
-  creation,
-  Id,
-  nullable,
-  oneOf,
-  Time,
-  text,
-} from "../../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
+import { byId, command, creation, Id, nullable, oneOf, Time, text } from "#shared/fields";
 import { ReviewSchema, reviewFields, SideSchema } from "../reviews/schemas.ts";
 import { Actor, Amount, Person, span, Version } from "../schemas.ts";
 import {

@@ -1,6 +1,7 @@
 /** Rules for paying, delivering, cancelling and disputing jobs. */
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import { DAY_MS } from "../../../mixins/kit/clock.ts";
+
+import { DAY_MS } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
 import { checkHours, type Span } from "../quotes/decisions.ts";
 import {
   DisputeTooLateError,

@@ -1,7 +1,7 @@
 /** Publishes events of jobs. */
 
-import type { PayloadOf } from "../../../mixins/kit/contracts.ts";
-import { aggregateOf } from "../../../mixins/kit/fields.ts";
+import type { PayloadOf } from "#shared/contract";
+import { aggregateOf } from "#shared/fields";
 import type { MarketTx } from "../repository.ts";
 import type { JobDoc } from "./model.ts";
 

@@ -1,13 +1,6 @@
 /** Schemas for jobs and reviews. */
 import Type from "typebox";
-import {
-  described,
-  Id,
-  nullable,
-  oneOf,
-  resource,
-  Time,
-} from "../../../mixins/kit/fields.ts";
+import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";
 import { OfferSchema } from "../quotes/schemas.ts";
 import { Amount, Person, PolicySchema, span } from "../schemas.ts";
 

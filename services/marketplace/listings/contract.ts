@@ -1,9 +1,9 @@
 /** The contract for listings. */
 import Type from "typebox";
-import { action, event } from "../../../mixins/kit/contracts.ts";
-import { byId, command, creation, Id, oneOf } from "../../../mixins/kit/fields.ts";
-import { FileName, openByLink, Sha256 } from "../../../mixins/kit/file-links.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
+import { byId, command, creation, Id, oneOf } from "#shared/fields";
+import { FileName, openByLink, Sha256 } from "#shared/files/file-links";
 import { MAX_BYTES } from "../documents/schemas.ts";
 import {
   Actor,

@@ -1,5 +1,5 @@
 /** Each building has a single currency, which billing knows. */
-import type { Call } from "../../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
 import { BuildingCurrencyError } from "./errors.ts";
 
 export async function currencyOf(call: Call, buildingId: string): Promise<string> {

@@ -1,5 +1,5 @@
-import { at, conflict, invalid } from "../../../mixins/kit/errors.ts";
-import { legalText, type StateOf } from "../../../mixins/kit/states.ts";
+import { at, conflict, invalid } from "#backbone/basics";
+import { legalText, type StateOf } from "#shared/states";
 import { listingStates } from "../states.ts";
 
 type ListingStatus = StateOf<typeof listingStates>;

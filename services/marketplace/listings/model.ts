@@ -8,9 +8,9 @@ import {
   isManagerOf,
   isResidentOf,
   isStaffOf,
-} from "../../../mixins/kit/actor.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
+} from "#shared/actor";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import { ProviderNotAdmittedError } from "../providers/errors.ts";
 import {
   checkWorking,

@@ -1,12 +1,11 @@
 /** Photos of services. */
 
 import type { Db } from "mongodb";
-import { dropFile, type FileFacts } from "../../../mixins/files/file.ts";
-import { fileSecret, linksOf } from "../../../mixins/files/links.ts";
-import { type JobKind, untilDone } from "../../../mixins/jobs/job.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type JobKind, type Tx, untilDone } from "#backbone";
+import type { ResourceDoc } from "#shared/fields";
+import { dropFile, type FileFacts } from "#shared/files/file";
+import { fileSecret, linksOf } from "#shared/files/links";
+import { viewOf } from "#shared/view";
 import { PhotoSchema } from "./schemas.ts";
 
 export const MAX_PHOTOS = 10;

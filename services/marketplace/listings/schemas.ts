@@ -1,7 +1,7 @@
 /** Schemas for listings. */
 import Type from "typebox";
-import { Id, line, oneOf, resource, text } from "../../../mixins/kit/fields.ts";
-import { linkFields } from "../../../mixins/kit/file-links.ts";
+import { Id, line, oneOf, resource, text } from "#shared/fields";
+import { linkFields } from "#shared/files/file-links";
 import {
   Amount,
   AskedCurrency,

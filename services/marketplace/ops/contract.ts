@@ -1,7 +1,7 @@
 /** What operators see of the marketplace. */
 import Type from "typebox";
-import { action } from "../../../mixins/kit/contracts.ts";
-import { nullable } from "../../../mixins/kit/fields.ts";
+import { action } from "#shared/contract";
+import { nullable } from "#shared/fields";
 import { JobStatusSchema } from "../jobs/schemas.ts";
 import { QuoteStatusSchema } from "../quotes/schemas.ts";
 

@@ -1,7 +1,6 @@
 /** Marketplace figures for operators and metrics. */
 import type { Db } from "mongodb";
-import { DAY_MS, earlier } from "../../../mixins/kit/clock.ts";
-import { firstIdAt } from "../../../mixins/kit/ids.ts";
+import { DAY_MS, earlier, firstIdAt } from "#backbone/basics";
 import type { JobDoc, JobStatus } from "../jobs/model.ts";
 import type { QuoteDoc, QuoteStatus } from "../quotes/model.ts";
 import { JOBS, QUOTES } from "../repository.ts";

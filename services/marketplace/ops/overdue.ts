@@ -1,6 +1,6 @@
 /** Finds jobs whose automatic step is overdue because a timer was lost or keeps failing. */
 import type { Filter } from "mongodb";
-import { DAY_MS, MINUTE_MS } from "../../../mixins/kit/clock.ts";
+import { DAY_MS, MINUTE_MS } from "#backbone/basics";
 import {
   ACCEPT_DAYS,
   type JobDoc,

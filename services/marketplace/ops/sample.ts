@@ -1,5 +1,5 @@
 /** Updates the marketplace's metrics. */
-import type { Backbone } from "../../../mixins/backbone.ts";
+import type { Backbone } from "#backbone";
 import { jobStates, quoteStates } from "../states.ts";
 import { figuresOf } from "./figures.ts";
 

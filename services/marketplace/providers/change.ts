@@ -1,7 +1,7 @@
 /** Changes a provider: reads, decides, writes and publishes. */
 import type { Db } from "mongodb";
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import type { Store } from "../../../mixins/outbox/store.ts";
+import type { Store } from "#backbone";
+import type { Actor } from "#shared/actor";
 import { type MarketTx, PROVIDER, PROVIDERS, readForChange } from "../repository.ts";
 import { NoProviderError } from "./errors.ts";
 import { saveProvider } from "./facts.ts";

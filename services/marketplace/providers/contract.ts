@@ -1,6 +1,7 @@
 /** The contract for providers. */
 import Type from "typebox";
-import { action, event } from "../../../mixins/kit/contracts.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
 import {
   byId,
   command,
@@ -11,8 +12,7 @@ import {
   resource,
   Time,
   text,
-} from "../../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
+} from "#shared/fields";
 import { DocumentSchema, MAX_BYTES, uploadFields } from "../documents/schemas.ts";
 import {
   Actor,

@@ -1,6 +1,6 @@
 import type { Db } from "mongodb";
-import type { Logger } from "../../../mixins/kit/tools.ts";
-import { upgradeDocuments } from "../../../mixins/mongo/upgrade.ts";
+import type { Logger } from "#backbone";
+import { upgradeDocuments } from "#backbone/support";
 import { PROVIDERS } from "../repository.ts";
 import type { ProviderDoc } from "./model.ts";
 import { withObjections } from "./objections.ts";

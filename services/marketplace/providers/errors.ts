@@ -1,5 +1,5 @@
-import { conflict, forbidden } from "../../../mixins/kit/errors.ts";
-import { legalText, type StateOf } from "../../../mixins/kit/states.ts";
+import { conflict, forbidden } from "#backbone/basics";
+import { legalText, type StateOf } from "#shared/states";
 import { providerStates } from "../states.ts";
 
 type ProviderStatus = StateOf<typeof providerStates>;

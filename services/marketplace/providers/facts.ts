@@ -1,7 +1,7 @@
 /** Publishes events of providers, and updates their listings. */
 
 import { isDeepStrictEqual } from "node:util";
-import { aggregateOf } from "../../../mixins/kit/fields.ts";
+import { aggregateOf } from "#shared/fields";
 import { publishListing } from "../listings/facts.ts";
 import { type ListingDoc, placed } from "../listings/model.ts";
 import type { MarketTx } from "../repository.ts";

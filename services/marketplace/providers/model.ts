@@ -2,15 +2,9 @@
 
 import type { Static } from "typebox";
 import Type from "typebox";
-import {
-  type Actor,
-  isAdmin,
-  isManagerOf,
-  isResidentOf,
-  isStaffOf,
-} from "../../../mixins/kit/actor.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
+import { type Actor, isAdmin, isManagerOf, isResidentOf, isStaffOf } from "#shared/actor";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import type { CategorySchema } from "../schemas.ts";
 import { providerStates } from "../states.ts";
 import {

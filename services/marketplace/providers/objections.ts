@@ -4,7 +4,7 @@
  */
 import type { Filter } from "mongodb";
 import type { Static } from "typebox";
-import { type Actor, isAdmin, isManagerOf } from "../../../mixins/kit/actor.ts";
+import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
 import type { ProviderDoc, ProviderStatus } from "./model.ts";
 import type { ObjectionSchema } from "./schemas.ts";
 

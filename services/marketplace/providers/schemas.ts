@@ -12,7 +12,7 @@ import {
   resource,
   TaxId,
   text,
-} from "../../../mixins/kit/fields.ts";
+} from "#shared/fields";
 import { CategorySchema, Person, RatingSchema } from "../schemas.ts";
 
 export const ProviderStatusSchema = oneOf(

@@ -1,6 +1,7 @@
 /** Changes a quote on behalf of one of its sides. */
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import type { Store } from "../../../mixins/outbox/store.ts";
+
+import type { Store } from "#backbone";
+import type { Actor } from "#shared/actor";
 import { inTurn } from "../contest.ts";
 import { type MarketTx, QUOTE, readForChange } from "../repository.ts";
 import { saveQuote } from "./change.ts";

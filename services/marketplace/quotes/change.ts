@@ -1,5 +1,5 @@
 /** Changes of quotes: read, decide, write, publish. */
-import { type JobKind, untilDone } from "../../../mixins/jobs/job.ts";
+import { type JobKind, untilDone } from "#backbone";
 import type { MarketTx } from "../repository.ts";
 import { QUOTE, QUOTES, save } from "../repository.ts";
 import { SYSTEM } from "../system.ts";

@@ -1,5 +1,5 @@
 /** Rules for both sides of a quote, and its automatic changes. */
-import { DAY_MS, later, MINUTE_MS } from "../../../mixins/kit/clock.ts";
+import { DAY_MS, later, MINUTE_MS } from "#backbone/basics";
 import { MAX_AMOUNT } from "../schemas.ts";
 import {
   HoursOutsideOfferError,

@@ -1,5 +1,5 @@
-import { at, conflict, forbidden, invalid } from "../../../mixins/kit/errors.ts";
-import { legalText, type StateOf } from "../../../mixins/kit/states.ts";
+import { at, conflict, forbidden, invalid } from "#backbone/basics";
+import { legalText, type StateOf } from "#shared/states";
 import { quoteStates } from "../states.ts";
 import type { Side } from "./schemas.ts";
 

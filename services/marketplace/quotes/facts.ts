@@ -1,5 +1,5 @@
 /** Publishes events of quotes. */
-import { aggregateOf } from "../../../mixins/kit/fields.ts";
+import { aggregateOf } from "#shared/fields";
 import type { JobDoc } from "../jobs/model.ts";
 import { maskContacts } from "../mask.ts";
 import type { MarketTx } from "../repository.ts";

@@ -1,9 +1,9 @@
 /** Types and permissions of quotes. */
 import type { Static } from "typebox";
-import { type Actor, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { DAY_MS, later } from "../../../mixins/kit/clock.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
+import { DAY_MS, later } from "#backbone/basics";
+import { type Actor, isManagerOf } from "#shared/actor";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import type { ListingDoc, Policy } from "../listings/model.ts";
 import { maskContacts } from "../mask.ts";
 import { quoteStates } from "../states.ts";

@@ -1,7 +1,8 @@
 /** Determines the building of a request, and checks that the customer may ask there. */
-import { type Actor, isResidentOf, isStaffOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import type { Call } from "../../../mixins/kit/tools.ts";
+
+import type { Call } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import { type Actor, isResidentOf, isStaffOf } from "#shared/actor";
 import { checkOpen, type ListingDoc } from "../listings/model.ts";
 import { ProviderNotAdmittedError } from "../providers/errors.ts";
 import { checkWorking, type ProviderDoc } from "../providers/model.ts";

@@ -10,7 +10,7 @@ import {
   resource,
   Time,
   text,
-} from "../../../mixins/kit/fields.ts";
+} from "#shared/fields";
 import { Amount, BasisPoints, Person, PolicySchema, Price, span } from "../schemas.ts";
 
 export type Side = "customer" | "provider";

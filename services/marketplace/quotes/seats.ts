@@ -1,5 +1,5 @@
 /** Limits how many providers a request can go to, and prevents asking the same one twice. */
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { NotFoundError } from "#backbone/basics";
 import type { MarketTx } from "../repository.ts";
 import { QUOTES } from "../repository.ts";
 import { AskedTwiceError, RequestDecidedError, TooManyRivalsError } from "./errors.ts";

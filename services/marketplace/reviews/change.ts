@@ -1,5 +1,5 @@
 /** Publishes reviews and updates the provider's average. */
-import { type JobKind, untilDone } from "../../../mixins/jobs/job.ts";
+import { type JobKind, untilDone } from "#backbone";
 import { type MarketTx, REVIEWS } from "../repository.ts";
 import { type ReviewDoc, show } from "./model.ts";
 import { refreshStars } from "./stars.ts";

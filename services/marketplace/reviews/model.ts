@@ -1,9 +1,9 @@
 /** Each side writes one review, and can't see the other's before that. */
 import type { Static } from "typebox";
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import { DAY_MS, later } from "../../../mixins/kit/clock.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
+import { DAY_MS, later } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import type { JobDoc } from "../jobs/model.ts";
 import type { Side } from "../quotes/model.ts";
 import { ReviewTooEarlyError } from "./errors.ts";

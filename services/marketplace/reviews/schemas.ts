@@ -1,14 +1,6 @@
 /** Schemas for reviews. */
 import Type from "typebox";
-import {
-  described,
-  Id,
-  nullable,
-  oneOf,
-  resource,
-  Time,
-  text,
-} from "../../../mixins/kit/fields.ts";
+import { described, Id, nullable, oneOf, resource, Time, text } from "#shared/fields";
 import { Person } from "../schemas.ts";
 
 export const SideSchema = oneOf("customer", "provider");

@@ -1,11 +1,10 @@
 /** The branding of a building's e-mails, set by its managers. */
 import { Binary } from "mongodb";
-import { type ActionContext, implement } from "../../../mixins/domain/implement.ts";
-import { smallPicture } from "../../../mixins/files/pictures.ts";
-import { readAll } from "../../../mixins/files/stream.ts";
-import { isManagerOf } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { MalformedUploadError, NotFoundError } from "../../../mixins/kit/errors.ts";
+import { checkVersion, MalformedUploadError, NotFoundError } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { type ActionContext, implement } from "#shared/domain/implement";
+import { smallPicture } from "#shared/files/pictures";
+import { readAll } from "#shared/files/stream";
 import { APPEARANCES, type AppearanceDoc } from "../appearance.ts";
 import { viewAppearance } from "../house.ts";
 

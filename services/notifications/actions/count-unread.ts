@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { notifications } from "../repository.ts";
 
 /** Badges show no higher number, and counting further would become slow. */

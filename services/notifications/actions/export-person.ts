@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { viewDelivery, viewNotification } from "../model.ts";
 import { viewSubscription } from "../push-subscription.ts";
 import {

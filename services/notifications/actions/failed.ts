@@ -1,10 +1,9 @@
 import type { Filter } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { FailedDeliverySchema } from "../../../mixins/kit/failed-deliveries.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
-import type { NewJob } from "../../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { NewJob, Tx } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { FailedDeliverySchema } from "#shared/operations/failed-deliveries";
+import { viewOf } from "#shared/view";
 import { DELIVER, type DeliverData } from "../deliver.ts";
 import { FAILURES, type FailureDoc, failures } from "../failures.ts";
 import type { NotificationDoc } from "../model.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { viewNotification } from "../model.ts";
 import { readingOf } from "../repository.ts";
 

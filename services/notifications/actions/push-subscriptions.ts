@@ -1,8 +1,7 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
-import { lockDocumentsOf } from "../../../mixins/mongo/limits.ts";
+import { NotFoundError, newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { lockDocumentsOf } from "#shared/mongo/limits";
 import {
   checkEndpoint,
   checkKeys,

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { DEFAULT_DIGEST_AT } from "../preferences.ts";
 import { changePreferences } from "../repository.ts";
 import { reachOf, viewPreferences } from "../view-preferences.ts";

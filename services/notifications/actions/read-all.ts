@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import type { NotificationDoc } from "../model.ts";
 import { NOTIFICATIONS } from "../repository.ts";
 

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
+import { checkVersion } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { AddressNotDeadError } from "../errors.ts";
 import type { PersonDoc } from "../people.ts";
 import type { PreferencesDoc } from "../preferences.ts";

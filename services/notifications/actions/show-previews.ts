@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { previewHtml } from "../templates/preview-html.ts";
 
 export const showPreviews = implement(

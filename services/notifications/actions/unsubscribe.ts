@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { changePreferences, readingOf } from "../repository.ts";
 import { catalogueOf } from "../templates/render.ts";
 import { readToken } from "../unsubscribe.ts";

@@ -1,8 +1,8 @@
 /** Stores messages instead of sending them, for development and trials. GET /ops/deliveries shows them. */
 import DataLoader from "dataloader";
 import type { Db } from "mongodb";
-import { isAllDuplicateKeys } from "../../../mixins/kit/failure.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import { isAllDuplicateKeys } from "#backbone/support";
 import { deliveries } from "../repository.ts";
 import type { Message, Sender } from "./channel.ts";
 import type { OutsideChannel } from "./schemas.ts";

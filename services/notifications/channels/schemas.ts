@@ -1,5 +1,5 @@
 /** The notification channels. README.md has the recipe for a new one. */
-import { namesOf } from "../../../mixins/kit/tables.ts";
+import { namesOf } from "#backbone/basics";
 
 /** Where each channel's addresses are stored: in a field of the person, or with the subscribed devices. */
 const ADDRESSES = {

@@ -1,6 +1,6 @@
 /** Selects the adapter of each channel: that of the configured provider, or the built-in one. */
 import type { Db } from "mongodb";
-import type { Backbone } from "../../../mixins/backbone.ts";
+import type { Backbone } from "#backbone";
 import type { Sender } from "./channel.ts";
 import { embeddedSender } from "./embedded.ts";
 import type { OutsideChannel } from "./schemas.ts";

@@ -1,7 +1,7 @@
 /** Sends e-mails by SMTP (nodemailer). */
 
-import { canonicalEmail } from "../../../mixins/kit/email.ts";
-import { requirePackage } from "../../../mixins/kit/lazy.ts";
+import { requirePackage } from "#shared/flow/lazy";
+import { canonicalEmail } from "#shared/formats/email";
 import {
   AddressDeadError,
   ChannelAwayError,

@@ -2,7 +2,7 @@
  * Sends text messages with Twilio's REST API. Their npm package would add 20 MB for a single request.
  * https://www.twilio.com/docs/messaging/api/message-resource
  */
-import type { Clock } from "../../../mixins/kit/clock.ts";
+import type { Clock } from "#backbone/basics";
 import {
   AddressDeadError,
   ChannelAwayError,

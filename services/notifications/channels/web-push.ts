@@ -1,8 +1,7 @@
 /** Sends push messages to browsers: RFC 8030, encrypted (RFC 8291) and signed (RFC 8292) with `web-push`. */
 import { createHash } from "node:crypto";
-import type { Clock } from "../../../mixins/kit/clock.ts";
-import { excerpt } from "../../../mixins/kit/excerpt.ts";
-import { requirePackage } from "../../../mixins/kit/lazy.ts";
+import { type Clock, excerpt } from "#backbone/basics";
+import { requirePackage } from "#shared/flow/lazy";
 import {
   AddressDeadError,
   ChannelAwayError,

@@ -1,5 +1,5 @@
 /** Notifications about the security of accounts. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { newAddressJob } from "../email-change-mail.ts";
 import { notify } from "../notify.ts";
 import { findPerson } from "../repository.ts";

@@ -1,4 +1,4 @@
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { findBuilding, managersOf } from "../directory.ts";
 import type { Subject } from "../model.ts";
 import type { AddressedNotice } from "../notify.ts";

@@ -1,7 +1,5 @@
 /** Updates the directory of buildings, and notifies new managers. */
-import type { IncomingEvent } from "../../../mixins/amqp/envelope.ts";
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
 import { BUILDINGS, type BuildingDoc, putNewer } from "../directory.ts";
 import { notify } from "../notify.ts";
 

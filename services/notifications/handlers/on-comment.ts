@@ -1,7 +1,6 @@
 /** Notifications about comments and messages. community already excludes blocked people. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { excerpt } from "../../../mixins/kit/excerpt.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { HandlersOf, Tx } from "#backbone";
+import { excerpt } from "#backbone/basics";
 import { findBuilding, managersOf } from "../directory.ts";
 import { notify } from "../notify.ts";
 import { findPerson } from "../repository.ts";

@@ -1,6 +1,6 @@
 /** Handles hidden and removed texts. Authors are notified if somebody else or a rule made the decision. */
-import type { Handle, HandlersOf } from "../../../mixins/consumer/handler.ts";
-import type { PayloadOf } from "../../../mixins/kit/contracts.ts";
+import type { Handle, HandlersOf } from "#backbone";
+import type { PayloadOf } from "#shared/contract";
 import { type ContentDoc, contentChanged } from "../hidden.ts";
 import { type Notice, notify } from "../notify.ts";
 

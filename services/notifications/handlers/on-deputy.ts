@@ -1,7 +1,6 @@
 /** Tells deputies of managers about their time, and both about its end. */
-import type { Handle, HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { excerpt } from "../../../mixins/kit/excerpt.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Handle, HandlersOf, Tx } from "#backbone";
+import { excerpt } from "#backbone/basics";
 import { BUILDINGS, type BuildingDoc } from "../directory.ts";
 import { notify } from "../notify.ts";
 import { namesOf } from "../repository.ts";

@@ -1,8 +1,5 @@
 /** Notifies the readers of new documents. */
-import type { IncomingEvent } from "../../../mixins/amqp/envelope.ts";
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import type { Tools } from "../../../mixins/kit/tools.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { HandlersOf, IncomingEvent, Tools, Tx } from "#backbone";
 import { broadcast } from "../broadcast.ts";
 import { audienceOf, findBuilding, managersOf } from "../directory.ts";
 

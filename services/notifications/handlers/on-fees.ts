@@ -1,5 +1,5 @@
 /** Notifies managers about automatic house fees. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { managersOf } from "../directory.ts";
 import { notify } from "../notify.ts";
 

@@ -1,6 +1,5 @@
 /** Notifies everybody affected when an incident begins and ends. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { HandlersOf, Tx } from "#backbone";
 import { broadcast } from "../broadcast.ts";
 import { audienceOf, findBuilding } from "../directory.ts";
 

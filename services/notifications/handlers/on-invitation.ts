@@ -1,6 +1,5 @@
 /** Notifies people about invitations and offered flats. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { HandlersOf, Tx } from "#backbone";
 import { findBuilding } from "../directory.ts";
 import { invitationJob } from "../invitation-mail.ts";
 import { notify } from "../notify.ts";

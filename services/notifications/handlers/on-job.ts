@@ -1,6 +1,4 @@
-import type { IncomingEvent } from "../../../mixins/amqp/envelope.ts";
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
 import { findBuilding, managersOf } from "../directory.ts";
 import { notify } from "../notify.ts";
 import type { WorkTime } from "../templates/market/market.ts";

@@ -1,5 +1,5 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { excerpt } from "../../../mixins/kit/excerpt.ts";
+import type { HandlersOf } from "#backbone";
+import { excerpt } from "#backbone/basics";
 import { broadcast } from "../broadcast.ts";
 import { emergencyJob } from "../contacts-mail.ts";
 import { audienceOf, claimantsOf, findBuilding } from "../directory.ts";

@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { managersIn, managersOf } from "../directory.ts";
 import { forgetProvider } from "../forget.ts";
 import { notify } from "../notify.ts";

@@ -1,6 +1,6 @@
 /** Notifies each side of a quote about the other's actions. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { excerpt } from "../../../mixins/kit/excerpt.ts";
+import type { HandlersOf } from "#backbone";
+import { excerpt } from "#backbone/basics";
 import { notify } from "../notify.ts";
 
 const EXCERPT = 1_000;

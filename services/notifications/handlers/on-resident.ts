@@ -1,6 +1,5 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import type { PayloadOf } from "../../../mixins/kit/contracts.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { HandlersOf, Tx } from "#backbone";
+import type { PayloadOf } from "#shared/contract";
 import { findBuilding, managersOf, putResident } from "../directory.ts";
 import { notify } from "../notify.ts";
 import { namesOf } from "../repository.ts";

@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { putRole } from "../directory.ts";
 
 export const onRoleChanged = {

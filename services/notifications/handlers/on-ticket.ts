@@ -1,6 +1,10 @@
-import type { IncomingEvent } from "../../../mixins/amqp/envelope.ts";
-import { BRIEF, type HandlersOf, onTogether } from "../../../mixins/consumer/handler.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import {
+  BRIEF,
+  type HandlersOf,
+  type IncomingEvent,
+  onTogether,
+  type Tx,
+} from "#backbone";
 import { findBuilding, managersIn, managersOf, staffOf } from "../directory.ts";
 import { type AddressedNotice, type Announcement, notify, notifyAll } from "../notify.ts";
 import { namesOf } from "../repository.ts";

@@ -1,5 +1,5 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { forgetOnceMore } from "../../../mixins/erasure/once-more.ts";
+import type { HandlersOf } from "#backbone";
+import { forgetOnceMore } from "#backbone/support";
 import { forgetPerson } from "../forget.ts";
 import { forgotten, type PersonDoc } from "../people.ts";
 import { PEOPLE } from "../repository.ts";

@@ -1,6 +1,5 @@
 /** Updates the directory of people, and sends account-related notifications. */
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { HandlersOf, Tx } from "#backbone";
 import { notify } from "../notify.ts";
 import { type PersonDoc, type PersonFields, withFields } from "../people.ts";
 import { findPerson, PEOPLE } from "../repository.ts";

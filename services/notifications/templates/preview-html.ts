@@ -1,5 +1,5 @@
 /** Generates the page /docs/mails, which shows every template. Pure. */
-import { escapeHtml } from "../../../mixins/kit/html.ts";
+import { escapeHtml } from "#shared/text/html";
 import { PREVIEW_LOCALES, previewsOf } from "./preview.ts";
 import { TEMPLATE_NAMES } from "./templates.ts";
 

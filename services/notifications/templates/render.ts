@@ -1,5 +1,5 @@
 /** Renders a template for a channel and language. The result is plain text, so variables can't contain markup. Pure. */
-import { excerpt } from "../../../mixins/kit/excerpt.ts";
+import { excerpt } from "#backbone/basics";
 import type { Channel } from "../channels/schemas.ts";
 import { de } from "./de.ts";
 import { en } from "./en.ts";

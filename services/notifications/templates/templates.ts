@@ -1,6 +1,7 @@
 /** All templates with their topics, channels and variables. */
-import type { Money } from "../../../mixins/kit/money.ts";
-import { namesOf } from "../../../mixins/kit/tables.ts";
+
+import { namesOf } from "#backbone/basics";
+import type { Money } from "#shared/money";
 import { CHANNELS, type OutsideChannel } from "../channels/schemas.ts";
 import type { Topic } from "../topics.ts";
 import { MARKET_TEMPLATES, type MarketVariables } from "./market/market.ts";

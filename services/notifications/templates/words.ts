@@ -1,6 +1,6 @@
 /** Formats words, times and amounts in a language. Pure. */
 import { DateTime } from "luxon";
-import { type Money, sumText } from "../../../mixins/kit/money.ts";
+import { type Money, sumText } from "#shared/money";
 import type { Slot } from "./templates.ts";
 
 /** Translates a word from an event. Unknown words from newer contracts remain unchanged. */

@@ -1,6 +1,5 @@
-import { consumerOf } from "../../../mixins/dead-letters/dead-letter.ts";
-import { auditPageOf, DEFAULT_LIMIT } from "../../../mixins/dead-letters/read.ts";
-import { implement } from "../../../mixins/domain/implement.ts";
+import { auditPageOf, consumerOf, DEFAULT_LIMIT } from "#backbone/operations";
+import { implement } from "#shared/domain/implement";
 import { ask, gather } from "../owners.ts";
 
 export const audit = implement("ops.audit", async ({ params, ...asking }) => {

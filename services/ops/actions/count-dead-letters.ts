@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { ask, gather } from "../owners.ts";
 
 /** Returns the time of the count, which callers pass to a bulk operation so that it selects the same letters. */

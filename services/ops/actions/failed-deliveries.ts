@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import type { FailedDelivery } from "../../../mixins/kit/failed-deliveries.ts";
-import { DEFAULT_LIMIT, decodeCursor, toPage } from "../../../mixins/kit/paging.ts";
+import { DEFAULT_LIMIT, decodeCursor, toPage } from "#backbone/contracts";
+import { implement } from "#shared/domain/implement";
+import type { FailedDelivery } from "#shared/operations/failed-deliveries";
 import { gatherFrom } from "../owners.ts";
 
 const SENDERS = ["notifications", "integrations"] as const;

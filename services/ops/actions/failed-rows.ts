@@ -1,7 +1,8 @@
 /** Forwards to the service that owns the row. Its internal actions are in no contract. */
-import { implement } from "../../../mixins/domain/implement.ts";
-import { askInside } from "../../../mixins/kit/call.ts";
-import type { FailedRow } from "../../../mixins/outbox/questions.ts";
+
+import type { FailedRow } from "#backbone/operations";
+import { askInside } from "#backbone/support";
+import { implement } from "#shared/domain/implement";
 import { gatherFrom, publishersIn } from "../owners.ts";
 
 export const listFailedRows = implement(

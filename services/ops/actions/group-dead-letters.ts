@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { ask, gather } from "../owners.ts";
 
 export const groupDeadLetters = implement(

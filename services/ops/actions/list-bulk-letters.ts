@@ -1,6 +1,6 @@
-import { consumerOf } from "../../../mixins/dead-letters/dead-letter.ts";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { DEFAULT_LIMIT, decodeCursor, toPage } from "../../../mixins/kit/paging.ts";
+import { DEFAULT_LIMIT, decodeCursor, toPage } from "#backbone/contracts";
+import { consumerOf } from "#backbone/operations";
+import { implement } from "#shared/domain/implement";
 import { CHUNKS, type ChunkDoc, type ChunkLetter, findBulk } from "../bulk/repository.ts";
 import { ask, gatherFrom } from "../owners.ts";
 

@@ -1,5 +1,5 @@
-import { DEFAULT_LIMIT, pageOf } from "../../../mixins/dead-letters/read.ts";
-import { implement } from "../../../mixins/domain/implement.ts";
+import { DEFAULT_LIMIT, pageOf } from "#backbone/operations";
+import { implement } from "#shared/domain/implement";
 import { ask, gather } from "../owners.ts";
 
 export const listDeadLetters = implement(

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { earlier } from "../../../mixins/kit/clock.ts";
-import { minutesIn } from "../../../mixins/metrics/minute-keeper.ts";
+import { earlier } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { minutesIn } from "#shared/metrics/minute-keeper";
 import { viewMinute } from "../minutes.ts";
 
 const HOUR = 60;

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 
 /** Names are optional: if their owner is unavailable, the id remains. */
 export const names = implement("ops.names", async ({ params: { ids }, call }) => {

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 
 export const nodes = implement("ops.nodes", async ({ deps }) => ({
   items: await deps.nodes(),

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import type { Call } from "../../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
+import { implement } from "#shared/domain/implement";
 import { OVERVIEW_PARTS, type OverviewPart } from "../contract-cluster.ts";
 
 const READ: Record<OverviewPart, (call: Call) => Promise<unknown>> = {

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { askInside } from "../../../mixins/kit/call.ts";
+import { askInside } from "#backbone/support";
+import { implement } from "#shared/domain/implement";
 import type { QueueDepth } from "../queue-depths.ts";
 
 /** The service itself asks the broker (`ops.queueDepths`), because the result does not depend on running consumers. */

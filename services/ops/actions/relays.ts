@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { askInside } from "../../../mixins/kit/call.ts";
-import type { OutboxState } from "../../../mixins/service/operator-actions.ts";
+import type { OutboxState } from "#backbone/operations";
+import { askInside } from "#backbone/support";
+import { implement } from "#shared/domain/implement";
 import { gatherFrom, publishersIn } from "../owners.ts";
 
 const iso = (date: Date | string | null): string | null =>

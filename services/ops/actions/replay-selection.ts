@@ -1,7 +1,7 @@
-import type { Asked } from "../../../mixins/dead-letters/questions.ts";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isAppError } from "../../../mixins/kit/app-error-regenerator.ts";
-import type { Answer } from "../../../mixins/kit/dead-letters.ts";
+import type { Asked } from "#backbone/operations";
+import { isAppError } from "#shared/domain/app-error-regenerator";
+import { implement } from "#shared/domain/implement";
+import type { Answer } from "#shared/operations/dead-letters";
 import { checkSelection } from "../bulk/model.ts";
 import { sharesOfIds } from "../bulk/start.ts";
 import { type Asking, ask, gather, gatherFrom, ownersIn } from "../owners.ts";

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { askInside } from "../../../mixins/kit/call.ts";
-import type { Republished } from "../../../mixins/outbox/questions.ts";
+import type { Republished } from "#backbone/operations";
+import { askInside } from "#backbone/support";
+import { implement } from "#shared/domain/implement";
 import { gatherFrom, publishersIn } from "../owners.ts";
 
 export const republish = implement(

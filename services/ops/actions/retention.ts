@@ -1,7 +1,7 @@
-import { hasOutbox } from "../../../mixins/contracts/registry.ts";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { askInside } from "../../../mixins/kit/call.ts";
-import type { Retained } from "../../../mixins/kit/retention.ts";
+import { hasOutbox } from "#backbone/contracts";
+import { askInside } from "#backbone/support";
+import { implement } from "#shared/domain/implement";
+import type { Retained } from "#shared/operations/retention";
 import { gatherFrom } from "../owners.ts";
 
 export const retention = implement(

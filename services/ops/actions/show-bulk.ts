@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { findBulk } from "../bulk/repository.ts";
 import { sumOf } from "../bulk/tally.ts";
 import { bulkView } from "../bulk/views.ts";

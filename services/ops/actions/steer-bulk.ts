@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
+import { checkVersion } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { checkPause, checkResume, checkStop, resumed } from "../bulk/model.ts";
 import { changed, stepOf } from "../bulk/progress.ts";
 import { findBulk } from "../bulk/repository.ts";

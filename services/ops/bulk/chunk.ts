@@ -1,5 +1,5 @@
 /** Changes the letters of a chunk during a step. Each keeps its position in the selection. */
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import { CHUNKS, type ChunkDoc, type ChunkLetter } from "./repository.ts";
 
 const chunksIn = (tx: Tx<"ops">) => tx.collection<ChunkDoc>(CHUNKS);

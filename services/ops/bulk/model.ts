@@ -1,7 +1,7 @@
 /** Rules for bulk operations. */
 
-import { later } from "../../../mixins/kit/clock.ts";
-import type { Answer } from "../../../mixins/kit/dead-letters.ts";
+import { later } from "#backbone/basics";
+import type { Answer } from "#shared/operations/dead-letters";
 import { BulkStateError, SelectionError } from "../errors.ts";
 import type { Careful, Selection, Verb } from "../schemas.ts";
 import { BULK_STATES } from "../states.ts";

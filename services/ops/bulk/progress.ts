@@ -2,9 +2,7 @@
  * Continues a bulk operation step by step. Each step is a job whose result is stored with the next step in one
  * transaction.
  */
-import type { Settle } from "../../../mixins/jobs/job.ts";
-import type { NewJob } from "../../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { NewJob, Settle, Tx } from "#backbone";
 import { isGoing, type Next } from "./model.ts";
 import { type BulkDoc, OPERATIONS } from "./repository.ts";
 

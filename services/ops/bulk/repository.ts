@@ -3,10 +3,10 @@
  * grow with the selection.
  */
 import type { Db } from "mongodb";
-import { MOST_IN_STEP } from "../../../mixins/dead-letters/bulk-questions.ts";
-import type { Answer } from "../../../mixins/kit/dead-letters.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { makeIndexes } from "../../../mixins/mongo/make-indexes.ts";
+import { MOST_IN_STEP } from "#backbone/operations";
+import { makeIndexes } from "#backbone/support";
+import type { ResourceDoc } from "#shared/fields";
+import type { Answer } from "#shared/operations/dead-letters";
 import { BulkNotFoundError } from "../errors.ts";
 import type { Selection, Verb } from "../schemas.ts";
 import type { BulkStatus } from "../states.ts";

@@ -1,7 +1,8 @@
 /** Controls a cautious bulk replay: canary first, limited rate, automatic pause after failures. */
-import { MOST_IN_STEP } from "../../../mixins/dead-letters/bulk-questions.ts";
-import { later } from "../../../mixins/kit/clock.ts";
-import type { Answer } from "../../../mixins/kit/dead-letters.ts";
+
+import { later } from "#backbone/basics";
+import { MOST_IN_STEP } from "#backbone/operations";
+import type { Answer } from "#shared/operations/dead-letters";
 
 export interface Stage {
   /** Maximum number of letters per second. */

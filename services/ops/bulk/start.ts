@@ -1,8 +1,8 @@
 /** Starts a bulk operation: counts the selection and stores it with its first step. */
-import { consumerOf } from "../../../mixins/dead-letters/dead-letter.ts";
-import { DeadLetterNotFoundError } from "../../../mixins/dead-letters/errors.ts";
-import type { ActionContext } from "../../../mixins/domain/implement.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+
+import { newId } from "#backbone/basics";
+import { consumerOf, DeadLetterNotFoundError } from "#backbone/operations";
+import type { ActionContext } from "#shared/domain/implement";
 import { NothingSelectedError, OwnersAwayError } from "../errors.ts";
 import { type Asking, ask, gather, ownersIn } from "../owners.ts";
 import type { Selection, StartedView, Verb } from "../schemas.ts";

@@ -3,15 +3,12 @@
  * operation continues on any node after a crash. If a step is repeated, the owner recognises the letters it has already
  * changed (mixins/dead-letters/bulk.ts).
  */
-import { MOST_SELECTED } from "../../../mixins/dead-letters/bulk-questions.ts";
-import type { JobKind, JobTools } from "../../../mixins/jobs/job.ts";
-import { backOff } from "../../../mixins/kit/back-off.ts";
-import type { Answer } from "../../../mixins/kit/dead-letters.ts";
-import {
-  codeOf,
-  isInfrastructureFailure,
-  messageOfError,
-} from "../../../mixins/kit/failure.ts";
+
+import type { JobKind, JobTools } from "#backbone";
+import { backOff } from "#backbone/basics";
+import { MOST_SELECTED } from "#backbone/operations";
+import { codeOf, isInfrastructureFailure, messageOfError } from "#backbone/support";
+import type { Answer } from "#shared/operations/dead-letters";
 import { type Asking, ask } from "../owners.ts";
 import { begin, finished, sifted } from "./chunk.ts";
 import {

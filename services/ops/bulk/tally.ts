@@ -1,6 +1,6 @@
 /** The results of the letters last changed by an operation, as known by their owners. */
-import type { Asked } from "../../../mixins/dead-letters/questions.ts";
-import type { Answer } from "../../../mixins/kit/dead-letters.ts";
+import type { Asked } from "#backbone/operations";
+import type { Answer } from "#shared/operations/dead-letters";
 import { type Asking, ask } from "../owners.ts";
 import type { Share } from "./repository.ts";
 

@@ -1,5 +1,5 @@
 /** Converts bulk operations to what operators see. */
-import { viewResource } from "../../../mixins/kit/fields.ts";
+import { viewResource } from "#shared/fields";
 import type { BulkView } from "../schemas.ts";
 import type { BulkDoc, Share } from "./repository.ts";
 

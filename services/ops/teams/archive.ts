@@ -1,18 +1,12 @@
 /** A team has no database here, so `ops` keeps the dead letters of all teams in its own. */
 import type { ActionSchema } from "moleculer";
 import Type from "typebox";
-import type { Backbone } from "../../../mixins/backbone.ts";
-import { createRegistry, type Registry } from "../../../mixins/contracts/registry.ts";
-import { DeadLetterOperations } from "../../../mixins/dead-letters/operations.ts";
-import type { QuestionName } from "../../../mixins/dead-letters/questions.ts";
-import {
-  type Actions,
-  checkedAction,
-  operatorOf,
-} from "../../../mixins/kit/checked-action.ts";
-import { questions } from "../../../mixins/kit/dead-letters.ts";
-import { namesOf } from "../../../mixins/kit/tables.ts";
-import { closed } from "../../../mixins/schema/fields.ts";
+import type { Backbone } from "#backbone";
+import { namesOf } from "#backbone/basics";
+import { closed, createRegistry, type Registry } from "#backbone/contracts";
+import { DeadLetterOperations, type QuestionName } from "#backbone/operations";
+import { type Actions, checkedAction, operatorOf } from "#backbone/support";
+import { questions } from "#shared/operations/dead-letters";
 
 /** The backbone with which the archiver and the operations work for a team. */
 export const forTeams = (backbone: Backbone): Backbone => ({

@@ -1,21 +1,22 @@
 /** Reads `teams.q`: resolves the dead letters whose replay a team has handled, and erases deleted people from the archive. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConsumeMessage } from "amqplib";
-import { decode } from "../../../mixins/amqp/envelope.ts";
-import { misroutingOf } from "../../../mixins/amqp/misrouting.ts";
-import { EVENTS_EXCHANGE } from "../../../mixins/amqp/names.ts";
-import { type Delivery, Subscription } from "../../../mixins/amqp/subscription.ts";
-import type { Backbone } from "../../../mixins/backbone.ts";
+import type { Backbone, Logger } from "#backbone";
+import { goneIn } from "#backbone/contracts";
 import {
   DEAD_LETTERS,
   type DeadLetter,
-} from "../../../mixins/dead-letters/dead-letter.ts";
-import { readable } from "../../../mixins/dead-letters/incoming.ts";
-import { erasePerson } from "../../../mixins/erasure/erase-person.ts";
-import { INBOX, type InboxEntry, inboxKey } from "../../../mixins/idempotency/inbox.ts";
-import { messageOfError } from "../../../mixins/kit/failure.ts";
-import { goneIn } from "../../../mixins/kit/personal.ts";
-import type { Logger } from "../../../mixins/kit/tools.ts";
+  type Delivery,
+  decode,
+  EVENTS_EXCHANGE,
+  INBOX,
+  type InboxEntry,
+  inboxKey,
+  misroutingOf,
+  readable,
+  Subscription,
+} from "#backbone/operations";
+import { erasePerson, messageOfError } from "#backbone/support";
 import { TEAMS_QUEUE } from "./team.ts";
 
 const PREFETCH = 20;

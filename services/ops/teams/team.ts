@@ -1,6 +1,6 @@
 /** A team runs a service outside this cluster, in any language, on the same exchange. `npm run team` registers it. */
 import type { Db } from "mongodb";
-import { queuesOf } from "../../../mixins/amqp/topology.ts";
+import { queuesOf } from "#backbone/operations";
 
 export interface TeamDoc {
   /** The name of its service, and so the first word of its queues. */

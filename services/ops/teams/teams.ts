@@ -1,10 +1,12 @@
 /** Follows the list of teams, and runs for each what a service runs for itself: its archiver and its metrics. */
-import type { Subscription } from "../../../mixins/amqp/subscription.ts";
-import type { Backbone } from "../../../mixins/backbone.ts";
-import { DeadLetterArchiver } from "../../../mixins/dead-letters/archiver.ts";
-import { DEAD_LETTERS } from "../../../mixins/dead-letters/dead-letter.ts";
-import { messageOfError } from "../../../mixins/kit/failure.ts";
-import type { Logger } from "../../../mixins/kit/tools.ts";
+
+import type { Backbone, Logger } from "#backbone";
+import {
+  DEAD_LETTERS,
+  DeadLetterArchiver,
+  type Subscription,
+} from "#backbone/operations";
+import { messageOfError } from "#backbone/support";
 import { queueDepths } from "../queue-depths.ts";
 import { forTeams } from "./archive.ts";
 import { followNews } from "./news.ts";

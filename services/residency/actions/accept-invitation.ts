@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { askedFor, enterByContact } from "../claims.ts";
 import type { ContactDoc } from "../contacts.ts";
 import { unitOf } from "../decide.ts";

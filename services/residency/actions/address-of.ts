@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { findBuilding } from "../repository.ts";
 
 export const addressOf = implement(

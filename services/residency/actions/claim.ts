@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { claimByCode, claimByList } from "../claims.ts";
 import { guessCode } from "../guesses.ts";
 import { findUnit, findUnitOfCode } from "../repository.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { accountsOf } from "../claimants.ts";
 import { contacts } from "../repository.ts";
 

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { placeWords } from "../find-building.ts";
 import { checkManager } from "../manager.ts";
 import { type BuildingDoc, checkHours, viewBuilding } from "../model.ts";

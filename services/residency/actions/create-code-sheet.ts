@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { inWorker } from "../../../mixins/workers/pool.ts";
+import { NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { inWorker } from "#shared/workers/pool";
 import type { drawSheet } from "../code-sheet.ts";
 import { MAX_PAGES, makeCode } from "../codes.ts";
 import { publishCodeCreated } from "../facts.ts";

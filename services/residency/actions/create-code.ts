@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { makeCode } from "../codes.ts";
 import { publishCodeCreated } from "../facts.ts";
 import type { CodeDoc } from "../model.ts";

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { checkPhone } from "../../../mixins/kit/phone.ts";
+import { newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { checkPhone } from "#shared/formats/phone";
 import {
   type ContactDoc,
   contactKey,

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { unitKey } from "../../../mixins/kit/name-key.ts";
+import { newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { unitKey } from "#shared/text/name-key";
 import { publishUnitStep } from "../facts.ts";
 import { type UnitDoc, viewUnit } from "../model.ts";
 import { findManagedBuilding, insertUnit } from "../repository.ts";

@@ -1,5 +1,5 @@
 /** The four status changes of a residency. */
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { endLater } from "../change-stay.ts";
 import { leave, verify } from "../decide.ts";
 

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import type { ContactDoc } from "../contacts.ts";
 import { publishListUpdated } from "../facts.ts";
 import { CONTACTS, findManagedContact } from "../repository.ts";

@@ -1,20 +1,22 @@
 /** Documents such as house rules, minutes and manuals, added by managers and read by their audience. */
 
 import type { Readable } from "node:stream";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { FileLinkError } from "../../../mixins/files/errors.ts";
-import { dropFile, type FileFacts, storeFile } from "../../../mixins/files/file.ts";
-import { fileSecret, readFileToken } from "../../../mixins/files/links.ts";
-import { serveFile } from "../../../mixins/files/serve.ts";
-import { readAll } from "../../../mixins/files/stream.ts";
-import { type Actor, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { MalformedUploadError, NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
-import { hasRoom } from "../../../mixins/mongo/limits.ts";
-import type { Store } from "../../../mixins/outbox/store.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Store, Tx } from "#backbone";
+import {
+  checkVersion,
+  MalformedUploadError,
+  NotFoundError,
+  newId,
+} from "#backbone/basics";
+import { type Actor, isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { FileLinkError } from "#shared/files/errors";
+import { dropFile, type FileFacts, storeFile } from "#shared/files/file";
+import { fileSecret, readFileToken } from "#shared/files/links";
+import { serveFile } from "#shared/files/serve";
+import { readAll } from "#shared/files/stream";
+import { findPage } from "#shared/mongo/find-page";
+import { hasRoom } from "#shared/mongo/limits";
 import {
   publishDocument,
   publishDocumentDeleted,

@@ -1,7 +1,7 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { PIECE } from "../../../mixins/kit/turns.ts";
-import { pack } from "../../../mixins/workers/packed.ts";
-import { inWorker } from "../../../mixins/workers/pool.ts";
+import { PIECE } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { pack } from "#shared/workers/packed";
+import { inWorker } from "#shared/workers/pool";
 import { accountsOf } from "../claimants.ts";
 import type { sheetOfHouse } from "../house-sheet.ts";
 import { COLUMNS } from "../list-rows.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { matching } from "../find-building.ts";
 import { buildings } from "../repository.ts";
 

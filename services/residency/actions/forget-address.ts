@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { blankAnswersWith } from "../../../mixins/idempotency/blank-answers.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import { blankAnswersWith } from "#backbone/support";
+import { implement } from "#shared/domain/implement";
 import type { ContactDoc } from "../contacts.ts";
 import { CONTACTS } from "../repository.ts";
 

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { belongsTo } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { NotFoundError } from "#backbone/basics";
+import { belongsTo } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { viewBuilding } from "../model.ts";
 import { findBuilding } from "../repository.ts";
 

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { viewContact } from "../contacts.ts";
 import { placesOf } from "../places.ts";
 import { contacts, findManagedContact } from "../repository.ts";

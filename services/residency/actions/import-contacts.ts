@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { importList } from "../import-list.ts";
 import type { Column } from "../list-rows.ts";
 import { findManagedBuilding } from "../repository.ts";

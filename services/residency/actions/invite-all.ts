@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { earlier } from "../../../mixins/kit/clock.ts";
+import { earlier } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import type { ContactDoc } from "../contacts.ts";
 import { AGAIN_AFTER_MS, inviteEach } from "../invitations.ts";
 import { CONTACTS, findManagedBuilding } from "../repository.ts";

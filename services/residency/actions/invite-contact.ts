@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { type ContactDoc, viewContact } from "../contacts.ts";
 import { AddressMissingError } from "../errors.ts";
 import { invite } from "../invitations.ts";

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { buildingsOf } from "../../../mixins/kit/actor.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { buildingsOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { viewBuilding } from "../model.ts";
 import { buildings } from "../repository.ts";
 

@@ -1,9 +1,9 @@
 import type { Db } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { nameKey } from "../../../mixins/kit/name-key.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { NotFoundError } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { nameKey } from "#shared/text/name-key";
 import { CONTACT_KEY, type ContactDoc, viewContact } from "../contacts.ts";
 import { placesOf } from "../places.ts";
 import { contacts } from "../repository.ts";

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { CONTACT_KEY, type ContactDoc, stayOf } from "../contacts.ts";
 import { placesOf } from "../places.ts";
 import { contacts, openContacts } from "../repository.ts";

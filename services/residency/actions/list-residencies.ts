@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isKey, isManagerOf, staffBuildingsOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { NotFoundError } from "#backbone/basics";
+import { isKey, isManagerOf, staffBuildingsOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { withClaimants } from "../claimants.ts";
 import type { ResidencyDoc } from "../model.ts";
 

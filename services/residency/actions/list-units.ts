@@ -1,9 +1,9 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isStaffOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { having } from "../../../mixins/kit/having.ts";
-import { unitKey } from "../../../mixins/kit/name-key.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { NotFoundError } from "#backbone/basics";
+import { isStaffOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { having } from "#shared/flow/having";
+import { findPage } from "#shared/mongo/find-page";
+import { unitKey } from "#shared/text/name-key";
 import { viewUnit } from "../model.ts";
 import { units } from "../repository.ts";
 

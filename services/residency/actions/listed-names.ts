@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { buildings, contacts } from "../repository.ts";
 
 export const listedNames = implement(

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { DEFAULT_HOURS } from "../../../mixins/kit/business-time.ts";
+import { DEFAULT_HOURS } from "#shared/business-time";
+import { implement } from "#shared/domain/implement";
 import { type BuildingDoc, liveKey, type ResidencyDoc } from "../model.ts";
 import { BUILDINGS, RESIDENCIES, units } from "../repository.ts";
 

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import type { ResidencyStatus } from "../model.ts";
 import { contacts, residencies, units } from "../repository.ts";
 

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { residencies } from "../repository.ts";
 
 export const ownersOf = implement(

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { buildings, units } from "../repository.ts";
 
 const options = { projection: { name: 1, version: 1 } };

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import type { ResidencyDoc } from "../model.ts";
 import { findBuilding, residencies } from "../repository.ts";
 import { verifiedSince } from "../stay.ts";

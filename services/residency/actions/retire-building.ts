@@ -1,9 +1,9 @@
 /** Retires a building that is no longer managed here. Everybody moves out; managers can still read its history. */
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isAdmin } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { ForbiddenError, NotFoundError } from "../../../mixins/kit/errors.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
+import { isAdmin } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { affectedBy, checkConfirmed, clear, openTickets } from "../affected.ts";
 import { BuildingRetiredError, NotRetiredError } from "../errors.ts";
 import { publishBuildingStep } from "../facts.ts";

@@ -1,7 +1,8 @@
 /** Retires a unit, for example after merging it with another one. Its history remains readable. */
-import { implement } from "../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { unitKey } from "../../../mixins/kit/name-key.ts";
+
+import { checkVersion } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { unitKey } from "#shared/text/name-key";
 import { affectedBy, checkConfirmed, clear, openTickets } from "../affected.ts";
 import { unitOf } from "../decide.ts";
 import { BuildingRetiredError, NotRetiredError, UnitRetiredError } from "../errors.ts";

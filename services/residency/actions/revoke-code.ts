@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { publishCodeRevoked } from "../facts.ts";
 import type { CodeDoc } from "../model.ts";
 import { CODES, findManagedUnit } from "../repository.ts";

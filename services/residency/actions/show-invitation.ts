@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { stayOf } from "../contacts.ts";
 import { isOpen } from "../invitations.ts";
 import { placesOf } from "../places.ts";

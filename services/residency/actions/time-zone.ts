@@ -2,9 +2,9 @@
 
 import { DateTime } from "luxon";
 import type { Db } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import type { Call } from "../../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
+import { checkVersion } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { isConfirmed, openTickets } from "../affected.ts";
 import { BuildingRetiredError, TimeZoneUnconfirmedError } from "../errors.ts";
 import { publishBuildingUpdated } from "../facts.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { units } from "../repository.ts";
 
 export const unitsOf = implement("residency.unitsOf", async ({ params, store }) => {

@@ -1,8 +1,7 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isAdmin, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { ForbiddenError, NotFoundError } from "../../../mixins/kit/errors.ts";
-import { compileCheckChanged } from "../../../mixins/kit/or-stored.ts";
+import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
+import { isAdmin, isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { compileCheckChanged } from "#shared/domain/or-stored";
 import { residency } from "../contract.ts";
 import { BuildingRetiredError } from "../errors.ts";
 import { publishBuildingUpdated } from "../facts.ts";

@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { checkPhone } from "../../../mixins/kit/phone.ts";
+import { implement } from "#shared/domain/implement";
+import { checkPhone } from "#shared/formats/phone";
 import {
   type ContactDoc,
   contactKey,

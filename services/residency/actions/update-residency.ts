@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { updateStay } from "../change-stay.ts";
 
 export const updateResidency = implement("residency.updateResidency", (context) => {

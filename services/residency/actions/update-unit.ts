@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { unitKey } from "../../../mixins/kit/name-key.ts";
+import { checkVersion } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { unitKey } from "#shared/text/name-key";
 import { unitOf } from "../decide.ts";
 import { publishUnitUpdated } from "../facts.ts";
 import { type UnitDoc, viewUnit } from "../model.ts";

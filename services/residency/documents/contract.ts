@@ -1,9 +1,9 @@
 /** Documents of a building, such as house rules, minutes and manuals: events and actions. */
 import Type from "typebox";
-import { action, event } from "../../../mixins/kit/contracts.ts";
-import { byId, creation, Id, line, nullable, text } from "../../../mixins/kit/fields.ts";
-import { openByLink, Sha256 } from "../../../mixins/kit/file-links.ts";
-import { pageOf, pagingParams, syncParams } from "../../../mixins/kit/paging.ts";
+import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
+import { byId, creation, Id, line, nullable, text } from "#shared/fields";
+import { openByLink, Sha256 } from "#shared/files/file-links";
 import {
   BuildingDocumentSchema,
   DocumentAudienceSchema,

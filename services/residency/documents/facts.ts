@@ -1,5 +1,5 @@
 /** Publishes events about documents. */
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
 import type { DocumentDoc } from "./model.ts";
 
 const aggregate = ({ _id: aggregateId, version: aggregateVersion }: DocumentDoc) => ({

@@ -1,12 +1,12 @@
 /** Documents of a building: who can read them, and how versions replace each other. */
 
 import type { Static } from "typebox";
-import type { FileFacts } from "../../../mixins/files/file.ts";
-import type { linksOf } from "../../../mixins/files/links.ts";
-import { type Actor, belongsTo, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { characterStart } from "../../../mixins/kit/excerpt.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
+import { characterStart } from "#backbone/basics";
+import { type Actor, belongsTo, isManagerOf } from "#shared/actor";
+import type { ResourceDoc } from "#shared/fields";
+import type { FileFacts } from "#shared/files/file";
+import type { linksOf } from "#shared/files/links";
+import { viewOf } from "#shared/view";
 import {
   BuildingDocumentSchema,
   type DocumentAudienceSchema,

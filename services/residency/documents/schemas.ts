@@ -1,14 +1,7 @@
 /** Schemas for documents of a building. */
 import Type from "typebox";
-import {
-  described,
-  Id,
-  nullable,
-  oneOf,
-  resource,
-  Time,
-} from "../../../mixins/kit/fields.ts";
-import { linkFields } from "../../../mixins/kit/file-links.ts";
+import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";
+import { linkFields } from "#shared/files/file-links";
 
 export const DocumentKindSchema = oneOf(
   "house_rules",

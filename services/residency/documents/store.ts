@@ -1,13 +1,12 @@
 /** Stores documents, and processes their files outside of transactions. */
 import { buffer } from "node:stream/consumers";
 import type { Db } from "mongodb";
-import { textOfPdf } from "../../../mixins/documents/text-of-pdf.ts";
-import { dropFile, openFile } from "../../../mixins/files/file.ts";
-import { fileSecret, linksOf } from "../../../mixins/files/links.ts";
-import { type JobKind, untilDone } from "../../../mixins/jobs/job.ts";
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type JobKind, type Tx, untilDone } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
+import { textOfPdf } from "#shared/documents/text-of-pdf";
+import { dropFile, openFile } from "#shared/files/file";
+import { fileSecret, linksOf } from "#shared/files/links";
 import { publishDocumentStep } from "./facts.ts";
 import {
   canRead,

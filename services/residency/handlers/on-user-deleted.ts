@@ -1,5 +1,5 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { blankAnswersWith } from "../../../mixins/idempotency/blank-answers.ts";
+import type { HandlersOf } from "#backbone";
+import { blankAnswersWith } from "#backbone/support";
 import type { ContactDoc } from "../contacts.ts";
 import { publishUnverified } from "../facts.ts";
 import { endWaysIn } from "../lapse.ts";

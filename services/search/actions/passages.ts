@@ -1,8 +1,8 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { belongsTo } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { homesOrNone } from "../../../mixins/kit/homes.ts";
-import { askedWords } from "../../../mixins/kit/words.ts";
+import { NotFoundError } from "#backbone/basics";
+import { homesOrNone } from "#shared/access/homes";
+import { belongsTo } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { askedWords } from "#shared/text/words";
 import { allowedTo } from "../access.ts";
 import { findAbout } from "../find.ts";
 import { matchedIn } from "../ranking.ts";

@@ -1,8 +1,8 @@
 import type { Filter } from "mongodb";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { homesOrNone } from "../../../mixins/kit/homes.ts";
-import { UUID } from "../../../mixins/kit/ids.ts";
-import { DEFAULT_LIMIT, decodeCursor, encodeCursor } from "../../../mixins/kit/paging.ts";
+import { UUID } from "#backbone/basics";
+import { DEFAULT_LIMIT, decodeCursor, encodeCursor } from "#backbone/contracts";
+import { homesOrNone } from "#shared/access/homes";
+import { implement } from "#shared/domain/implement";
 import { allowedTo } from "../access.ts";
 import { type Found, find } from "../find.ts";
 import type { SearchDoc } from "../model.ts";

@@ -1,5 +1,5 @@
-import { BRIEF, onTogether } from "../../../mixins/consumer/handler.ts";
-import { tableOf } from "../../../mixins/kit/tables.ts";
+import { BRIEF, onTogether } from "#backbone";
+import { tableOf } from "#backbone/basics";
 import { changesOf, READABLE, type Readable } from "../event-changes.ts";
 import { saveChanges } from "../repository.ts";
 

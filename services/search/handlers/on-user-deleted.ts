@@ -1,5 +1,5 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { forgetOnceMore } from "../../../mixins/erasure/once-more.ts";
+import type { HandlersOf } from "#backbone";
+import { forgetOnceMore } from "#backbone/support";
 import { forgetOwner } from "../repository.ts";
 
 export const onUserDeleted = {

@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { lastPosition, placeOf, readHeard } from "../repository.ts";
 
 /** The latest entries for the person. They only refer to objects that other services export completely. */

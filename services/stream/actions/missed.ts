@@ -1,5 +1,5 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { hearingOf } from "../../../mixins/kit/audience.ts";
+import { hearingOf } from "#shared/access/audience";
+import { implement } from "#shared/domain/implement";
 import { isKept, lastPosition, placeOf, readHeard } from "../repository.ts";
 
 const PAGE = 100;

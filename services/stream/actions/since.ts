@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { lastPosition, readAll } from "../repository.ts";
 
 const PAGE = 500;

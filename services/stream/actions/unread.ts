@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 
 export const unread = implement("stream.unread", async ({ call }) => {
   const [inbox, talks] = await Promise.all([

@@ -1,6 +1,6 @@
-import { BRIEF, type HandlersOf, onTogether } from "../../../mixins/consumer/handler.ts";
-import { forgetOnceMore } from "../../../mixins/erasure/once-more.ts";
-import { tableOf } from "../../../mixins/kit/tables.ts";
+import { BRIEF, type HandlersOf, onTogether } from "#backbone";
+import { tableOf } from "#backbone/basics";
+import { forgetOnceMore } from "#backbone/support";
 import { CHANGES } from "../contract.ts";
 import { entryOf, type Streamed } from "../model.ts";
 import { addEntries, forgetPerson } from "../repository.ts";

@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isStaffOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { NotFoundError } from "#backbone/basics";
+import { isStaffOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { AssigneeNotStaffError } from "../errors.ts";
 import { publishAssigned, publishUnassigned } from "../facts.ts";
 import { assign as decide, type TicketDoc } from "../model.ts";

@@ -1,12 +1,11 @@
-import { namesOf } from "../../../mixins/directory/names.ts";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { dropFile, storeFile } from "../../../mixins/files/file.ts";
-import { fileSecret, linksOf } from "../../../mixins/files/links.ts";
-import { readAll } from "../../../mixins/files/stream.ts";
-import { MalformedUploadError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { hasRoom } from "../../../mixins/mongo/limits.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { MalformedUploadError, newId } from "#backbone/basics";
+import { namesOf } from "#shared/directory/names";
+import { implement } from "#shared/domain/implement";
+import { dropFile, storeFile } from "#shared/files/file";
+import { fileSecret, linksOf } from "#shared/files/links";
+import { readAll } from "#shared/files/stream";
+import { hasRoom } from "#shared/mongo/limits";
 import {
   ATTACHMENTS,
   type AttachmentDoc,

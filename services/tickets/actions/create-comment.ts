@@ -1,7 +1,7 @@
-import { namesOf } from "../../../mixins/directory/names.ts";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isStaffOf } from "../../../mixins/kit/actor.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import { isStaffOf } from "#shared/actor";
+import { namesOf } from "#shared/directory/names";
+import { implement } from "#shared/domain/implement";
 import { publishComment } from "../facts.ts";
 import {
   type CommentDoc,

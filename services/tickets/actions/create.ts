@@ -1,8 +1,7 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { type Actor, isKey, isStaffOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { NotFoundError, newId } from "#backbone/basics";
+import { type Actor, isKey, isStaffOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { NotYourStepError, ReporterNotResidentError } from "../errors.ts";
 import { publishAssigned, publishCreated } from "../facts.ts";
 import { calendarOf, serviceOf, targetsOf } from "../hours/service.ts";

@@ -1,7 +1,7 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { dropFile } from "../../../mixins/files/file.ts";
-import { isStaffOf } from "../../../mixins/kit/actor.ts";
-import { ForbiddenError, NotFoundError } from "../../../mixins/kit/errors.ts";
+import { ForbiddenError, NotFoundError } from "#backbone/basics";
+import { isStaffOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { dropFile } from "#shared/files/file";
 import { ATTACHMENTS, type AttachmentDoc } from "../attachments.ts";
 import { findVisible } from "../repository.ts";
 

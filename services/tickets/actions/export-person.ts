@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { views } from "../desk/views.ts";
 import { namesOfTickets } from "../names.ts";
 import { comments, tickets } from "../repository.ts";

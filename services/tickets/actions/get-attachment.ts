@@ -1,6 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { serveFile } from "../../../mixins/files/serve.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { serveFile } from "#shared/files/serve";
 import { attachments, findVisible } from "../repository.ts";
 
 export const getAttachment = implement("tickets.getAttachment", async (context) => {

@@ -1,8 +1,8 @@
-import { namesOf } from "../../../mixins/directory/names.ts";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { fileSecret, linksOf } from "../../../mixins/files/links.ts";
-import { asItIs, mapPage } from "../../../mixins/kit/paging.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { asItIs, mapPage } from "#backbone/contracts";
+import { namesOf } from "#shared/directory/names";
+import { implement } from "#shared/domain/implement";
+import { fileSecret, linksOf } from "#shared/files/links";
+import { findPage } from "#shared/mongo/find-page";
 import { LINKS, viewAttachment } from "../attachments.ts";
 import { attachments, findVisible } from "../repository.ts";
 

@@ -1,8 +1,8 @@
-import { namesOf } from "../../../mixins/directory/names.ts";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isStaffOf } from "../../../mixins/kit/actor.ts";
-import { asItIs, mapPage } from "../../../mixins/kit/paging.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { asItIs, mapPage } from "#backbone/contracts";
+import { isStaffOf } from "#shared/actor";
+import { namesOf } from "#shared/directory/names";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { comments, findVisible } from "../repository.ts";
 import { viewComment } from "../views.ts";
 

@@ -1,7 +1,7 @@
-import { namesOf } from "../../../mixins/directory/names.ts";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { asItIs, mapPage } from "../../../mixins/kit/paging.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { asItIs, mapPage } from "#backbone/contracts";
+import { namesOf } from "#shared/directory/names";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { HISTORY, type HistoryDoc, namedIn, viewEntry } from "../history.ts";
 import { findVisible } from "../repository.ts";
 

@@ -1,7 +1,7 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { FileLinkError } from "../../../mixins/files/errors.ts";
-import { fileSecret, readFileToken } from "../../../mixins/files/links.ts";
-import { serveFile } from "../../../mixins/files/serve.ts";
+import { implement } from "#shared/domain/implement";
+import { FileLinkError } from "#shared/files/errors";
+import { fileSecret, readFileToken } from "#shared/files/links";
+import { serveFile } from "#shared/files/serve";
 import { attachments } from "../repository.ts";
 
 export const openFile = implement("tickets.openFile", async (context) => {

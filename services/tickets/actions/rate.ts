@@ -1,4 +1,4 @@
-import { implement } from "../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { rate as decide } from "../model.ts";
 import { namesBefore } from "../names.ts";
 import { changeTicket } from "../repository.ts";

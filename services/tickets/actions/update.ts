@@ -1,5 +1,5 @@
-import { type ActionContext, implement } from "../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { NotFoundError } from "#backbone/basics";
+import { type ActionContext, implement } from "#shared/domain/implement";
 import { publishUpdated } from "../facts.ts";
 import { update as decide } from "../model.ts";
 import { namesOfTickets } from "../names.ts";

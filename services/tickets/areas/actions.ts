@@ -1,10 +1,8 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { belongsTo, isManagerOf } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { nameKey } from "../../../mixins/kit/name-key.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { checkVersion, NotFoundError, newId } from "#backbone/basics";
+import { belongsTo, isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { nameKey } from "#shared/text/name-key";
 import { areas, saveArea, viewArea } from "./area.ts";
 
 export const createArea = implement(

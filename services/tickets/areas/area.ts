@@ -1,9 +1,9 @@
 import type { Db } from "mongodb";
-import { keepName } from "../../../mixins/directory/follow.ts";
-import { isDuplicateKey } from "../../../mixins/kit/failure.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { isDuplicateKey } from "#backbone/support";
+import { keepName } from "#shared/directory/follow";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import { AreaNameTakenError } from "../errors.ts";
 import { AreaSchema } from "./schemas.ts";
 

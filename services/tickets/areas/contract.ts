@@ -1,8 +1,8 @@
 /** Common areas of a building can have tickets although they belong to no unit. */
 import Type from "typebox";
-import { action } from "../../../mixins/kit/contracts.ts";
-import { creation, Id } from "../../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { creation, Id } from "#shared/fields";
 import { AreaName, AreaSchema } from "./schemas.ts";
 
 export const areaActions = {

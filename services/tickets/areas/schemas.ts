@@ -1,5 +1,5 @@
 import Type from "typebox";
-import { Id, line, resource } from "../../../mixins/kit/fields.ts";
+import { Id, line, resource } from "#shared/fields";
 
 export const AreaName = line(120);
 export const AreaSchema = Type.Object({

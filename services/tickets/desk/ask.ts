@@ -1,5 +1,5 @@
 /** Parses a request to the ticket desk. */
-import type { Actor } from "../../../mixins/kit/actor.ts";
+import type { Actor } from "#shared/actor";
 import { filterOf } from "./filter.ts";
 import type { DeskFilter } from "./schemas.ts";
 import { scopesOf } from "./scope.ts";

@@ -1,8 +1,9 @@
 /** Changes many tickets. If one can't be changed, the error is reported, and the others are still changed. */
-import { type Actor, isStaffOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import { type Refusal, refusalOf } from "../../../mixins/kit/refusal.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import { type Actor, isStaffOf } from "#shared/actor";
+import { type Refusal, refusalOf } from "#shared/domain/refusal";
 import type { TicketDoc } from "../model.ts";
 import { saveTicket, TICKETS } from "../repository.ts";
 

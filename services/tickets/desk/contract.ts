@@ -1,9 +1,9 @@
 /** Lists, totals and exports for the ticket desk. */
 import Type from "typebox";
-import { action } from "../../../mixins/kit/contracts.ts";
-import { byId, command, creation, Id, nullable } from "../../../mixins/kit/fields.ts";
-import { pageOf, pagingParams, syncParams } from "../../../mixins/kit/paging.ts";
-import { sheetHeaders, sheetParams } from "../../../mixins/kit/spreadsheet.ts";
+import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { byId, command, creation, Id, nullable } from "#shared/fields";
+import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import { Reason, stepParams, TicketSchema } from "../schemas.ts";
 import {
   filterParams,

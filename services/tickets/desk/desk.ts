@@ -2,7 +2,7 @@
  * The fields by which the desk finds and sorts tickets, derived whenever a ticket is written. They are never null,
  * because MongoDB can't answer queries for nullable fields from an index alone.
  */
-import { wordsOf } from "../../../mixins/kit/words.ts";
+import { wordsOf } from "#shared/text/words";
 import type { TicketDoc } from "../model.ts";
 import { FINAL } from "../states.ts";
 

@@ -1,8 +1,8 @@
 /** One index per sort order, for a single building and for all. Each contains every field that can be filtered. */
 import type { Db, IndexDescription } from "mongodb";
-import { namesOf } from "../../../mixins/kit/tables.ts";
-import type { Logger } from "../../../mixins/kit/tools.ts";
-import { upgradeDocuments } from "../../../mixins/mongo/upgrade.ts";
+import type { Logger } from "#backbone";
+import { namesOf } from "#backbone/basics";
+import { upgradeDocuments } from "#backbone/support";
 import type { TicketDoc } from "../model.ts";
 import { deskOf } from "./desk.ts";
 

@@ -1,14 +1,8 @@
 /** Reads a page of tickets in any order from the index, starting after the previous page. */
 
 import type { Db, Filter } from "mongodb";
-import { InvalidInputError } from "../../../mixins/kit/errors.ts";
-import { UUID } from "../../../mixins/kit/ids.ts";
-import {
-  DEFAULT_LIMIT,
-  type Page,
-  type PageRequest,
-} from "../../../mixins/kit/paging.ts";
-import { PIECE } from "../../../mixins/kit/turns.ts";
+import { InvalidInputError, PIECE, UUID } from "#backbone/basics";
+import { DEFAULT_LIMIT, type Page, type PageRequest } from "#backbone/contracts";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
 import { PRIORITIES } from "./desk.ts";

@@ -1,5 +1,6 @@
 /** Parameters and results of the ticket desk. */
 import Type, { type Static } from "typebox";
+import { RefusalSchema } from "#shared/domain/refusal";
 import {
   described,
   Id,
@@ -9,8 +10,7 @@ import {
   patterned,
   resource,
   Time,
-} from "../../../mixins/kit/fields.ts";
-import { RefusalSchema } from "../../../mixins/kit/refusal.ts";
+} from "#shared/fields";
 import { CategorySchema, PrioritySchema, StatusSchema } from "../schemas.ts";
 
 const UUID = "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}";

@@ -1,5 +1,6 @@
 /** The tickets a caller may see, as filters for the first fields of an index. */
 import type { Filter } from "mongodb";
+import { NotFoundError } from "#backbone/basics";
 import {
   type Actor,
   isAdmin,
@@ -7,8 +8,7 @@ import {
   isResidentOf,
   isStaffOf,
   staffBuildingsOf,
-} from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+} from "#shared/actor";
 import type { TicketDoc } from "../model.ts";
 
 export interface Scope {

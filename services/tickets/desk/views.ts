@@ -1,8 +1,8 @@
 /** Saved filters, private or shared with the staff of a building. */
 import type { Db, Filter } from "mongodb";
-import { type Actor, isStaffOf, staffBuildingsOf } from "../../../mixins/kit/actor.ts";
-import { type ResourceDoc, viewResource } from "../../../mixins/kit/fields.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { type Actor, isStaffOf, staffBuildingsOf } from "#shared/actor";
+import { type ResourceDoc, viewResource } from "#shared/fields";
 import { questionOf } from "./ask.ts";
 import type { DeskFilter, Sort } from "./schemas.ts";
 import { countOf } from "./totals.ts";

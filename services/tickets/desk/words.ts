@@ -1,6 +1,6 @@
 /** Searches tickets by words efficiently: by the rarest word, or in sort order if all words are common. */
 import type { Db, Filter } from "mongodb";
-import { askedWords } from "../../../mixins/kit/words.ts";
+import { askedWords } from "#shared/text/words";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
 import { WORDS_INDEX } from "./indexes.ts";

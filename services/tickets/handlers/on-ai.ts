@@ -1,8 +1,7 @@
 /**
  * Stores AI hints for staff, without changing the ticket's status or version. Results for outdated texts are ignored.
  */
-import { type HandlersOf, onTogether, SLOW } from "../../../mixins/consumer/handler.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import { type HandlersOf, onTogether, SLOW, type Tx } from "#backbone";
 import type { TicketDoc } from "../model.ts";
 import { TICKETS } from "../repository.ts";
 

@@ -1,5 +1,5 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { followNames } from "../../../mixins/directory/follow.ts";
+import type { HandlersOf } from "#backbone";
+import { followNames } from "#shared/directory/follow";
 import { recalculation } from "../hours/recalculate.ts";
 
 const names = followNames<"tickets">();

@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { followJob } from "../contractor.ts";
 import type { TicketDoc } from "../model.ts";
 import { saveTicket, TICKETS } from "../repository.ts";

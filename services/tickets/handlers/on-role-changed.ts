@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { releaseTickets } from "../release.ts";
 import { leaveTeams } from "../teams/team.ts";
 import { worksFor } from "../works-for.ts";

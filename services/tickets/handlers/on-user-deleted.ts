@@ -1,5 +1,5 @@
-import type { HandlersOf } from "../../../mixins/consumer/handler.ts";
-import { forgetName } from "../../../mixins/directory/follow.ts";
+import type { HandlersOf } from "#backbone";
+import { forgetName } from "#shared/directory/follow";
 import { ATTACHMENTS, type AttachmentDoc } from "../attachments.ts";
 import { NOBODY } from "../desk/desk.ts";
 import { leaveViews } from "../desk/views.ts";

@@ -1,7 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isManagerOf, isStaffOf } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { isManagerOf, isStaffOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { checkSettings } from "./check.ts";
 import { recalculation } from "./recalculate.ts";
 import {

@@ -1,5 +1,5 @@
 /** Validates settings beyond their schema. */
-import type { OpenSpan } from "../../../mixins/kit/business-time.ts";
+import type { OpenSpan } from "#shared/business-time";
 import { HolidaysUnknownError, HoursWrongError } from "../errors.ts";
 import { knowsHolidays } from "./holidays.ts";
 import type { ServiceSettings } from "./schemas.ts";

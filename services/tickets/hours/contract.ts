@@ -1,6 +1,6 @@
 import Type from "typebox";
-import { action, event } from "../../../mixins/kit/contracts.ts";
-import { byId, Id, nullable, Time } from "../../../mixins/kit/fields.ts";
+import { action, event } from "#shared/contract";
+import { byId, Id, nullable, Time } from "#shared/fields";
 import { ClockSchema } from "../schemas.ts";
 import { LevelSchema, ServiceSchema, serviceParams } from "./schemas.ts";
 

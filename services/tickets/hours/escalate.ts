@@ -1,8 +1,8 @@
 /** Notifies people about overdue tickets in several levels, during service hours, until the ticket is done. */
-import { addOpenTime } from "../../../mixins/kit/business-time.ts";
-import { HOUR_MS } from "../../../mixins/kit/clock.ts";
-import type { NewJob } from "../../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+
+import type { NewJob, Tx } from "#backbone";
+import { HOUR_MS } from "#backbone/basics";
+import { addOpenTime } from "#shared/business-time";
 import type { TicketDoc } from "../model.ts";
 import type { ClockName } from "../sla.ts";
 import { FINAL } from "../states.ts";

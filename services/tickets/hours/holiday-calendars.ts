@@ -1,6 +1,6 @@
 /** Runs in a worker thread: `date-holidays` needs 40 MB of memory, and is slow to load and with lunar calendars. */
 import Holidays from "date-holidays";
-import { DAY_MS } from "../../../mixins/kit/clock.ts";
+import { DAY_MS } from "#backbone/basics";
 import type { Holiday, Place } from "./holidays.ts";
 
 /** The part of the place for which there is no calendar. */

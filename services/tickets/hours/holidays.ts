@@ -1,5 +1,5 @@
 /** Public holidays by country and region. */
-import { inWorker } from "../../../mixins/workers/pool.ts";
+import { inWorker } from "#shared/workers/pool";
 import type { holidaysIn, unknownPart } from "./holiday-calendars.ts";
 
 export interface Holiday {

@@ -3,12 +3,12 @@ import { isDeepStrictEqual } from "node:util";
 import {
   type JobKind,
   type JobTools,
+  type NewJob,
   type Settle,
+  type Tx,
   untilDone,
-} from "../../../mixins/jobs/job.ts";
-import { isAppError } from "../../../mixins/kit/app-error-regenerator.ts";
-import type { NewJob } from "../../../mixins/outbox/job-row.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+} from "#backbone";
+import { isAppError } from "#shared/domain/app-error-regenerator";
 import type { TicketDoc } from "../model.ts";
 import { saveTicket, TICKETS } from "../repository.ts";
 import { recalculate, type Service, TARGET_H } from "../sla.ts";

@@ -1,7 +1,7 @@
 /** Service hours and targets of a building. */
 import Type, { type Static } from "typebox";
-import { BusinessHoursSchema } from "../../../mixins/kit/business-time.ts";
-import { Id, line, nullable, oneOf, patterned } from "../../../mixins/kit/fields.ts";
+import { BusinessHoursSchema } from "#shared/business-time";
+import { Id, line, nullable, oneOf, patterned } from "#shared/fields";
 
 const shut = { additionalProperties: false } as const;
 const ClockTime = BusinessHoursSchema.properties.from;

@@ -1,12 +1,8 @@
 /** A building's ticket-desk settings, and the resulting calendar. */
 import { DateTime } from "luxon";
 import type { Db } from "mongodb";
-import type {
-  BusinessHours,
-  Calendar,
-  OpenSpan,
-} from "../../../mixins/kit/business-time.ts";
-import { DAY_MS } from "../../../mixins/kit/clock.ts";
+import { DAY_MS } from "#backbone/basics";
+import type { BusinessHours, Calendar, OpenSpan } from "#shared/business-time";
 import { type Service, TARGET_H } from "../sla.ts";
 import { type Holiday, holidaysOf } from "./holidays.ts";
 import type { ServiceSettings } from "./schemas.ts";

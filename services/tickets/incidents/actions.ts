@@ -1,11 +1,10 @@
-import { type Asking, type Names, namesOf } from "../../../mixins/directory/names.ts";
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isStaffOf } from "../../../mixins/kit/actor.ts";
-import { InvalidInputError, NotFoundError } from "../../../mixins/kit/errors.ts";
-import { aggregateOf } from "../../../mixins/kit/fields.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { asItIs, mapPage } from "../../../mixins/kit/paging.ts";
-import { findPage } from "../../../mixins/mongo/find-page.ts";
+import { InvalidInputError, NotFoundError, newId } from "#backbone/basics";
+import { asItIs, mapPage } from "#backbone/contracts";
+import { isStaffOf } from "#shared/actor";
+import { type Asking, type Names, namesOf } from "#shared/directory/names";
+import { implement } from "#shared/domain/implement";
+import { aggregateOf } from "#shared/fields";
+import { findPage } from "#shared/mongo/find-page";
 import { changeIncident, linkTo, resolveTickets } from "./change.ts";
 import {
   findIncident,

@@ -1,9 +1,9 @@
 /** Changes incidents and their linked tickets. */
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import { isStaffOf } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+
+import type { Tx } from "#backbone";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
+import { isStaffOf } from "#shared/actor";
 import { IncidentResolvedError } from "../errors.ts";
 import { dueStep, type TicketDoc } from "../model.ts";
 import { saveTicket, TICKETS } from "../repository.ts";

@@ -1,8 +1,8 @@
 /** An incident is one fault that affects many people, with one notice to all of them. */
 import Type from "typebox";
-import { action, event } from "../../../mixins/kit/contracts.ts";
-import { byId, command, creation, Id } from "../../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
+import { byId, command, creation, Id } from "#shared/fields";
 import { Reason } from "../schemas.ts";
 import {
   ExpectedEnd,

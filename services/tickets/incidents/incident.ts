@@ -1,11 +1,11 @@
 import type { Db, Filter } from "mongodb";
-import type { Names } from "../../../mixins/directory/names.ts";
-import { type Actor, isResidentOf, isStaffOf } from "../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { type Home, homesOf } from "../../../mixins/kit/homes.ts";
-import type { Call } from "../../../mixins/kit/tools.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
+import type { Call } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import { type Home, homesOf } from "#shared/access/homes";
+import { type Actor, isResidentOf, isStaffOf } from "#shared/actor";
+import type { Names } from "#shared/directory/names";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import { IncidentSchema } from "./schemas.ts";
 
 export interface IncidentDoc extends ResourceDoc {

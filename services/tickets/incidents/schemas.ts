@@ -8,7 +8,7 @@ import {
   resource,
   Time,
   text,
-} from "../../../mixins/kit/fields.ts";
+} from "#shared/fields";
 
 export const IncidentTitle = line(140);
 export const IncidentText = text(2000);

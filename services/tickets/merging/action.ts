@@ -1,7 +1,6 @@
-import { implement } from "../../../mixins/domain/implement.ts";
-import { isStaffOf } from "../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../mixins/kit/errors.ts";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { isStaffOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
 import { TooManyFollowersError } from "../errors.ts";
 import { publishMerged, publishStep } from "../facts.ts";
 import type { TicketDoc } from "../model.ts";

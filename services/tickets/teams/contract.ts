@@ -1,8 +1,8 @@
 /** Teams are responsible for categories of tickets in a building. */
 import Type from "typebox";
-import { action } from "../../../mixins/kit/contracts.ts";
-import { byId, creation, Id } from "../../../mixins/kit/fields.ts";
-import { pageOf, pagingParams } from "../../../mixins/kit/paging.ts";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { byId, creation, Id } from "#shared/fields";
 import { TeamSchema, teamParams } from "./schemas.ts";
 
 const { name, ...others } = teamParams;

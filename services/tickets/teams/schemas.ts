@@ -7,7 +7,7 @@ import {
   PersonName,
   resource,
   Time,
-} from "../../../mixins/kit/fields.ts";
+} from "#shared/fields";
 import { CategorySchema } from "../schemas.ts";
 
 const awayUntil = nullable(

@@ -1,9 +1,9 @@
 /** Decides who is assigned to a new ticket, and who is notified. */
 import type { Db } from "mongodb";
-import type { Names } from "../../../mixins/directory/names.ts";
-import type { ResourceDoc } from "../../../mixins/kit/fields.ts";
-import { viewOf } from "../../../mixins/kit/view.ts";
-import type { Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import type { Names } from "#shared/directory/names";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
 import type { TicketDoc } from "../model.ts";
 import type { Category } from "../schemas.ts";
 import { TeamSchema } from "./schemas.ts";

@@ -1,7 +1,7 @@
 /** The external provider, against a server that speaks the documented protocol, with its errors and delays. */
 
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { AiAnswerError, AiAwayError } from "../../../services/ai/errors.ts";
 import type { BudgetDoc } from "../../../services/ai/http/budget.ts";
 import type { Passage } from "../../../services/ai/provider.ts";

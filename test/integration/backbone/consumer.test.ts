@@ -1,8 +1,8 @@
 /** How a consumer deals with duplicates, failing handlers, broken messages and outages. */
 
 import { describe, expect, it } from "@jest/globals";
+import { Subscription } from "#backbone/operations";
 import { MAX_ROUNDS } from "../../../mixins/amqp/pausing.ts";
-import { Subscription } from "../../../mixins/amqp/subscription.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { bestOf, waitFor } from "../../../proof/world/waits.ts";
 import { envelope, setUpConsumer } from "../../support/fixtures/consumer.ts";

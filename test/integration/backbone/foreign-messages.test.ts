@@ -1,8 +1,8 @@
 /** Messages of another team: their own event types, and properties that a copy can't keep. */
 import { describe, expect, it } from "@jest/globals";
 import amqp, { type Options } from "amqplib";
+import { newId } from "#backbone/basics";
 import type { ConsumingService } from "../../../mixins/domain/consumer-mixin.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { Timestamp } from "mongodb";
-import { DAY_S } from "../../../mixins/kit/clock.ts";
+import { DAY_S } from "#backbone/basics";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { many, setUpRelay } from "../../support/fixtures/relay.ts";
 

@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from "@jest/globals";
-import { INBOX, type InboxEntry } from "../../../mixins/idempotency/inbox.ts";
-import { HOUR_MS } from "../../../mixins/kit/clock.ts";
+import { HOUR_MS } from "#backbone/basics";
+import { INBOX, type InboxEntry } from "#backbone/operations";
 import { publicationTimes } from "../../../mixins/outbox/receipts.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {

@@ -1,11 +1,10 @@
 /** Lanes and the gate: a long queue keeps nobody else waiting, and all runners together keep to the provider's rate. */
 import { afterEach, describe, expect, it } from "@jest/globals";
-import { RateGate } from "../../../mixins/jobs/gate.ts";
-import type { JobKind } from "../../../mixins/jobs/job.ts";
-import type { PoolOptions } from "../../../mixins/jobs/pool.ts";
+import type { JobKind, PoolOptions } from "#backbone";
+import { newId } from "#backbone/basics";
+import { JOBS, type JobDoc } from "#backbone/operations";
+import { RateGate } from "#backbone/support";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,

@@ -1,9 +1,9 @@
 /** Jobs that end at the same moment share one transaction. */
 
 import { beforeEach, describe, expect, it } from "@jest/globals";
-import type { JobKind } from "../../../mixins/jobs/job.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import type { JobDoc } from "../../../mixins/outbox/job-row.ts";
+import type { JobKind } from "#backbone";
+import { newId } from "#backbone/basics";
+import type { JobDoc } from "#backbone/operations";
 import type { LooseTx } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { type Data, setUpJobs } from "../../support/fixtures/jobs.ts";

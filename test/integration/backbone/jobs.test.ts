@@ -2,9 +2,9 @@
 
 import { expect, it } from "@jest/globals";
 import { MongoServerError } from "mongodb";
+import { UnavailableError } from "#backbone/basics";
 import { awayPauseMs } from "../../../mixins/jobs/job.ts";
 import { POLL_MS } from "../../../mixins/jobs/pool.ts";
-import { UnavailableError } from "../../../mixins/kit/errors.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { kind, settles, setUpJobs } from "../../support/fixtures/jobs.ts";
 

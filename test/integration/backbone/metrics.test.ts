@@ -1,7 +1,7 @@
 /** What a node tells Prometheus: every metric of the table, and what happened. */
 import { hostname, networkInterfaces, userInfo } from "node:os";
 import { describe, expect, it } from "@jest/globals";
-import type { MetricName } from "../../../mixins/kit/metric-table.ts";
+import type { MetricName } from "#backbone/support";
 import { createProductWorld, startProduct } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { freePort } from "../../../scripts/lib/ports.ts";

@@ -1,13 +1,9 @@
 /** Versioned migrations under a lease, on a real MongoDB. */
 import { afterEach, describe, expect, it } from "@jest/globals";
-import { brokerOptions } from "../../../mixins/broker-options.ts";
-import { domainOf, fewestMigrations } from "../../../mixins/domain/domain.ts";
-import {
-  MIGRATIONS,
-  type Migration,
-  type MigrationState,
-  Migrations,
-} from "../../../mixins/mongo/migrations.ts";
+import { type Migration, Migrations } from "#backbone/support";
+import { domainOf, fewestMigrations } from "#shared/domain/domain";
+import { brokerOptions } from "#shared/node/broker-options";
+import { MIGRATIONS, type MigrationState } from "../../../mixins/mongo/migrations.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { consumerContract } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";

@@ -1,13 +1,13 @@
 /** The console draws figures per minute. Nodes add their own counts, and shared figures are stored once. */
 import { afterAll, beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
-import { metricOptionsOf, REQUESTS_OF_PEOPLE } from "../../../mixins/kit/app-metrics.ts";
+import { metricOptionsOf, REQUESTS_OF_PEOPLE } from "#shared/metrics/app-metrics";
 import {
   ensureMinuteIndexes,
   MinuteKeeper,
   minutesIn,
-} from "../../../mixins/metrics/minute-keeper.ts";
-import { PrometheusMetrics } from "../../../mixins/metrics/prometheus.ts";
+} from "#shared/metrics/minute-keeper";
+import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { viewMinute } from "../../../services/ops/minutes.ts";
 

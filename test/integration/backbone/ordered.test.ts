@@ -2,9 +2,8 @@
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import type { ServiceBroker } from "moleculer";
-import { HEADER } from "../../../mixins/amqp/names.ts";
-import { UnavailableError } from "../../../mixins/kit/errors.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId, UnavailableError } from "#backbone/basics";
+import { HEADER } from "#backbone/operations";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,

@@ -1,8 +1,9 @@
 /** An outbox of an earlier build, whose rows were marked one by one when they were published. */
 import { expect, it } from "@jest/globals";
-import { retentionOf } from "../../../mixins/kit/backbone.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
+import { newId } from "#backbone/basics";
+import { OUTBOX } from "#backbone/operations";
+import { retentionOf } from "#shared/node/backbone";
+import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import { countWaiting } from "../../../mixins/outbox/waiting-rows.ts";
 import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";

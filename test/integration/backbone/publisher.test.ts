@@ -1,14 +1,10 @@
 /** The confirming publisher against real refusals of a real broker. */
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
-import { EventConnection } from "../../../mixins/amqp/connection.ts";
+import { EventConnection, topologyOf } from "#backbone/operations";
+import { createRegistry } from "#shared/domain/registry";
 import { ConfirmedPublisher, type Outcome } from "../../../mixins/amqp/publisher.ts";
-import {
-  assertTopology,
-  TopologyMismatchError,
-  topologyOf,
-} from "../../../mixins/amqp/topology.ts";
-import { createRegistry } from "../../../mixins/kit/registry.ts";
+import { assertTopology, TopologyMismatchError } from "../../../mixins/amqp/topology.ts";
 import { consumerContract, producer } from "../../../proof/world/probe-domain.ts";
 import { TcpProxy } from "../../../proof/world/proxy.ts";
 import { createVhost } from "../../../proof/world/servers.ts";

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { Timestamp } from "mongodb";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { RECEIPTS, type Receipt } from "../../../mixins/outbox/receipts.ts";
 import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";

@@ -1,10 +1,9 @@
 /** A broker that lost everything, and a service whose database is that of a backup: what was published is sent again. */
 
 import { describe, expect, it } from "@jest/globals";
-import { topologyOf } from "../../../mixins/amqp/topology.ts";
-import { inboxKey } from "../../../mixins/idempotency/inbox.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { createRegistry } from "../../../mixins/kit/registry.ts";
+import { newId } from "#backbone/basics";
+import { inboxKey, topologyOf } from "#backbone/operations";
+import { createRegistry } from "#shared/domain/registry";
 import {
   OUTBOX_AUDIT,
   type OutboxAuditEntry,

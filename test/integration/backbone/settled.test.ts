@@ -1,7 +1,7 @@
 /** `settled()` returns only when every effect is there, and otherwise says what is missing. */
 import { describe, expect, it } from "@jest/globals";
+import { settled } from "#backbone/testing";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
-import { settled } from "../../../mixins/testing/settled.ts";
 import { testClock } from "../../../proof/world/clock.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {

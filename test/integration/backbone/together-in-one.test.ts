@@ -2,9 +2,10 @@
 import { setImmediate } from "node:timers/promises";
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { JOBS, type JobDoc } from "#backbone/operations";
+import { byId } from "#shared/mongo/by-id";
 import { claimJobs, releaseJob } from "../../../mixins/jobs/job.ts";
-import { byId } from "../../../mixins/mongo/by-id.ts";
-import { DEFAULT_LANE, JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
+import { DEFAULT_LANE } from "../../../mixins/outbox/job-row.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { testServers } from "../../../proof/world/servers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

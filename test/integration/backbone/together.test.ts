@@ -2,12 +2,13 @@
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import Type from "typebox";
-import { onTogether } from "../../../mixins/consumer/handler.ts";
-import { domainOf } from "../../../mixins/domain/domain.ts";
-import type { EventName } from "../../../mixins/kit/contracts.ts";
-import { defineContract, event } from "../../../mixins/kit/contracts.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
+import { onTogether } from "#backbone";
+import { newId } from "#backbone/basics";
+import { OUTBOX } from "#backbone/operations";
+import type { EventName } from "#shared/contract";
+import { defineContract, event } from "#shared/contract";
+import { domainOf } from "#shared/domain/domain";
+import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   type LooseTx,

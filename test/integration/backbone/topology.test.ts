@@ -3,15 +3,10 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
-import { PARKED_QUEUE } from "../../../mixins/amqp/names.ts";
-import {
-  assertTopology,
-  earlierRemedy,
-  queuesOf,
-  topologyOf,
-} from "../../../mixins/amqp/topology.ts";
-import { backboneMiddlewares } from "../../../mixins/kit/backbone.ts";
-import { createRegistry } from "../../../mixins/kit/registry.ts";
+import { PARKED_QUEUE, queuesOf, topologyOf } from "#backbone/operations";
+import { createRegistry } from "#shared/domain/registry";
+import { backboneMiddlewares } from "#shared/node/backbone";
+import { assertTopology, earlierRemedy } from "../../../mixins/amqp/topology.ts";
 import { createVhost, management, testServers } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";

@@ -1,6 +1,6 @@
 /** The way of a fact through the backbone, as a collector of OpenTelemetry gets it. */
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,

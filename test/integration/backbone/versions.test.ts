@@ -2,12 +2,9 @@
 import { describe, expect, it } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
 import Type from "typebox";
-import type { EventHandler } from "../../../mixins/consumer/handler.ts";
-import {
-  DEAD_LETTERS,
-  type DeadLetter,
-} from "../../../mixins/dead-letters/dead-letter.ts";
-import { domainOf } from "../../../mixins/domain/domain.ts";
+import type { EventHandler } from "#backbone";
+import { newId } from "#backbone/basics";
+import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
 import {
   type Contract,
   defineContract,
@@ -15,8 +12,8 @@ import {
   event,
   olderVersion,
   versionedEvent,
-} from "../../../mixins/kit/contracts.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+} from "#shared/contract";
+import { domainOf } from "#shared/domain/domain";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { relay } from "../../../services/relay/contract.ts";

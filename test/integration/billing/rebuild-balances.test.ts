@@ -1,7 +1,8 @@
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { createRegistry } from "../../../mixins/kit/registry.ts";
-import { inTransaction, type Tx } from "../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import { inTransaction } from "#backbone/operations";
+import { createRegistry } from "#shared/domain/registry";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { bank, revenue } from "../../../services/billing/accounts.ts";
 import { BALANCES } from "../../../services/billing/balances.ts";

@@ -1,8 +1,8 @@
 /** Refunds that race for one payment, in billing alone: from two processes' worth of brokers, on real servers. */
 import { describe, expect, it } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { paidAt, SECRET } from "../../../proof/world/paying.ts";
 import { waitFor } from "../../../proof/world/waits.ts";

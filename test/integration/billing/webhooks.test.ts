@@ -1,10 +1,9 @@
 /** The same webhook, however often and at how many nodes at once: it is taken in once, and told once. */
 import { expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { createRegistry } from "../../../mixins/kit/registry.ts";
-import { OUTBOX } from "../../../mixins/outbox/row.ts";
-import { inTransaction } from "../../../mixins/outbox/transaction.ts";
+import { newId } from "#backbone/basics";
+import { inTransaction, OUTBOX } from "#backbone/operations";
+import { createRegistry } from "#shared/domain/registry";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import {
   ensureWebhookIndexes,

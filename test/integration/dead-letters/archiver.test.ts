@@ -2,15 +2,10 @@
 
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import { ERASED, type ErasedDoc, erasePerson, isErased } from "#backbone/support";
 import { RENEW_AFTER } from "../../../mixins/dead-letters/archiver.ts";
-import { erasePerson } from "../../../mixins/erasure/erase-person.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import {
-  ERASED,
-  type ErasedDoc,
-  isErased,
-  wasErased,
-} from "../../../mixins/privacy/erased-people.ts";
+import { wasErased } from "../../../mixins/privacy/erased-people.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { management } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";

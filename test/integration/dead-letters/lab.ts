@@ -3,26 +3,25 @@ import { type ConfirmChannel, connect } from "amqplib";
 import type { ServiceBroker, ServiceSchema } from "moleculer";
 import type { Db } from "mongodb";
 import Type from "typebox";
-import type { EventHandler } from "../../../mixins/consumer/handler.ts";
-import {
-  type AuditEntry,
-  DEAD_LETTER_AUDIT,
-  DEAD_LETTERS,
-  type DeadLetter,
-  deadLetterId,
-} from "../../../mixins/dead-letters/dead-letter.ts";
-import type { Answer } from "../../../mixins/dead-letters/questions.ts";
-import { domainOf } from "../../../mixins/domain/domain.ts";
-import type { Actor } from "../../../mixins/kit/actor.ts";
+import type { EventHandler } from "#backbone";
+import { newId } from "#backbone/basics";
+import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
+import type { Actor } from "#shared/actor";
 import {
   type Contract,
   defineContract,
   event,
   olderVersion,
   versionedEvent,
-} from "../../../mixins/kit/contracts.ts";
-import type { Env } from "../../../mixins/kit/env.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+} from "#shared/contract";
+import { domainOf } from "#shared/domain/domain";
+import type { Env } from "#shared/settings/env";
+import {
+  type AuditEntry,
+  DEAD_LETTER_AUDIT,
+  deadLetterId,
+} from "../../../mixins/dead-letters/dead-letter.ts";
+import type { Answer } from "../../../mixins/dead-letters/questions.ts";
 import {
   createWorld,
   type NodeOptions,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import type { ServiceSchema } from "moleculer";
 import Type from "typebox";
-import { action, defineContract } from "../../../mixins/kit/contracts.ts";
+import { action, defineContract } from "#shared/contract";
 import { urlOf } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import gateway from "../../../services/gateway/gateway.service.ts";

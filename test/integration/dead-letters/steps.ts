@@ -1,8 +1,5 @@
 /** What an operator does in these tests, over the `ops` service. */
-import {
-  DEAD_LETTERS,
-  type DeadLetter,
-} from "../../../mixins/dead-letters/dead-letter.ts";
+import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
 import { openLetter } from "../../../proof/world/dead-letters.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { envelope, type Lab, type Shown } from "./lab.ts";

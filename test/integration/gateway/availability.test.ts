@@ -3,9 +3,9 @@
 import { request } from "node:http";
 import { mock } from "node:test";
 import { describe, expect, it } from "@jest/globals";
-import { later } from "../../../mixins/kit/clock.ts";
-import { RateLimitedError } from "../../../mixins/kit/errors.ts";
-import { ON_ARRIVAL, OUTBOX } from "../../../mixins/outbox/row.ts";
+import { later, RateLimitedError } from "#backbone/basics";
+import { OUTBOX } from "#backbone/operations";
+import { ON_ARRIVAL } from "../../../mixins/outbox/row.ts";
 import { BacklogMonitor, STANDSTILL_MS } from "../../../mixins/relay/backlog-monitor.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
 import { createWorld, urlOf } from "../../../proof/world/cluster.ts";

@@ -2,7 +2,7 @@
 
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import webPush from "web-push";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { Message } from "../../../services/notifications/channels/channel.ts";
 import {
   type TwilioSettings,

@@ -1,7 +1,7 @@
 /** The whole way of text messages and push to the providers: dead addresses, requested waits, lost answers. */
 
 import { describe, expect, it } from "@jest/globals";
-import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
+import { JOBS, type JobDoc } from "#backbone/operations";
 import { facts } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUpDelivery } from "../../support/fixtures/delivery.ts";

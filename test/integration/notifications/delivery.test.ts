@@ -1,8 +1,8 @@
 /** The whole way of an e-mail to the provider: dead addresses, quiet hours, outages, fair shares. */
 
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
+import { newId } from "#backbone/basics";
+import { JOBS, type JobDoc } from "#backbone/operations";
 import { facts, moveAllIn, neighbours } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import type { NotificationDoc } from "../../../services/notifications/model.ts";

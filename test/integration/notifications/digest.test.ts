@@ -1,10 +1,9 @@
 /** Notifications that arrive for a digest while it is being sent. */
 import { describe, expect, it } from "@jest/globals";
-import { RateGate } from "../../../mixins/jobs/gate.ts";
+import { newId } from "#backbone/basics";
+import { JOBS } from "#backbone/operations";
+import { callOf, RateGate } from "#backbone/support";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
-import { callOf } from "../../../mixins/kit/call.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { JOBS } from "../../../mixins/outbox/job-row.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";

@@ -1,7 +1,7 @@
 /** A person who is deleted while others' transactions still write to them: nothing of it stays. */
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
+import { newId } from "#backbone/basics";
+import { JOBS, type JobDoc } from "#backbone/operations";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { facts, type Neighbour, neighbours } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";

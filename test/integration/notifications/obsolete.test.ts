@@ -1,7 +1,7 @@
 /** Notifications that become obsolete before they are sent: their text was hidden, or their reader has moved out. */
 
 import { expect, it } from "@jest/globals";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { insertJobs } from "../../../mixins/outbox/job-row.ts";
 import {
   facts,

@@ -1,7 +1,7 @@
 /** A document loses its author even if the author is deleted while a transaction still writes it. */
 import { expect, it } from "@jest/globals";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { JOBS, type JobDoc } from "../../../mixins/outbox/job-row.ts";
+import { newId } from "#backbone/basics";
+import { JOBS, type JobDoc } from "#backbone/operations";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { facts } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";

@@ -1,8 +1,8 @@
 /** How MongoDB carries out what the desk asks: in the order of an index that knows every filter, reading what it shows. */
 import { describe, expect, it } from "@jest/globals";
-import type { Actor } from "../../../mixins/kit/actor.ts";
-import { DEFAULT_HOURS } from "../../../mixins/kit/business-time.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
+import { DEFAULT_HOURS } from "#shared/business-time";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { questionOf } from "../../../services/tickets/desk/ask.ts";
 import { deskOf } from "../../../services/tickets/desk/desk.ts";

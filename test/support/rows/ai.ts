@@ -1,6 +1,6 @@
 /** Rows of the authorization matrix: AI. */
 
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { type Row, SELF } from "./row.ts";
 
 export const aiRows: Record<string, Row> = {

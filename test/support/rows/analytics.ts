@@ -1,6 +1,6 @@
 /** Rows of the authorization matrix: the event log, sagas and counts. */
 
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { ADMIN, building, MANAGER, type Row } from "./row.ts";
 
 export const analyticsRows: Record<string, Row> = {

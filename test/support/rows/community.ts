@@ -1,6 +1,6 @@
 /** Rows of the authorization matrix: posts, notices, moderation and conversations. */
 
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { House } from "../../../proof/world/matrix.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { idOf, MANAGER, MEMBER, type Row, SELF } from "./row.ts";

@@ -1,6 +1,6 @@
 /** Rows of the authorization matrix: accounts, sessions, roles and staff. */
 
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { ADMIN, building, MANAGER, PUBLIC, type Row, SELF } from "./row.ts";
 
 const PASSKEY = { id: "AA", rawId: "AA", type: "public-key", clientExtensionResults: {} };

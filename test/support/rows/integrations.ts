@@ -1,6 +1,6 @@
 /** Rows of the authorization matrix: API keys and webhooks. */
 
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { House } from "../../../proof/world/matrix.ts";
 import { idOf, MANAGER, type Row, SELF } from "./row.ts";
 

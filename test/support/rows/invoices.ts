@@ -1,5 +1,5 @@
 /** Rows of the authorization matrix: invoices, house fees, bank statements, books. */
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { House } from "../../../proof/world/matrix.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { camt, IBAN } from "../camt.ts";

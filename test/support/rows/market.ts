@@ -1,6 +1,6 @@
 /** The marketplace's rows of the authorization matrix. */
 
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { WINDOWS, workTime } from "../../../proof/world/market.ts";
 import type { House } from "../../../proof/world/matrix.ts";
 import { type Body, type Person, PNG } from "../../../proof/world/product.ts";

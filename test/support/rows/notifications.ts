@@ -1,6 +1,6 @@
 /** Rows of the authorization matrix: inboxes, preferences, and how a building's e-mails look. */
 
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { PNG } from "../../../proof/world/product.ts";
 import { ADMIN, building, MANAGER, PUBLIC, type Row, SELF } from "./row.ts";
 

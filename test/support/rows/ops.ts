@@ -1,6 +1,6 @@
 /** Rows of the authorization matrix: the routes for operators. */
 
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { ADMIN, type Row } from "./row.ts";
 
 const NO_LETTER = { id: `tickets:${"0".repeat(8)}` };

@@ -1,6 +1,6 @@
 /** Rows of the authorization matrix: payments and refunds. */
 
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { House } from "../../../proof/world/matrix.ts";
 import type { startTill } from "../../../proof/world/paying.ts";
 import { waitFor } from "../../../proof/world/waits.ts";

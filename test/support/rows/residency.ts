@@ -1,6 +1,6 @@
 /** Rows of the authorization matrix: buildings, units, contacts and residencies. */
 
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { House } from "../../../proof/world/matrix.ts";
 import { ADMIN, building, idOf, MANAGER, type Row, SELF } from "./row.ts";
 

@@ -1,6 +1,6 @@
 /** Rows of the authorization matrix: tickets and the service desk. */
 
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import type { House } from "../../../proof/world/matrix.ts";
 import { PNG } from "../../../proof/world/product.ts";
 import { building, idOf, MANAGER, MEMBER, type Row } from "./row.ts";

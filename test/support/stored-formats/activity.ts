@@ -1,6 +1,6 @@
 /** What the people of a recording do beyond the demo, by REST. */
 import { generate } from "otplib";
-import { DAY_MS, HOUR_MS } from "../../../mixins/kit/clock.ts";
+import { DAY_MS, HOUR_MS } from "#backbone/basics";
 import { tillOf } from "../../../proof/world/paying.ts";
 import { type Body, type Person, PNG, type Rest } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";

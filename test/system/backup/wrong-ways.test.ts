@@ -14,10 +14,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
 import { connect } from "amqplib";
 import { MongoClient } from "mongodb";
-import {
-  refuseHalfRestored,
-  unfinishedRestores,
-} from "../../../mixins/mongo/unfinished-restore.ts";
+import { refuseHalfRestored, unfinishedRestores } from "#shared/mongo/unfinished-restore";
 import { begin, type Done, operate } from "../../../proof/world/operate.ts";
 import { createVhost, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { takeTurn } from "../../../proof/world/turns.ts";

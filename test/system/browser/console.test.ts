@@ -2,7 +2,7 @@
 
 import { mock } from "node:test";
 import { expect, it } from "@jest/globals";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { unpublished } from "../../../proof/world/outbox.ts";
 import { ADMIN } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";

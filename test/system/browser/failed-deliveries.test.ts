@@ -1,6 +1,6 @@
 /** The console's page of deliveries that have failed for good, in a real browser. */
 import { expect, it } from "@jest/globals";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { ADMIN } from "../../../proof/world/product.ts";
 import { letterFailed } from "../../../services/notifications/failures.ts";
 import { describeInChromium, setUpPages } from "../../support/fixtures/pages.ts";

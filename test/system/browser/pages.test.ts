@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import type { Locator } from "playwright-core";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { ADMIN } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import {

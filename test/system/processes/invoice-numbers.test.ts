@@ -5,7 +5,7 @@ import { buffer } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
-import { newId } from "../../../mixins/kit/ids.ts";
+import { newId } from "#backbone/basics";
 import { content, line } from "../../../proof/world/invoice.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";

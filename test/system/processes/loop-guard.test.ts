@@ -6,7 +6,9 @@ import { fileURLToPath } from "node:url";
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { waitFor } from "../../../proof/world/waits.ts";
 
-const GUARD = fileURLToPath(new URL("../../../mixins/loop-guard.ts", import.meta.url));
+const GUARD = fileURLToPath(
+  new URL("../../../services/shared/node/loop-guard.ts", import.meta.url),
+);
 const LIMIT_MS = 1_000;
 const children = new Set<ChildProcess>();
 

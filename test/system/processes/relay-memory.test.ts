@@ -1,9 +1,9 @@
 /** The relay with the memory that `docker-compose.yml` leaves it: the largest events, more of them than fit at once. */
 import { describe, expect, it } from "@jest/globals";
-import { MAX_PAYLOAD_BYTES } from "../../../mixins/amqp/envelope.ts";
-import { retentionOf } from "../../../mixins/kit/backbone.ts";
-import { newId } from "../../../mixins/kit/ids.ts";
-import { ON_ARRIVAL, OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
+import { newId } from "#backbone/basics";
+import { MAX_PAYLOAD_BYTES, OUTBOX } from "#backbone/operations";
+import { retentionOf } from "#shared/node/backbone";
+import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
 import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { memoryOf } from "../../../proof/world/deployed.ts";

@@ -1,7 +1,7 @@
 /** The watchdog faces a transporter that has lost its broker, and one that is connected but receives nothing. */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
-import { WATCHDOG_EXIT } from "../../../mixins/watchdog.ts";
+import { WATCHDOG_EXIT } from "#shared/node/watchdog";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { startNode } from "../../../proof/world/node-process.ts";
 import { TcpProxy } from "../../../proof/world/proxy.ts";

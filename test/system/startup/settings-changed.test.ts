@@ -1,9 +1,8 @@
 /** The same databases, started again with another value of every number and list among the settings. */
 import { describe, expect, it } from "@jest/globals";
 import type { Collection } from "mongodb";
-import type { Env } from "../../../mixins/kit/env.ts";
-import { makeIndexes } from "../../../mixins/mongo/make-indexes.ts";
-import { ERASED } from "../../../mixins/privacy/erased-people.ts";
+import { ERASED, makeIndexes } from "#backbone/support";
+import type { Env } from "#shared/settings/env";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { startProduct } from "../../../proof/world/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

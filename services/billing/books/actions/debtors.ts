@@ -1,4 +1,4 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import type { InvoiceDoc } from "../../invoicing/model.ts";
 import { checkManages, invoices } from "../../invoicing/repository.ts";
 

@@ -1,9 +1,9 @@
 import { DateTime } from "luxon";
 import type { Db } from "mongodb";
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { daysLater } from "../../../../mixins/kit/business-time.ts";
-import { longSheetOf, sheetNumber } from "../../../../mixins/kit/spreadsheet.ts";
-import { inPieces, PIECE } from "../../../../mixins/kit/turns.ts";
+import { inPieces, PIECE } from "#backbone/basics";
+import { daysLater } from "#shared/business-time";
+import { implement } from "#shared/domain/implement";
+import { longSheetOf, sheetNumber } from "#shared/text/spreadsheet";
 import { PeriodBackwardsError } from "../../invoicing/errors.ts";
 import { knownSettings } from "../../invoicing/house.ts";
 import type { InvoiceDoc } from "../../invoicing/model.ts";

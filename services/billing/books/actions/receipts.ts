@@ -1,11 +1,9 @@
 import { DateTime } from "luxon";
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../../mixins/kit/errors.ts";
-import { newId } from "../../../../mixins/kit/ids.ts";
-import { findPage } from "../../../../mixins/mongo/find-page.ts";
-import type { Tx } from "../../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { checkVersion, NotFoundError, newId } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import type { InvoiceDoc } from "../../invoicing/model.ts";
 import { findInvoice, findManaged, findSettings } from "../../invoicing/repository.ts";
 import { saveSettled } from "../../invoicing/save-settled.ts";

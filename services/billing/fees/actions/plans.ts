@@ -1,8 +1,6 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../../mixins/kit/errors.ts";
-import { newId } from "../../../../mixins/kit/ids.ts";
-import { findPage } from "../../../../mixins/mongo/find-page.ts";
+import { checkVersion, NotFoundError, newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { PeriodBackwardsError, TaxRateError } from "../../invoicing/errors.ts";
 import { checkManages, findSettings } from "../../invoicing/repository.ts";
 import { chargeNext } from "../by-itself.ts";

@@ -1,9 +1,8 @@
 import type { Db } from "mongodb";
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../../mixins/kit/errors.ts";
-import { viewResource } from "../../../../mixins/kit/fields.ts";
-import { findPage } from "../../../../mixins/mongo/find-page.ts";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { viewResource } from "#shared/fields";
+import { findPage } from "#shared/mongo/find-page";
 import { checkManages, invoices } from "../../invoicing/repository.ts";
 import { charge } from "../charge.ts";
 import { beginIssuing } from "../issue-run.ts";

@@ -1,8 +1,8 @@
 import type { Db } from "mongodb";
-import { implement } from "../../../../mixins/domain/implement.ts";
-import type { ParamsOf } from "../../../../mixins/kit/contracts.ts";
-import type { Call } from "../../../../mixins/kit/tools.ts";
-import { findPage } from "../../../../mixins/mongo/find-page.ts";
+import type { Call } from "#backbone";
+import type { ParamsOf } from "#shared/contract";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { PayerUnknownError } from "../../invoicing/errors.ts";
 import { strangerAmong } from "../../invoicing/payers.ts";
 import { checkManages } from "../../invoicing/repository.ts";

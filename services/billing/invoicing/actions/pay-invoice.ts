@@ -1,6 +1,5 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../../mixins/kit/errors.ts";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { viewPayment } from "../../payments/model.ts";
 import { startPayment } from "../../payments/start.ts";
 import { type InvoiceDoc, payableOf } from "../model.ts";

@@ -1,8 +1,8 @@
 import type { Readable } from "node:stream";
 import type { Db } from "mongodb";
-import { type ActionContext, implement } from "../../../../mixins/domain/implement.ts";
-import { NotFoundError } from "../../../../mixins/kit/errors.ts";
-import { findPage } from "../../../../mixins/mongo/find-page.ts";
+import { NotFoundError } from "#backbone/basics";
+import { type ActionContext, implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { NotElectronicError } from "../errors.ts";
 import { openFile } from "../files.ts";
 import { linkToken, loadSecret, readLink } from "../link.ts";

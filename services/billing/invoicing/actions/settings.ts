@@ -1,5 +1,5 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../../mixins/kit/check-version.ts";
+import { checkVersion } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { knownSettings } from "../house.ts";
 import type { InvoiceDoc } from "../model.ts";
 import { checkManages, findSettings, INVOICES, SETTINGS } from "../repository.ts";

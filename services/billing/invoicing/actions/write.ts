@@ -1,7 +1,7 @@
 import type { Static } from "typebox";
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { newId } from "../../../../mixins/kit/ids.ts";
-import type { Call } from "../../../../mixins/kit/tools.ts";
+import type { Call } from "#backbone";
+import { newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
 import { newCreditNote } from "../credit-note.ts";
 import {
   BuyerMissingError,

@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { SETTINGS } from "../repository.ts";
 import { newSettings, type SettingsDoc } from "../settings.ts";
 

@@ -1,5 +1,5 @@
 /** Formats fixed-point integers for a locale. Pure. */
-import { exact, numberFormat } from "../../../../mixins/kit/money.ts";
+import { exact, numberFormat } from "#shared/money";
 import { pointed } from "../decimals.ts";
 
 /** @param digits the number of decimal places in `value` */

@@ -1,7 +1,7 @@
 /** An issued invoice on A4. The same invoice gives the same bytes. */
 import { DateTime } from "luxon";
-import { newPaper } from "../../../../mixins/documents/pdf.ts";
-import { sumText } from "../../../../mixins/kit/money.ts";
+import { newPaper } from "#shared/documents/pdf";
+import { sumText } from "#shared/money";
 import { type InvoiceDoc, restOf } from "../model.ts";
 import { groupedReference } from "../reference.ts";
 import { numberText, percentText } from "./figures.ts";

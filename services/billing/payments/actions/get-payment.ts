@@ -1,4 +1,4 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { viewPayment } from "../model.ts";
 import { findPayment } from "../repository.ts";
 

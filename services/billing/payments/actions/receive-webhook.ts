@@ -1,5 +1,5 @@
 /** Stores a webhook and responds immediately. The consumer processes it later. */
-import { type ActionContext, implement } from "../../../../mixins/domain/implement.ts";
+import { type ActionContext, implement } from "#shared/domain/implement";
 import { PaymentsOffError, WebhookRefusedError } from "../errors.ts";
 import type { ProviderName } from "../model.ts";
 import { countRefusal, keepWebhook } from "../webhooks.ts";

@@ -1,10 +1,8 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../../mixins/kit/check-version.ts";
-import { ForbiddenError, NotFoundError } from "../../../../mixins/kit/errors.ts";
-import { newId } from "../../../../mixins/kit/ids.ts";
-import { Serial } from "../../../../mixins/kit/serial.ts";
-import { findPage } from "../../../../mixins/mongo/find-page.ts";
+import { checkVersion, ForbiddenError, NotFoundError, newId } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { Serial } from "#shared/flow/serial";
+import { findPage } from "#shared/mongo/find-page";
 import { type PaymentDoc, viewRefund } from "../model.ts";
 import { claimRefund } from "../refund.ts";
 import { findPayment, PAYMENTS, refunds } from "../repository.ts";

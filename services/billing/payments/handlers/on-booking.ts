@@ -1,6 +1,6 @@
 /** Charges and refunds bookings. The booking service decides the amounts, from the terms copied into each booking. */
-import type { HandlersOf } from "../../../../mixins/consumer/handler.ts";
-import { whoHasLeft } from "../../../../mixins/privacy/erased-people.ts";
+import type { HandlersOf } from "#backbone";
+import { whoHasLeft } from "#backbone/support";
 import { holdOf, type PaymentDoc } from "../model.ts";
 import { refundAsPromised } from "../refund.ts";
 import { PAYMENTS } from "../repository.ts";

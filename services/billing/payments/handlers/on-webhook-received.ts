@@ -1,4 +1,4 @@
-import type { HandlersOf } from "../../../../mixins/consumer/handler.ts";
+import type { HandlersOf } from "#backbone";
 import { lookAt } from "../look.ts";
 import type { PaymentDoc } from "../model.ts";
 import { PAYMENTS } from "../repository.ts";

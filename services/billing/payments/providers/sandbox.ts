@@ -1,6 +1,6 @@
 /** The sandbox provider (folder `sandbox/`): the embedded default of development and tests. */
 import Type, { type Static } from "typebox";
-import { compileCheck } from "../../../../mixins/kit/schema.ts";
+import { compileCheck } from "#backbone/contracts";
 import { ProviderRefusedError, providerAway, WebhookRefusedError } from "../errors.ts";
 import type { PaymentProvider, Seen, SeenRefund } from "../provider.ts";
 import { checkSignature } from "../signature.ts";

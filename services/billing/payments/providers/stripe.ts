@@ -1,8 +1,8 @@
 /** The Stripe adapter, using the official SDK. The payer confirms a PaymentIntent with Stripe's form in the client. */
 import type Stripe from "stripe";
-import { exponentOf } from "../../../../mixins/kit/currency.ts";
-import { isId } from "../../../../mixins/kit/ids.ts";
-import { lazy, requirePackage } from "../../../../mixins/kit/lazy.ts";
+import { isId } from "#backbone/basics";
+import { lazy, requirePackage } from "#shared/flow/lazy";
+import { exponentOf } from "#shared/formats/currency";
 import { shareOf } from "../../money.ts";
 import {
   ProviderRefusedError,

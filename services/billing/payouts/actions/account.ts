@@ -1,7 +1,6 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { checkVersion } from "../../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../../mixins/kit/errors.ts";
-import { viewOf } from "../../../../mixins/kit/view.ts";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { viewOf } from "#shared/view";
 import { IbanInvalidError } from "../../invoicing/errors.ts";
 import { isIban, plainIban } from "../../invoicing/iban.ts";
 import { ACCOUNTS, accounts } from "../repository.ts";

@@ -1,10 +1,9 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { isManagerOf } from "../../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../../mixins/kit/errors.ts";
-import { isWriteConflict } from "../../../../mixins/kit/failure.ts";
-import { newId } from "../../../../mixins/kit/ids.ts";
-import { Serial } from "../../../../mixins/kit/serial.ts";
-import type { Tx } from "../../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { NotFoundError, newId } from "#backbone/basics";
+import { isWriteConflict } from "#backbone/support";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { Serial } from "#shared/flow/serial";
 import { bank, payable } from "../../accounts.ts";
 import { findSettings } from "../../invoicing/repository.ts";
 import { sellerOf } from "../../invoicing/settings.ts";

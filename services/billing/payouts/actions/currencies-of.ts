@@ -1,4 +1,4 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { settingsOf } from "../../invoicing/repository.ts";
 
 /** The default for a building that has not set a currency. */

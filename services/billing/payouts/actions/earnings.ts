@@ -1,11 +1,11 @@
 import { Readable } from "node:stream";
 import type { Db } from "mongodb";
-import { implement } from "../../../../mixins/domain/implement.ts";
-import type { Actor } from "../../../../mixins/kit/actor.ts";
-import { longSheetOf, sheetSums } from "../../../../mixins/kit/spreadsheet.ts";
-import { PIECE } from "../../../../mixins/kit/turns.ts";
-import { findPage } from "../../../../mixins/mongo/find-page.ts";
-import { inWorker } from "../../../../mixins/workers/pool.ts";
+import { PIECE } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { longSheetOf, sheetSums } from "#shared/text/spreadsheet";
+import { inWorker } from "#shared/workers/pool";
 import { type EarningDoc, MAX_PRINTED, MAX_ROWS, viewEarning } from "../model.ts";
 import { earnings } from "../repository.ts";
 import type { renderStatement } from "../statement.ts";

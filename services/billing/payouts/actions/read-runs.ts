@@ -1,10 +1,10 @@
 import { Readable } from "node:stream";
 import type { Db } from "mongodb";
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { type Actor, isManagerOf } from "../../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../../mixins/kit/errors.ts";
-import { sheetOf, sheetSums } from "../../../../mixins/kit/spreadsheet.ts";
-import { findPage } from "../../../../mixins/mongo/find-page.ts";
+import { NotFoundError } from "#backbone/basics";
+import { type Actor, isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { sheetOf, sheetSums } from "#shared/text/spreadsheet";
 import { painOf } from "../pain.ts";
 import { runs } from "../repository.ts";
 import { type RunDoc, viewRun } from "../run.ts";

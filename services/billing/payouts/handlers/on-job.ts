@@ -1,6 +1,5 @@
 /** A customer's payment goes to the provider, less commission, when the job is done; otherwise it is refunded. */
-import type { HandlersOf } from "../../../../mixins/consumer/handler.ts";
-import type { Tx } from "../../../../mixins/outbox/transaction.ts";
+import type { HandlersOf, Tx } from "#backbone";
 import { invoiceJob } from "../../invoicing/from-payment.ts";
 import { holdOf, type PaymentDoc } from "../../payments/model.ts";
 import { refundAsPromised } from "../../payments/refund.ts";

@@ -1,5 +1,5 @@
-import type { HandlersOf } from "../../../../mixins/consumer/handler.ts";
-import { whoHasLeft } from "../../../../mixins/privacy/erased-people.ts";
+import type { HandlersOf } from "#backbone";
+import { whoHasLeft } from "#backbone/support";
 import { ask, askLater } from "../ask.ts";
 
 export const onQuoteAccepted = {

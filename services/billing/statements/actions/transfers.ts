@@ -1,9 +1,8 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { type Actor, isManagerOf } from "../../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../../mixins/kit/errors.ts";
-import { findPage } from "../../../../mixins/mongo/find-page.ts";
-import type { Tx } from "../../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { type Actor, isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { NotIssuedError } from "../../invoicing/errors.ts";
 import type { InvoiceDoc } from "../../invoicing/model.ts";
 import { checkManages, findManaged, INVOICES } from "../../invoicing/repository.ts";

@@ -1,6 +1,6 @@
 /** Marketplace templates: variables, channels and examples. */
 
-import type { Money } from "../../../../mixins/kit/money.ts";
+import type { Money } from "#shared/money";
 import { CHANNELS } from "../../channels/schemas.ts";
 import type { TemplateDef, Text } from "../template.ts";
 

@@ -1,4 +1,4 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { AssigneeNotStaffError } from "../../errors.ts";
 import { publishAssigned, publishUnassigned } from "../../facts.ts";
 import { assign } from "../../model.ts";

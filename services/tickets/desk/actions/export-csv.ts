@@ -1,7 +1,7 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { isStaffOf } from "../../../../mixins/kit/actor.ts";
-import { NotFoundError } from "../../../../mixins/kit/errors.ts";
-import { longSheetOf } from "../../../../mixins/kit/spreadsheet.ts";
+import { NotFoundError } from "#backbone/basics";
+import { isStaffOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { longSheetOf } from "#shared/text/spreadsheet";
 import type { TicketDoc } from "../../model.ts";
 import { namesOfTickets } from "../../names.ts";
 import { viewTicket } from "../../views.ts";

@@ -1,5 +1,5 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { mapPage } from "../../../../mixins/kit/paging.ts";
+import { mapPage } from "#backbone/contracts";
+import { implement } from "#shared/domain/implement";
 import { namesOfTickets } from "../../names.ts";
 import { viewTicket } from "../../views.ts";
 import { questionOf } from "../ask.ts";

@@ -1,4 +1,4 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { questionOf } from "../ask.ts";
 import { totalsOf } from "../totals.ts";
 

@@ -1,4 +1,4 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
+import { implement } from "#shared/domain/implement";
 import { stepOf, transition } from "../../model.ts";
 import { stepTaken } from "../../steps.ts";
 import { changeMany } from "../bulk.ts";

@@ -1,11 +1,9 @@
-import { implement } from "../../../../mixins/domain/implement.ts";
-import { type Actor, isStaffOf } from "../../../../mixins/kit/actor.ts";
-import { checkVersion } from "../../../../mixins/kit/check-version.ts";
-import { NotFoundError } from "../../../../mixins/kit/errors.ts";
-import { newId } from "../../../../mixins/kit/ids.ts";
-import { asItIs } from "../../../../mixins/kit/paging.ts";
-import { findPage } from "../../../../mixins/mongo/find-page.ts";
-import type { Tx } from "../../../../mixins/outbox/transaction.ts";
+import type { Tx } from "#backbone";
+import { checkVersion, NotFoundError, newId } from "#backbone/basics";
+import { asItIs } from "#backbone/contracts";
+import { type Actor, isStaffOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
 import { ViewNotSharedError } from "../../errors.ts";
 import { maySee, seenBy, showView, VIEWS, type ViewDoc, views } from "../views.ts";
 

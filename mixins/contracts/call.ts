@@ -1,0 +1,36 @@
+/** Typed calls to other services through Moleculer. */
+import { type Context, Errors, type ServiceBroker } from "moleculer";
+import { UnavailableError } from "../errors/errors.ts";
+import type { ActionName } from "./contract.ts";
+import type { Call } from "./tools.ts";
+
+/** Wraps `ctx.call`, which passes on the actor and correlation id, or `broker.call`. */
+export function callOf(caller: Context | ServiceBroker): Call {
+  return async (action, params) => {
+    try {
+      return (await caller.call(action, params)) as never;
+    } catch (error) {
+      if (error instanceof Errors.MoleculerRetryableError) {
+        throw new UnavailableError(
+          `${String(action).split(".")[0]} is currently unavailable.`,
+          {
+            cause: error.name,
+          },
+        );
+      }
+      throw error;
+    }
+  };
+}
+
+/**
+ * Calls one of the backbone's internal actions. They are in no contract, so the caller must know the type of the
+ * result.
+ */
+export async function askInside<R>(
+  call: Call,
+  action: string,
+  params: object,
+): Promise<R> {
+  return (await call(action as ActionName, params as never)) as R;
+}

@@ -1,0 +1,65 @@
+/** Typed and validated events with versions, and the schemas that they are made of. */
+
+export { compileDecode } from "../schema/decode.ts";
+export {
+  closed,
+  described,
+  Id,
+  nullable,
+  oneOf,
+  oneOfThese,
+  reference,
+  Time,
+  text,
+} from "../schema/fields.ts";
+export { defineFormats } from "../schema/formats.ts";
+export {
+  asItIs,
+  DEFAULT_LIMIT,
+  decodeChange,
+  decodeCursor,
+  encodeChange,
+  encodeCursor,
+  MAX_LIMIT,
+  mapPage,
+  type Page,
+  type PageRequest,
+  pageOf,
+  pagingParams,
+  syncParams,
+  toPage,
+} from "../schema/paging.ts";
+export {
+  compileCheck,
+  compileDoor,
+  compileLater,
+  invalidInput,
+} from "../schema/schema.ts";
+export { MAX_ERRORS } from "../schema/schema-errors.ts";
+export {
+  type ActionName,
+  type ActionTypes,
+  type Contract,
+  type ContractExtras,
+  type DepsOf,
+  defineContract,
+  type EventDef,
+  type EventName,
+  type EventOptions,
+  type EventsOf,
+  type EventTypes,
+  type EventVersion,
+  event,
+  type FieldsOf,
+  type OwnEvent,
+  olderVersion,
+  type ParamsOf,
+  type PayloadOf,
+  type Personal,
+  type ResultOf,
+  type ServiceDeps,
+  type Version,
+  versionedEvent,
+} from "./contract.ts";
+export { blanked, goneIn, personIn } from "./personal.ts";
+export { createRegistry, hasOutbox, type Registry } from "./registry.ts";

@@ -1,0 +1,143 @@
+/** Classifies errors by class and code, never by their message. */
+import { Errors } from "moleculer";
+import {
+  MongoAPIError,
+  MongoBulkWriteError,
+  MongoClientClosedError,
+  MongoError,
+  MongoExpiredSessionError,
+  MongoNotConnectedError,
+  MongoServerClosedError,
+  MongoServerError,
+  MongoTopologyClosedError,
+} from "mongodb";
+import { partOf } from "../values/part-of.ts";
+import { DATA_ERRORS } from "./data-errors.ts";
+
+const WRITE_CONFLICT = 112;
+const DUPLICATE_KEY = 11000;
+/** Node's own errors. mongodb 7 does not wrap them if a connection ends before a command was written. */
+const SOCKET_ENDED: readonly unknown[] = ["EPIPE", "ECONNRESET"];
+
+/** Other transactions kept changing the same documents until the deadline. */
+export const isWriteConflict = (error: unknown): boolean =>
+  error instanceof MongoServerError && error.code === WRITE_CONFLICT;
+
+/** A unique index already contains the value. */
+export const isDuplicateKey = (error: unknown): error is MongoServerError =>
+  error instanceof MongoServerError && error.code === DUPLICATE_KEY;
+
+/** For unordered bulk writes: everything else was written. */
+export const isAllDuplicateKeys = (error: unknown): boolean =>
+  error instanceof MongoBulkWriteError &&
+  isDuplicateKey(error) &&
+  error.result.getWriteConcernError() === undefined &&
+  [error.writeErrors].flat().every(({ code }) => code === DUPLICATE_KEY);
+
+/**
+ * Only errors caused by the operation itself are listed. Everything else (blocked writes, missing permissions, full
+ * disk, unknown codes) depends on the server's state, so the same operation may succeed later.
+ */
+function isMongoAway(error: MongoError): boolean {
+  if (isWriteConflict(error)) return false;
+  if (
+    error.hasErrorLabel("TransientTransactionError") ||
+    error.hasErrorLabel("RetryableWriteError")
+  )
+    return true;
+  if (error instanceof MongoServerError) return !codesOf(error).every(isOfTheData);
+  return (
+    !(error instanceof MongoAPIError) || CLOSED.some((closed) => error instanceof closed)
+  );
+}
+
+/** Misuse errors of the driver that are caused by the state of the client. All others are bugs in our code. */
+const CLOSED = [
+  MongoClientClosedError,
+  MongoExpiredSessionError,
+  MongoNotConnectedError,
+  MongoServerClosedError,
+  MongoTopologyClosedError,
+];
+
+const isOfTheData = (code: unknown): boolean => DATA_ERRORS.has(code);
+
+/** A bulk write has one code per refused write, and none if it did not reach the server. */
+function codesOf(error: MongoServerError): unknown[] {
+  if (!(error instanceof MongoBulkWriteError)) return [error.code];
+  const concern = error.result?.getWriteConcernError?.();
+  return [
+    error.code,
+    ...[error.writeErrors ?? []].flat().map(({ code }) => code),
+    ...(concern ? [concern.code] : []),
+  ];
+}
+
+/**
+ * Reading or writing our own bookkeeping (inbox, attempts, archive) has failed. This is never the event's fault,
+ * whatever the code, so the consumer waits.
+ */
+export class BookkeepingError extends Error {
+  readonly code: string;
+  constructor(what: string, cause: unknown) {
+    super(`${what} failed: ${messageOfError(cause)}`, { cause });
+    this.name = "BookkeepingError";
+    this.code = codeOf(cause);
+  }
+}
+
+/** Conflicts with other transactions pass unchanged, because the caller handles them. */
+export async function bookkeeping<T>(what: string, work: Promise<T>): Promise<T> {
+  try {
+    return await work;
+  } catch (error) {
+    throw isPassing(error) || isDuplicateKey(error)
+      ? error
+      : new BookkeepingError(what, error);
+  }
+}
+
+/**
+ * True if something that is needed is unavailable, such as MongoDB or another service. The same work may succeed later:
+ * consumers pause, and requests are answered with 503.
+ */
+export function isInfrastructureFailure(error: unknown): boolean {
+  if (error instanceof MongoError) return isMongoAway(error);
+  if (
+    error instanceof BookkeepingError ||
+    error instanceof Errors.MoleculerRetryableError
+  )
+    return true;
+  // UnavailableError, also from another node.
+  return partOf(error, "code") === "UNAVAILABLE" || isServerOutOfReach(error);
+}
+
+/** There was no response: the server or the network is down. */
+export const isServerOutOfReach = (error: unknown): boolean =>
+  error instanceof MongoError
+    ? !(error instanceof MongoServerError) && isMongoAway(error)
+    : SOCKET_ENDED.includes(partOf(error, "code"));
+
+/** States of the server: no primary, stepping or shutting down, missing permissions, full disk, blocked writes. */
+const OF_THE_SERVER = new Set<unknown>([
+  6, 7, 13, 18, 64, 89, 91, 189, 371, 9001, 10107, 11600, 11602, 13435, 13436, 14031,
+]);
+
+/** Any other operation would fail in the same way. Other errors may concern only one of several operations. */
+export const concernsAll = (error: unknown): boolean =>
+  isServerOutOfReach(error) ||
+  (error instanceof MongoServerError && OF_THE_SERVER.has(error.code));
+
+/** An outage or a conflict. The work itself is not to blame and can be repeated. */
+export const isPassing = (error: unknown): boolean =>
+  isInfrastructureFailure(error) || isWriteConflict(error);
+
+/** A stable word for logs, headers and dead letters: the error's code, or its class name. */
+export function codeOf(error: unknown): string {
+  const [code, name] = [partOf(error, "code"), partOf(error, "name")];
+  if (typeof code === "string" && code !== "") return code;
+  return typeof name === "string" && name !== "" ? name : "UNKNOWN";
+}
+
+export const messageOfError = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);

@@ -1,0 +1,80 @@
+/** For programs that operate a cluster: names of queues, and the questions and answers of the operators' actions. */
+
+export { type FoundQueue, staleIn } from "../amqp/bindings.ts";
+export { closeChannel } from "../amqp/close-channel.ts";
+export { EventConnection } from "../amqp/connection.ts";
+export { decode, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
+export type { HeldMessages } from "../amqp/held-messages.ts";
+export { misroutingOf } from "../amqp/misrouting.ts";
+export {
+  deadLetterQueueOf,
+  EVENTS_EXCHANGE,
+  HEADER,
+  PARKED_QUEUE,
+  queueOf,
+  wantsConsumer,
+} from "../amqp/names.ts";
+export { type Delivery, Subscription } from "../amqp/subscription.ts";
+export {
+  type BindingSpec,
+  QUORUM,
+  type QueueSpec,
+  queuesOf,
+  topologyOf,
+} from "../amqp/topology.ts";
+export { withHeartbeat } from "../amqp/url.ts";
+export { deadLetterActions } from "../dead-letters/actions.ts";
+export { DeadLetterArchiver } from "../dead-letters/archiver.ts";
+export {
+  BulkVerb,
+  Filter,
+  MOST_IN_STEP,
+  MOST_SELECTED,
+} from "../dead-letters/bulk-questions.ts";
+export {
+  ATTEMPTS,
+  consumerOf,
+  DEAD_LETTERS,
+  type DeadLetter,
+} from "../dead-letters/dead-letter.ts";
+export { DeadLetterNotFoundError } from "../dead-letters/errors.ts";
+export {
+  DeadLetterId,
+  filterFields,
+  page,
+  replayFields,
+  Status,
+} from "../dead-letters/fields.ts";
+export { readable } from "../dead-letters/incoming.ts";
+export { DeadLetterOperations } from "../dead-letters/operations.ts";
+export {
+  type Asked,
+  Detail,
+  Item,
+  type QuestionName,
+  questions,
+} from "../dead-letters/questions.ts";
+export { auditPageOf, DEFAULT_LIMIT, pageOf } from "../dead-letters/read.ts";
+export { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
+export type { JobsOfKind } from "../jobs/state.ts";
+export { publishedBefore } from "../outbox/expire.ts";
+export { JOBS, type JobDoc } from "../outbox/job-row.ts";
+export {
+  discardFields,
+  type FailedRow,
+  FailedRowSchema,
+  listFailedFields,
+  type Republished,
+  RepublishedSchema,
+  RepublishParams,
+} from "../outbox/questions.ts";
+export { OUTBOX } from "../outbox/row.ts";
+export { inTransaction } from "../outbox/transaction.ts";
+export { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
+export { jobActions } from "../service/jobs-mixin.ts";
+export {
+  type EventTrace,
+  type OutboxState,
+  outboxActions,
+  type TracedRow,
+} from "../service/operator-actions.ts";

@@ -1,0 +1,72 @@
+/** For frameworks on top of the backbone: its parts for MongoDB, metrics, tracing, erasure and idempotent commands. */
+
+export { matches } from "../consumer/handler.ts";
+export { askInside, callOf } from "../contracts/call.ts";
+export { erasePerson } from "../erasure/erase-person.ts";
+export { forgetOnceMore, ONCE_MORE_AFTER_MS, onceMoreJob } from "../erasure/once-more.ts";
+export {
+  codeOf,
+  isAllDuplicateKeys,
+  isDuplicateKey,
+  isInfrastructureFailure,
+  isPassing,
+  isWriteConflict,
+  messageOfError,
+} from "../errors/failure.ts";
+export { IDEMPOTENCY } from "../idempotency/answer.ts";
+export { blankAnswersWith } from "../idempotency/blank-answers.ts";
+export { commandKey, runOnce } from "../idempotency/command.ts";
+export { RateGate } from "../jobs/gate.ts";
+export {
+  type MetricDef,
+  type MetricName,
+  type MetricsOf,
+  type MetricTable,
+  type MetricTypes,
+  SECONDS,
+} from "../metrics/metric-table.ts";
+export { type Instrument, Metrics, type MetricsOptions } from "../metrics/metrics.ts";
+export { WITHOUT_DEADLINE } from "../mongo/client.ts";
+export { dropIndexes } from "../mongo/drop-indexes.ts";
+export { FOR_EVER_S, lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
+export { type Migration, Migrations } from "../mongo/migrations.ts";
+export { type Doc, SessionCollection } from "../mongo/session-collection.ts";
+export { upgradeDocuments } from "../mongo/upgrade.ts";
+export {
+  ERASED,
+  type ErasedDoc,
+  isErased,
+  whoHasLeft,
+} from "../privacy/erased-people.ts";
+export { armCrashPoint, CRASH_POINTS, isCrashSpec } from "../process/crash-point.ts";
+export { contextOf, withLogContext } from "../process/log-context.ts";
+export {
+  classOf,
+  middlewareOf,
+  mixinOf,
+  paramsOf,
+  serviceOf,
+} from "../process/moleculer.ts";
+export { keyOf, Repeats, timesMore } from "../process/repeats.ts";
+export { type Actions, checkedAction, operatorOf } from "../schema/checked-action.ts";
+export {
+  amqpFault,
+  amqpUrls,
+  mongoFault,
+  mongoFilesOf,
+  plainAmqp,
+  plainMongo,
+  tlsFilesOf,
+} from "../servers/server-urls.ts";
+export { AMQP_TLS, hintOfTls, MONGO_TLS, tlsFault } from "../servers/tls-fault.ts";
+export { toolsOf } from "../service/member.ts";
+export {
+  activeSpan,
+  inSpan,
+  type Span,
+  type SpanStart,
+  type Tracer,
+  traced,
+  withoutSpan,
+  withSpan,
+} from "../tracing/span.ts";

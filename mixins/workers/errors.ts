@@ -1,7 +1,0 @@
-import { invalid } from "../kit/errors.ts";
-
-export const TooMuchWorkError = invalid(
-  "TOO_MUCH_WORK",
-  (limit: string) =>
-    `This needs more than ${limit}, which is the limit. Split it into smaller parts.`,
-);

@@ -1,0 +1,121 @@
+/**
+ * Provides the names for a view, for a whole page at once, from the service's own copy. Missing names (data older than
+ * the copy, or a delayed event) are requested from their owner once and stored.
+ */
+import type { Db } from "mongodb";
+import type { Call } from "#backbone";
+import type { Actor } from "#shared/actor";
+import { byId } from "#shared/mongo/by-id";
+import { NAMES, type NameDoc, putNewest } from "./name.ts";
+
+type Ids = readonly (string | null | undefined)[];
+export interface Asked {
+  people?: Ids;
+  units?: Ids;
+  buildings?: Ids;
+  /** Objects that belong to this service, which has stored their names with `keepName`. */
+  own?: Ids;
+}
+
+/** The part of an action's context that is needed. */
+export interface Asking {
+  readonly store: { readonly db: Db };
+  readonly call: Call;
+  /** The reader, whose language is used for "Former resident". */
+  readonly actorOrNull?: Actor | null;
+}
+
+export interface Names {
+  /** `Former resident` for null and deleted accounts. Empty: currently unknown. */
+  person(id: string | null): string;
+  /** Name of a unit or building. Empty: currently unknown. */
+  place(id: string | null): string;
+}
+
+const FORMER: Readonly<Record<string, string>> = {
+  en: "Former resident",
+  de: "Früherer Bewohner",
+  uk: "Колишній мешканець",
+};
+export const formerResident = (locale = "en"): string =>
+  FORMER[locale.split("-")[0] ?? ""] ?? "Former resident";
+
+/** @example const names = await namesOf(context, { people: [ticket.reporterId], units: [ticket.unitId] }) */
+export async function namesOf(
+  { store: { db }, call, actorOrNull }: Asking,
+  asked: Asked,
+): Promise<Names> {
+  const people = idsIn(asked.people);
+  const places = { unitIds: idsIn(asked.units), buildingIds: idsIn(asked.buildings) };
+  const known = await read(db, [
+    ...people,
+    ...places.unitIds,
+    ...places.buildingIds,
+    ...idsIn(asked.own),
+  ]);
+  const missing = (ids: readonly string[]): string[] =>
+    ids.filter((id) => !known.has(id));
+  const learnt = await learn(db, call, {
+    people: missing(people),
+    units: missing(places.unitIds),
+    buildings: missing(places.buildingIds),
+  });
+  return namesIn(new Map([...known, ...learnt]), actorOrNull?.locale);
+}
+
+const namesIn = (known: ReadonlyMap<string, string | null>, locale?: string): Names => ({
+  person(id) {
+    const name = id === null ? null : known.get(id);
+    return name === null ? formerResident(locale) : (name ?? "");
+  },
+  place: (id) => (id === null ? "" : (known.get(id) ?? "")),
+});
+
+const idsIn = (ids: Ids = []): string[] => [...new Set(ids.flatMap((id) => id ?? []))];
+
+async function read(db: Db, ids: readonly string[]): Promise<Map<string, string | null>> {
+  const found = await Promise.all(ids.map(byId(db.collection<NameDoc>(NAMES))));
+  return new Map(found.filter((doc) => doc !== null).map(({ _id, name }) => [_id, name]));
+}
+
+/** Maximum number of names per request to their owner. */
+const MOST_NAMES = 500;
+
+type Missing = Readonly<Record<Exclude<keyof Asked, "own">, string[]>>;
+
+/** A view without names is better than none. If the owner is unavailable, the next reader asks again. */
+async function learn(
+  db: Db,
+  call: Call,
+  missing: Missing,
+): Promise<Map<string, string | null>> {
+  const questions = [
+    ...inParts(missing.people).map((userIds) => call("iam.displayNames", { userIds })),
+    ...inParts(missing.units).map((unitIds) => call("residency.placeNames", { unitIds })),
+    ...inParts(missing.buildings).map((buildingIds) =>
+      call("residency.placeNames", { buildingIds }),
+    ),
+  ];
+  if (questions.length === 0) return new Map();
+  const answers = await Promise.allSettled(questions);
+  const names = answers.flatMap((answer) =>
+    answer.status === "fulfilled" ? answer.value.names : [],
+  );
+  const docs = names.map(
+    ({ id, name, version }): NameDoc => ({ _id: id, name, version }),
+  );
+  // If this write fails, the next reader asks again.
+  if (docs.length > 0)
+    await db
+      .collection<NameDoc>(NAMES)
+      .bulkWrite(docs.map(putNewest), { ordered: false })
+      .catch(() => {});
+  return new Map(docs.map(({ _id, name }) => [_id, name]));
+}
+
+function inParts(ids: readonly string[]): string[][] {
+  const parts: string[][] = [];
+  for (let from = 0; from < ids.length; from += MOST_NAMES)
+    parts.push(ids.slice(from, from + MOST_NAMES));
+  return parts;
+}

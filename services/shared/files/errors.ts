@@ -1,0 +1,20 @@
+import { errorsOf, notFound } from "#backbone/basics";
+
+export const PictureUnreadableError = errorsOf(415)(
+  "PICTURE_UNREADABLE",
+  (maxPixels?: number) =>
+    `This picture can't be read. Send a JPEG, PNG, WebP, GIF or AVIF file${maxPixels ? ` of at most ${maxPixels / 1e6} megapixels` : ""}.`,
+);
+export const AttachmentTypeError = errorsOf(415)(
+  "ATTACHMENT_TYPE",
+  (found: string | undefined) =>
+    `Attachments must be pictures, videos or PDF files; this is ${found ?? "another type"}.`,
+);
+export const FileLinkError = notFound(
+  "FILE_LINK_INVALID",
+  "This link is invalid or has expired. Request a new one.",
+);
+export const RangeUnsatisfiableError = errorsOf(416)(
+  "RANGE_NOT_SATISFIABLE",
+  (bytes: number) => `The file has ${bytes} bytes; the requested range is outside.`,
+);

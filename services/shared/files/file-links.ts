@@ -1,0 +1,42 @@
+/** Schema pieces and actions for uploaded files, and for links that open them (services/shared/files/links.ts). */
+import Type from "typebox";
+import { action } from "#shared/contract";
+import { nullable, patterned } from "#shared/fields";
+
+export const linkFields = {
+  url: Type.String({
+    description:
+      "Path on this server that returns the file for 15 minutes without a token.",
+  }),
+  thumbnailUrl: nullable(
+    Type.String({
+      description: "The same for the thumbnail (WebP, at most 480 pixels).",
+    }),
+  ),
+};
+export const linkParams = {
+  token: patterned("^[\\w.-]{80,120}$", "must be the last part of a file's link", {
+    examples: [`${"0".repeat(36)}.0.1.${"A".repeat(43)}`],
+    description: "The last part of the file's link.",
+  }),
+};
+/** The action that opens a file by its link. */
+export const openByLink = (what: string, path: string) =>
+  action({
+    summary: `Download ${what} by its link, which works for 15 minutes`,
+    access: "public",
+    params: linkParams,
+    result: Type.Unknown(),
+    rest: { method: "GET", path, download: true, problems: [416] },
+  });
+
+/** Parameters of uploads. The gateway computes `sha256` from the content. */
+export const Sha256 = Type.Optional(
+  patterned("^[0-9a-f]{64}$", "must be a SHA-256: 64 hexadecimal digits in lower case"),
+);
+export const FileName = Type.String({
+  minLength: 1,
+  maxLength: 120,
+  format: "file-name",
+  description: "File name without a path, on one line.",
+});

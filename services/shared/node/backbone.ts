@@ -1,0 +1,122 @@
+/** The backbone as the application sets it up: from the settings, with its contracts, its actors and the metrics page. */
+import type { Context, Middleware, ServiceBroker } from "moleculer";
+import { type BackboneOptions, backbone, type Retention } from "#backbone";
+import type { Clock } from "#backbone/basics";
+import type { Registry } from "#backbone/contracts";
+import { armCrashPoint, middlewareOf } from "#backbone/support";
+import type { Actor } from "#shared/actor";
+import { metricOptionsOf, REQUESTS_OF_PEOPLE } from "#shared/metrics/app-metrics";
+import { serveClassicMetrics } from "#shared/metrics/classic/serve";
+import { Traffic } from "#shared/metrics/classic/traffic";
+import { MinuteKeeper } from "#shared/metrics/minute-keeper";
+import { PrometheusMetrics } from "#shared/metrics/prometheus";
+import { type MetricsAddress, MetricsServer } from "#shared/metrics/server";
+import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
+import { type Env, SettingsError } from "#shared/settings/env";
+
+declare module "#backbone" {
+  interface BackboneExtras {
+    env: Env;
+  }
+}
+
+export interface NodeOptions {
+  env: Env;
+  registry: Registry;
+  clock?: Clock;
+  /** Address for metrics. Default: none are collected. */
+  metricsAt?: MetricsAddress;
+}
+
+export const retentionOf = (env: Env): Retention => ({
+  outboxDays: env.OUTBOX_RETENTION_DAYS,
+  inboxDays: env.INBOX_RETENTION_DAYS,
+  deadLetterDays: env.DEAD_LETTER_RETENTION_DAYS,
+});
+
+/** @throws SettingsError if an ordered service has no queue */
+export function backboneMiddlewares(options: NodeOptions): Middleware[] {
+  const { env, metricsAt } = options;
+  const metrics = new PrometheusMetrics(
+    metricsAt && env.NODE_ID,
+    metricOptionsOf(options.registry.contracts),
+  );
+  const traffic = metricsAt && new Traffic();
+  let page: MetricsServer | undefined;
+  let minutes: MinuteKeeper | undefined;
+  armCrashPoint(env.CRASH_AT);
+  // First, so that the page answers while the servers are awaited.
+  const serving = middlewareOf({
+    name: "MetricsPage",
+    ...traffic?.brokerHooks(),
+    created(broker: ServiceBroker) {
+      const { registry } = metrics;
+      if (!metricsAt || !registry || !traffic) return;
+      const logger = broker.getLogger("METRICS");
+      const onFatal = (message: string): void => broker.fatal(message);
+      page = new MetricsServer({ ...metricsAt, registry, logger, onFatal });
+      serveClassicMetrics(broker, metrics, traffic);
+    },
+    async starting() {
+      page?.start();
+    },
+    async started() {
+      if (page) page.isReady = true;
+    },
+    async stopping() {
+      if (page) page.isReady = false;
+    },
+    async stopped() {
+      await page?.stop();
+    },
+  });
+  const application = middlewareOf({
+    name: "Application",
+    created({ backbone }: ServiceBroker) {
+      backbone.env = env;
+      minutes = new MinuteKeeper(
+        metrics,
+        backbone.database("ops"),
+        backbone.clock,
+        REQUESTS_OF_PEOPLE,
+      );
+    },
+    async starting({ backbone }: ServiceBroker) {
+      await refuseHalfRestored(backbone.client, env.DB_PREFIX);
+      minutes?.start();
+    },
+    async stopped() {
+      minutes?.stop();
+    },
+  });
+  return [serving, backbone({ ...optionsOf(options), metrics }), application];
+}
+
+function optionsOf({ env, registry, clock }: NodeOptions): BackboneOptions {
+  const { contracts, tenantField } = registry;
+  const consuming = contracts.flatMap(({ service, consumes }) =>
+    consumes.length > 0 ? service : [],
+  );
+  if (!env.ORDERED_SERVICES.every((service) => consuming.includes(service)))
+    throw new SettingsError([`ORDERED_SERVICES must be of ${consuming.join(", ")}`]);
+  return {
+    mongoUrl: env.MONGO_URL,
+    amqpUrl: env.AMQP_URL,
+    managementUrl: env.RABBITMQ_MANAGEMENT_URL,
+    database: (service) => `${env.DB_PREFIX}_${service}`,
+    prefetch: env.CONSUMER_PREFETCH,
+    ordered: env.ORDERED_SERVICES,
+    retention: retentionOf(env),
+    // `services/relay` runs it, on the nodes that have this service.
+    relay: false,
+    relayOptions: {
+      leaseMs: env.RELAY_LEASE_MS,
+      window: env.RELAY_WINDOW,
+      sweepMs: env.RELAY_SWEEP_MS,
+    },
+    contracts,
+    tenantField,
+    actorOf: ({ meta }: Context) => (meta as { actor?: Actor }).actor?.userId,
+    clock,
+  };
+}

@@ -1,0 +1,165 @@
+/**
+ * Moleculer's AMQP transporter with TLS, and requests that run at most once.
+ *
+ * A node's queues end with its connection and are made anew with the next one, so a restarted process never receives a
+ * request whose caller has given up.
+ */
+import { setTimeout as delay } from "node:timers/promises";
+import type { Channel, ChannelModel, Message, Options } from "amqplib";
+import { type ServiceBroker, Transporters } from "moleculer";
+import type { Logger } from "#backbone";
+import { AMQP_TLS, classOf, tlsFault, tlsFilesOf } from "#backbone/support";
+
+interface Topic {
+  cmd: string;
+}
+interface Meta {
+  packet: { type?: string; target?: string | null };
+}
+interface Base {
+  broker: ServiceBroker;
+  logger: Logger;
+  nodeID: string;
+  connection: ChannelModel | null;
+  channel: Channel | null;
+  connectionCount: number;
+  opts: { url: string[]; socketOptions: object; queueOptions: Options.AssertQueue };
+  connect(onError: (error: Error) => void): Promise<void>;
+  getTopicName(command: string, nodeID: string): string;
+  makeSubscriptions(topics: Topic[]): Promise<unknown>;
+  send(topic: string, data: Buffer, meta: Meta): Promise<void>;
+}
+
+const AmqpTransporter = classOf<Base>(Transporters.AMQP);
+
+/** RabbitMQ needs up to three heartbeats of 4 s to notice that a connection is dead. */
+const TAKEN_MS = 30_000;
+const ASK_AGAIN_MS = 250;
+const CLOSE_MS = 2_000;
+/** The queue is exclusive to another connection (405), or has a consumer (406). */
+const TAKEN_CODES = new Set<unknown>([405, 406]);
+
+export class RequestsOnce extends AmqpTransporter {
+  /** Another connection still holds this node's queues. A restart would not help. */
+  waitsForQueues = false;
+
+  constructor(options: {
+    url: string[];
+    socketOptions: object;
+    [option: string]: unknown;
+  }) {
+    super({
+      ...options,
+      // The hosts of a cluster are tried in turn with the same TLS files.
+      socketOptions: { ...options.socketOptions, ...tlsFilesOf(options.url[0] ?? "") },
+    });
+  }
+
+  /** Tries every host once before Moleculer's pause of 5 s. A TLS error ends the start with an explanation. */
+  override async connect(onError: (error: Error) => void): Promise<void> {
+    for (let left = this.opts.url.length; ; left--) {
+      try {
+        return await super.connect(onError);
+      } catch (error) {
+        const fault =
+          this.connectionCount === 0
+            ? tlsFault(error, "TRANSPORTER_URL", AMQP_TLS)
+            : undefined;
+        if (fault) this.broker.fatal(`${fault.reason}; remedy: ${fault.remedy}.`);
+        // Moleculer leaves it open, and its consumers would lock out the next one.
+        await Promise.race([
+          this.connection?.close().catch(() => {}),
+          delay(CLOSE_MS, undefined, { ref: false }),
+        ]);
+        if (left <= 1) throw error;
+      }
+    }
+  }
+
+  override async makeSubscriptions(topics: Topic[]): Promise<unknown> {
+    const queues = topics.map(({ cmd }) => this.getTopicName(cmd, this.nodeID));
+    const connection = this.connection as ChannelModel;
+    await this.#waitForQueues(connection, new Set(queues));
+    this.opts.queueOptions = queueOptionsFor(
+      connection.connection.serverProperties.version,
+    );
+    // Moleculer's listener logs the whole message with its parameters.
+    this.channel
+      ?.removeAllListeners("return")
+      .on("return", (message: Message) => this.#onReturn(message));
+    return super.makeSubscriptions(topics);
+  }
+
+  /**
+   * Requests are mandatory, so that their callers don't wait for a node that is gone.
+   *
+   * Sending on a closing channel throws synchronously, which would crash the process during a heartbeat. Being async
+   * makes it reject instead.
+   */
+  override async send(topic: string, data: Buffer, meta: Meta): Promise<void> {
+    if (meta.packet.type === "REQ" && meta.packet.target)
+      this.channel?.sendToQueue(topic, data, { mandatory: true });
+    else await super.send(topic, data, meta);
+  }
+
+  /** Fails the calls to that node and sends the next ones elsewhere, until it announces itself again. */
+  #onReturn({ fields }: Message): void {
+    const nodeID = fields.routingKey.slice(this.getTopicName("REQ", "?").length - 1);
+    this.broker.registry.nodes.disconnected(nodeID, true);
+  }
+
+  async #waitForQueues(connection: ChannelModel, queues: Set<string>): Promise<void> {
+    if (await areFree(connection, queues)) return;
+    this.logger.warn(
+      `Another connection holds the queues of the node ${this.nodeID}; waiting until RabbitMQ has closed it.`,
+    );
+    this.waitsForQueues = true;
+    try {
+      for (let asked = 0; asked < TAKEN_MS / ASK_AGAIN_MS; asked++) {
+        await delay(ASK_AGAIN_MS);
+        if (await areFree(connection, queues)) return;
+      }
+    } finally {
+      this.waitsForQueues = false;
+    }
+    const reason = `Another process runs as the node ${this.nodeID}; remedy: give each node its own NODE_ID.`;
+    this.broker.fatal(reason);
+    throw new Error(reason);
+  }
+}
+
+/**
+ * RabbitMQ 4.3 refuses queues that are neither durable nor exclusive. When a member of its cluster is down, the nodes must
+ * be able to make their queues again on another one. Mnesia permits that only for exclusive queues, and Khepri, the default
+ * since 4.2, only for durable ones (both measured).
+ */
+export function queueOptionsFor(version: string): Options.AssertQueue {
+  const [major = 0, minor = 0] = version.split(".").map(Number);
+  const hasKhepri = major > 4 || (major === 4 && minor >= 2);
+  return {
+    durable: hasKhepri,
+    exclusive: !hasKhepri,
+    autoDelete: true,
+    // For those that a crash of RabbitMQ leaves without a consumer.
+    expires: 120_000,
+    arguments: { "x-queue-type": "classic" },
+  };
+}
+
+/**
+ * Deletes the queues unless they have a consumer. What is left under these names could not be declared again if it has
+ * the options of an earlier release, or lies on a member of the cluster that is down.
+ */
+async function areFree(connection: ChannelModel, queues: Set<string>): Promise<boolean> {
+  // A refusal closes the channel, so the transporter's own can't be used.
+  const channel = await connection.createChannel();
+  channel.on("error", () => {});
+  try {
+    for (const queue of queues) await channel.deleteQueue(queue, { ifUnused: true });
+  } catch (error) {
+    if (TAKEN_CODES.has((error as { code?: unknown }).code)) return false;
+    throw error;
+  }
+  await channel.close();
+  return true;
+}

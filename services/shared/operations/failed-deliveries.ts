@@ -1,0 +1,40 @@
+/** Messages to the outside that have failed for good. Each sending domain offers `failedDeliveryActions`; `ops` merges them. */
+import Type, { type Static } from "typebox";
+import { action } from "#shared/contract";
+import { described, Id, nullable, oneOf, Time } from "#shared/fields";
+
+export const DeliveryChannel = oneOf("email", "sms", "push", "webhook");
+
+export const FailedDeliverySchema = Type.Object({
+  id: Id,
+  channel: DeliveryChannel,
+  what: Type.String({ description: "The template, or the event type of a webhook." }),
+  recipientId: described(
+    nullable(Id),
+    "The person, or the webhook endpoint. null: an address without an account.",
+  ),
+  cause: Type.String({
+    description: "Code of the last failure, such as REFUSED or HTTP_500.",
+  }),
+  failedAt: Time,
+});
+export type FailedDelivery = Static<typeof FailedDeliverySchema>;
+
+export const failedDeliveryActions = {
+  listFailed: action({
+    summary: "List the deliveries that have failed for good, by falling id",
+    access: "internal",
+    params: {
+      channel: Type.Optional(DeliveryChannel),
+      before: Type.Optional(Id),
+      limit: Type.Integer({ minimum: 1, maximum: 1_000 }),
+    },
+    result: Type.Object({ items: Type.Array(FailedDeliverySchema) }),
+  }),
+  retryFailed: action({
+    summary: "Send a delivery again that has failed for good",
+    access: "internal",
+    params: { channel: DeliveryChannel, id: Id },
+    result: FailedDeliverySchema,
+  }),
+};
