@@ -1,16 +1,15 @@
 /**
- * The process's connection for events. amqplib reconnects automatically. `setup` runs after every connect, before
- * anybody gets a channel; it asserts the topology in case the broker has lost it.
+ * A connection for events, which reconnects by itself. `setup` runs after every connect, before anybody gets a channel; it
+ * asserts the topology in case the broker has lost it. amqplib's own recovery is not used, because Moleculer asks for
+ * amqplib 0.10, which has none.
  */
-import {
-  type Channel,
-  type ChannelModel,
-  type ConfirmChannel,
-  connect,
-  type RecoveringChannelModel,
-} from "amqplib";
+import { type Channel, type ChannelModel, type ConfirmChannel, connect } from "amqplib";
+import { messageOfError } from "../errors/failure.ts";
 import { amqpUrls, tlsFilesOf } from "../servers/server-urls.ts";
 import { AMQP_TLS, tlsFault } from "../servers/tls-fault.ts";
+import { backOff } from "../time/back-off.ts";
+import { Pause } from "../time/pause.ts";
+import { type Deferred, deferred } from "../values/deferred.ts";
 import { targetOf } from "./url.ts";
 import { writeTogether } from "./write-together.ts";
 
@@ -22,7 +21,7 @@ export interface ConnectionLogger {
 }
 
 export interface EventConnectionOptions {
-  /** AMQP_URL. The hosts of a cluster are tried in turn. */
+  /** The hosts of a cluster are tried in turn. */
   url: string;
   /** Shown in RabbitMQ's list of connections. */
   name: string;
@@ -32,11 +31,17 @@ export interface EventConnectionOptions {
   isFinal?: (error: Error) => boolean;
 }
 
+/** The time from a start to its stop. */
+interface Run {
+  /** The open connection, or the next one. Rejects at the stop. */
+  next: Deferred<ChannelModel>;
+  readonly pause: Pause;
+}
+
 export class EventConnection {
   #options: EventConnectionOptions;
-  #connection: RecoveringChannelModel | undefined;
+  #run: Run | undefined;
   #blocked = false;
-  #connected = false;
   #model: ChannelModel | undefined;
   #repairing: Promise<void> | undefined;
 
@@ -46,59 +51,102 @@ export class EventConnection {
 
   /** Resolves after the first successful connect and setup, however long the broker is unavailable. */
   async start(): Promise<void> {
-    if (this.#connection) return;
-    const { url, name, logger, setup, isFinal } = this.#options;
-    const urls = amqpUrls(url);
-    const [first = ""] = urls;
-    const target = targetOf(first);
-    let turn = 0;
-    const tryNext = (): void =>
-      void Object.assign(target, targetOf(urls[++turn % urls.length] ?? first));
-    const connection = await connect(
-      target as never,
-      {
-        noDelay: true,
-        timeout: CONNECT_TIMEOUT_MS,
-        ...tlsFilesOf(first),
-        clientProperties: { connection_name: name },
-        recovery: {
-          initialDelay: 100,
-          maxDelay: 2_000,
-          waitForConnect: false,
-          ...(setup && { setup }),
-        },
-      } as Parameters<typeof connect>[1] & { recovery: { waitForConnect: false } },
-    );
-    const model = connection as unknown as RecoveringChannelModel;
-    this.#connection = model;
-    const failed = new Promise<never>((_, reject) => {
-      model.on("connect-failed", (error: Error) => {
-        tryNext();
-        logger.warn(
-          `RabbitMQ is not reachable or not ready (${error.message}); trying again.`,
+    if (this.#run) return;
+    const urls = amqpUrls(this.#options.url);
+    const run: Run = { next: deferred(), pause: new Pause() };
+    this.#run = run;
+    const first = run.next.promise;
+    void this.#keepConnected(run, urls);
+    await first;
+  }
+
+  async stop(): Promise<void> {
+    const model = this.#model;
+    this.#end(new Error("The event connection was stopped."));
+    if (model) await closed(model);
+  }
+
+  #end(reason: Error): void {
+    const run = this.#run;
+    this.#run = undefined;
+    this.#model = undefined;
+    // Maybe nobody waits for it.
+    run?.next.promise.catch(() => {});
+    run?.next.reject(reason);
+    run?.pause.wake();
+  }
+
+  async #keepConnected(run: Run, urls: readonly string[]): Promise<void> {
+    let hasConnected = false;
+    for (let turn = 0, failures = 0; this.#run === run; turn++) {
+      try {
+        await this.#serve(run, urls[turn % urls.length] ?? "");
+        hasConnected = true;
+        failures = 0;
+      } catch (error) {
+        if (this.#run !== run) return;
+        const final = hasConnected ? undefined : this.#finalOf(error as Error);
+        if (final) return this.#end(final);
+        this.#options.logger.warn(
+          `RabbitMQ is not reachable or not ready (${messageOfError(error)}); trying again.`,
         );
-        const fault = tlsFault(error, "AMQP_URL", AMQP_TLS);
-        if (fault)
-          reject(
-            new Error(`${fault.reason}; remedy: ${fault.remedy}.`, { cause: error }),
-          );
-        else if (isFinal?.(error)) reject(error);
-      });
+      }
+      // Spread a little, so that the nodes do not all return at once.
+      if (this.#run === run)
+        await run.pause.wait(backOff(failures++, 100, 2_000) * (1 - Math.random() / 4));
+    }
+  }
+
+  /** The error that ends the start, if waiting can't help. */
+  #finalOf(error: Error): Error | undefined {
+    const fault = tlsFault(error, "AMQP_URL", AMQP_TLS);
+    if (fault)
+      return new Error(`${fault.reason}; remedy: ${fault.remedy}.`, { cause: error });
+    return this.#options.isFinal?.(error) ? error : undefined;
+  }
+
+  /** Connects, and resolves when that connection has ended. @throws if it was never ready */
+  async #serve(run: Run, url: string): Promise<void> {
+    const { name, logger, setup } = this.#options;
+    const [first = url] = amqpUrls(this.#options.url);
+    const model = await connect(targetOf(url) as never, {
+      noDelay: true,
+      timeout: CONNECT_TIMEOUT_MS,
+      ...tlsFilesOf(first),
+      clientProperties: { connection_name: name },
     });
-    model.on("connect", (open: ChannelModel) => {
-      writeTogether(open);
-      this.#model = open;
-      this.#connected = true;
-      this.#blocked = false;
-      logger.info(`RabbitMQ: connected${setup ? ", topology asserted" : ""}.`);
-    });
-    model.on("disconnect", (error: Error) => {
-      tryNext();
+    const ended = deferred<void>();
+    let isOpen = true;
+    // `close` follows, with the same error.
+    model.on("error", () => {});
+    model.once("close", (error?: Error) => {
+      isOpen = false;
+      ended.resolve();
+      if (this.#model !== model) return;
       this.#model = undefined;
-      this.#connected = false;
-      this.#blocked = false;
-      logger.warn(`RabbitMQ: connection lost (${error.message}).`);
+      run.next = deferred();
+      logger.warn(
+        `RabbitMQ: connection lost (${error?.message ?? "Connection closed"}).`,
+      );
     });
+    this.#watchAlarms(model);
+    try {
+      if (this.#run === run) await setup?.(model);
+      if (this.#run !== run || !isOpen) throw new Error("Connection closed");
+    } catch (error) {
+      if (isOpen) await closed(model);
+      throw error;
+    }
+    writeTogether(model);
+    this.#model = model;
+    run.next.resolve(model);
+    logger.info(`RabbitMQ: connected${setup ? ", topology asserted" : ""}.`);
+    await ended.promise;
+  }
+
+  #watchAlarms(model: ChannelModel): void {
+    const { logger } = this.#options;
+    this.#blocked = false;
     model.on("blocked", (reason: string) => {
       this.#blocked = true;
       logger.warn(`RabbitMQ blocks publishers: ${reason}.`);
@@ -107,20 +155,6 @@ export class EventConnection {
       this.#blocked = false;
       logger.info("RabbitMQ takes publishes again.");
     });
-    model.on("error", () => {});
-    try {
-      await Promise.race([model.waitForConnect(), failed]);
-    } catch (error) {
-      await this.stop();
-      throw error;
-    }
-  }
-
-  async stop(): Promise<void> {
-    const connection = this.#connection;
-    this.#connection = undefined;
-    this.#connected = false;
-    await connection?.close();
   }
 
   /** Runs the setup again on the current connection, because something it declares was deleted. */
@@ -144,16 +178,16 @@ export class EventConnection {
   }
 
   get connected(): boolean {
-    return this.#connected;
+    return this.#model !== undefined;
   }
   /** The broker refuses publishes because of a memory or disk alarm. This is back-pressure, not a failure. */
   get blocked(): boolean {
-    return this.#blocked;
+    return this.connected && this.#blocked;
   }
 
   /** Waits for the connection. Rejects when stopped. */
-  createChannel(): Promise<Channel> {
-    return this.#live().createChannel();
+  async createChannel(): Promise<Channel> {
+    return (await this.#live()).createChannel();
   }
   /**
    * Waits for the connection and for a running repair: before all bindings exist, an event would reach only some of its
@@ -161,11 +195,18 @@ export class EventConnection {
    */
   async createConfirmChannel(): Promise<ConfirmChannel> {
     await this.#repairing;
-    return this.#live().createConfirmChannel();
+    return (await this.#live()).createConfirmChannel();
   }
 
-  #live(): RecoveringChannelModel {
-    if (!this.#connection) throw new Error("The event connection is not started.");
-    return this.#connection;
+  #live(): Promise<ChannelModel> {
+    if (!this.#run) throw new Error("The event connection is not started.");
+    return this.#run.next.promise;
   }
 }
+
+/** amqplib's `close` never settles if the socket ends before the broker has answered. */
+const closed = (model: ChannelModel): Promise<void> =>
+  new Promise((resolve) => {
+    model.once("close", () => resolve());
+    model.close().then(resolve, () => resolve());
+  });

@@ -14,7 +14,6 @@ export function withHeartbeat(url: string): string {
   return changed.href;
 }
 
-/** amqplib reads this object again for every attempt, so the address can change between them. */
 export interface AmqpTarget {
   protocol: string;
   hostname: string;

@@ -1,4 +1,5 @@
 /** Carries out the `deliverySteps` of one message, using MongoDB and RabbitMQ. */
+
 import type { Refusal } from "../amqp/envelope.ts";
 import { MAX_ROUNDS } from "../amqp/pausing.ts";
 import { CopyRefusedError } from "../amqp/send-copy.ts";
@@ -12,6 +13,7 @@ import {
   isWriteConflict,
 } from "../errors/failure.ts";
 import { doneOf, isAlreadyDone } from "../idempotency/inbox.ts";
+import { groupBy } from "../values/tables.ts";
 import {
   type AttemptResult,
   type DeliveryStep,
@@ -55,7 +57,7 @@ export class Attempts {
    * @throws any error of a handler or MongoDB; nothing has changed then
    */
   async together(works: readonly Work[]): Promise<readonly Work[]> {
-    const copies = Map.groupBy(works, ({ event }) => event.eventId);
+    const copies = groupBy(works, ({ event }) => event.eventId);
     const firsts = new Set([...copies.values()].flatMap(([first]) => first ?? []));
     try {
       await this.#transaction([...firsts], (work) => work.state.attempts + 1);

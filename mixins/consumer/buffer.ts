@@ -86,7 +86,7 @@ export function takeNext<W extends Candidate>(
     return undefined;
   const canShare = (work: W): boolean =>
     isBatchable(work) && (shared.length === 0 || !takesAll(work));
-  const chunk = firstOf(buffer.values().filter(isFree), limits.batch, canShare);
+  const chunk = firstOf(buffer, isFree, limits.batch, canShare);
   const isFirst = shared.length === 0 && !taken;
   return isFirst || chunk.length >= limits.beside
     ? take(buffer, chunk, "shared")
@@ -100,10 +100,16 @@ function isBusy(work: Candidate, running: readonly Plan[]): boolean {
   return id !== undefined && running.some(({ chunk }) => chunk.some(isSame));
 }
 
-/** The first items, up to `limit`, until one does not fit. */
-function firstOf<T>(items: Iterable<T>, limit: number, fits: (item: T) => boolean): T[] {
+/** The first items that count, up to `limit`, until one does not fit. */
+function firstOf<T>(
+  items: Iterable<T>,
+  counts: (item: T) => boolean,
+  limit: number,
+  fits: (item: T) => boolean,
+): T[] {
   const found: T[] = [];
   for (const item of items) {
+    if (!counts(item)) continue;
     if (found.length === limit || !fits(item)) break;
     found.push(item);
   }

@@ -1,4 +1,5 @@
 /** Runs a service's jobs in separate pools, so that one pool can't block another. */
+
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { codeOf, isPassing, messageOfError } from "../errors/failure.ts";
@@ -9,6 +10,7 @@ import type { Worker } from "../process/activity.ts";
 import { withLogContext } from "../process/log-context.ts";
 import { later } from "../time/clock.ts";
 import { activeSpan, inSpan } from "../tracing/span.ts";
+import { groupBy } from "../values/tables.ts";
 import type { JobTools } from "./job.ts";
 import {
   ACCIDENTS,
@@ -38,7 +40,7 @@ async function deleteClaimed<O extends string>(
   tx: Tx<O>,
   jobs: readonly JobDoc[],
 ): Promise<void> {
-  const ends = [...Map.groupBy(jobs, ({ token }) => token)].map(([token, claimed]) => ({
+  const ends = [...groupBy(jobs, ({ token }) => token)].map(([token, claimed]) => ({
     deleteMany: { filter: { _id: { $in: claimed.map(({ _id }) => _id) }, token } },
   }));
   const { deletedCount } = await tx.collection<JobDoc>(JOBS).bulkWrite(ends);

@@ -1,4 +1,5 @@
 /** Fence rows sent by the sweep that the live path has not read yet. */
+import { type Deferred, deferred } from "../values/deferred.ts";
 
 /**
  * The sweep stops waiting for a live path without progress after this time, in milliseconds. Some events may then be
@@ -8,7 +9,7 @@ export const STALLED_MS = 5_000;
 const CHECK_MS = 250;
 
 export class Fences {
-  readonly #waiting = new Map<string, PromiseWithResolvers<void>>();
+  readonly #waiting = new Map<string, Deferred<void>>();
   /** Milliseconds since the live path last made progress. */
   readonly #stalledMs: () => number;
   #closedBecause: string | undefined;
@@ -21,7 +22,7 @@ export class Fences {
   wait(id: string): Promise<void> {
     if (this.#closedBecause !== undefined)
       return Promise.reject(new Error(this.#closedBecause));
-    const fence = Promise.withResolvers<void>();
+    const fence = deferred<void>();
     const timer = setInterval(() => {
       if (this.#stalledMs() >= STALLED_MS) fence.resolve();
     }, CHECK_MS);

@@ -1,4 +1,5 @@
 /** The time from taking the lease to losing or releasing it. */
+
 import { setTimeout as delay } from "node:timers/promises";
 import type { ResumeToken } from "mongodb";
 import { messageOf, type OutgoingMessage } from "../amqp/message.ts";
@@ -11,6 +12,7 @@ import { crashPoint } from "../process/crash-point.ts";
 import { Seldom } from "../process/repeats.ts";
 import { DAY_MS } from "../time/clock.ts";
 import { traceSend } from "../tracing/messages.ts";
+import { type Deferred, deferred } from "../values/deferred.ts";
 import { BacklogMonitor } from "./backlog-monitor.ts";
 import { EXPIRY_MS, Expiry } from "./expiry.ts";
 import { Fences, STALLED_MS } from "./fences.ts";
@@ -75,7 +77,7 @@ export class Tenure {
   readonly #expiry: Expiry;
   readonly #pipeline = new Pipeline<ResumeToken>();
   /** Rows whose result the sweep waits for. */
-  readonly #probes = new Map<string, PromiseWithResolvers<Outcome>>();
+  readonly #probes = new Map<string, Deferred<Outcome>>();
   readonly #fences = new Fences(() => this.#live.stalledMs);
   readonly #backlog: BacklogMonitor;
   readonly #refusals = new Refusals();
@@ -85,7 +87,7 @@ export class Tenure {
   readonly #live: LivePath;
   readonly #counts = { published: 0, returned: 0, failed: 0, swept: 0 };
   #ended = false;
-  readonly #end = Promise.withResolvers<void>();
+  readonly #end = deferred<void>();
   /** The last saved watermark. */
   #savedAt: ResumeToken | undefined;
   readonly #progress: Progress;
@@ -269,7 +271,7 @@ export class Tenure {
     }
     const commands = this.#pipeline.swept(row._id);
     if (commands.length === 0) return undefined;
-    const probe = Promise.withResolvers<Outcome>();
+    const probe = deferred<Outcome>();
     this.#probes.set(row._id, probe);
     this.#carryOut(commands, database, row);
     return { outcome: probe.promise };

@@ -35,7 +35,7 @@ export async function unpublished(backbones: readonly Backbone[]): Promise<strin
       backbone.services().map(async ({ service }) => {
         const rows = rowsOf(backbone.database(service).databaseName);
         await forgetDone(backbone, service, rows);
-        const types = new Set(rows.values().map(({ eventType }) => eventType));
+        const types = new Set([...rows.values()].map(({ eventType }) => eventType));
         return types.size > 0
           ? `the outbox of ${service} has not published ${[...types].join(", ")}`
           : [];
@@ -46,7 +46,12 @@ export async function unpublished(backbones: readonly Backbone[]): Promise<strin
 }
 
 function watch(backbone: Backbone): Promise<void> {
-  const watching = watched.get(backbone) ?? beginToWatch(backbone);
+  const watching =
+    watched.get(backbone) ??
+    beginToWatch(backbone).catch((error: unknown) => {
+      watched.delete(backbone);
+      throw error;
+    });
   watched.set(backbone, watching);
   return watching;
 }
@@ -85,6 +90,6 @@ async function forgetDone(
     publicationTimes(db, ids),
     db.collection<OutboxRow>(OUTBOX).distinct("_id", { ...EVENTS, _id: { $in: ids } }),
   ]);
-  const waiting = new Set(stored).difference(published);
+  const waiting = new Set(stored.filter((id) => !published.has(id)));
   for (const id of ids) if (!waiting.has(id)) rows.delete(id);
 }
