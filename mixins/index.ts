@@ -50,4 +50,4 @@ export {
   outboxMixin,
 } from "./service/outbox-mixin.ts";
 export { relayMixin } from "./service/relay-mixin.ts";
-export type { BackboneService } from "./service/schema-types.ts";
+export type { BackboneSchema, BackboneService } from "./service/schema-types.ts";

@@ -13,6 +13,7 @@ import { waitForMongo } from "../mongo/wait.ts";
 import type { BackboneOptions } from "../options.ts";
 import { middlewareOf, serviceOf } from "../process/moleculer.ts";
 import { settingsOf } from "../settings.ts";
+import { partOf } from "../values/part-of.ts";
 import { withIdempotency } from "./idempotency-mixin.ts";
 import { relayMixin } from "./relay-mixin.ts";
 import { inScope, needsScope } from "./scope.ts";
@@ -48,6 +49,14 @@ export function backbone(options: BackboneOptions): Middleware {
       }
     },
     stopped: disconnect,
+    serviceCreated(service: Service) {
+      const handlers = Object.keys(partOf(service.schema, "consumes") ?? {});
+      if (handlers.length > 0 && !("consumer" in service))
+        throw new SetupError(
+          `${service.name} has \`consumes\`, but no queue`,
+          "add consumerMixin() to its mixins",
+        );
+    },
     localAction(next: Handler, action: ActionSchema & { service: Service }): Handler {
       const { service } = action;
       const once = withIdempotency(next, action);

@@ -17,6 +17,7 @@ import { nameOf } from "../schema/checked-action.ts";
 import { handlersOf } from "../service/consumes.ts";
 import { toolsOf } from "../service/member.ts";
 import { backbone } from "../service/middleware.ts";
+import type { BackboneSchema } from "../service/schema-types.ts";
 import { newId } from "../values/ids.ts";
 
 export type IsolateOptions = Omit<BackboneOptions, "amqpUrl" | "database" | "relay">;
@@ -46,7 +47,7 @@ export interface Isolated {
 }
 
 export async function isolate(
-  schema: ServiceSchema,
+  schema: BackboneSchema | ServiceSchema,
   options: IsolateOptions,
 ): Promise<Isolated> {
   const prefix = `test_${newId().slice(-8)}`;
@@ -61,7 +62,7 @@ export async function isolate(
     registry: { stopDelay: 0 },
     middlewares: [middleware],
   });
-  const instance = broker.createService(schema);
+  const instance = broker.createService(schema as ServiceSchema);
   await broker.start();
   const service = nameOf(instance);
   const { database, services } = broker.backbone;

@@ -1,0 +1,62 @@
+/** Plain Moleculer brokers with the library, on databases and a vhost of their own. Nothing of the application is loaded. */
+import { ServiceBroker } from "moleculer";
+import { MongoClient } from "mongodb";
+import { backbone } from "#backbone";
+import { settled } from "#backbone/testing";
+import { newGround } from "../../../proof/world/ground.ts";
+import { testServers } from "../../../proof/world/servers.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+
+export async function libraryGround(defer) {
+  const servers = testServers();
+  const client = new MongoClient(servers.mongoUrl, { readConcernLevel: "majority" });
+  defer(() => client.close());
+  const { prefix, amqpUrl, release } = await newGround(client, servers);
+  defer(release);
+  const options = {
+    mongoUrl: servers.mongoUrl,
+    amqpUrl,
+    database: (service) => `${prefix}_${service}`,
+    retryDelaysSeconds: [0.05, 0.1],
+    relayOptions: { leaseMs: 1_000, sweepMs: 2_000 },
+  };
+  const brokers: ServiceBroker[] = [];
+  defer(() => Promise.all(brokers.map((broker) => broker.stop())));
+  const create = (more = {}, brokerOptions = {}) => {
+    const broker = new ServiceBroker({
+      nodeID: `${prefix}-${brokers.length}`,
+      logger: false,
+      skipProcessEventRegistration: true,
+      registry: { stopDelay: 0 },
+      middlewares: [backbone({ ...options, ...more })],
+      ...brokerOptions,
+    });
+    brokers.push(broker);
+    return broker;
+  };
+  const start = async (services, more = {}, brokerOptions = {}) => {
+    const broker = create(more, brokerOptions);
+    for (const service of services) broker.createService(service);
+    await broker.start();
+    return broker;
+  };
+  return {
+    options,
+    create,
+    start,
+    settled: () => settled(brokers),
+    all: (service, collection, filter = {}) =>
+      client.db(options.database(service)).collection(collection).find(filter).toArray(),
+  };
+}
+
+/** The first open dead letter of a service that matches, with its details. */
+export async function deadLetter(broker, service, filter = {}) {
+  const { id } = await waitFor(
+    async () =>
+      (await broker.call(`${service}.deadLetters.list`, { status: "open", ...filter }))
+        .items[0],
+    { message: `a dead letter of ${service}` },
+  );
+  return broker.call(`${service}.deadLetters.show`, { id });
+}

@@ -1,0 +1,305 @@
+/** The mixins as a Moleculer team uses them: the default validator, no contracts, no settings. */
+import { describe, expect, it } from "@jest/globals";
+import amqp from "amqplib";
+import { MongoClient } from "mongodb";
+import {
+  consumerMixin,
+  idempotencyMixin,
+  jobsMixin,
+  outboxMixin,
+  untilDone,
+} from "#backbone";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
+import { deadLetter, libraryGround } from "./ground.ts";
+
+const publisher = (name = "orders") => ({
+  name,
+  mixins: [outboxMixin(), idempotencyMixin()],
+  actions: {
+    place: {
+      params: { sku: "string" },
+      async handler(ctx) {
+        const {
+          sku,
+          type = "order.placed",
+          payload = { sku },
+          options,
+          fails,
+        } = ctx.params;
+        const eventId = await this.transaction(ctx, async (tx) => {
+          await tx.collection("orders").insertOne({ sku });
+          const id = tx.publish(type, payload, options);
+          if (fails) throw new Error("No stock.");
+          return id;
+        });
+        return { eventId, sku };
+      },
+    },
+    async placeTwo(ctx) {
+      return [
+        await ctx.call(`${name}.place`, { sku: "inner-1" }),
+        await ctx.call(`${name}.place`, { sku: "inner-2" }),
+      ];
+    },
+    async writeTwice(ctx) {
+      await this.transaction(ctx, async () => 1);
+      await this.transaction(ctx, async () => 2);
+    },
+  },
+});
+
+const shipping = {
+  name: "shipping",
+  mixins: [consumerMixin(), outboxMixin()],
+  consumes: {
+    async "order.*"({ payload, version, meta }, tx) {
+      if (payload.sku === "broken") throw new Error("Not in the warehouse.");
+      await tx
+        .collection("shipments")
+        .insertOne({ sku: payload.sku, version, meta, by: this.name });
+    },
+    "order.cancelled": {
+      handle: ({ payload }, tx) => tx.collection("returns").insertOne(payload),
+    },
+  },
+};
+
+const shop = await setUp(async (defer) => {
+  const ground = await libraryGround(defer);
+  const broker = await ground.start(
+    [publisher(), shipping],
+    { tenantField: "shopId" },
+    { metrics: true },
+  );
+  return { ...ground, broker };
+});
+const { broker } = shop;
+const place = (params, meta = {}) => broker.call("orders.place", params, { meta });
+const shipped = async (sku) => {
+  await shop.settled();
+  return shop.all("shipping", "shipments", { sku });
+};
+const defer = deferPerTest();
+
+describe("outbox and consumer", () => {
+  it("an event has its effect once, with the actor and the request of its call", async () => {
+    await broker.call(
+      "orders.place",
+      { sku: "A-1" },
+      { requestID: "r-1", meta: { user: { id: 7 } } },
+    );
+    const meta = { actorId: "7", correlationId: "r-1", producer: "orders" };
+    expect(await shipped("A-1")).toMatchObject([{ version: "v1", by: "shipping", meta }]);
+  });
+
+  it("a request id that AMQP would refuse does not hold the event back", async () => {
+    await broker.call("orders.place", { sku: "A-long" }, { requestID: "r".repeat(300) });
+    expect(await shipped("A-long")).toHaveLength(1);
+  });
+
+  it("the most specific handler gets an event, and a version can be named", async () => {
+    await place({ sku: "A-2", type: "order.cancelled" });
+    await place({ sku: "A-3", options: { version: "v2" } });
+    expect(await shipped("A-2")).toEqual([]);
+    expect(await shop.all("shipping", "returns")).toMatchObject([{ sku: "A-2" }]);
+    expect(await shipped("A-3")).toMatchObject([{ version: "v2" }]);
+  });
+
+  it.each([
+    [{ fails: true }, "No stock."],
+    [{ type: "order placed" }, "words with dots between them"],
+    [{ payload: [1] }, "must be an object"],
+    [{ options: { version: "2" } }, "must be v1, v2"],
+  ])("%j leaves neither the write nor the event", async (params, message) => {
+    await expect(place({ sku: "A-4", ...params })).rejects.toThrow(message);
+    expect(await shipped("A-4")).toEqual([]);
+    expect(await shop.all("orders", "orders", { sku: "A-4" })).toEqual([]);
+  });
+
+  it("a dead letter has had one attempt for each delay and two more, and is corrected within its tenant and replayed", async () => {
+    await place({ sku: "broken", payload: { sku: "broken", shopId: "north" } });
+    const { id, ...letter } = await deadLetter(broker, "shipping");
+    expect(letter).toMatchObject({
+      attempts: 4,
+      message: "Not in the warehouse.",
+      shopId: "north",
+    });
+    const edit = (payload) =>
+      broker.call(
+        "shipping.deadLetters.edit",
+        { id, payload },
+        { meta: { user: { id: "kim" } } },
+      );
+    await expect(edit({ sku: "A-5", shopId: "south" })).rejects.toMatchObject({
+      code: "DEAD_LETTER_EDIT_REFUSED",
+    });
+    await edit({ sku: "A-5", shopId: "north" });
+    await broker.call("shipping.deadLetters.replay", { id });
+    expect(await shipped("A-5")).toHaveLength(1);
+    const { status, audit } = await broker.call("shipping.deadLetters.show", { id });
+    expect(status).toBe("resolved");
+    expect(audit).toContainEqual(
+      expect.objectContaining({ step: "edited", actorId: "kim" }),
+    );
+  });
+
+  it("operators' actions check their parameters, and are not published to a gateway", async () => {
+    await expect(
+      broker.call("shipping.deadLetters.list", { limit: "many" }),
+    ).rejects.toMatchObject({ code: "INVALID_INPUT" });
+    const published = broker.registry
+      .getActionList({ skipInternal: true })
+      .filter(({ action }) => (action.visibility ?? "published") === "published");
+    expect(published.map(({ name }) => name).sort()).toEqual([
+      "orders.place",
+      "orders.placeTwo",
+      "orders.writeTwice",
+    ]);
+  });
+
+  it("metrics are in Moleculer's registry", async () => {
+    await place({ sku: "A-6" });
+    await shop.settled();
+    await broker.backbone.metrics.sampleNow();
+    const value = (name, labels) => broker.metrics.getMetric(name).get(labels).value;
+    expect(value("backbone_relay_holder", {})).toBe(1);
+    expect(
+      value("backbone_consumer_messages_total", {
+        consumer: "shipping",
+        result: "handled",
+      }),
+    ).toBeGreaterThan(0);
+  });
+
+  it("a service that is created later gets its queue, and runs a job for an event", async () => {
+    const run =
+      async ({ data }) =>
+      (tx) =>
+        tx.collection("sent").insertOne(data);
+    const mail = broker.createService({
+      name: "mail.v1",
+      mixins: [
+        consumerMixin(),
+        jobsMixin({ kinds: [{ kind: "confirm", run, ...untilDone }] }),
+      ],
+      consumes: {
+        "order.placed": ({ eventId, payload }, tx) =>
+          tx.schedule({ kind: "confirm", key: eventId, data: payload }),
+      },
+    });
+    await broker.waitForServices("mail.v1", 30_000, 20);
+    await place({ sku: "A-7" });
+    await shop.settled();
+    expect(await shop.all("mail-v1", "sent")).toMatchObject([{ sku: "A-7" }]);
+    await broker.destroyService(mail);
+  });
+});
+
+describe("idempotency", () => {
+  it("a key runs the action once and repeats its whole answer, for the same actor", async () => {
+    const first = await place({ sku: "K-1" }, { idempotencyKey: "k1" });
+    const meta = { idempotencyKey: "k1" };
+    expect(await place({ sku: "K-1" }, meta)).toEqual(first);
+    expect(await shipped("K-1")).toHaveLength(1);
+    await place({ sku: "K-1" }, { idempotencyKey: "k1", user: { id: "other" } });
+    expect(await shipped("K-1")).toHaveLength(2);
+  });
+
+  it("of simultaneous calls one runs; the others get its answer, or an error that can be retried", async () => {
+    const calls = await Promise.allSettled(
+      Array.from({ length: 6 }, () => place({ sku: "K-2" }, { idempotencyKey: "k2" })),
+    );
+    expect(await shipped("K-2")).toHaveLength(1);
+    for (const { reason } of calls.filter(({ status }) => status === "rejected"))
+      expect(reason).toMatchObject({
+        code: 409,
+        type: "IDEMPOTENCY_KEY_IN_USE",
+        retryable: true,
+      });
+  });
+
+  it("other parameters are refused, and an error does not use the key up", async () => {
+    await expect(
+      place({ sku: "K-3", fails: true }, { idempotencyKey: "k3" }),
+    ).rejects.toThrow("No stock.");
+    await place({ sku: "K-3" }, { idempotencyKey: "k3" });
+    await expect(place({ sku: "K-4" }, { idempotencyKey: "k3" })).rejects.toMatchObject({
+      code: 422,
+      type: "IDEMPOTENCY_KEY_REUSED",
+    });
+  });
+
+  it("the actions that it calls do not inherit the key", async () => {
+    const call = () =>
+      broker.call("orders.placeTwo", {}, { meta: { idempotencyKey: "k5" } });
+    expect(await call()).toEqual(await call());
+    expect(
+      [await shipped("inner-1"), await shipped("inner-2")].map(({ length }) => length),
+    ).toEqual([1, 1]);
+  });
+
+  it("a second transaction is refused, because the key can't cover it", async () => {
+    await broker.call("orders.writeTwice");
+    await expect(
+      broker.call("orders.writeTwice", {}, { meta: { idempotencyKey: "k6" } }),
+    ).rejects.toThrow("in one transaction");
+  });
+});
+
+describe("several nodes", () => {
+  it("the active relay publishes the outbox of a service that it has never seen, also from a node without RabbitMQ", async () => {
+    const other = await shop.start([publisher("kiosk")], { amqpUrl: false });
+    await other.call("kiosk.place", { sku: "N-1" });
+    expect(await shipped("N-1")).toMatchObject([{ meta: { producer: "kiosk" } }]);
+  });
+
+  it("an existing client is used and left open", async () => {
+    const mongoClient = new MongoClient(shop.options.mongoUrl, { w: 1 });
+    defer(() => mongoClient.close());
+    const other = await shop.start([publisher("phone")], {
+      mongoUrl: undefined,
+      mongoClient,
+    });
+    await other.call("phone.place", { sku: "N-2" });
+    expect(await shipped("N-2")).toHaveLength(1);
+    expect(other.backbone.database("phone").writeConcern).toMatchObject({
+      w: "majority",
+    });
+    await other.stop();
+    expect(await mongoClient.db("admin").command({ ping: 1 })).toMatchObject({ ok: 1 });
+  });
+});
+
+describe("options", () => {
+  it("an event without a queue waits for one, unless unrouted ones are dropped; the exchange has the given name", async () => {
+    const ground = await libraryGround(defer);
+    const state = (node) => node.call("orders.outboxState");
+    const dropping = await ground.start([publisher()], {
+      exchange: "shop.events",
+      relayOptions: { unrouted: "drop" },
+    });
+    await dropping.call("orders.place", { sku: "dropped" });
+    await ground.settled();
+    expect(await state(dropping)).toMatchObject({ pending: 0, unroutable: 0 });
+    await dropping.stop();
+
+    const keeping = await ground.start([publisher()], { exchange: "shop.events" });
+    await keeping.call("orders.place", { sku: "kept" });
+    await ground.settled();
+    expect(await state(keeping)).toMatchObject({ unroutable: 1 });
+    await ground.start([shipping], { exchange: "shop.events" });
+    await waitFor(async () => (await state(keeping)).pending === 0, {
+      message: "the sweep",
+    });
+    await ground.settled();
+    expect(await ground.all("shipping", "shipments")).toMatchObject([{ sku: "kept" }]);
+
+    const connection = await amqp.connect(ground.options.amqpUrl);
+    defer(() => connection.close());
+    const channel = await connection.createChannel();
+    channel.on("error", () => {});
+    await channel.checkExchange("shop.events");
+    await expect(channel.checkExchange("app.events")).rejects.toThrow("NOT_FOUND");
+  });
+});

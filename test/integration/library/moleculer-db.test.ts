@@ -1,0 +1,136 @@
+import { expect, it } from "@jest/globals";
+import DbService from "moleculer-db";
+import Type from "typebox";
+import { consumerMixin, idempotencyMixin, outboxMixin } from "#backbone";
+import { defineContract, event } from "#backbone/contracts";
+import { OutboxAdapter } from "#backbone/db";
+import { isolate } from "#backbone/testing";
+import { testServers } from "../../../proof/world/servers.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+
+const defer = deferPerTest();
+
+async function products(options = {}) {
+  const schema = {
+    name: "products",
+    mixins: [
+      DbService,
+      outboxMixin({ entity: "product" }),
+      consumerMixin(),
+      idempotencyMixin(),
+    ],
+    adapter: new OutboxAdapter(),
+    collection: "products",
+    settings: { fields: ["_id", "name", "price"] },
+    actions: {
+      bundle(ctx) {
+        return this.transaction(ctx, async () => {
+          await this._create(ctx, { name: "Lamp" });
+          const seen = await this.adapter.count();
+          if (ctx.params.fails) throw new Error("No bulb.");
+          await this._create(ctx, { name: "Bulb" });
+          return seen;
+        });
+      },
+      raise() {
+        return this.adapter.updateMany({ price: { $lt: 10 } }, { $inc: { price: 10 } });
+      },
+    },
+    consumes: {
+      async "delivery.arrived"({ payload }) {
+        await this.adapter.insert({ name: payload.name });
+        if (payload.fails) throw new Error("Damaged.");
+      },
+    },
+  };
+  const service = await isolate(schema, { mongoUrl: testServers().mongoUrl, ...options });
+  defer(service.stop);
+  const events = async () =>
+    (await service.published()).map(({ eventType, payload }) => [eventType, payload]);
+  return { ...service, events, count: () => service.call("products.count") };
+}
+
+it("create, update and remove publish the entity as its fields show it", async () => {
+  const { call, events, count } = await products();
+  const { _id } = await call("products.create", { name: "Lamp", price: 5, cost: 2 });
+  expect(await call("products.update", { id: _id, price: 6 })).toEqual({
+    _id,
+    name: "Lamp",
+    price: 6,
+  });
+  expect(await call("products.get", { id: _id })).toMatchObject({ price: 6 });
+  await call("products.remove", { id: _id });
+  expect(await count()).toBe(0);
+  expect(await events()).toEqual([
+    ["product.created", { _id, name: "Lamp", price: 5 }],
+    ["product.updated", { _id, name: "Lamp", price: 6 }],
+    ["product.removed", { _id, name: "Lamp", price: 6 }],
+  ]);
+});
+
+it("several entities get one event each, and lists sort and page", async () => {
+  const { call, events } = await products();
+  await call("products.insert", {
+    entities: [3, 20, 7].map((price) => ({ name: "Lamp", price })),
+  });
+  expect(await call("products.raise")).toBe(2);
+  expect((await events()).map(([type, { price }]) => `${type} ${price}`).sort()).toEqual([
+    "product.created 20",
+    "product.created 3",
+    "product.created 7",
+    "product.updated 13",
+    "product.updated 17",
+  ]);
+  const page = await call("products.list", { sort: "-price", pageSize: 2, page: 2 });
+  expect(page).toMatchObject({ total: 3, rows: [{ price: 13 }] });
+});
+
+it("an unknown id, or a query in its place, changes and publishes nothing, and leaves a key unused", async () => {
+  const { call, events, count } = await products();
+  await call("products.create", { name: "Lamp" });
+  for (const id of ["missing", "missing", { $ne: null }])
+    await expect(
+      call("products.remove", { id }, { meta: { idempotencyKey: "k" } }),
+    ).rejects.toMatchObject({ code: 404 });
+  expect([await count(), (await events()).length]).toEqual([1, 1]);
+});
+
+it("an event that its contract refuses takes the entity with it", async () => {
+  const events = { "product.created": event({ name: Type.String() }) };
+  const contract = defineContract({
+    service: "products",
+    events,
+    consumes: ["delivery.*"],
+  });
+  const { call, count } = await products({ contracts: [contract] });
+  await expect(call("products.create", { price: 1 })).rejects.toThrow(
+    "product.created v1",
+  );
+  expect(await count()).toBe(0);
+});
+
+it("the adapter joins the transaction of an action or a handler", async () => {
+  const { call, deliver, events, count } = await products();
+  await expect(call("products.bundle", { fails: true })).rejects.toThrow("No bulb.");
+  await expect(
+    deliver("delivery.arrived", { name: "Desk", fails: true }),
+  ).rejects.toThrow("Damaged.");
+  expect([await count(), await events()]).toEqual([0, []]);
+  expect(await call("products.bundle")).toBe(1);
+  const sent = { eventId: "01932b6e-7c00-7000-8000-000000000001" };
+  expect(await deliver("delivery.arrived", { name: "Desk" }, sent)).toBe("handled");
+  expect(await deliver("delivery.arrived", { name: "Desk" }, sent)).toBe("duplicate");
+  expect((await events()).map(([, { name }]) => name)).toEqual(["Lamp", "Bulb", "Desk"]);
+  await expect(deliver("order.placed", {})).rejects.toThrow(
+    "does not consume order.placed",
+  );
+});
+
+it("a create with an idempotency key happens once, and its stored answer has no hidden field", async () => {
+  const { call, count, db } = await products();
+  const create = () =>
+    call("products.create", { name: "Lamp", cost: 2 }, { meta: { idempotencyKey: "k" } });
+  expect(await create()).toEqual(await create());
+  expect(await count()).toBe(1);
+  expect((await db.collection("idempotency").findOne()).answer).not.toContain("cost");
+});

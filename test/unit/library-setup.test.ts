@@ -1,0 +1,104 @@
+/** Mistakes in setting the library up end the start with the reason and the remedy. */
+import { readFileSync } from "node:fs";
+import { expect, it } from "@jest/globals";
+import { ServiceBroker } from "moleculer";
+import DbService from "moleculer-db";
+import { backbone, consumerMixin, idempotencyMixin, outboxMixin } from "#backbone";
+
+const urls = {
+  mongoUrl: "mongodb://localhost/?replicaSet=rs0",
+  amqpUrl: "amqp://localhost",
+};
+const brokerWith = (...middlewares) =>
+  new ServiceBroker({ logger: false, skipProcessEventRegistration: true, middlewares });
+const contracts = [{ service: "shipping", events: {}, consumes: ["order.*"] }];
+const handle = async () => {};
+
+it.each([
+  [undefined, "the options must be an object"],
+  [{}, /mongoUrl is missing.*amqpUrl is missing/],
+  [{ ...urls, mongoURL: "x" }, /mongoURL is not an option; there are mongoUrl, /],
+  [
+    { ...urls, amqpUrl: "http://me:secret@localhost" },
+    /^(?!.*secret).*amqpUrl must be a URL that begins with amqp:/,
+  ],
+  [{ ...urls, mongoUrl: "localhost" }, "mongoUrl must be a MongoDB connection string"],
+  [
+    { ...urls, retryDelaysSeconds: [1, "2"] },
+    "retryDelaysSeconds must be a list of seconds",
+  ],
+  [
+    { ...urls, retention: { inboxDays: 0 } },
+    "retention.inboxDays must be a whole number from 1",
+  ],
+  [{ ...urls, retention: 7 }, "retention must be an object"],
+  [{ ...urls, relayOptions: { lease: 1 } }, "relayOptions.lease is not an option"],
+  [{ ...urls, database: "shop" }, "database must be a function"],
+  [{ ...urls, amqpUrl: false, relay: true }, "a relay needs amqpUrl"],
+  [{ ...urls, contracts, ordered: ["mail"] }, "ordered must be of shipping"],
+  [{ ...urls, tenantField: "status" }, "tenantField must be"],
+])("wrong options %#", (options, message) => {
+  expect(() => backbone(options)).toThrow(message);
+});
+
+it.each([
+  [{ mixins: [consumerMixin()] }, /consumes nothing\. Remedy: add consumes/],
+  [
+    { mixins: [consumerMixin()], consumes: { "order.*": "ship" } },
+    /consumes\["order\.\*"\] of shipping is no function\. Remedy/,
+  ],
+  [
+    { mixins: [consumerMixin()], consumes: { "order.*": { handler: handle } } },
+    "is no function",
+  ],
+  [{ mixins: [consumerMixin()], consumes: { "order.**": handle } }, "names no event"],
+  [
+    { mixins: [outboxMixin()], consumes: { "order.*": handle } },
+    "Remedy: add consumerMixin()",
+  ],
+  [{ consumes: { "order.*": handle } }, "Remedy: add consumerMixin()"],
+  [{ mixins: [idempotencyMixin()] }, "Remedy: add outboxMixin()"],
+  [{ mixins: [DbService, outboxMixin()] }, "Remedy: set adapter: new OutboxAdapter()"],
+  [{ name: "my shop", mixins: [outboxMixin()] }, "can't name a database and a queue"],
+])("wrong service %#", (schema, message) => {
+  expect(() =>
+    brokerWith(backbone(urls)).createService({ name: "shipping", ...schema }),
+  ).toThrow(message);
+});
+
+it("a mixin without the middleware, or the middleware twice", () => {
+  expect(() =>
+    brokerWith().createService({ name: "orders", mixins: [outboxMixin()] }),
+  ).toThrow(
+    /its broker has no backbone\. Remedy: new ServiceBroker\(\{ middlewares: \[backbone/,
+  );
+  expect(() => backbone(urls).created(brokerWith(backbone(urls)))).toThrow(
+    "two backbones",
+  );
+});
+
+it("a handler that its contract does not bind, and two versions of a service on one queue", () => {
+  const shipping = (consumes, version?) => ({
+    name: "shipping",
+    version,
+    mixins: [consumerMixin()],
+    consumes,
+  });
+  expect(() =>
+    brokerWith(backbone({ ...urls, contracts })).createService(
+      shipping({ "mail.sent": handle }),
+    ),
+  ).toThrow("would never be called");
+  const broker = brokerWith(backbone(urls));
+  broker.createService(shipping({ "order.placed": handle }, 1));
+  expect(() => broker.createService(shipping({ "order.paid": handle }, 2))).toThrow(
+    "would share the queue shipping.q",
+  );
+});
+
+it("the README describes every option", () => {
+  const readme = readFileSync(new URL("../../mixins/README.md", import.meta.url), "utf8");
+  const table = readme.split("## `backbone(options)`")[1].split("\n## ")[0];
+  const described = [...table.matchAll(/^\| `(\w+)`/gm)].map(([, name]) => name);
+  expect(() => backbone({ unknown: 1 })).toThrow(`there are ${described.join(", ")}.`);
+});
