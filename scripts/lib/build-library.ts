@@ -1,0 +1,53 @@
+/**
+ * Builds `@residents/backbone` from the entries in its package.json. It is CommonJS, which ES modules can import too, so a
+ * process never has two copies. TypeBox and uuid are bundled, because they are ES modules only, which jest can't require.
+ */
+import { execFileSync } from "node:child_process";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { rolldown } from "rolldown";
+
+interface Manifest {
+  exports: Record<string, unknown>;
+  peerDependencies: Record<string, string>;
+}
+
+/** Of all that the build contains. */
+const LICENCES = {
+  "@residents/backbone": "LICENSE",
+  typebox: "node_modules/typebox/license",
+  uuid: "node_modules/uuid/LICENSE.md",
+};
+
+/** Replaces the folder `to` with the build of the library in the checkout `root`. */
+export async function buildLibrary(root: string, to: string): Promise<void> {
+  const from = join(root, "mixins");
+  const { exports, peerDependencies } = JSON.parse(
+    readFileSync(join(from, "package.json"), "utf8"),
+  ) as Manifest;
+  const entries = Object.keys(exports).filter((path) => !path.endsWith(".json"));
+  rmSync(to, { recursive: true, force: true });
+  const bundle = await rolldown({
+    input: Object.fromEntries(
+      entries.map((path) => [path.slice(2) || "index", join(from, path, "index.ts")]),
+    ),
+    external: Object.keys(peerDependencies),
+    platform: "node",
+    cwd: root,
+  });
+  await bundle.write({
+    dir: to,
+    format: "cjs",
+    strict: true,
+    chunkFileNames: "parts/[name]-[hash].js",
+    keepNames: true,
+  });
+  await bundle.close();
+  writeFileSync(join(to, "package.json"), '{ "type": "commonjs" }\n');
+  const licences = Object.entries(LICENCES).map(
+    ([name, file]) => `${name}\n\n${readFileSync(join(root, file), "utf8")}`,
+  );
+  writeFileSync(join(to, "LICENSES.txt"), licences.join("\n\n"));
+  const types = ["-p", from, "--outDir", join(to, "types")];
+  execFileSync(join(root, "node_modules/.bin/tsc"), types, { stdio: ["ignore", 2, 2] });
+}

@@ -1,0 +1,313 @@
+/** The library as a Moleculer team installs it: from its tarball into an empty folder, with the peers that npm chooses. */
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { promisify } from "node:util";
+import { describe, expect, it } from "@jest/globals";
+import { MongoClient } from "mongodb";
+import { ROOT } from "../../proof/world/root.ts";
+import { createVhost } from "../../proof/world/servers.ts";
+import { waitFor } from "../../proof/world/waits.ts";
+import { buildLibrary } from "../../scripts/lib/build-library.ts";
+import { startMongod } from "../../scripts/lib/mongod.ts";
+import { findMongod } from "../../scripts/lib/mongod-binary.ts";
+import { freePort } from "../../scripts/lib/ports.ts";
+import { compile } from "../support/compiler.ts";
+import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
+
+const BIN_DIR = join(ROOT, ".data/bin");
+const { NODE_ENV: _, NODE_COMPILE_CACHE: __, ...inherited } = process.env;
+const env = {
+  ...inherited,
+  npm_config_prefer_offline: "true",
+  npm_config_audit: "false",
+};
+const systemPath = (process.env.PATH ?? "")
+  .split(":")
+  .filter((one) => !one.includes("node_modules"))
+  .join(":");
+/** The oldest peers on the system's Node, and the newest on ours. */
+const SET_UPS = [
+  {
+    name: "oldest",
+    peers: ["moleculer@0.14", "mongodb@7.0", "amqplib@0.10"],
+    PATH: systemPath,
+  },
+  {
+    name: "newest",
+    peers: ["moleculer", "mongodb", "amqplib"],
+    PATH: `${dirname(process.execPath)}:${systemPath}`,
+  },
+];
+const run = async ({ folder, PATH = systemPath }, file, ...args) =>
+  (await promisify(execFile)(file, args, { cwd: folder, env: { ...env, PATH } })).stdout;
+
+const { apps, tarball, mongoUrl, client } = await setUp(async (defer) => {
+  const scratch = mkdtempSync(join(tmpdir(), "backbone-"));
+  defer(() => rmSync(scratch, { recursive: true, force: true }));
+  // Not in the checkout, where other tests would see the build.
+  const staged = join(scratch, "staged");
+  await buildLibrary(ROOT, join(staged, "dist"));
+  for (const file of ["package.json", "README.md"])
+    cpSync(join(ROOT, "mixins", file), join(staged, file));
+  const tarball = join(
+    staged,
+    (await run({ folder: staged }, "npm", "pack", "--ignore-scripts", "--silent")).trim(),
+  );
+  const apps = [];
+  for (const { name, peers, PATH } of SET_UPS) {
+    const app = { name, PATH, folder: join(scratch, name) };
+    cpSync(join(ROOT, "examples/shop"), app.folder, { recursive: true });
+    writeFileSync(join(app.folder, "package.json"), "{}");
+    const install = async (...names) =>
+      JSON.parse(await run(app, "npm", "install", "--json", ...names)).added;
+    await install(...peers, "moleculer-db", "moleculer-db-adapter-mongo");
+    apps.push({ ...app, added: await install(tarball) });
+  }
+  // A server of its own, because the programs use the default names of databases.
+  const mongod = await startMongod({
+    dataDir: scratch,
+    binDir: BIN_DIR,
+    port: 28_300,
+    forTests: true,
+  });
+  defer(() => mongod.stop());
+  const client = new MongoClient(mongod.url);
+  defer(() => client.close());
+  return { apps, tarball, mongoUrl: mongod.url, client };
+});
+const [, newest] = apps;
+const defer = deferPerTest();
+
+const examples = [
+  ...readFileSync(join(ROOT, "mixins/README.md"), "utf8").matchAll(
+    /^```[jt]s\n(.*?)^```/gms,
+  ),
+].map(([, code]) => code);
+const exampleWith = (text) => examples.find((code) => code.includes(text));
+const program = exampleWith("await broker.start()");
+const asCommonJs = (code) => {
+  const lines = code.split("\n");
+  const imports = lines.filter((line) => line.startsWith("import "));
+  const requires = imports.map((line) =>
+    line.replace(/^import (.*) from (".*");/, "const $1 = require($2);"),
+  );
+  return [
+    ...requires,
+    "(async () => {",
+    ...lines.filter((line) => !imports.includes(line)),
+    "})();",
+  ].join("\n");
+};
+const collection = (service, name) => client.db(`app_${service}`).collection(name);
+
+/** Empty servers. @returns a function that starts a program on them */
+async function emptyServers({ folder, PATH } = newest) {
+  for (const service of ["orders", "shipping", "relay", "products", "mail"])
+    await client.db(`app_${service}`).dropDatabase();
+  const vhost = await createVhost();
+  defer(vhost.dispose);
+  return (args, more = {}) => {
+    const child = spawn("node", args, {
+      cwd: folder,
+      env: { ...env, PATH, MONGO_URL: mongoUrl, AMQP_URL: vhost.amqpUrl, ...more },
+    });
+    let output = "";
+    for (const stream of [child.stdout, child.stderr])
+      stream.on("data", (text) => {
+        output += text;
+      });
+    const ended = once(child, "close").then(([code]) => code);
+    const kill = () => child.kill("SIGKILL") && ended;
+    defer(kill);
+    const until = (condition) =>
+      waitFor(condition, { message: () => output, deadlineMs: 90_000 });
+    return { output: () => output, ended, kill, until };
+  };
+}
+
+describe("the package", () => {
+  it("is small, and adds at most five packages of its own", () => {
+    expect(statSync(tarball).size).toBeLessThan(1_000_000);
+    for (const { added } of apps) expect(added - 1).toBeLessThanOrEqual(5);
+  });
+
+  it("satisfies publint and arethetypeswrong", async () => {
+    const tool = (name, ...args) =>
+      run(newest, process.execPath, join(ROOT, "node_modules/.bin", name), ...args).catch(
+        ({ stdout, stderr }) => stdout + stderr,
+      );
+    expect(
+      await tool("publint", "run", tarball, "--strict", "--level", "warning"),
+    ).toContain("All good");
+    expect(await tool("attw", tarball)).toContain("No problems found");
+  });
+});
+
+describe.each(apps)("the README's program with the $name peers", (app) => {
+  const { folder } = app;
+  it("types the README's programs, with and without contracts", () => {
+    const check = (name, files) => {
+      const at = join(folder, name);
+      mkdirSync(at);
+      for (const [file, code] of Object.entries(files))
+        writeFileSync(join(at, file), code);
+      const compilerOptions = {
+        strict: true,
+        module: "nodenext",
+        target: "es2023",
+        skipLibCheck: true,
+        types: ["node"],
+      };
+      writeFileSync(join(at, "tsconfig.json"), JSON.stringify({ compilerOptions }));
+      return compile(at);
+    };
+    const untyped = `${program}
+      broker.createService({ name: "x", mixins: [outboxMixin()], actions: { y(ctx) {
+        // @ts-expect-error: tx has a type
+        return this.transaction(ctx, async (tx) => tx.publis("a.b", {}));
+      } } });
+      // @ts-expect-error: options have a type
+      backbone({ mongoUrl: "", amqpUrl: "", prefetch: "many" });`;
+    expect(
+      check("plain", {
+        "a.mts": untyped,
+        "b.cts": asCommonJs(program).replaceAll(
+          /^const (\{.*\}) = require\((.*)\);/gm,
+          "import $1 from $2;",
+        ),
+      }),
+    ).toBe("");
+    const typed = `${exampleWith("defineContract")}
+      import { ServiceBroker } from "moleculer";
+      import { consumerMixin } from "@residents/backbone";
+      new ServiceBroker({}).createService({ name: "orders", mixins: [consumerMixin()], consumes: {
+        async "order.placed"({ payload }, tx) {
+          tx.publish("order.placed", { sku: payload.sku, count: payload.count + 1 });
+          // @ts-expect-error: count is missing
+          tx.publish("order.placed", { sku: payload.sku });
+          // @ts-expect-error: no such field
+          payload.colour;
+        },
+      } });`;
+    expect(check("typed", { "a.mts": typed })).toBe("");
+  });
+
+  const withTransporter = program.replace(
+    "  middlewares:",
+    "  transporter: { type: 'AMQP', options: { url: process.env.AMQP_URL } },\n  middlewares:",
+  );
+
+  it.each([
+    ["as an ES module", "program.mjs", program],
+    ["as CommonJS", "program.cjs", asCommonJs(program)],
+    ["with a transporter", "cluster.mjs", withTransporter],
+  ])("ships the order %s", async (_, file, code) => {
+    writeFileSync(join(folder, file), code);
+    const started = (await emptyServers(app))([file]);
+    await started.until(() =>
+      collection("shipping", "shipments").countDocuments({ sku: "A-1" }),
+    );
+    expect(started.output()).not.toMatch(/WARN|ERROR/);
+  });
+
+  it("goes on with its moleculer-db service, job, contract and test", async () => {
+    const [head, tail] = program.split("await broker.start();");
+    const code = `${head}
+      import { jobsMixin } from "@residents/backbone";
+      import { isolate, settled } from "@residents/backbone/testing";
+      const sendMail = async (sku) => console.log("mail for", sku);
+      ${exampleWith("OutboxAdapter")} ${exampleWith("jobsMixin")}
+      await broker.start(); ${tail}
+      const { _id } = await broker.call("products.create", { name: "Lamp" });
+      console.log("found", (await broker.call("products.get", { id: _id })).name);
+      const shippingSchema = broker.getLocalService("shipping").originalSchema;
+      const mongoUrl = process.env.MONGO_URL;
+      ${exampleWith("isolate(").replace(/^import .*/, "")}
+      await broker.stop();`;
+    writeFileSync(join(folder, "all.mjs"), code);
+    const started = (await emptyServers(app))(["all.mjs"]);
+    expect([await started.ended, started.output()]).toEqual([
+      0,
+      expect.stringContaining("mail for A-1"),
+    ]);
+    expect(started.output()).toContain("found Lamp");
+    expect(
+      await collection("products", "outbox").countDocuments({
+        eventType: "product.created",
+      }),
+    ).toBe(1);
+  });
+
+  it.each(["", "?replicaSet=rs0"])(
+    "ends by itself on a standalone mongod at /%s, with the remedy",
+    async (query) => {
+      const [port, dbPath] = [
+        await freePort(28_350),
+        mkdtempSync(join(folder, "standalone-")),
+      ];
+      const mongod = spawn(
+        await findMongod(BIN_DIR),
+        ["--bind_ip", "127.0.0.1", "--port", String(port), "--dbpath", dbPath],
+        { stdio: "ignore" },
+      );
+      defer(() => mongod.kill("SIGKILL") && once(mongod, "exit"));
+      writeFileSync(join(folder, "program.mjs"), program);
+      const started = (await emptyServers(app))(["program.mjs"], {
+        MONGO_URL: `mongodb://127.0.0.1:${port}/${query}`,
+      });
+      await started.until(() => /standalone server.*--replSet/.test(started.output()));
+      expect(await started.ended).toBe(1);
+    },
+  );
+});
+
+describe("the shop", () => {
+  it("corrects and replays a dead letter", async () => {
+    const started = (await emptyServers())(["dead-letter.mjs"]);
+    expect([await started.ended, started.output()]).toEqual([
+      0,
+      expect.stringContaining("Dead after 6 attempts: a1 is not in the warehouse."),
+    ]);
+    expect(started.output()).toContain(
+      "The letter is resolved. Shipments of the order: 1.",
+    );
+  });
+
+  it("is killed three times under load, and has placed and shipped each order once", async () => {
+    const start = await emptyServers();
+    const total = 1_500;
+    const count = (service, name) => collection(service, name).countDocuments();
+    const kills = [
+      () => count("orders", "orders"),
+      () => count("shipping", "shipments"),
+      () => count("shipping", "shipments"),
+    ];
+    for (const progress of kills) {
+      const before = await progress();
+      const started = start(["load.mjs", String(total)]);
+      await started.until(async () => (await progress()) > before || before === total);
+      await started.kill();
+    }
+    const last = start(["load.mjs", String(total)]);
+    expect([await last.ended, last.output()]).toEqual([
+      0,
+      expect.stringContaining(`shipped ${total}`),
+    ]);
+    const skus = async (service, name) =>
+      (await collection(service, name).find().toArray()).map(({ sku }) => sku).sort();
+    const each = Array.from({ length: total }, (_, number) => `A-${number}`).sort();
+    expect(await skus("orders", "orders")).toEqual(each);
+    expect(await skus("shipping", "shipments")).toEqual(each);
+  });
+});
