@@ -3,14 +3,14 @@
  * the container's health check, which asks the gateway, or the metrics port of other nodes.
  */
 
-import { readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import moleculer from "moleculer";
 
 const wanted = (process.env.SERVICES ?? "")
   .split(",")
   .flatMap((name) => name.trim() || []);
-const known = readdirSync("services", { withFileTypes: true }).flatMap((entry) =>
-  entry.isDirectory() ? entry.name : [],
+const known = readdirSync("services").filter((name) =>
+  existsSync(`services/${name}/${name}.service.ts`),
 );
 const unknown = wanted.filter((name) => !known.includes(name));
 if (unknown.length > 0) {

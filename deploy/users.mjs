@@ -9,7 +9,7 @@
  *
  * Each can be read from a file: MONGO_ROOT_URL_FILE=/run/secrets/mongo-root-url.
  */
-import { readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient } from "mongodb";
 import { fromFiles } from "#shared/settings/setting-files";
@@ -98,8 +98,8 @@ async function makeMongoUsers(url) {
   const client = await MongoClient.connect(url, { serverSelectionTimeoutMS: 30_000 });
   const admin = client.db("admin");
   const pwd = required("MONGO_NODE_PASSWORD");
-  const services = readdirSync("services", { withFileTypes: true }).flatMap((e) =>
-    e.isDirectory() ? e.name : [],
+  const services = readdirSync("services").filter((name) =>
+    existsSync(`services/${name}/${name}.service.ts`),
   );
   const roles = services.map((service) => ({
     role: "readWrite",

@@ -76,7 +76,7 @@ export type HandlerOf<K extends EventName, O extends string> =
 
 /**
  * Handlers by event type: `export const onUser = { "user.created": async (event, tx) => ... } satisfies
- * HandlersOf<"tickets">`. Wrong names and missing payload fields do not compile.
+ * HandlersOf<"shipping">`. Wrong names and missing payload fields do not compile.
  */
 export type HandlersOf<O extends string> = {
   readonly [K in EventName]?: HandlerOf<K, O>;

@@ -21,7 +21,7 @@ const MAX_NAMED = 100;
 
 /**
  * Base class of all errors that a caller may see. `status` is the HTTP status, `code` a constant such as
- * `TICKET_NOT_FOUND`.
+ * `ORDER_NOT_FOUND`.
  */
 export abstract class AppError extends Error {
   abstract readonly code: string;

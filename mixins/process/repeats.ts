@@ -63,7 +63,7 @@ export const timesMore = (more: number): string =>
   more === 0 ? "" : ` (${more} more times since the last message)`;
 
 const NAMES_ONE = new RegExp(UUID, "i");
-/** The service at the beginning of a message: `tickets: `, `tickets.q: `. */
+/** The service at the beginning of a message: `shipping: `, `shipping.q: `. */
 const SPEAKER = /^[a-z]+(\.[\w.]+)?: /;
 
 /**

@@ -3,21 +3,8 @@
  * row that is unroutable, was refused or has failed. Databases are independent of each other.
  */
 import type { MongoClient } from "mongodb";
-import type { Outcome } from "../amqp/publisher.ts";
-import type { OutboxRow } from "../outbox/row.ts";
 import { crashPoint } from "../process/crash-point.ts";
-import { MarksOfDatabase } from "./marks-of-database.ts";
-
-export interface Mark {
-  database: string;
-  row: MarkedRow;
-  outcome: Outcome;
-  /** Called after the mark is durable. */
-  onMarked: () => void;
-}
-
-/** The part of a row that is needed. */
-export type MarkedRow = Pick<OutboxRow, "_id" | "arrived" | "waits">;
+import { type Mark, MarksOfDatabase } from "./marks-of-database.ts";
 
 export interface MarkerOptions {
   client: MongoClient;

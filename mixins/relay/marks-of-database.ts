@@ -1,13 +1,13 @@
 /** Pending marks for one database. A database that refuses writes does not delay the others. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db, Timestamp } from "mongodb";
+import type { Outcome } from "../amqp/publisher.ts";
 import { RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { ON_ARRIVAL, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { Seldom } from "../process/repeats.ts";
 import { backOff } from "../time/back-off.ts";
 import { Pause } from "../time/pause.ts";
 import { newId } from "../values/ids.ts";
-import type { Mark, MarkedRow } from "./marker.ts";
 import { inBulk, notPublished, nowPublished } from "./queries.ts";
 
 /** Maximum batch size. */
@@ -18,6 +18,17 @@ const LINGER_MS = 50;
 const ENOUGH = 200;
 const RETRY_MS = 200;
 const LONGEST_RETRY_MS = 5_000;
+
+export interface Mark {
+  database: string;
+  row: MarkedRow;
+  outcome: Outcome;
+  /** Called after the mark is durable. */
+  onMarked: () => void;
+}
+
+/** The part of a row that is needed. */
+export type MarkedRow = Pick<OutboxRow, "_id" | "arrived" | "waits">;
 
 export interface MarksOptions {
   db: Db;

@@ -21,7 +21,13 @@ const PRODUCT = [
   "moleculer.config.ts",
   "package.json",
 ];
-const LEFT_OUT = ["**/{node_modules,dist}", "**/*.{d,test}.ts", "**/tsconfig*.json"];
+const LEFT_OUT = [
+  "**/{node_modules,dist}",
+  "**/*.{d,test}.ts",
+  "**/tsconfig*.json",
+  // Import paths of earlier releases, for domains in a checkout.
+  "mixins/{kit,domain}",
+];
 
 /** What Node and our code read in a package.json. */
 const MANIFEST = ["name", "version", "type", "imports", "overrides"];

@@ -1,27 +1,13 @@
-/** Who may import whom. The folders are those of README.md, "Repository layout". */
+/** Who may import whom. The folders are those of docs/architecture.md. */
 import { readdirSync, readFileSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
-
-interface Import {
-  from: string;
-  to: string;
-}
-
-/** `import ... from "x"`, `export ... from "x"`, `import("x")`, `import "x"`; also type-only ones. */
-const SPECIFIER = /(?:\bfrom\s*|\bimport\s*\(\s*|\bimport\s+)["'](\.{1,2}\/[^"']+)["']/g;
-
-function importsOf(from: string, source: string): Import[] {
-  return [...source.matchAll(SPECIFIER)].map((match) => ({
-    from,
-    to: relative(ROOT, resolve(ROOT, dirname(from), match[1] as string)),
-  }));
-}
+import { type Import, importsOf } from "../../scripts/lib/specifiers.ts";
 
 function sourcesIn(folder: string): string[] {
   return readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
-    .filter((name) => name.endsWith(".ts"))
+    .filter((name) => name.endsWith(".ts") && !/^(dist|node_modules)\//.test(name))
     .map((name) => join(folder, name));
 }
 
@@ -30,11 +16,19 @@ const importsIn = (...folders: string[]): Import[] =>
     .flatMap(sourcesIn)
     .flatMap((file) => importsOf(file, readFileSync(join(ROOT, file), "utf8")));
 
-const imports = importsIn("services", "mixins", "repl");
+/** Re-exports for the domains of earlier releases, which the library leaves out. */
+const isOldPath = (file: string): boolean => /^mixins\/(kit|domain)\//.test(file);
+const isLibrary = (file: string): boolean =>
+  file.startsWith("mixins/") && !isOldPath(file);
+const isShared = (file: string): boolean => file.startsWith("services/shared/");
+
+const imports = importsIn("services", "mixins", "repl").filter(
+  ({ from }) => !isOldPath(from),
+);
 
 /** `tickets` of `services/tickets/actions/create.ts`; undefined outside of any domain (`services/contracts.ts`). */
 const domainOf = (file: string): string | undefined =>
-  /^services\/([^/]+)\//.exec(file)?.[1];
+  /^services\/(?!shared\/)([^/]+)\//.exec(file)?.[1];
 /** Pure data that a contract is made of; a large domain's is put together from those of its parts. */
 const isPartOfContract = (file: string): boolean =>
   /^services\/[^/]+\/((schemas|states|topics|money|contract-[a-z-]+)|[^/]+\/(contract|schemas|states))\.ts$/.test(
@@ -103,14 +97,48 @@ describe("imports", () => {
     expect(told(crossDomain(imports))).toEqual([]);
   });
 
-  it("mixins never import from services", () => {
+  it("the library imports nothing but itself", () => {
+    expect(
+      told(imports.filter(({ from, to }) => isLibrary(from) && !isLibrary(to))),
+    ).toEqual([]);
+  });
+
+  it("the product enters the library through the entries of its package, and services/shared by its name", () => {
+    const { exports } = JSON.parse(
+      readFileSync(join(ROOT, "mixins/package.json"), "utf8"),
+    );
+    const isEntry = (specifier: string) =>
+      specifier.replace(/^#backbone/, ".") in exports && specifier.startsWith("#");
+    const isDeep = ({ from, to, specifier }: Import): boolean =>
+      to.startsWith("mixins/")
+        ? !isLibrary(from) && !isEntry(specifier)
+        : isShared(to) && !isShared(from) && !specifier.startsWith("#");
+    expect(told([...imports, ...importsIn("scripts", "sandbox")].filter(isDeep))).toEqual(
+      [],
+    );
+  });
+
+  it("what the domains share knows no domain", () => {
     expect(
       told(
         imports.filter(
-          ({ from, to }) => from.startsWith("mixins/") && to.startsWith("services/"),
+          ({ from, to }) => isShared(from) && to.startsWith("services/") && !isShared(to),
         ),
       ),
     ).toEqual([]);
+  });
+
+  it("the library has no word of the application, and does not read the environment", () => {
+    const words =
+      /building|\broles?\b|\biam\b|\bops\b|(?<!@)resident|ticket|process\.env/i;
+    const found = sourcesIn("mixins")
+      .filter(isLibrary)
+      .flatMap((file) =>
+        readFileSync(join(ROOT, file), "utf8")
+          .split("\n")
+          .flatMap((line) => (words.test(line) ? `${file}: ${line.trim()}` : [])),
+      );
+    expect(found).toEqual([]);
   });
 
   it("the rooms of mixins form no circle", () => {
@@ -121,12 +149,14 @@ describe("imports", () => {
     expect(circleOf(imports, domainOf)).toBeUndefined();
   });
 
-  it("a contract, and what it is made of, imports the kit, shared schemas and other contracts, nothing that runs", () => {
+  it("a contract, and what it is made of, imports shared schemas and other contracts, nothing that runs", () => {
     const isData = ({ from, to }: Import): boolean =>
       isContract(to) ||
-      /^mixins\/(kit|directory\/events\.ts|outbox\/questions\.ts|dead-letters\/(questions|bulk-questions|fields)\.ts)/.test(
-        to,
-      ) ||
+      /^mixins\/(contracts|basics|operations|support)\/index\.ts$/.test(to) ||
+      (isShared(to) &&
+        !/^services\/shared\/(domain|node|mongo|documents|tracing|workers)\//.test(
+          to.replace(/domain\/(or-stored|refusal)/, ""),
+        )) ||
       (isPartOfContract(to) && domainOf(from) === domainOf(to));
     const running = imports.filter(
       (one) => (isContract(one.from) || isPartOfContract(one.from)) && !isData(one),
@@ -143,7 +173,7 @@ describe("imports", () => {
     expect(told(upwards(all))).toEqual([]);
   });
 
-  it("every relative import names a file that exists, with its extension", () => {
+  it("every import names a file that exists, with its extension", () => {
     const files = new Set(["services", "mixins", "repl"].flatMap(sourcesIn));
     const lost = imports.filter(
       ({ to }) => /^(services|mixins|repl)\//.test(to) && !files.has(to),
@@ -200,7 +230,7 @@ describe("the check itself", () => {
 });
 
 describe("circles of files, in which imports of types count too", () => {
-  const FOLDERS = ["services"];
+  const FOLDERS = ["services", "mixins"];
   const itself = (file: string): string => file;
 
   it.each(FOLDERS)("%s has none", (folder) => {

@@ -4,9 +4,10 @@
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, join } from "node:path";
 import { ROOT } from "../folders.ts";
 import { StartError } from "../say.ts";
+import { importsOf } from "../specifiers.ts";
 
 export interface Concern {
   files: string[];
@@ -20,7 +21,6 @@ const MATRIX = "test/e2e/authorization.test.ts";
 const FOR_ALL = /^(package(-lock)?\.json|jest\.config\.js|test\/support\/jest\/.*)$/;
 /** These read the whole source, without importing it. */
 const READS_ALL = /^test\/(arch\/|unit\/released-surface)/;
-const SPECIFIER = /(?:\bfrom|\bimport\s*\(?|\bnew URL\()\s*"(\.{1,2}\/[^"]+\.ts)"/g;
 
 /** Tracked files that differ from the commit, and new ones. @throws StartError if git can't tell */
 export function changedFiles(commit: string): string[] {
@@ -109,12 +109,8 @@ function sourceOf(file: string): string {
 
 const imports = new Map<string, string[]>();
 
-function importsOf(file: string): string[] {
-  const found =
-    imports.get(file) ??
-    [...sourceOf(file).matchAll(SPECIFIER)].map(([, path = ""]) =>
-      join(dirname(file), path),
-    );
+function importedBy(file: string): string[] {
+  const found = imports.get(file) ?? importsOf(file, sourceOf(file)).map(({ to }) => to);
   imports.set(file, found);
   return found;
 }
@@ -123,6 +119,6 @@ function importsOf(file: string): string[] {
 function reach(start: string, follows: (file: string) => boolean): Set<string> {
   const found = new Set([start]);
   for (const file of found)
-    for (const next of importsOf(file).filter(follows)) found.add(next);
+    for (const next of importedBy(file).filter(follows)) found.add(next);
   return found;
 }

@@ -1,6 +1,6 @@
 /** How a service reports what it deletes automatically: `{service}.retained`, REST (services/ops) and the REPL. */
 import Type, { type Static } from "typebox";
-import { closed, nullable, oneOf, Time } from "#shared/fields";
+import { closed, nullable, oneOf, Time } from "#backbone/contracts";
 
 export const RetentionSetting = oneOf(
   "OUTBOX_RETENTION_DAYS",
