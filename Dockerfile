@@ -2,6 +2,7 @@
 FROM node:24-bookworm-slim AS build
 WORKDIR /app
 COPY package.json package-lock.json ./
+COPY mixins/package.json mixins/
 # The image has its own Node 24, and never downloads a MongoDB.
 RUN npm pkg delete dependencies.node dependencies.mongodb-memory-server-core && npm ci --omit=dev --ignore-scripts
 COPY . .
