@@ -25,11 +25,12 @@ const INTERNAL_ERROR: DeclaredError = {
 const isDeclared = (value: unknown): value is DeclaredError =>
   typeof value === "function" && "code" in value;
 
-/** Collects the exports of all files named errors.ts. */
+/** Collects the exports of all files named errors.ts. That of `mixins/kit` only re-exports. */
 export async function declaredErrors(): Promise<DeclaredError[]> {
   const files = ["mixins", "services"].flatMap((folder) =>
     readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
       .filter((name) => basename(name) === "errors.ts")
+      .filter((name) => !name.startsWith("kit/"))
       .map((name) => join(ROOT, folder, name)),
   );
   const found = files.map(async (file) => {
