@@ -9,7 +9,7 @@ import { CLAIMS, type ClaimDoc } from "./jobs/claims.ts";
 import type { JobDoc } from "./jobs/model.ts";
 import type { ListingDoc } from "./listings/model.ts";
 import { photos } from "./listings/photos.ts";
-import type { ProviderDoc } from "./providers/model.ts";
+import type { ProviderDoc } from "./providers/provider.ts";
 import type { QuoteDoc } from "./quotes/model.ts";
 import type { ReviewDoc } from "./reviews/model.ts";
 

@@ -5,7 +5,7 @@ import { implement } from "#shared/domain/implement";
 import { publishListing, publishVisibility } from "../listings/facts.ts";
 import { approve, isJudge, viewListing } from "../listings/model.ts";
 import { ProviderElsewhereError } from "../providers/errors.ts";
-import type { ProviderDoc } from "../providers/model.ts";
+import type { ProviderDoc } from "../providers/provider.ts";
 import { LISTING, PROVIDERS, REVIEW, readForChange, save } from "../repository.ts";
 import { publishReviewVisibility } from "../reviews/facts.ts";
 import { approve as approveText, viewReview } from "../reviews/model.ts";

@@ -4,7 +4,8 @@ import { implement } from "#shared/domain/implement";
 import { checkPhone } from "#shared/formats/phone";
 import { ProviderExistsError } from "../providers/errors.ts";
 import { publishCreated } from "../providers/facts.ts";
-import { newProvider, type ProviderDoc, viewProvider } from "../providers/model.ts";
+import { newProvider, viewProvider } from "../providers/model.ts";
+import type { ProviderDoc } from "../providers/provider.ts";
 import { PROVIDERS } from "../repository.ts";
 
 export const createProvider = implement(

@@ -15,7 +15,8 @@ import {
 } from "../documents/errors.ts";
 import { setDocumentTimer } from "../documents/expiry.ts";
 import { type DocumentDoc, viewDocument } from "../documents/model.ts";
-import { checkOwner, isJudge, isOwner, type ProviderDoc } from "../providers/model.ts";
+import { checkOwner, isJudge, isOwner } from "../providers/model.ts";
+import type { ProviderDoc } from "../providers/provider.ts";
 import { DOCUMENTS, documentFiles, findVisible, PROVIDER } from "../repository.ts";
 
 const MAX_DOCUMENTS = 20;

@@ -3,8 +3,9 @@ import { NotFoundError } from "#backbone/basics";
 import { type Actor, isAdmin, isManagerOf, isResidentOf, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { placesOf } from "../listings/model.ts";
-import { type ProviderDoc, viewProvider } from "../providers/model.ts";
+import { viewProvider } from "../providers/model.ts";
 import { havingStatus } from "../providers/objections.ts";
+import type { ProviderDoc } from "../providers/provider.ts";
 
 export const listProviders = implement(
   "marketplace.listProviders",

@@ -1,7 +1,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import type { JobDoc } from "../jobs/model.ts";
-import type { ProviderDoc } from "../providers/model.ts";
+import type { ProviderDoc } from "../providers/provider.ts";
 import type { QuoteDoc } from "../quotes/model.ts";
 import { JOBS, PROVIDERS, QUOTES } from "../repository.ts";
 

@@ -1,7 +1,8 @@
 /** Reminds providers 30 days before a document expires, and suspends them on expiry unless there is a newer one. */
 import { type JobKind, untilDone } from "#backbone";
 import { saveProvider } from "../providers/facts.ts";
-import { object, type ProviderDoc } from "../providers/model.ts";
+import { object } from "../providers/model.ts";
+import type { ProviderDoc } from "../providers/provider.ts";
 import { DOCUMENTS, type MarketTx, PROVIDERS } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
 import { type DocumentDoc, dueOf, isReplaced } from "./model.ts";

@@ -1,7 +1,7 @@
 import { type HandlersOf, SLOW } from "#backbone";
 import { publishListing, publishVisibility } from "../listings/facts.ts";
 import { doubt, type ListingDoc } from "../listings/model.ts";
-import type { ProviderDoc } from "../providers/model.ts";
+import type { ProviderDoc } from "../providers/provider.ts";
 import {
   LISTING,
   LISTINGS,

@@ -6,8 +6,8 @@ import { stepJob } from "../jobs/change.ts";
 import { book, cancel } from "../jobs/decisions.ts";
 import { publishRefused } from "../jobs/facts.ts";
 import type { JobDoc } from "../jobs/model.ts";
-import type { ProviderDoc } from "../providers/model.ts";
 import { objectionIn } from "../providers/objections.ts";
+import type { ProviderDoc } from "../providers/provider.ts";
 import type { QuoteDoc } from "../quotes/model.ts";
 import {
   JOB,

@@ -5,7 +5,8 @@ import type { JobDoc } from "../jobs/model.ts";
 import { endAffairs, handOver } from "../leaving.ts";
 import { deletePhotos } from "../listings/photos.ts";
 import { saveProvider } from "../providers/facts.ts";
-import { close, type ProviderDoc } from "../providers/model.ts";
+import { close } from "../providers/model.ts";
+import type { ProviderDoc } from "../providers/provider.ts";
 import type { QuoteDoc } from "../quotes/model.ts";
 import {
   DOCUMENTS,

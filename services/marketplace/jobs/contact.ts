@@ -2,7 +2,7 @@
 
 import type { Call, Store } from "#backbone";
 import type { Actor } from "#shared/actor";
-import type { ProviderDoc } from "../providers/model.ts";
+import type { ProviderDoc } from "../providers/provider.ts";
 import { PROVIDERS } from "../repository.ts";
 import { type Contact, isOn, type JobDoc } from "./model.ts";
 

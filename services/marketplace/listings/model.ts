@@ -12,12 +12,8 @@ import {
 import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
 import { ProviderNotAdmittedError } from "../providers/errors.ts";
-import {
-  checkWorking,
-  type ProviderDoc,
-  viewRating,
-  worksIn,
-} from "../providers/model.ts";
+import { checkWorking, viewRating, worksIn } from "../providers/model.ts";
+import type { ProviderDoc } from "../providers/provider.ts";
 import { listingStates } from "../states.ts";
 import { IllegalListingStepError, ListingNotOpenError } from "./errors.ts";
 import { ListingSchema, type ListingStatusSchema, offering } from "./schemas.ts";

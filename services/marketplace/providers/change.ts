@@ -5,7 +5,8 @@ import type { Actor } from "#shared/actor";
 import { type MarketTx, PROVIDER, PROVIDERS, readForChange } from "../repository.ts";
 import { NoProviderError } from "./errors.ts";
 import { saveProvider } from "./facts.ts";
-import { canSee, type ProviderDoc, viewProvider } from "./model.ts";
+import { canSee, viewProvider } from "./model.ts";
+import type { ProviderDoc } from "./provider.ts";
 
 export interface Caller {
   params: { id: string };

@@ -1,7 +1,8 @@
 import type { QuoteDoc } from "../quotes/model.ts";
 import { type MarketTx, PROVIDERS } from "../repository.ts";
 import { ProviderNotAdmittedError } from "./errors.ts";
-import { checkWorking, type ProviderDoc, worksIn } from "./model.ts";
+import { checkWorking, worksIn } from "./model.ts";
+import type { ProviderDoc } from "./provider.ts";
 
 /**
  * New work requires a provider who may work in the building. @throws ProviderSuspendedError, ProviderNotVerifiedError,

@@ -2,8 +2,8 @@ import type { Db } from "mongodb";
 import type { Logger } from "#backbone";
 import { upgradeDocuments } from "#backbone/support";
 import { PROVIDERS } from "../repository.ts";
-import type { ProviderDoc } from "./model.ts";
 import { withObjections } from "./objections.ts";
+import type { ProviderDoc } from "./provider.ts";
 
 /**
  * Earlier versions did not store who has suspended or rejected a provider. A suspension required a manager of all

@@ -6,8 +6,9 @@ import { publishListing } from "../listings/facts.ts";
 import { type ListingDoc, placed } from "../listings/model.ts";
 import type { MarketTx } from "../repository.ts";
 import { LISTING, LISTINGS, PROVIDER, save } from "../repository.ts";
-import { type ProviderDoc, viewRating, worksIn } from "./model.ts";
+import { viewRating, worksIn } from "./model.ts";
 import { objectionIn } from "./objections.ts";
+import type { ProviderDoc } from "./provider.ts";
 
 export function publishCreated(
   tx: MarketTx,

@@ -1,9 +1,7 @@
-/** Types and rules for providers. */
+/** Rules for providers. */
 
 import type { Static } from "typebox";
-import Type from "typebox";
 import { type Actor, isAdmin, isManagerOf, isResidentOf, isStaffOf } from "#shared/actor";
-import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
 import type { CategorySchema } from "../schemas.ts";
 import { providerStates } from "../states.ts";
@@ -16,34 +14,16 @@ import {
   ProviderSuspendedError,
 } from "./errors.ts";
 import {
-  type Objection,
   objectionIn,
   objectionsFor,
   standingFor,
   withObjections,
   withoutObjections,
 } from "./objections.ts";
-import { ProviderSchema, type ProviderStatusSchema, profile } from "./schemas.ts";
+import type { Objection, Profile, ProviderDoc, ProviderStatus } from "./provider.ts";
+import { ProviderSchema } from "./schemas.ts";
 
-const Profile = Type.Object(profile);
-export type Profile = Static<typeof Profile>;
-export type ProviderStatus = Static<typeof ProviderStatusSchema>;
 export type Category = Static<typeof CategorySchema>;
-
-export interface ProviderDoc extends ResourceDoc, Profile {
-  /** null: they have deleted their account. */
-  userId: string | null;
-  /** Buildings that have admitted them. Effective only while they are verified, and the building has no objection. */
-  admittedIds: string[];
-  /** Buildings in which they have ever worked, which may have to be informed about the end. */
-  everIds: string[];
-  status: ProviderStatus;
-  reason: string | null;
-  /** At most one per building. It stays if the provider removes the building from their profile. */
-  objections?: Objection[];
-  /** Published reviews by customers. */
-  stars: { count: number; sum: number };
-}
 
 export type AskedProfile = Pick<Profile, "name" | "categories" | "buildingIds"> &
   Partial<Profile>;

@@ -3,12 +3,9 @@
  * reason. The provider's own status follows when no building is left.
  */
 import type { Filter } from "mongodb";
-import type { Static } from "typebox";
 import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
-import type { ProviderDoc, ProviderStatus } from "./model.ts";
-import type { ObjectionSchema } from "./schemas.ts";
+import type { Objection, ProviderDoc, ProviderStatus } from "./provider.ts";
 
-export type Objection = Static<typeof ObjectionSchema>;
 type Objected = Pick<ProviderDoc, "objections">;
 
 export const objectionIn = (

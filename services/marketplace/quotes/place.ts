@@ -5,7 +5,8 @@ import { NotFoundError } from "#backbone/basics";
 import { type Actor, isResidentOf, isStaffOf } from "#shared/actor";
 import { checkOpen, type ListingDoc } from "../listings/model.ts";
 import { ProviderNotAdmittedError } from "../providers/errors.ts";
-import { checkWorking, type ProviderDoc } from "../providers/model.ts";
+import { checkWorking } from "../providers/model.ts";
+import type { ProviderDoc } from "../providers/provider.ts";
 import { TicketStaffOnlyError } from "./errors.ts";
 
 export interface Place {

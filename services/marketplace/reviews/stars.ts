@@ -1,5 +1,5 @@
 import { saveProvider } from "../providers/facts.ts";
-import type { ProviderDoc } from "../providers/model.ts";
+import type { ProviderDoc } from "../providers/provider.ts";
 import { type MarketTx, PROVIDERS, REVIEWS } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
 import type { ReviewDoc } from "./model.ts";
