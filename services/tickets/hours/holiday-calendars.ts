@@ -1,7 +1,16 @@
 /** Runs in a worker thread: `date-holidays` needs 40 MB of memory, and is slow to load and with lunar calendars. */
 import Holidays from "date-holidays";
 import { DAY_MS } from "#backbone/basics";
-import type { Holiday, Place } from "./holidays.ts";
+
+export interface Holiday {
+  /** YYYY-MM-DD */
+  date: string;
+  name: string;
+}
+export interface Place {
+  country: string;
+  region?: string;
+}
 
 /** The part of the place for which there is no calendar. */
 export function unknownPart({

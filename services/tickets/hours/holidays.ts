@@ -1,16 +1,6 @@
 /** Public holidays by country and region. */
 import { inWorker } from "#shared/workers/pool";
-import type { holidaysIn, unknownPart } from "./holiday-calendars.ts";
-
-export interface Holiday {
-  /** YYYY-MM-DD */
-  date: string;
-  name: string;
-}
-export interface Place {
-  country: string;
-  region?: string;
-}
+import type { Holiday, holidaysIn, Place, unknownPart } from "./holiday-calendars.ts";
 
 const CALENDARS = new URL("./holiday-calendars.ts", import.meta.url);
 const calculate = inWorker<typeof holidaysIn>(CALENDARS, "holidaysIn");

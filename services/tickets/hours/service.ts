@@ -4,7 +4,8 @@ import type { Db } from "mongodb";
 import { DAY_MS } from "#backbone/basics";
 import type { BusinessHours, Calendar, OpenSpan } from "#shared/business-time";
 import { type Service, TARGET_H } from "../sla.ts";
-import { type Holiday, holidaysOf } from "./holidays.ts";
+import type { Holiday } from "./holiday-calendars.ts";
+import { holidaysOf } from "./holidays.ts";
 import type { ServiceSettings } from "./schemas.ts";
 
 export interface ServiceDoc extends ServiceSettings {
