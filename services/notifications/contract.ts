@@ -62,7 +62,10 @@ export const notifications = defineContract({
         what: "notifications in the app",
         setting: "NOTIFICATION_RETENTION_DAYS",
       },
-      failed_deliveries: { what: "records of messages that have failed for good" },
+      failed_deliveries: {
+        what: "records of messages that have failed for good",
+        period: "14 days",
+      },
       deliveries: {
         what: "messages that were stored instead of sent",
         setting: "NOTIFICATION_RETENTION_DAYS",

@@ -115,6 +115,8 @@ it("a webhook is listed with the e-mails page by page, and is retried once its e
     recipientId: endpoint.id,
   });
 
+  // The owner is told by e-mail that the endpoint was disabled.
+  await world.settled();
   refuseMails(true);
   await register("petro@example.com");
   const mail = await failure("verify_email");

@@ -2,6 +2,7 @@
 
 import type { Metrics } from "#backbone/support";
 import { isAppError } from "#shared/domain/app-error-regenerator";
+import "./app-metrics.ts";
 
 /** Errors that the caller can correct do not count as failures. */
 const outcomeOf = (error: unknown): string =>
