@@ -1,4 +1,4 @@
-/** Makes the domain that a reader of the README has after its recipes. */
+/** Makes the domain that a reader of docs/recipes.md has at its end. */
 import { execFileSync } from "node:child_process";
 import {
   cpSync,
@@ -24,7 +24,10 @@ export function recipeDomain(): DomainFiles {
       cpSync(join(ROOT, name), join(copy, name), { recursive: true });
     symlinkSync(join(ROOT, "node_modules"), join(copy, "node_modules"));
     execFileSync(process.execPath, ["scripts/new-domain.ts", "parcels"], { cwd: copy });
-    applyDiffs(readFileSync(join(ROOT, "README.md"), "utf8"), join(copy, "services"));
+    applyDiffs(
+      readFileSync(join(ROOT, "docs/recipes.md"), "utf8"),
+      join(copy, "services"),
+    );
     const cwd = join(copy, "services/parcels");
     return Object.fromEntries(
       globSync("**/*.ts", { cwd })

@@ -1,4 +1,4 @@
-/** Follows the README's recipes in a copy of this repository. What comes out compiles, starts and works. */
+/** Follows docs/recipes.md in a copy of this repository. What comes out compiles, starts and works. */
 import { execFile } from "node:child_process";
 import {
   cpSync,
@@ -53,8 +53,8 @@ const { copy, said } = await setUp(async (defer) => {
     cpSync(join(ROOT, name), join(copy, name), { recursive: true });
   symlinkSync(join(ROOT, "node_modules"), join(copy, "node_modules"));
   const said = await node(copy, "scripts/new-domain.ts", "parcels");
-  const readme = readFileSync(join(ROOT, "README.md"), "utf8");
-  const touched = applyDiffs(readme, join(copy, "services"));
+  const recipes = readFileSync(join(ROOT, "docs/recipes.md"), "utf8");
+  const touched = applyDiffs(recipes, join(copy, "services"));
   await sh(copy, "node_modules/.bin/biome", "check", "--write", ...touched);
   return { copy, said };
 });
@@ -194,7 +194,7 @@ describe("npm run new:domain", () => {
   });
 });
 
-describe("the README's recipes", () => {
+describe("the recipes", () => {
   it("a field is stored and returned", async () => {
     const { api, path } = await newParcel("Oak", { carrier: "DHL" });
     expect((await api.get(path)).body.carrier).toBe("DHL");
