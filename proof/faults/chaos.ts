@@ -8,6 +8,7 @@
 import { parseArgs } from "node:util";
 import { onInterrupt } from "../../scripts/lib/interrupt.ts";
 import { run, StartError, say } from "../../scripts/lib/say.ts";
+import { commit } from "../world/figures.ts";
 import { Chaos } from "./lib/chaos.ts";
 import { Lab } from "./lib/lab.ts";
 import { keepReport } from "./lib/report.ts";
@@ -39,7 +40,7 @@ run(async () => {
     const result = await chaos.run();
     console.log(JSON.stringify(result, null, 2));
     console.log(result.verdict);
-    keepReport({ chaos: [result] });
+    keepReport({ chaos: [result] }, { commit: commit(), isWhole: true });
     process.exitCode = result.passed ? 0 : 1;
   } finally {
     await clear();

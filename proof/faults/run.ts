@@ -7,15 +7,20 @@
  *   npm run faults -- --list        what there is
  *   npm run faults -- --mutants     makes the known mistakes in a copy of the code; each has to be noticed
  *   npm run faults -- --keep        keeps logs and data of the run, and says where
- *   npm run faults -- --no-report   leaves docs/faults.json and docs/faults.md as they are
+ *   npm run faults -- --no-report   leaves results.json and docs/faults.md as they are
+ *   npm run faults -- --page        runs nothing, and writes docs/faults.md from results.json
+ *
+ * A run of all scenarios drops the results of other commits. A run of some is kept only at the commit of the kept results,
+ * so it can complete an interrupted run. With --short or --alone, nothing is kept.
  */
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { onInterrupt } from "../../scripts/lib/interrupt.ts";
 import { fail, run, say } from "../../scripts/lib/say.ts";
+import { commit } from "../world/figures.ts";
 import { loadScenarios, selectScenarios } from "./lib/catalog.ts";
 import { mutants } from "./lib/mutants.ts";
-import { keepReport } from "./lib/report.ts";
+import { keepReport, type Run, writePage } from "./lib/report.ts";
 import { runMutants } from "./lib/run-mutants.ts";
 import { openLabs, resultText, runScenario } from "./lib/run-scenario.ts";
 import type { Result, Scenario } from "./lib/scenario.ts";
@@ -27,6 +32,7 @@ const options = {
   list: { type: "boolean", default: false },
   mutants: { type: "boolean", default: false },
   keep: { type: "boolean", default: false },
+  page: { type: "boolean", default: false },
   /** Results as JSON, for `npm run test:system` and the mutants. */
   out: { type: "string" },
   "no-report": { type: "boolean", default: false },
@@ -35,14 +41,25 @@ const options = {
 run(async () => {
   const all = await loadScenarios();
   const { values, positionals } = readArguments(all);
-  if (values.mutants) return showMutants(positionals, !values["no-report"]);
+  if (values.page) return writePage();
+  const isReported = !(
+    values["no-report"] ||
+    values.short ||
+    values.alone ||
+    values.list
+  );
+  // Read first, because the checkout may move on during a long run.
+  const reported = isReported
+    ? { commit: commit(), isWhole: positionals.length === 0 }
+    : undefined;
+  if (values.mutants) return showMutants(positionals, reported);
   const selected = selectScenarios(all, positionals);
   if ("wrong" in selected)
     return refuse(all, `There is no scenario ${selected.wrong.join(", ")}.`);
   const wanted = values.short ? selected.filter(({ short }) => short) : selected;
   if (values.list) return console.log(listOf(wanted));
   const results = await runAll(wanted, {
-    report: !values["no-report"],
+    reported,
     keep: values.keep,
     isAlone: ({ short }) => values.alone || (values.short && short === "alone"),
   });
@@ -50,7 +67,7 @@ run(async () => {
   process.exit(results.every(({ passed }) => passed) ? 0 : 1);
 });
 
-async function showMutants(names: readonly string[], report: boolean): Promise<never> {
+async function showMutants(names: readonly string[], reported?: Run): Promise<never> {
   const known = mutants.map(({ name }) => name);
   const wrong = names.filter((name) => !known.includes(name));
   if (wrong.length > 0) {
@@ -64,7 +81,7 @@ async function showMutants(names: readonly string[], report: boolean): Promise<n
   );
   const caught = results.filter(({ caughtBy }) => caughtBy !== null).length;
   console.log(`${caught} of ${results.length} mutants caught`);
-  if (report) keepReport({ mutants: results });
+  if (reported) keepReport({ mutants: results }, reported);
   process.exit(caught === results.length ? 0 : 1);
 }
 
@@ -92,10 +109,14 @@ const listOf = (scenarios: readonly Scenario[]): string =>
 async function runAll(
   wanted: readonly Scenario[],
   {
-    report,
+    reported,
     keep,
     isAlone,
-  }: { report: boolean; keep: boolean; isAlone: (scenario: Scenario) => boolean },
+  }: {
+    reported: Run | undefined;
+    keep: boolean;
+    isAlone: (scenario: Scenario) => boolean;
+  },
 ): Promise<Result[]> {
   const results: Result[] = [];
   const starting = startFaultServers();
@@ -124,7 +145,7 @@ async function runAll(
       if (interrupted) await new Promise(() => {});
       results.push(result);
       console.log(resultText(result));
-      if (report) keepReport({ results: [result] });
+      if (reported) keepReport({ results: [result] }, reported);
     }
   } finally {
     await clear();

@@ -5,7 +5,13 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { selectScenarios } from "../../proof/faults/lib/catalog.ts";
 import { mutants, mutatedFiles } from "../../proof/faults/lib/mutants.ts";
-import { asPage, type FaultReport } from "../../proof/faults/lib/report.ts";
+import {
+  asPage,
+  type FaultReport,
+  promiseText,
+  readReport,
+  withRun,
+} from "../../proof/faults/lib/report.ts";
 import type { Scenario } from "../../proof/faults/lib/scenario.ts";
 import { hasReached } from "../../proof/faults/lib/token.ts";
 import { ROOT } from "../../proof/world/root.ts";
@@ -95,10 +101,54 @@ describe("the suite's own pieces", () => {
       mutants: [{ name: "m", what: "w", caughtBy: null, how: "h" }],
     };
     const page = asPage(report);
-    expect(page).toContain(
-      "| 5 | x | f\\|g | **FAILED**: gone  | 7 tickets | 1.50 s | not reached | 2.0 | earlier |",
-    );
+    expect(page).toContain("| 5 | x | f\\|g | 1.5 s | **FAILED**: gone |");
+    expect(page).toContain("0 of 1 passed");
     expect(page).toContain("- 5 x: one machine");
     expect(page).toContain("0 of 1 were caught");
   });
+});
+
+describe("the kept results", () => {
+  const mutant = (name: string, how: string) => ({
+    name,
+    what: name,
+    caughtBy: "1",
+    how,
+  });
+  const old: FaultReport = {
+    ...readReport(),
+    mutants: ["a", "b"].map((name) => ({ ...mutant(name, "old"), commit: "one" })),
+  };
+  const keptAt = (commit: string, isWhole: boolean) =>
+    withRun(old, { mutants: [mutant("a", "new")] }, { commit, isWhole });
+
+  it("are what docs/faults.md shows: else run npm run faults -- --page", () =>
+    expect(readFileSync(join(ROOT, "docs/faults.md"), "utf8")).toBe(
+      asPage(readReport()),
+    ));
+
+  it("a whole run at another commit replaces its table, and no other", () => {
+    const report = keptAt("two", true);
+    expect(report).toEqual({
+      ...old,
+      mutants: [{ ...mutant("a", "new"), commit: "two" }],
+    });
+    expect(asPage(report)).toContain("1 of 1 were caught at commit two");
+  });
+
+  it("a partial run counts only at the commit of the table", () => {
+    expect(keptAt("two", false)).toEqual(old);
+    expect(keptAt("one", false).mutants.map(({ how }) => how)).toEqual(["new", "old"]);
+  });
+
+  it("a measured limit is rounded like its value", () =>
+    expect(
+      promiseText({
+        what: "p99",
+        value: 77.861,
+        unit: "ms",
+        atMost: 237.514688,
+        kept: true,
+      }),
+    ).toBe("p99: 77.86 ms, at most 237.51"));
 });
