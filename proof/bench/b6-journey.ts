@@ -109,7 +109,7 @@ export const b6: Bench = {
   limit:
     "Node, mongod and RabbitMQ share two cores, and half of the node's time is spent in the MongoDB driver and its " +
     "sockets. Even without inbox and outbox, a ticket is 25 documents; " +
-    "[decision 15](adr/0015-every-delivery-has-an-inbox-entry.md) lists them, and what was tried.",
+    "[decision 15](adr/0015-every-delivery-has-an-inbox-entry.md) lists them.",
   async open({ minutes }) {
     const world = await openWorld();
     const journeys = await Journeys.open(world);
