@@ -65,6 +65,13 @@ describe("docs/errors.md", () => {
     );
   });
 
+  it("says for every code what to do", () =>
+    expect(
+      read("docs/errors.md")
+        .split("\n")
+        .filter((line) => line.endsWith("| |")),
+    ).toEqual([]));
+
   it("is made of files named errors.ts: no other declares an error with a code", () => {
     const makers =
       "conflict|errorsOf\\(\\d+\\)|failure|forbidden|invalid|notFound|rateLimited|tooLarge|unauthenticated|unavailable";
@@ -111,6 +118,9 @@ describe("docs/errors.md", () => {
 describe("docs/privacy.md", () => {
   it("is the record that `npm run docs` makes of the contracts", () =>
     expect(read("docs/privacy.md")).toBe(privacyPage(contracts)));
+
+  it("gives every retention period", () =>
+    expect(privacyPage(contracts)).not.toContain("not stated"));
 });
 
 describe("docs/limits.md", () => {
