@@ -1,7 +1,7 @@
 /**
  * Generates documentation from the code. `npm run docs` writes docs/api.md, docs/metrics.md, docs/privacy.md,
  * docs/limits.md, docs/domains/, docs/notifications/, .env.example, and the codes in docs/errors.md. `npm run contracts:release`
- * (--contracts) writes docs/contracts/<event>.json unless there is a breaking change, and the OpenAPI and AsyncAPI
+ * (--contracts) writes test/released/events/<event>.json unless there is a breaking change, and the OpenAPI and AsyncAPI
  * documents to release/, which is not committed. `npm run contracts:release -- <release>` also freezes everything else
  * that programs rely on, in test/released/programs/<release>.
  */
@@ -27,7 +27,7 @@ import { run } from "./lib/say.ts";
 
 const DOCS = new URL("../docs/", import.meta.url);
 const DOMAINS = new URL("domains/", DOCS);
-const CONTRACTS = new URL("contracts/", DOCS);
+const CONTRACTS = new URL("../test/released/events/", import.meta.url);
 const RELEASE = new URL("../release/", import.meta.url);
 
 const write = (url: URL, value: unknown): void =>
@@ -88,7 +88,7 @@ async function releaseContracts(release: string | undefined): Promise<void> {
   write(new URL("openapi.json", RELEASE), openApi(contracts));
   write(new URL("asyncapi.json", RELEASE), asyncApi(contracts));
   console.log(
-    `Written: ${current.length} contracts in docs/contracts, and release/openapi.json and asyncapi.json`,
+    `Written: ${current.length} contracts in test/released/events, and release/openapi.json and asyncapi.json`,
   );
 }
 

@@ -7,7 +7,7 @@
 import { canonicalJson } from "#backbone/basics";
 import type { Contract, Version } from "#shared/contract";
 
-/** Content of `docs/contracts/<event>.json`. */
+/** Content of `test/released/events/<event>.json`. */
 export interface ReleasedEvent {
   eventType: string;
   owner: string;

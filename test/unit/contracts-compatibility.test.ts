@@ -184,7 +184,7 @@ describe("harmless", () => {
 });
 
 describe("the product's contracts", () => {
-  const folder = new URL("../../docs/contracts/", import.meta.url);
+  const folder = new URL("../released/events/", import.meta.url);
   const released = readdirSync(folder).map(
     (name) => JSON.parse(readFileSync(new URL(name, folder), "utf8")) as ReleasedEvent,
   );

@@ -24,7 +24,15 @@ import { renamed, withContainer, withContract } from "../../../scripts/lib/new-d
 import { applyDiffs } from "../../../scripts/lib/recipes.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const COPIED = ["mixins", "services", "scripts", "deploy", "repl", "docs"];
+const COPIED = [
+  "mixins",
+  "services",
+  "scripts",
+  "deploy",
+  "repl",
+  "docs",
+  "test/released/events",
+];
 const FILES = [
   "package.json",
   "tsconfig.json",
@@ -248,7 +256,7 @@ describe("the recipes", () => {
   it("the event and the channel can be released", async () => {
     await node(copy, "scripts/generate-docs.ts", "--contracts");
     const released = (event: string) =>
-      readFileSync(join(copy, `docs/contracts/${event}.json`), "utf8");
+      readFileSync(join(copy, `test/released/events/${event}.json`), "utf8");
     expect(released("parcel.renamed")).toContain('"title"');
     expect(released("notification.sent")).toContain('"voice"');
   });
