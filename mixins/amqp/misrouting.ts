@@ -4,14 +4,13 @@
  */
 import type { MessageFields } from "amqplib";
 import type { Refusal } from "./envelope.ts";
-import { EVENTS_EXCHANGE } from "./names.ts";
 
 /** Retries and replays come through the default exchange, which such logins can't use. */
 export const misroutingOf = (
   { eventId, eventType }: { eventId: string; eventType: string },
   { exchange, routingKey }: Pick<MessageFields, "exchange" | "routingKey">,
 ): Refusal | undefined =>
-  exchange === EVENTS_EXCHANGE && routingKey !== eventType
+  exchange !== "" && routingKey !== eventType
     ? {
         code: "CONTRACT_VIOLATED",
         message: `${eventType} was published with the routing key ${routingKey}, so it may be forged.`,

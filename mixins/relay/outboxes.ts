@@ -23,5 +23,5 @@ export async function allOutboxes(backbone: Backbone): Promise<string[]> {
     ...backbone.services().map(({ service }) => service),
     ...stored.map(({ _id }) => _id),
   ];
-  return [...new Set(services.map(backbone.settings.databaseOf))];
+  return [...new Set(services.map((service) => backbone.database(service).databaseName))];
 }

@@ -18,9 +18,10 @@ import { probeServices } from "./services.ts";
 process.on("disconnect", () => process.exit(1));
 
 answerForMemory();
-const env = readSettings([]);
 const { FAULT_DOMAIN, FAULT_SHARED_DATABASE } = process.env;
-const broker = new ServiceBroker(brokerOptions(env, contractsOf(FAULT_DOMAIN as Domain)));
+const contracts = contractsOf(FAULT_DOMAIN as Domain);
+const env = readSettings(contracts);
+const broker = new ServiceBroker(brokerOptions(env, contracts));
 if (FAULT_SHARED_DATABASE) shareDatabase(FAULT_SHARED_DATABASE.split(","));
 for (const name of env.SERVICES) {
   const schema =
