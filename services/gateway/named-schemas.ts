@@ -3,7 +3,9 @@ import type { Json, JsonObject } from "./json-schema.ts";
 
 /** `ticket.status_changed` -> `TicketStatusChanged` */
 export const pascalCase = (text: string): string =>
-  text.replace(/(?:^|[^a-zA-Z0-9]+)(.)/g, (_, first: string) => first.toUpperCase());
+  text.replace(/(?:^|[^a-zA-Z0-9])([a-zA-Z0-9]?)/g, (_, first: string) =>
+    first.toUpperCase(),
+  );
 
 export const schemaRef = (name: string): JsonObject => ({
   $ref: `#/components/schemas/${name}`,

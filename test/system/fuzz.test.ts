@@ -112,7 +112,11 @@ const product = await setUp(async (defer) => {
 
 describe("the product under fuzz", () => {
   it("takes a registration at its limits, and refuses one past them", async () => {
-    const costs = await fuzzLimits({ ...product, seed: SEED, only: "register" });
+    // A product of its own, because each kind of run registers the same people.
+    const own = await openProduct();
+    const costs = await fuzzLimits({ ...own, seed: SEED, only: "register" }).finally(() =>
+      own.world.dispose(),
+    );
     const statusesOf = (words: string) =>
       costs.filter(({ what }) => what.includes(words)).map(({ status }) => status);
     expect(Math.min(...statusesOf("at its limits"))).toBeLessThan(300);

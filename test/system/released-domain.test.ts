@@ -30,8 +30,15 @@ const NEEDED = [
 ];
 const NOT_LINKED = ["services", "node_modules", "tsconfig.json"];
 
+/** For the compiler, which takes a file that it reaches by a link and by `#shared` for two. */
+function copyOrLink(from: string, to: string): void {
+  if (/\/(mixins|package\.json|services\/[^/]+)$/.test(from))
+    cpSync(from, to, { recursive: true });
+  else symlinkSync(from, to);
+}
+
 /** A tree of links to today's repository, with the release's domain in `services/parcels`. */
-function treeWith(release: string, defer: Defer): string {
+function treeWith(release: string, defer: Defer, place = symlinkSync): string {
   const tree = makeScratch();
   defer(() => rmSync(tree, { recursive: true }));
   mkdirSync(join(tree, "services"));
@@ -43,7 +50,7 @@ function treeWith(release: string, defer: Defer): string {
       .filter((name) => name !== "parcels")
       .map((name) => join("services", name)),
   ];
-  for (const name of linked) symlinkSync(join(ROOT, name), join(tree, name));
+  for (const name of linked) place(join(ROOT, name), join(tree, name));
   for (const [name, text] of Object.entries(frozenDomain(release))) {
     const file = join(tree, "services/parcels", name);
     mkdirSync(dirname(file), { recursive: true });
@@ -52,7 +59,7 @@ function treeWith(release: string, defer: Defer): string {
   // The other contracts declare the events that the domain consumes.
   writeFileSync(
     join(tree, "tsconfig.json"),
-    configFor(["services/parcels", "services/contracts.ts", "mixins"]),
+    configFor(["services/parcels", "services/contracts.ts"]),
   );
   return tree;
 }
@@ -76,7 +83,7 @@ const defer = deferPerTest();
 
 describe.each(releasesIn())("the domain of release %s", (release) => {
   it("compiles", () => {
-    expect(compile(treeWith(release, defer))).toBe("");
+    expect(compile(treeWith(release, defer, copyOrLink))).toBe("");
   });
 
   it("answers over REST, publishes its events and handles those of others", async () => {
@@ -119,10 +126,8 @@ describe.each(releasesIn())("the domain of release %s", (release) => {
 });
 
 it("a file that is gone from where the domain imports it is found", () => {
-  const tree = treeWith("304b9017", defer);
-  rmSync(join(tree, "mixins"));
-  cpSync(join(ROOT, "mixins"), join(tree, "mixins"), { recursive: true });
-  rmSync(join(tree, "mixins/errors/check-version.ts"));
+  const tree = treeWith("304b9017", defer, copyOrLink);
+  rmSync(join(tree, "mixins/kit/check-version.ts"));
   expect(compile(tree)).toMatch(
     /parcels\/actions\/rename\.ts.*Cannot find module '.*kit\/check-version\.ts'/,
   );

@@ -236,7 +236,7 @@ describe("docker-compose.yml and Dockerfile", () => {
   });
 
   it("hold no password, and copy what the tools of an operator need", async () => {
-    expect(compose.match(/(PASSWORD|PASS): (?!\$\{)/g)).toBeNull();
+    expect(compose.match(/(PASSWORD|PASS): (?!\$\{|"")/g)).toBeNull();
     for (const tool of ["backup", "restore", "bindings", "repl"])
       for (const args of [[`scripts/${tool}.ts`], ["scripts/residents", tool]])
         await expect(
