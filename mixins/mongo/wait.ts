@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import {
   type MongoClient,
   MongoServerError,
-  type ServerDescriptionChangedEvent,
+  type ServerHeartbeatSucceededEvent,
 } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
 import { MONGO_TLS, tlsFault } from "../servers/tls-fault.ts";
@@ -18,15 +18,16 @@ const FINAL_CODES = new Set<unknown>([18, 13]);
 export async function waitForMongo(client: MongoClient, logger: Logger): Promise<void> {
   // With `replicaSet` in the URL, the driver forgets such a server and only reports that it found no primary.
   let foreign: MongoNotReplicaSetError | undefined;
-  const look = ({ newDescription: { type } }: ServerDescriptionChangedEvent): void => {
-    if (type === "Standalone" || type === "Mongos")
-      foreign = new MongoNotReplicaSetError(type === "Mongos");
+  const look = ({ reply }: ServerHeartbeatSucceededEvent): void => {
+    // `isreplicaset`: it waits for rs.initiate().
+    if (!reply.setName && !reply.isreplicaset)
+      foreign = new MongoNotReplicaSetError(reply.msg === "isdbgrid");
   };
-  client.on("serverDescriptionChanged", look);
+  client.on("serverHeartbeatSucceeded", look);
   try {
     await untilPrimary(client, logger, () => foreign);
   } finally {
-    client.off("serverDescriptionChanged", look);
+    client.off("serverHeartbeatSucceeded", look);
   }
 }
 
