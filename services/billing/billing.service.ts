@@ -1,5 +1,5 @@
 import { domain } from "#shared/domain/domain";
-import { exportPerson } from "./actions/export-person.ts";
+import * as actions from "./actions/index.ts";
 import { books } from "./books/parts.ts";
 import { billing } from "./contract.ts";
 import { createDeps } from "./deps.ts";
@@ -27,14 +27,7 @@ export default domain(billing, {
   deps: createDeps,
   pools: () => payments.pools,
   jobs: [...payments.jobs, ...invoicing.jobs, ...payouts.jobs],
-  actions: {
-    exportPerson,
-    ...payments.actions,
-    ...ops.actions,
-    ...invoicing.actions,
-    ...books.actions,
-    ...payouts.actions,
-  },
+  actions,
   handlers: {
     ...onUserDeleted,
     ...payments.handlers,

@@ -3,7 +3,6 @@
 import type { Db } from "mongodb";
 import { fees } from "../fees/parts.ts";
 import { bankStatements } from "../statements/parts.ts";
-import * as actions from "./actions/index.ts";
 import { chargeReminder } from "./charge-reminder.ts";
 import { invoicePayment } from "./from-payment.ts";
 import { creditRefund } from "./from-refund.ts";
@@ -13,7 +12,6 @@ import { remind } from "./reminders.ts";
 import { ensureInvoiceIndexes } from "./repository.ts";
 
 export const invoicing = {
-  actions: { ...actions, ...fees.actions, ...bankStatements.actions },
   handlers: {
     ...onBuilding,
   },

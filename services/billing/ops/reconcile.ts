@@ -1,12 +1,10 @@
 /** Reconciles our payments with the payment provider's records. */
 import type { Db } from "mongodb";
 import pLimit from "p-limit";
-import { implement } from "#shared/domain/implement";
-import { findPage } from "#shared/mongo/find-page";
 import type { BillingDeps } from "../deps.ts";
 import type { PaymentDoc, RefundDoc } from "../payments/model.ts";
 import type { Seen } from "../payments/provider.ts";
-import { payments, REFUNDS } from "../payments/repository.ts";
+import { REFUNDS } from "../payments/repository.ts";
 
 /** The maximum number of concurrent requests to the provider. */
 const AT_A_TIME = 5;
@@ -78,19 +76,3 @@ export async function withProviderState(
     }),
   );
 }
-
-export const reconcile = implement(
-  "billing.reconcile",
-  async ({ params, store, deps }) => {
-    const page = await findPage(payments(store.db), BEGUN, params, (payment) => payment);
-    const both = await withProviderState(store.db, deps, page.items);
-    const items = both.map(({ payment, provider, refunded, seen }) => ({
-      paymentId: payment._id,
-      provider: provider.name,
-      ref: provider.ref,
-      differences: differencesOf(payment, refunded, seen),
-    }));
-    const differing = items.filter(({ differences }) => differences.length > 0);
-    return { checked: items.length, items: differing, nextCursor: page.nextCursor };
-  },
-);

@@ -1,7 +1,6 @@
 /** Payments' part of the service. */
 
 import type { Db } from "mongodb";
-import * as actions from "./actions/index.ts";
 import { followPayment } from "./follow.ts";
 import { onBooking } from "./handlers/on-booking.ts";
 import { onWebhookReceived } from "./handlers/on-webhook-received.ts";
@@ -11,7 +10,6 @@ import { sendRefund } from "./send-refund.ts";
 import { ensureWebhookIndexes } from "./webhooks.ts";
 
 export const payments = {
-  actions,
   handlers: {
     ...onBooking,
     ...onWebhookReceived,

@@ -1,5 +1,4 @@
 /** Payouts' part of the service. */
-import * as actions from "./actions/index.ts";
 import { askAgain } from "./ask.ts";
 import { onJob } from "./handlers/on-job.ts";
 import { onPaymentDisputed } from "./handlers/on-payment-disputed.ts";
@@ -7,7 +6,6 @@ import { onQuoteAccepted } from "./handlers/on-quote-accepted.ts";
 import { ensurePayoutIndexes } from "./repository.ts";
 
 export const payouts = {
-  actions,
   handlers: {
     ...onQuoteAccepted,
     ...onJob,

@@ -3,7 +3,7 @@ import { belongsTo, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { nameKey } from "#shared/text/name-key";
-import { areas, saveArea, viewArea } from "./area.ts";
+import { areas, saveArea, viewArea } from "../area.ts";
 
 export const createArea = implement(
   "tickets.createArea",

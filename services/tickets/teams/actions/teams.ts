@@ -8,10 +8,10 @@ import { keepName } from "#shared/directory/follow";
 import { namesOf } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { CategoryTakenError, MemberNotStaffError } from "../errors.ts";
-import { worksFor } from "../works-for.ts";
-import type { AskedMember } from "./schemas.ts";
-import { type Member, TEAMS, type TeamDoc, teams, viewTeam } from "./team.ts";
+import { CategoryTakenError, MemberNotStaffError } from "../../errors.ts";
+import { worksFor } from "../../works-for.ts";
+import type { AskedMember } from "../schemas.ts";
+import { type Member, TEAMS, type TeamDoc, teams, viewTeam } from "../team.ts";
 
 /** Removes duplicates. @throws MemberNotStaffError */
 async function membersOf(

@@ -4,14 +4,14 @@ import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { isOver } from "../payments/decisions.ts";
-import { AlreadyPaidError, PaymentEndedError } from "../payments/errors.ts";
-import { lookAt } from "../payments/look.ts";
-import { type PaymentDoc, viewPayment } from "../payments/model.ts";
-import { PAYMENTS, payments } from "../payments/repository.ts";
-import { withdraw } from "../payments/withdraw.ts";
-import { publishIntervention } from "./intervention.ts";
-import { looksOf, reasonOf, stuckAt } from "./stuck.ts";
+import { isOver } from "../../payments/decisions.ts";
+import { AlreadyPaidError, PaymentEndedError } from "../../payments/errors.ts";
+import { lookAt } from "../../payments/look.ts";
+import { type PaymentDoc, viewPayment } from "../../payments/model.ts";
+import { PAYMENTS, payments } from "../../payments/repository.ts";
+import { withdraw } from "../../payments/withdraw.ts";
+import { publishIntervention } from "../intervention.ts";
+import { looksOf, reasonOf, stuckAt } from "../stuck.ts";
 
 export const listStuckPayments = implement(
   "billing.listStuckPayments",

@@ -5,7 +5,7 @@ import { type Asking, type Names, namesOf } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { aggregateOf } from "#shared/fields";
 import { findPage } from "#shared/mongo/find-page";
-import { changeIncident, linkTo, resolveTickets } from "./change.ts";
+import { changeIncident, linkTo, resolveTickets } from "../change.ts";
 import {
   findIncident,
   INCIDENTS,
@@ -13,7 +13,7 @@ import {
   incidents,
   seenIncidents,
   viewIncident,
-} from "./incident.ts";
+} from "../incident.ts";
 
 const buildingNames = (context: Asking, buildingId: string): Promise<Names> =>
   namesOf(context, { buildings: [buildingId] });

@@ -2,10 +2,10 @@ import type { Db } from "mongodb";
 import { DAY_MS, earlier, firstIdAt } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { PAYMENTS, payments, refunds } from "../payments/repository.ts";
-import { refusalsOf, WEBHOOKS, type WebhookDoc } from "../payments/webhooks.ts";
-import { balancesOf, imbalanceOf } from "./balance.ts";
-import { stuckAt } from "./stuck.ts";
+import { PAYMENTS, payments, refunds } from "../../payments/repository.ts";
+import { refusalsOf, WEBHOOKS, type WebhookDoc } from "../../payments/webhooks.ts";
+import { balancesOf, imbalanceOf } from "../balance.ts";
+import { stuckAt } from "../stuck.ts";
 
 const countBy = async <S extends string>(
   db: Db,

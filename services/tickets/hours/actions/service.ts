@@ -1,15 +1,15 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { isManagerOf, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { checkSettings } from "./check.ts";
-import { recalculation } from "./recalculate.ts";
+import { checkSettings } from "../check.ts";
+import { recalculation } from "../recalculate.ts";
 import {
   SERVICES,
   type ServiceDoc,
   serviceOf,
   specialDays,
   usualService,
-} from "./service.ts";
+} from "../service.ts";
 
 async function viewService({ _id: buildingId, ...settings }: ServiceDoc, now: Date) {
   const days = await specialDays(settings, now);

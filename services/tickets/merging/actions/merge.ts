@@ -1,14 +1,14 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { TooManyFollowersError } from "../errors.ts";
-import { publishMerged, publishStep } from "../facts.ts";
-import type { TicketDoc } from "../model.ts";
-import { namesBefore } from "../names.ts";
-import { saveTicket, TICKETS } from "../repository.ts";
-import { FINAL } from "../states.ts";
-import { viewTicket } from "../views.ts";
-import { checkMain, follow, MOST_FOLLOWERS } from "./merge.ts";
+import { TooManyFollowersError } from "../../errors.ts";
+import { publishMerged, publishStep } from "../../facts.ts";
+import type { TicketDoc } from "../../model.ts";
+import { namesBefore } from "../../names.ts";
+import { saveTicket, TICKETS } from "../../repository.ts";
+import { FINAL } from "../../states.ts";
+import { viewTicket } from "../../views.ts";
+import { checkMain, follow, MOST_FOLLOWERS } from "../merge.ts";
 
 /** Duplicates of a duplicate follow the main ticket too. */
 export const merge = implement("tickets.merge", async (context) => {

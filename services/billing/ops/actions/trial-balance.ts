@@ -1,0 +1,33 @@
+import { implement } from "#shared/domain/implement";
+import { BALANCES } from "../../balances.ts";
+import { POSTINGS } from "../../ledger.ts";
+import { balancesOf, imbalanceOf } from "../balance.ts";
+import { correctBalances } from "../trial-balance.ts";
+
+export const trialBalance = implement(
+  "billing.trialBalance",
+  async ({ params, store }) => {
+    const lines = await balancesOf(store.db, params.buildingId, params.date);
+    return { lines, balanced: imbalanceOf(lines).length === 0 };
+  },
+);
+
+/** Each building has its own transaction, because MongoDB ends a transaction after a minute. */
+export const rebuildBalances = implement(
+  "billing.rebuildBalances",
+  async ({ deps, correlationId }) => {
+    const store = deps.storeWithoutKey({ correlationId });
+    const buildingIds: string[][] = await Promise.all(
+      [POSTINGS, BALANCES].map((name) =>
+        store.db.collection(name).distinct("buildingId"),
+      ),
+    );
+    const results = [];
+    for (const buildingId of new Set(buildingIds.flat()))
+      results.push(await store.inTransaction((tx) => correctBalances(tx, buildingId)));
+    return {
+      postings: results.reduce((sum, { postings }) => sum + postings, 0),
+      corrected: results.flatMap(({ corrected }) => corrected),
+    };
+  },
+);

@@ -1,0 +1,6 @@
+export * from "./assign-many.ts";
+export * from "./export-csv.ts";
+export * from "./list.ts";
+export * from "./totals.ts";
+export * from "./transition-many.ts";
+export * from "./views.ts";

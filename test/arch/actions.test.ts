@@ -1,0 +1,44 @@
+/** All domains hold their actions in one way, that of the template. */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { describe, expect, it } from "@jest/globals";
+import { ROOT } from "../../proof/world/root.ts";
+import { importsOf } from "../../scripts/lib/specifiers.ts";
+
+const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
+const imports = (from: string, file: string): boolean =>
+  existsSync(join(ROOT, from)) &&
+  importsOf(from, read(from)).some(({ to }) => to === file);
+const domainOf = (file: string): string => file.split("/")[1] ?? "";
+const indexOf = (domain: string): string => `services/${domain}/actions/index.ts`;
+
+const files = readdirSync(join(ROOT, "services"), { recursive: true, encoding: "utf8" })
+  .filter((name) => name.endsWith(".ts") && !name.startsWith("shared/"))
+  .map((name) => join("services", name))
+  .filter((file) => read(file).includes("implement("));
+const indexes = [...new Set(files.map((file) => join(dirname(file), "index.ts")))];
+
+describe("actions", () => {
+  it("lie in a folder named actions, whose index names them", () => {
+    const isHeld = (file: string): boolean =>
+      basename(dirname(file)) === "actions" &&
+      imports(join(dirname(file), "index.ts"), file);
+    expect(files.length).toBeGreaterThan(100);
+    expect(files.filter((file) => !isHeld(file))).toEqual([]);
+  });
+
+  it("of a feature are named by the index of their domain", () => {
+    const isNamed = (index: string): boolean =>
+      index === indexOf(domainOf(index)) || imports(indexOf(domainOf(index)), index);
+    expect(indexes.filter((index) => !isNamed(index))).toEqual([]);
+  });
+
+  it("reach the service through that index", () => {
+    const domains = [...new Set(files.map(domainOf))];
+    expect(
+      domains.filter(
+        (domain) => !imports(`services/${domain}/${domain}.service.ts`, indexOf(domain)),
+      ),
+    ).toEqual([]);
+  });
+});
