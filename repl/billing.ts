@@ -4,13 +4,15 @@ import {
   type Ask,
   asked,
   defined,
+  facts,
   type Output,
-  replCommand,
   stringOption,
+  table,
   UsageError,
   verbOf,
-} from "./command.ts";
-import { facts, table, when } from "./table.ts";
+  when,
+} from "#backbone/repl";
+import { replCommand } from "./command.ts";
 
 interface Count {
   status: string;

@@ -1,6 +1,7 @@
 /** Formats bulk operations. */
+
+import { away, cut, facts, more, table, when } from "#backbone/repl";
 import type { ops } from "../services/ops/contract.ts";
-import { away, cut, facts, more, table, when } from "./table.ts";
 
 type Actions = (typeof ops)["actions"];
 type Result<A extends keyof Actions> = NonNullable<Actions[A]["types"]>["result"];

@@ -5,6 +5,19 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { isId } from "#backbone/basics";
 import {
+  type Arguments,
+  type Ask,
+  asked,
+  defined,
+  integerOption,
+  kebab,
+  type Many,
+  type Output,
+  pagingOf,
+  stringOption,
+  UsageError,
+} from "#backbone/repl";
+import {
   type Bulk,
   type BulkDetail,
   type Count,
@@ -14,17 +27,6 @@ import {
   shownCount,
   type Verb,
 } from "./bulk-views.ts";
-import {
-  type Arguments,
-  type Ask,
-  asked,
-  defined,
-  integerOption,
-  kebab,
-  type Output,
-  stringOption,
-  UsageError,
-} from "./command.ts";
 
 /** Short operations are shown with their result, longer ones with their progress after this time. Milliseconds. */
 const WATCHED_MS = 5_000;
@@ -34,13 +36,6 @@ const START: Record<Verb, string> = {
   discard: "ops.startDiscard",
   restore: "ops.startRestore",
 };
-
-export interface Many {
-  verb: Verb;
-  filter: Record<string, string | undefined>;
-  /** Options other than the filter. */
-  options: object;
-}
 
 /** @throws UsageError if nothing is selected */
 export async function bulk(
@@ -126,9 +121,6 @@ function bulkIdOf({ id, verb }: Arguments): string {
     `dlq ${String(verb)} needs the id of a bulk operation (a UUID); \`dlq bulk\` shows them.`,
   );
 }
-
-const pagingOf = (args: Arguments) =>
-  defined({ cursor: stringOption(args, "cursor"), limit: integerOption(args, "limit") });
 
 export const bulkVerbs: Record<string, (ask: Ask, args: Arguments) => Promise<Output>> = {
   bulk: (ask, args) =>

@@ -1,18 +1,21 @@
 /** `deliveries failed | retry`: e-mails, text messages, pushes and webhooks that have failed for good. */
-import type { FailedDelivery } from "#shared/operations/failed-deliveries";
+
 import {
   type Arguments,
   type Ask,
   asked,
+  away,
   defined,
   integerOption,
   type Output,
-  replCommand,
   stringOption,
+  table,
   UsageError,
   verbOf,
-} from "./command.ts";
-import { away, table, when } from "./table.ts";
+  when,
+} from "#backbone/repl";
+import type { FailedDelivery } from "#shared/operations/failed-deliveries";
+import { replCommand } from "./command.ts";
 
 interface Listed {
   items: FailedDelivery[];

@@ -1,8 +1,8 @@
 /** `event <id>`: the history of an event. */
 import { isId } from "#backbone/basics";
+import { away, cut, facts, table, UsageError, when } from "#backbone/repl";
 import type { analytics } from "../services/analytics/contract.ts";
-import { replCommand, UsageError } from "./command.ts";
-import { away, cut, facts, table, when } from "./table.ts";
+import { replCommand } from "./command.ts";
 
 type Biography = NonNullable<
   (typeof analytics)["actions"]["showEvent"]["types"]

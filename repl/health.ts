@@ -2,10 +2,11 @@
  * `health`: the state of the cluster. Each line is requested separately with its own deadline, so a hanging part does
  * not hide the others; its last known state is shown instead.
  */
+
+import { inTime } from "#backbone/basics";
 import { wantsConsumer } from "#backbone/operations";
-import { inTime } from "#shared/flow/in-time";
-import { type Ask, replCommand } from "./command.ts";
-import { age, facts } from "./table.ts";
+import { type Ask, age, facts } from "#backbone/repl";
+import { replCommand } from "./command.ts";
 
 /** Time limit per line, in milliseconds. */
 const PATIENCE_MS = 4_000;

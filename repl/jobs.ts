@@ -1,6 +1,6 @@
 /** `jobs`: background jobs and timers by kind. */
-import { asked, replCommand } from "./command.ts";
-import { away, table, when } from "./table.ts";
+import { asked, away, table, when } from "#backbone/repl";
+import { replCommand } from "./command.ts";
 
 interface Jobs {
   items: {

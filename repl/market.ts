@@ -1,7 +1,8 @@
 /** `market`: a summary of quotes and jobs. */
+
+import { asked, facts } from "#backbone/repl";
 import type { marketplace } from "../services/marketplace/contract.ts";
-import { asked, replCommand } from "./command.ts";
-import { facts } from "./table.ts";
+import { replCommand } from "./command.ts";
 
 type State = NonNullable<
   (typeof marketplace)["actions"]["marketplaceState"]["types"]

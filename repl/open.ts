@@ -2,8 +2,8 @@
 import type { REPLServer } from "node:repl";
 import type { ServiceBroker } from "moleculer";
 import repl from "moleculer-repl";
+import { complete } from "#backbone/repl";
 import { askOf } from "./command.ts";
-import { complete } from "./complete.ts";
 import { commands } from "./index.ts";
 
 type Done = (error: Error | null, completion: [string[], string]) => void;

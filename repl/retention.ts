@@ -1,7 +1,8 @@
 /** `retention`: what is deleted automatically, with a preview for other settings. */
+
+import { away, integerOption, stringOption, table, when } from "#backbone/repl";
 import type { Retained } from "#shared/operations/retention";
-import { integerOption, replCommand, stringOption } from "./command.ts";
-import { away, table, when } from "./table.ts";
+import { replCommand } from "./command.ts";
 
 /** One line per kind of data, which usually exists in every service's database. */
 interface Kind extends Omit<Retained, "service" | "collection"> {

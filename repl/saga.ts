@@ -1,15 +1,18 @@
 /** `saga`: stuck bookings, jobs and house fees, the history of one, and operators' interventions. */
-import type { analytics } from "../services/analytics/contract.ts";
+
 import {
   type Arguments,
   type Ask,
   asked,
+  facts,
   type Output,
-  replCommand,
   stringOption,
+  table,
   UsageError,
-} from "./command.ts";
-import { facts, table, when } from "./table.ts";
+  when,
+} from "#backbone/repl";
+import type { analytics } from "../services/analytics/contract.ts";
+import { replCommand } from "./command.ts";
 
 type Actions = (typeof analytics)["actions"];
 type Shown = NonNullable<Actions["showSaga"]["types"]>["result"];

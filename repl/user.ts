@@ -1,7 +1,8 @@
 /** `user <email>`: an account with its roles and residencies, and help for people who are locked out. */
+
+import { facts, stringOption, table, UsageError, when } from "#backbone/repl";
 import type { iam } from "../services/iam/contract.ts";
-import { replCommand, stringOption, UsageError } from "./command.ts";
-import { facts, table, when } from "./table.ts";
+import { replCommand } from "./command.ts";
 
 type User = NonNullable<(typeof iam)["actions"]["getUser"]["types"]>["result"];
 

@@ -36,6 +36,7 @@ export {
   later,
   MINUTE_MS,
 } from "../time/clock.ts";
+export { inTime } from "../time/in-time.ts";
 export { inPieces, PIECE } from "../time/turns.ts";
 export { canonicalJson } from "../values/canonical.ts";
 export { characterStart, excerpt } from "../values/excerpt.ts";

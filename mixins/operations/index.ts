@@ -23,6 +23,10 @@ export {
   topologyOf,
 } from "../amqp/topology.ts";
 export { withHeartbeat } from "../amqp/url.ts";
+export { type Gathered, gatherFrom } from "../cluster/gather.ts";
+export { ClusterLetters } from "../cluster/letters.ts";
+export { ClusterOutboxes } from "../cluster/outboxes.ts";
+export { type QueueDepth, queueDepths } from "../cluster/queue-depths.ts";
 export { deadLetterActions } from "../dead-letters/actions.ts";
 export { DeadLetterArchiver } from "../dead-letters/archiver.ts";
 export {
@@ -54,7 +58,6 @@ export {
   type QuestionName,
   questions,
 } from "../dead-letters/questions.ts";
-export { auditPageOf, DEFAULT_LIMIT, pageOf } from "../dead-letters/read.ts";
 export { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 export type { JobsOfKind } from "../jobs/state.ts";
 export { publishedBefore } from "../outbox/expire.ts";
@@ -64,6 +67,7 @@ export {
   type FailedRow,
   FailedRowSchema,
   listFailedFields,
+  type OutboxState,
   type Republished,
   RepublishedSchema,
   RepublishParams,
@@ -74,7 +78,6 @@ export { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.t
 export { jobActions } from "../service/jobs-mixin.ts";
 export {
   type EventTrace,
-  type OutboxState,
   outboxActions,
   type TracedRow,
 } from "../service/operator-actions.ts";

@@ -72,3 +72,14 @@ export type ListFailed = Static<typeof ListFailedParams>;
 export type OneFailed = Static<typeof OneFailedParams>;
 export type DiscardFailed = Static<typeof DiscardFailedParams>;
 export type FailedRow = Static<typeof FailedRowSchema>;
+
+/** The state of a service's outbox. */
+export interface OutboxState {
+  service: string;
+  /** Unconfirmed rows, including unroutable ones, and rows that can't be sent at all. */
+  pending: number;
+  unroutable: number;
+  failed: number;
+  oldestPendingAt: Date | null;
+  lastPublishedAt: Date | null;
+}

@@ -15,6 +15,7 @@ import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 import { failedRowActions } from "../outbox/failed-row-actions.ts";
 import { OPEN } from "../outbox/failed-rows.ts";
 import {
+  type OutboxState,
   type Republish,
   type Republished,
   RepublishParams,
@@ -38,17 +39,6 @@ export interface EventTrace {
   failures: AttemptsEntry["failures"];
   deadLetter: DeadLetter | null;
   audit: AuditEntry[];
-}
-
-/** The state of a service's outbox. */
-export interface OutboxState {
-  service: string;
-  /** Unconfirmed rows, including unroutable ones, and rows that can't be sent at all. */
-  pending: number;
-  unroutable: number;
-  failed: number;
-  oldestPendingAt: Date | null;
-  lastPublishedAt: Date | null;
 }
 
 export const outboxActions: Actions = {

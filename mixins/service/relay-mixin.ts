@@ -1,5 +1,6 @@
 /** `relayMixin()`: the relay as a service, with its state for operators. */
 import type { Service, ServiceSchema } from "moleculer";
+import { allQueues } from "../cluster/queues.ts";
 import type { Metrics } from "../metrics/metrics.ts";
 import { mixinOf } from "../process/moleculer.ts";
 import { Relay, type RelayStatus } from "../relay/relay.ts";
@@ -30,6 +31,12 @@ export const relayMixin = (): Partial<ServiceSchema> =>
         visibility: "public",
         async handler(this: RelayService) {
           return { nodeId: this.broker.nodeID, ...(await this.relay.status()) };
+        },
+      },
+      queues: {
+        visibility: "public",
+        handler(this: RelayService) {
+          return allQueues(this.broker.backbone);
         },
       },
       sweep: {

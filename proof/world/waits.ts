@@ -1,6 +1,6 @@
 /** Waiting for something to become true, without a promise in time; and promises in time on a busy machine. */
 import { setTimeout as delay } from "node:timers/promises";
-import { inTime } from "#shared/flow/in-time";
+import { inTime } from "#backbone/basics";
 
 export const DEADLINE_MS = Number(process.env.TEST_DEADLINE_MS ?? 30_000);
 

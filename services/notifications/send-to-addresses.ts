@@ -1,8 +1,8 @@
 /** Sends a message to all addresses of a person on a channel in parallel, with a common deadline. */
 import type { Db } from "mongodb";
 import type { JobTools } from "#backbone";
+import { inTime } from "#backbone/basics";
 import { codeOf, messageOfError, traced } from "#backbone/support";
-import { inTime } from "#shared/flow/in-time";
 import type { Address, Message } from "./channels/channel.ts";
 import { isPersonal, type OutsideChannel } from "./channels/schemas.ts";
 import {

@@ -33,11 +33,6 @@ export const BulkStateError = conflict(
   (_message, status) => ({ status }),
 );
 
-/** The message is shown as it is, because operators need the reason. */
-export const BrokerAwayError = unavailable("BROKER_AWAY", (message: string) => message, {
-  tellReason: true,
-});
-
 /** Some services did not answer, and the others have no matching letters. */
 export const OwnersAwayError = unavailable(
   "OWNERS_AWAY",

@@ -1,5 +1,5 @@
 import type { Service, ServiceSchema } from "moleculer";
-import { topologyOf } from "#backbone/operations";
+import { queueDepths, topologyOf } from "#backbone/operations";
 import { mixinOf } from "#backbone/support";
 import type { DepsOf } from "#shared/contract";
 import { domain } from "#shared/domain/domain";
@@ -10,7 +10,6 @@ import { bulkStepJob } from "./bulk/step.ts";
 import { ops } from "./contract.ts";
 import { callForStarter } from "./deps.ts";
 import { nodesOf } from "./nodes.ts";
-import { queueDepths } from "./queue-depths.ts";
 import { teamLetterActions } from "./teams/archive.ts";
 import { Teams } from "./teams/teams.ts";
 

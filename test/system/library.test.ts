@@ -40,12 +40,12 @@ const systemPath = (process.env.PATH ?? "")
 const SET_UPS = [
   {
     name: "oldest",
-    peers: ["moleculer@0.14", "mongodb@7.0", "amqplib@0.10"],
+    peers: ["moleculer@0.14", "moleculer-repl@0.7", "mongodb@7.0", "amqplib@0.10"],
     PATH: systemPath,
   },
   {
     name: "newest",
-    peers: ["moleculer", "mongodb", "amqplib"],
+    peers: ["moleculer", "moleculer-repl", "mongodb", "amqplib"],
     PATH: `${dirname(process.execPath)}:${systemPath}`,
   },
 ];
@@ -132,7 +132,8 @@ async function emptyServers({ folder, PATH } = newest) {
     defer(kill);
     const until = (condition) =>
       waitFor(condition, { message: () => output, deadlineMs: 90_000 });
-    return { output: () => output, ended, kill, until };
+    const type = (line) => child.stdin.write(`${line}\n`);
+    return { output: () => output, ended, kill, until, type };
   };
 }
 
@@ -172,7 +173,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
       writeFileSync(join(at, "tsconfig.json"), JSON.stringify({ compilerOptions }));
       return compile(at);
     };
-    const untyped = `${program}
+    const untyped = `${program} ${app === newest ? exampleWith("shell.repl()") : ""}
       broker.createService({ name: "x", mixins: [outboxMixin()], actions: { y(ctx) {
         // @ts-expect-error: tx has a type
         return this.transaction(ctx, async (tx) => tx.publis("a.b", {}));
@@ -247,6 +248,38 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
         eventType: "product.created",
       }),
     ).toBe(1);
+  });
+
+  it("is watched from the REPL of a node without the backbone", async () => {
+    const start = await emptyServers(app);
+    const transporter = "  transporter: process.env.AMQP_URL,\n  middlewares:";
+    writeFileSync(
+      join(folder, "node.mjs"),
+      program.replace("  middlewares:", transporter),
+    );
+    let code = exampleWith("shell.repl()").replace(
+      "shell.repl()",
+      'await shell.waitForServices(["relay", "shipping"]); shell.repl()',
+    );
+    if (app.name === "oldest") code = code.replace(/replOptions.*0\.14: (.*)/, "$1");
+    writeFileSync(
+      join(folder, "shell.mjs"),
+      `import { ServiceBroker } from "moleculer";\n${code}`,
+    );
+    start(["node.mjs"]);
+    // moleculer-repl keeps its history in the home folder.
+    const shell = start(["shell.mjs"], { HOME: folder });
+    await shell.until(() => shell.output().includes("mol $"));
+    for (const [line, answer] of [
+      ["queues shipping", /shipping\.q +\d +\d/],
+      ["outbox", /orders +\d +0 +0/],
+      ["relay", /state +(holder|standby)/],
+      ["dlq list --consumer shipping", /No dead letters\./],
+      ["dlq show shipping:1 --json", /DEAD_LETTER_NOT_FOUND/],
+    ]) {
+      shell.type(line);
+      await shell.until(() => answer.test(shell.output()));
+    }
   });
 
   it.each(["", "?replicaSet=rs0"])(

@@ -1,7 +1,7 @@
 import { mock } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
-import { queueDepths } from "../../services/ops/queue-depths.ts";
+import { queueDepths } from "#backbone/operations";
 
 type Connection = Parameters<typeof queueDepths>[0];
 const channel = () => ({

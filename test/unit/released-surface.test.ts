@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { Gauge } from "prom-client";
 import Type, { type TObject } from "typebox";
+import type { ReplCommand } from "#backbone/repl";
 import { type ActionDef, type Contract, event } from "#shared/contract";
 import { integer, oneOf } from "#shared/settings/setting-readers";
-import type { ReplCommand } from "../../repl/command.ts";
 import { dlq } from "../../repl/dlq.ts";
 import { surfaceBreaks } from "../../scripts/lib/released/breaks.ts";
 import {

@@ -1,7 +1,7 @@
 /** What operators rely on: settings, metrics and the commands of the REPL. */
 import type { Registry } from "prom-client";
+import type { Ask, ReplCommand } from "#backbone/repl";
 import type { Setting } from "#shared/settings/settings";
-import type { Ask, ReplCommand } from "../../../repl/command.ts";
 import type { Schema } from "../compatibility.ts";
 import { type Offer, objectOf, type Surface } from "./offer.ts";
 

@@ -1,7 +1,7 @@
 import { DEFAULT_LIMIT, decodeCursor, toPage } from "#backbone/contracts";
+import { gatherFrom } from "#backbone/operations";
 import { implement } from "#shared/domain/implement";
 import type { FailedDelivery } from "#shared/operations/failed-deliveries";
-import { gatherFrom } from "../owners.ts";
 
 const SENDERS = ["notifications", "integrations"] as const;
 type Sender = (typeof SENDERS)[number];

@@ -1,7 +1,8 @@
 import type { JobsOfKind } from "#backbone/operations";
+import { gatherFrom } from "#backbone/operations";
 import { askInside } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
-import { gatherFrom, publishersIn } from "../owners.ts";
+import { publishersIn } from "../owners.ts";
 
 const iso = (date: Date | string | null | undefined): string | null =>
   date ? new Date(date).toISOString() : null;

@@ -1,8 +1,8 @@
 import { DEFAULT_LIMIT, decodeCursor, toPage } from "#backbone/contracts";
-import { consumerOf } from "#backbone/operations";
+import { consumerOf, gatherFrom } from "#backbone/operations";
 import { implement } from "#shared/domain/implement";
 import { CHUNKS, type ChunkDoc, type ChunkLetter, findBulk } from "../bulk/repository.ts";
-import { ask, gatherFrom } from "../owners.ts";
+import { ask } from "../owners.ts";
 
 const KEY = /^.+#\d{5}$/;
 

@@ -1,6 +1,6 @@
+import type { QueueDepth } from "#backbone/operations";
 import { askInside } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
-import type { QueueDepth } from "../queue-depths.ts";
 
 /** The service itself asks the broker (`ops.queueDepths`), because the result does not depend on running consumers. */
 export const queues = implement("ops.queues", async ({ call }) => ({

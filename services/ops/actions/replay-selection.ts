@@ -1,10 +1,11 @@
 import type { Asked } from "#backbone/operations";
+import { gatherFrom } from "#backbone/operations";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
 import type { Answer } from "#shared/operations/dead-letters";
 import { checkSelection } from "../bulk/model.ts";
 import { sharesOfIds } from "../bulk/start.ts";
-import { type Asking, ask, gather, gatherFrom, ownersIn } from "../owners.ts";
+import { type Asking, ask, gather, ownersIn } from "../owners.ts";
 
 interface Chosen {
   ids: string[];

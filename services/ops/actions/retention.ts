@@ -1,8 +1,8 @@
 import { hasOutbox } from "#backbone/contracts";
+import { gatherFrom } from "#backbone/operations";
 import { askInside } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
 import type { Retained } from "#shared/operations/retention";
-import { gatherFrom } from "../owners.ts";
 
 export const retention = implement(
   "ops.retention",

@@ -1,8 +1,9 @@
+import { gatherFrom } from "#backbone/operations";
 import { implement } from "#shared/domain/implement";
 import { findBulk } from "../bulk/repository.ts";
 import { sumOf } from "../bulk/tally.ts";
 import { bulkView } from "../bulk/views.ts";
-import { ask, gatherFrom } from "../owners.ts";
+import { ask } from "../owners.ts";
 
 /** Includes the results of replays, which the owning services know. */
 export const showBulk = implement(

@@ -4,10 +4,10 @@ import type { Backbone, Logger } from "#backbone";
 import {
   DEAD_LETTERS,
   DeadLetterArchiver,
+  queueDepths,
   type Subscription,
 } from "#backbone/operations";
 import { messageOfError } from "#backbone/support";
-import { queueDepths } from "../queue-depths.ts";
 import { forTeams } from "./archive.ts";
 import { followNews } from "./news.ts";
 import { queueNamesOf, TEAMS_QUEUE, type TeamDoc, teamsIn } from "./team.ts";

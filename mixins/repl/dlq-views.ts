@@ -1,5 +1,5 @@
 /** Formats answers about dead letters. */
-import type { Answer } from "#shared/operations/dead-letters";
+import type { Answer } from "../dead-letters/questions.ts";
 import { away, cut, facts, more, table, when } from "./table.ts";
 
 type Gaps = { unavailable?: string[] };

@@ -1,15 +1,10 @@
 /** `queues`: depth and consumers of every queue. */
-import { PARKED_QUEUE, wantsConsumer } from "#backbone/operations";
-import { type Arguments, replCommand } from "./command.ts";
+import { PARKED_QUEUE, wantsConsumer } from "../amqp/names.ts";
+import type { QueueDepth as Queue } from "../cluster/queue-depths.ts";
+import type { Arguments, CommandDef } from "./command.ts";
 import { table } from "./table.ts";
 
-interface Queue {
-  name: string;
-  messages: number | null;
-  consumers: number | null;
-}
-
-export const queues = replCommand({
+export const queues: CommandDef = {
   command: "queues [service]",
   description:
     "Messages and consumers of each queue. Queues with messages or without a consumer are marked.",
@@ -17,11 +12,11 @@ export const queues = replCommand({
   options: [{ option: "--busy", description: "Only queues that hold messages" }],
   words: async (before, ask) => {
     if (before.length > 0) return [];
-    const { items }: { items: Queue[] } = await ask("ops.queues");
+    const { items }: { items: Queue[] } = await ask("queues");
     return [...new Set(items.map(({ name }) => name.split(".", 1)[0] as string))];
   },
   async run(ask, args) {
-    const data: { items: Queue[] } = await ask("ops.queues");
+    const data: { items: Queue[] } = await ask("queues");
     const items = data.items.filter((queue) => wanted(queue, args));
     const text = table(items, [
       { title: "queue", value: (queue) => queue.name, whole: true },
@@ -31,7 +26,7 @@ export const queues = replCommand({
     ]);
     return { data: { items }, text };
   },
-});
+};
 
 const wanted = (queue: Queue, { service, options }: Arguments): boolean =>
   (service === undefined || queue.name.startsWith(`${String(service)}.`)) &&

@@ -1,12 +1,10 @@
 /** Depth and consumers of each queue, requested from the broker by name. */
 import type { Channel } from "amqplib";
-import { partOf } from "#backbone/basics";
-import {
-  closeChannel,
-  type EventConnection,
-  type HeldMessages,
-} from "#backbone/operations";
-import { inTime } from "#shared/flow/in-time";
+import { closeChannel } from "../amqp/close-channel.ts";
+import type { EventConnection } from "../amqp/connection.ts";
+import type { HeldMessages } from "../amqp/held-messages.ts";
+import { inTime } from "../time/in-time.ts";
+import { partOf } from "../values/part-of.ts";
 import { BrokerAwayError } from "./errors.ts";
 
 /** Time limit in milliseconds, because a hanging broker never answers. */

@@ -1,5 +1,5 @@
 /** `outbox failed | retry | discard`: events that can't be published. */
-import type { FailedRow } from "#backbone/operations";
+import type { FailedRow } from "../outbox/questions.ts";
 import {
   type Arguments,
   type Ask,
@@ -23,7 +23,7 @@ async function failed(ask: Ask, args: Arguments): Promise<Output> {
     limit: integerOption(args, "limit"),
     state,
   });
-  const data: Listed = await ask("ops.listFailedRows", params);
+  const data: Listed = await ask("listFailedRows", params);
   const text = table(
     data.items,
     [
@@ -39,7 +39,7 @@ async function failed(ask: Ask, args: Arguments): Promise<Output> {
 }
 
 async function retry(ask: Ask, args: Arguments): Promise<Output> {
-  const data: FailedRow = await ask("ops.retryFailedRow", rowOf(args, "retry"));
+  const data: FailedRow = await ask("retryFailedRow", rowOf(args, "retry"));
   return {
     data,
     text: `${data.eventType} ${data.id} of ${data.service} will be sent again.`,
@@ -50,7 +50,7 @@ async function discard(ask: Ask, args: Arguments): Promise<Output> {
   const row = rowOf(args, "discard");
   const reason = stringOption(args, "reason");
   if (reason === undefined) throw new UsageError('outbox discard needs --reason "why".');
-  const data: FailedRow = await ask("ops.discardFailedRow", { ...row, reason });
+  const data: FailedRow = await ask("discardFailedRow", { ...row, reason });
   return { data, text: `${data.eventType} ${data.id} of ${data.service} was discarded.` };
 }
 

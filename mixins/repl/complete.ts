@@ -1,17 +1,5 @@
 /** Tab completion for verbs, options, and ids that currently exist in the cluster. */
-import type { Ask } from "./command.ts";
-
-/** The words that can follow a command's name. */
-export interface Completable {
-  name: string;
-  /** Long options, such as `--status`. */
-  options: readonly string[];
-  /** Words that can follow `before`, the words after the command's name. */
-  words?: (
-    before: readonly string[],
-    ask: Ask,
-  ) => Promise<readonly string[]> | readonly string[];
-}
+import type { Ask, Completable } from "./command.ts";
 
 /** The format of Node's readline: possible completions of the last word, and that word. */
 export type Completion = [hits: string[], word: string];

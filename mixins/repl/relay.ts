@@ -1,8 +1,8 @@
 /** `relay`: the active relay and its state. */
-import { replCommand } from "./command.ts";
+import type { CommandDef } from "./command.ts";
 import { facts } from "./table.ts";
 
-export const relay = replCommand({
+export const relay: CommandDef = {
   command: "relay",
   description: "State of the outbox relay: lease, epoch, counters.",
   example: "relay --json",
@@ -10,7 +10,7 @@ export const relay = replCommand({
     const data: Record<string, unknown> = await ask("relay.status");
     return { data, text: facts(flat(data)) };
   },
-});
+};
 
 /** Nested counters become `tenure.published` and so on. */
 const flat = (value: object, prefix = ""): [string, unknown][] =>

@@ -2,8 +2,8 @@
 import {
   type Arguments,
   type Ask,
+  type CommandDef,
   type Output,
-  replCommand,
   stringOption,
   UsageError,
   verbOf,
@@ -28,7 +28,7 @@ interface Republished {
 }
 
 async function state(ask: Ask): Promise<Output> {
-  const data: { items: Row[]; unavailable: string[] } = await ask("ops.relays");
+  const data: { items: Row[]; unavailable: string[] } = await ask("relays");
   const text = table(data.items, [
     { title: "service", value: (row) => row.service, whole: true },
     { title: "pending", value: (row) => row.pending, right: true },
@@ -57,10 +57,10 @@ async function republish(ask: Ask, args: Arguments): Promise<Output> {
     ...(service && { service }),
     ...(eventType && { eventType }),
   };
-  const first: Republished = await ask("ops.republish", params);
+  const first: Republished = await ask("republish", params);
   const sent = new Map(first.items.map((one) => [one.service, one.republished]));
   for (let last = first; last.remaining > 0; ) {
-    last = await ask("ops.republish", { ...params, to: first.to });
+    last = await ask("republish", { ...params, to: first.to });
     for (const one of last.items)
       sent.set(one.service, (sent.get(one.service) ?? 0) + one.republished);
     if (last.items.every(({ republished }) => republished === 0)) break;
@@ -104,7 +104,7 @@ const verbs: Record<string, (ask: Ask, args: Arguments) => Promise<Output>> = {
   ...failedRowVerbs,
 };
 
-export const outbox = replCommand({
+export const outbox: CommandDef = {
   command: "outbox [verb] [id]",
   description:
     "Unpublished events and replays per service. `outbox republish` publishes the events of a period again, after " +
@@ -136,4 +136,4 @@ export const outbox = replCommand({
     if (args.verb === undefined) return state(ask);
     return verbOf(verbs, "outbox", args)(ask, args);
   },
-});
+};

@@ -1,0 +1,150 @@
+/** The library's REPL commands, on a node that has neither services nor a backbone. */
+import { describe, expect, it } from "@jest/globals";
+import { consumerMixin, outboxMixin } from "#backbone";
+import { replCommands } from "#backbone/repl";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { deadLetter, libraryGround } from "./ground.ts";
+
+const orders = {
+  name: "orders",
+  mixins: [outboxMixin()],
+  actions: {
+    place(ctx) {
+      return this.transaction(ctx, async (tx) => tx.publish("order.placed", ctx.params));
+    },
+  },
+};
+const consumer = (name, more = {}) => ({
+  name,
+  ...more,
+  mixins: [consumerMixin()],
+  consumes: {
+    async "order.placed"({ payload }, tx) {
+      if (payload.sku === "bad") throw new Error("No such article.");
+      await tx.collection("done").insertOne(payload);
+    },
+  },
+});
+
+const { ground, main, other, shell } = await setUp(async (defer) => {
+  const ground = await libraryGround(defer);
+  const transporter = "Fake";
+  const main = await ground.start(
+    [orders, consumer("shipping", { version: 2 })],
+    {},
+    { transporter },
+  );
+  const other = await ground.start(
+    [consumer("gift_wrap")],
+    { relay: false },
+    { transporter },
+  );
+  const shell = await ground.start([], {}, { transporter, middlewares: [] });
+  await shell.waitForServices(["orders", "v2.shipping", "gift_wrap", "relay"], 0, 20);
+  await main.call("orders.place", { sku: "bad" });
+  await deadLetter(main, "v2.shipping");
+  await deadLetter(other, "gift_wrap");
+  await ground.settled();
+  return { ground, main, other, shell };
+});
+
+/** Types a line without its options. @returns what was printed */
+async function typed(line, options = {}, { on = shell, meta = undefined } = {}) {
+  const [name, first, id] = line.split(" ");
+  let printed = "";
+  const print = (text) => {
+    printed += text;
+  };
+  await replCommands({ print, meta })
+    .find(({ completable }) => completable.name === name)
+    .action(on, { options, verb: first, service: first, id });
+  return printed;
+}
+const json = async (line, options = {}) =>
+  JSON.parse(await typed(line, { ...options, json: true }));
+const idOf = async (consumer) => (await json("dlq list", { consumer })).items[0].id;
+
+describe("the REPL of a cluster with only the library", () => {
+  it("shows the queues of all nodes, with or without a backbone of its own", async () => {
+    const { items } = await json("queues");
+    expect(items.map(({ name }) => name)).toEqual([
+      "parked.dlq",
+      ...["gift_wrap", "shipping"].flatMap((service) =>
+        ["dlq", "q", "retry.0.05s", "retry.0.1s"].map((queue) => `${service}.${queue}`),
+      ),
+    ]);
+    expect(await typed("queues shipping", {}, { on: other })).toMatch(
+      /^shipping\.q +0 +1$/m,
+    );
+  });
+
+  it("shows the relay and the outboxes", async () => {
+    expect(await json("relay")).toMatchObject({ nodeId: main.nodeID });
+    expect(await json("outbox")).toMatchObject({
+      items: ["gift_wrap", "orders", "shipping"].map((service) => ({
+        service,
+        pending: 0,
+      })),
+      unavailable: [],
+    });
+    expect(await typed("outbox failed")).toBe("All events can be published.");
+    expect(await typed("outbox republish", { from: "1h", dryRun: true })).toMatch(
+      /^orders +1 +0$/m,
+    );
+  });
+
+  it("merges the dead letters of all services into pages and groups", async () => {
+    const first = await json("dlq list", { limit: 1 });
+    const second = await json("dlq list", { limit: 1, cursor: first.nextCursor });
+    expect(
+      [...first.items, ...second.items].map(({ consumer }) => consumer).sort(),
+    ).toEqual(["gift_wrap", "shipping"]);
+    expect(second.nextCursor).toBeNull();
+    expect((await json("dlq groups")).items).toMatchObject([{ count: 1 }, { count: 1 }]);
+  });
+
+  it("corrects and replays a letter", async () => {
+    const id = await idOf("shipping");
+    expect(await typed(`dlq show ${id}`)).toContain("No such article.");
+    await typed(`dlq edit ${id}`, { payload: '{"sku":"A-1"}' });
+    expect(await typed(`dlq dry-run ${id}`)).toMatch(/^allowed +yes$/m);
+    await typed(`dlq replay ${id}`);
+    await ground.settled();
+    expect(await ground.all("shipping", "done")).toMatchObject([{ sku: "A-1" }]);
+  });
+
+  it("records who has discarded and restored a letter", async () => {
+    const id = await idOf("gift_wrap");
+    await typed(`dlq discard ${id}`, { reason: "a test" });
+    await typed(`dlq restore ${id}`, {}, { meta: { user: { id: "ada" } } });
+    expect((await json(`dlq audit ${id}`)).items.slice(0, 2)).toMatchObject([
+      { step: "restored", actorId: "ada" },
+      { step: "discarded", actorId: expect.stringMatching(/^operator:./) },
+    ]);
+  });
+
+  it.each([
+    ["dlq replay", {}, "dlq replay needs the id of a dead letter"],
+    ["dlq pause", {}, "dlq has no verb pause"],
+    ["dlq list", { consumer: "orders" }, "A consumer named orders was not found."],
+    ["dlq list", { status: "lost" }, "/status"],
+    [
+      "outbox failed",
+      { service: "x" },
+      "A service with an outbox named x was not found.",
+    ],
+  ])("explains the mistake in %s %j", async (line, options, told) => {
+    expect(await typed(line, options)).toContain(told);
+  });
+
+  it("names a service that has left, and still shows its queue", async () => {
+    await other.stop();
+    await waitFor(async () =>
+      (await typed("dlq list")).includes("No answer from: gift_wrap."),
+    );
+    await waitFor(async () =>
+      /^gift_wrap\.q +0 +0 +nobody consumes$/m.test(await typed("queues")),
+    );
+  });
+});
