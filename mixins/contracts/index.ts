@@ -1,5 +1,13 @@
 /** Typed and validated events with versions, and the schemas that they are made of. */
 
+export {
+  type AsyncApiOptions,
+  asyncApiOf,
+  type CatalogueEvent,
+  catalogue,
+  envelopeSchema,
+} from "../asyncapi/document.ts";
+export { type Json, type JsonObject, plainSchema } from "../asyncapi/json-schema.ts";
 export { compileDecode } from "../schema/decode.ts";
 export {
   closed,

@@ -1,9 +1,9 @@
 /** Generates `docs/domains/<domain>.md` from the contract of a domain. */
 import type { TObject } from "typebox";
+import { catalogue } from "#backbone/contracts";
 import { deadLetterQueueOf, queueOf } from "#backbone/operations";
 import type { Access, ActionDef, Contract } from "#shared/contract";
 import { stateDiagram } from "#shared/states";
-import { catalogue } from "../../services/gateway/asyncapi.ts";
 import { exampleOf } from "../../services/gateway/example.ts";
 import { plainSchema } from "../../services/gateway/json-schema.ts";
 import { API_PREFIX, routesOf } from "../../services/gateway/routes.ts";

@@ -1,8 +1,8 @@
 /** Generates `docs/privacy.md`, the record of processing activities (GDPR, article 30), from the contracts. */
 import type { TSchema } from "typebox";
+import { catalogue } from "#backbone/contracts";
 import type { Contract, Expiring, Processing } from "#shared/contract";
 import { BACKBONE_EXPIRES } from "#shared/domain/retention";
-import { catalogue } from "../../services/gateway/asyncapi.ts";
 import { readEnv } from "../../services/settings.ts";
 import { code, MADE, table } from "./domain-page.ts";
 

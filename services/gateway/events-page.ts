@@ -1,9 +1,9 @@
 /** An HTML page with all events, rendered on the server without scripts. */
 
 import { namesOf } from "#backbone/basics";
+import { type CatalogueEvent, catalogue, envelopeSchema } from "#backbone/contracts";
 import type { Contract, Version } from "#shared/contract";
 import { escapeHtml } from "#shared/text/html";
-import { type CatalogueEvent, catalogue, envelopeSchema } from "./asyncapi.ts";
 import { exampleOf } from "./example.ts";
 
 export function eventsPage(contracts: readonly Contract[]): string {

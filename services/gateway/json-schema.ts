@@ -1,12 +1,6 @@
-/** Converts TypeBox schemas to plain JSON Schema 2020-12 for the API documents. */
-export type Json = null | boolean | number | string | Json[] | JsonObject;
-export interface JsonObject {
-  [key: string]: Json;
-}
+import type { Json, JsonObject } from "#backbone/contracts";
 
-/** A copy without TypeBox's hidden properties. */
-export const plainSchema = (schema: object): JsonObject =>
-  JSON.parse(JSON.stringify(schema)) as JsonObject;
+export { type Json, type JsonObject, plainSchema } from "#backbone/contracts";
 
 /** Removes fields whose value is undefined. */
 export function defined(fields: Record<string, Json | undefined>): JsonObject {

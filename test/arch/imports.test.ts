@@ -44,8 +44,9 @@ const crossDomain = (all: readonly Import[]): Import[] =>
       domainOf(to) !== undefined && domainOf(from) !== domainOf(to) && !isContract(to),
   );
 
-/** `outbox` of `mixins/outbox/row.ts`; a file that lies directly in `mixins/` is a room of its own. */
-const roomOf = (file: string): string | undefined => /^mixins\/([^/]+)/.exec(file)?.[1];
+/** `outbox` of `mixins/outbox/row.ts`; an entry of the package, and a file directly in `mixins/`, are rooms of their own. */
+const roomOf = (file: string): string | undefined =>
+  /^mixins\/([^/]+(?:\/index\.ts)?)/.exec(file)?.[1];
 
 /** A circle of places that import each other, as text; undefined: none. */
 function circleOf(

@@ -1,7 +1,7 @@
 /** Gives every object of a schema a name, because code generators otherwise number their classes. */
 import type { Json, JsonObject } from "./json-schema.ts";
 
-/** `ticket.status_changed` -> `TicketStatusChanged` */
+/** `order.status_changed` -> `OrderStatusChanged` */
 export const pascalCase = (text: string): string =>
   text.replace(/(?:^|[^a-zA-Z0-9])([a-zA-Z0-9]?)/g, (_, first: string) =>
     first.toUpperCase(),
@@ -14,7 +14,7 @@ export const schemaRef = (name: string): JsonObject => ({
 const isObject = (value: Json | undefined): value is JsonObject =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-/** @returns the schema and the objects inside it, each named after its path: `TicketCreatedV1Payload` */
+/** @returns the schema and the objects inside it, each named after its path: `OrderCreatedV1Payload` */
 export function namedSchemas(name: string, schema: JsonObject): [string, JsonObject][] {
   const found: [string, JsonObject][] = [];
   const visit = (path: string, part: Json): Json => {

@@ -1,0 +1,49 @@
+import { describe, expect, it } from "@jest/globals";
+import Type from "typebox";
+import { asyncApiOf, event } from "#backbone/contracts";
+
+const contracts = [
+  {
+    service: "orders",
+    events: { "order.placed": event({ sku: Type.String() }) },
+    consumes: [],
+  },
+  { service: "shipping", events: {}, consumes: ["order.*"] },
+];
+
+describe("asyncApiOf", () => {
+  it("needs nothing but the contracts", () => {
+    expect(asyncApiOf(contracts)).toMatchObject({
+      info: { title: "Events", version: "1" },
+      servers: { broker: { host: "localhost:5672", pathname: "/%2F" } },
+      operations: {
+        "orders.send.order.placed": { action: "send" },
+        "shipping.receive.order.placed": { action: "receive" },
+      },
+      components: { schemas: { OrderPlacedV1Payload: { required: ["sku"] } } },
+    });
+  });
+
+  it("describes one service on the given exchange", () => {
+    const options = {
+      service: "shipping",
+      exchange: "shop",
+      vhost: "eu",
+      host: "mq:5671",
+    };
+    const document = asyncApiOf(contracts, options);
+    expect(Object.keys(document.operations ?? {})).toEqual([
+      "shipping.receive.order.placed",
+    ]);
+    expect(document).toMatchObject({
+      info: { title: "Events of shipping" },
+      servers: { broker: { host: "mq:5671" } },
+      channels: {
+        "order.placed": {
+          bindings: { amqp: { exchange: { name: "shop", vhost: "eu" } } },
+        },
+      },
+    });
+    expect(JSON.stringify(document)).not.toContain("app.events");
+  });
+});
