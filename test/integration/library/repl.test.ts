@@ -2,6 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { consumerMixin, outboxMixin } from "#backbone";
 import { replCommands } from "#backbone/repl";
+import { settled } from "#backbone/testing";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { deadLetter, libraryGround } from "./ground.ts";
@@ -45,7 +46,7 @@ const { ground, main, other, shell } = await setUp(async (defer) => {
   await main.call("orders.place", { sku: "bad" });
   await deadLetter(main, "v2.shipping");
   await deadLetter(other, "gift_wrap");
-  await ground.settled();
+  await settled([main, other]);
   return { ground, main, other, shell };
 });
 
@@ -110,7 +111,7 @@ describe("the REPL of a cluster with only the library", () => {
     await typed(`dlq edit ${id}`, { payload: '{"sku":"A-1"}' });
     expect(await typed(`dlq dry-run ${id}`)).toMatch(/^allowed +yes$/m);
     await typed(`dlq replay ${id}`);
-    await ground.settled();
+    await settled([main, other]);
     expect(await ground.all("shipping", "done")).toMatchObject([{ sku: "A-1" }]);
   });
 
@@ -140,11 +141,13 @@ describe("the REPL of a cluster with only the library", () => {
 
   it("names a service that has left, and still shows its queue", async () => {
     await other.stop();
-    await waitFor(async () =>
-      (await typed("dlq list")).includes("No answer from: gift_wrap."),
+    await waitFor(
+      async () => (await typed("dlq list")).includes("No answer from: gift_wrap."),
+      { message: "the gap" },
     );
-    await waitFor(async () =>
-      /^gift_wrap\.q +0 +0 +nobody consumes$/m.test(await typed("queues")),
+    await waitFor(
+      async () => /^gift_wrap\.q +0 +0 +nobody consumes$/m.test(await typed("queues")),
+      { message: "no consumer" },
     );
   });
 });
