@@ -75,15 +75,18 @@ export function withIdempotency(
         422,
         "INVALID_INPUT",
       );
-    meta.$idempotencyOf = { action: name, key };
+    // `broker.call` does not copy `meta`, so simultaneous calls may share it. They must not take each other for callers.
+    const given: Record<string, unknown> = { ...meta };
+    ctx.meta = { ...given, $idempotencyOf: { action: name, key } };
     try {
       return await once(service, ctx, name, key, next);
     } catch (error) {
       throw forMoleculer(error);
     } finally {
-      // Moleculer copies `meta` back to the caller.
-      if (outer) meta.$idempotencyOf = outer;
-      else delete meta.$idempotencyOf;
+      const changes = Object.entries(ctx.meta).filter(
+        ([field, value]) => field !== "$idempotencyOf" && value !== given[field],
+      );
+      ctx.meta = Object.assign(meta, Object.fromEntries(changes));
     }
   };
 }

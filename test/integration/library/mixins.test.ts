@@ -239,6 +239,19 @@ describe("idempotency", () => {
     ).toEqual([1, 1]);
   });
 
+  it("calls that share one meta object are each protected", async () => {
+    const meta = { idempotencyKey: "k7" };
+    const both = () =>
+      Promise.all([
+        broker.call("orders.placeTwo", {}, { meta }),
+        place({ sku: "K-7" }, meta),
+      ]);
+    const [, first] = await both();
+    expect((await both())[1]).toEqual(first);
+    expect(await shipped("K-7")).toHaveLength(1);
+    expect(meta).toEqual({ idempotencyKey: "k7", idempotencyReplayed: true });
+  });
+
   it("a second transaction is refused, because the key can't cover it", async () => {
     await broker.call("orders.writeTwice");
     await expect(
