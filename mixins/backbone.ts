@@ -88,7 +88,7 @@ export function createBackbone(
     name: `events ${broker.nodeID}`,
     setup: (model) => declarations.assert(model),
     isFinal: (error) =>
-      error instanceof TopologyMismatchError || /ACCESS.REFUSED|403/.test(error.message),
+      error instanceof TopologyMismatchError || /ACCESS.REFUSED/.test(error.message),
   });
   const consuming = new EventConnection({ ...amqp, name: `consumers ${broker.nodeID}` });
   // Cached, because creating a Db object parses its options again, which took a quarter of the time of a read through

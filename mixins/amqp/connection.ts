@@ -3,17 +3,20 @@
  * asserts the topology in case the broker has lost it. amqplib's own recovery is not used, because Moleculer asks for
  * amqplib 0.10, which has none.
  */
+import type { Writable } from "node:stream";
 import { type Channel, type ChannelModel, type ConfirmChannel, connect } from "amqplib";
 import { messageOfError } from "../errors/failure.ts";
 import { amqpUrls, tlsFilesOf } from "../servers/server-urls.ts";
 import { AMQP_TLS, tlsFault } from "../servers/tls-fault.ts";
 import { backOff } from "../time/back-off.ts";
+import { inTime } from "../time/in-time.ts";
 import { Pause } from "../time/pause.ts";
 import { type Deferred, deferred } from "../values/deferred.ts";
 import { targetOf } from "./url.ts";
 import { writeTogether } from "./write-together.ts";
 
 const CONNECT_TIMEOUT_MS = 5_000;
+const CLOSE_TIMEOUT_MS = 3_000;
 
 export interface ConnectionLogger {
   info(message: string, ...data: unknown[]): void;
@@ -204,9 +207,15 @@ export class EventConnection {
   }
 }
 
-/** amqplib's `close` never settles if the socket ends before the broker has answered. */
-const closed = (model: ChannelModel): Promise<void> =>
-  new Promise((resolve) => {
+/** amqplib's `close` never settles if the socket ends before the broker has answered, or if the broker no longer reads. */
+async function closed(model: ChannelModel): Promise<void> {
+  const closing = new Promise<void>((resolve) => {
     model.once("close", () => resolve());
     model.close().then(resolve, () => resolve());
   });
+  const late = () => new Error("RabbitMQ did not confirm the close.");
+  // The error makes amqplib end its heartbeat. The socket is not part of its types.
+  await inTime(CLOSE_TIMEOUT_MS, closing, late).catch((error: Error) =>
+    (model.connection as { stream?: Writable }).stream?.destroy(error),
+  );
+}

@@ -13,9 +13,13 @@ const FINAL_CODES = new Set<unknown>([18, 13]);
 
 /**
  * Connects, and waits until a primary answers. Throws immediately after a refused login, for an invalid certificate and
- * for a server that is no replica set.
+ * for a server that is no replica set, and when the signal ends the wait.
  */
-export async function waitForMongo(client: MongoClient, logger: Logger): Promise<void> {
+export async function waitForMongo(
+  client: MongoClient,
+  logger: Logger,
+  signal?: AbortSignal,
+): Promise<void> {
   // With `replicaSet` in the URL, the driver forgets such a server and only reports that it found no primary.
   let foreign: MongoNotReplicaSetError | undefined;
   const look = ({ reply }: ServerHeartbeatSucceededEvent): void => {
@@ -25,7 +29,7 @@ export async function waitForMongo(client: MongoClient, logger: Logger): Promise
   };
   client.on("serverHeartbeatSucceeded", look);
   try {
-    await untilPrimary(client, logger, () => foreign);
+    await untilPrimary(client, logger, () => foreign, signal);
   } finally {
     client.off("serverHeartbeatSucceeded", look);
   }
@@ -35,6 +39,7 @@ async function untilPrimary(
   client: MongoClient,
   logger: Logger,
   foreign: () => Error | undefined,
+  signal?: AbortSignal,
 ): Promise<void> {
   for (;;) {
     try {
@@ -45,12 +50,13 @@ async function untilPrimary(
       }
       return;
     } catch (error) {
+      signal?.throwIfAborted();
       const final = foreign() ?? finalErrorOf(error);
       if (final) throw final;
       logger.warn(
         `MongoDB is not ready (${error instanceof Error ? error.message : String(error)}); trying again.`,
       );
-      await delay(RETRY_MS);
+      await delay(RETRY_MS, undefined, { signal }).catch(() => signal?.throwIfAborted());
     }
   }
 }

@@ -20,6 +20,9 @@ import { inScope, needsScope } from "./scope.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
 
+/** Ends a start that still waits for a server. It would otherwise go on after the stop, when the server is back. */
+const starts = new WeakMap<ServiceBroker, AbortController>();
+
 /**
  * Connections, topology and relay of a broker. `broker.start()` waits until MongoDB and RabbitMQ answer.
  * @example new ServiceBroker({ middlewares: [backbone({ mongoUrl, amqpUrl })] })
@@ -40,13 +43,18 @@ export function backbone(options: BackboneOptions): Middleware {
         broker.createService(serviceOf("relay", { mixins: [relayMixin()] }));
     },
     async starting(broker: ServiceBroker) {
+      const starting = new AbortController();
+      starts.set(broker, starting);
       try {
-        await connect(broker);
+        await connect(broker, starting.signal);
       } catch (error) {
         // Open sockets would keep a process alive whose start has failed.
         await disconnect(broker);
         throw error;
       }
+    },
+    stopping(broker: ServiceBroker) {
+      starts.get(broker)?.abort(new Error("The broker was stopped while it started."));
     },
     stopped: disconnect,
     serviceCreated(service: Service) {
@@ -67,15 +75,18 @@ export function backbone(options: BackboneOptions): Middleware {
   });
 }
 
-async function connect(broker: ServiceBroker): Promise<void> {
+async function connect(broker: ServiceBroker, signal: AbortSignal): Promise<void> {
   const { client, connection, consuming, metrics, settings } = broker.backbone;
-  await waitForMongo(client, broker.getLogger("MONGO"));
+  await waitForMongo(client, broker.getLogger("MONGO"), signal);
   // Transactions left open by an earlier process of this node would block jobs and requests.
   await endOrphans(client);
   if (settings.hasAmqp) {
-    await connection.start();
-    await consuming.start();
+    for (const one of [connection, consuming]) {
+      signal.throwIfAborted();
+      await one.start();
+    }
   }
+  signal.throwIfAborted();
   metrics.start();
 }
 

@@ -1,0 +1,77 @@
+/** Starts and stops while a server is away. */
+import { once } from "node:events";
+import { connect, createServer } from "node:net";
+import { describe, expect, it } from "@jest/globals";
+import { backbone } from "#backbone";
+import { EventConnection } from "#backbone/operations";
+import { TcpProxy } from "../../../proof/world/proxy.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { claimPort } from "../../../scripts/lib/ports.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const ground = await setUp(libraryGround);
+const defer = deferPerTest();
+
+/** @returns when the broker has said for the first time that it waits */
+async function waitingWith(options) {
+  const log: string[] = [];
+  const listener = { newLogEntry: (_, words) => log.push(words.join(" ")) };
+  const middlewares = [backbone({ ...ground.options, ...options }), listener];
+  const broker = ground.create({}, { middlewares });
+  const start = broker.start().then(
+    () => "started",
+    (error) => error.message,
+  );
+  await Promise.race([
+    start,
+    waitFor(() => log.join().includes("trying again"), { message: () => log.join() }),
+  ]);
+  return { broker, start };
+}
+
+describe("a start", () => {
+  it("waits for RabbitMQ on a port whose number contains the code of a refused login", async () => {
+    const port = await claimPort(24_030);
+    const real = new URL(ground.options.amqpUrl);
+    const amqpUrl = Object.assign(new URL(real), { host: `127.0.0.1:${port}` }).href;
+    const { broker, start } = await waitingWith({ amqpUrl });
+    const server = createServer((client) => {
+      const upstream = connect(Number(real.port || 5672), real.hostname);
+      for (const socket of [client, upstream]) socket.on("error", () => {});
+      client.pipe(upstream).pipe(client);
+    });
+    await once(server.listen(port, "127.0.0.1"), "listening");
+    defer(() => server.close());
+    expect(await start).toBe("started");
+    await broker.stop();
+  });
+
+  it("that waits for MongoDB ends with the stop", async () => {
+    const proxy = await TcpProxy.to(ground.options.mongoUrl, 27_017);
+    defer(() => proxy.close());
+    proxy.cut();
+    const { broker, start } = await waitingWith({
+      mongoUrl: `mongodb://127.0.0.1:${proxy.port}/?directConnection=true`,
+    });
+    await broker.stop();
+    expect(await start).toBe("The broker was stopped while it started.");
+  });
+});
+
+describe("a connection", () => {
+  it("stops although RabbitMQ no longer reads, and no heartbeat tells", async () => {
+    const proxy = await TcpProxy.to(ground.options.amqpUrl, 5672);
+    defer(() => proxy.close());
+    const connection = new EventConnection({
+      url: `${proxy.through(ground.options.amqpUrl)}?heartbeat=600`,
+      name: "stalled",
+      logger: { info() {}, warn() {} },
+    });
+    await connection.start();
+    const closed = once(await connection.createChannel(), "close");
+    proxy.swallow();
+    await connection.stop();
+    await expect(closed).resolves.toEqual([]);
+  });
+});
