@@ -1,7 +1,8 @@
 /** The services that have an outbox. Each announces itself, because the active relay may run on a node without it. */
+
+import type { Collection } from "mongodb";
 import type { Backbone } from "../backbone.ts";
 import { isDuplicateKey } from "../errors/failure.ts";
-import type { Collection } from "mongodb";
 
 /** `_id`: the name of a service. */
 const announced = (backbone: Backbone): Collection<{ _id: string }> =>
@@ -28,5 +29,11 @@ export async function allServices(backbone: Backbone): Promise<string[]> {
 
 /** The names of their databases. */
 export async function allOutboxes(backbone: Backbone): Promise<string[]> {
-  return [...new Set((await allServices(backbone)).map((service) => backbone.database(service).databaseName))];
+  return [
+    ...new Set(
+      (await allServices(backbone)).map(
+        (service) => backbone.database(service).databaseName,
+      ),
+    ),
+  ];
 }

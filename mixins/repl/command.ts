@@ -26,7 +26,8 @@ export interface ReplCommand {
   description: string;
   options: { option: string; description: string }[];
   completable: Completable;
-  action(broker: ServiceBroker, args: Arguments): Promise<void>;
+  /** @param args `Arguments`, which Moleculer's types describe as a list of strings */
+  action(broker: ServiceBroker, args: object): Promise<void>;
 }
 
 /** A command that asks a question and formats the answer. */
@@ -153,7 +154,8 @@ export function commandOf(
       options: ["--help", ...options.map(({ option }) => firstWord(option))],
       ...(def.words && { words: def.words }),
     },
-    async action(broker, args) {
+    async action(broker, given) {
+      const args = given as Arguments;
       try {
         const { data, text } = await def.run(askOf(broker), args);
         print(args.options.json ? JSON.stringify(data, null, 2) : text);

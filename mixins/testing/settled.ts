@@ -35,7 +35,7 @@ export async function settled(
 ): Promise<void> {
   const deadline = performance.now() + deadlineMs;
   for (;;) {
-    const nodes = [brokers].flat().filter(({ started }) => started);
+    const nodes = [brokers].flat().filter(({ started, backbone }) => started && backbone);
     const busy = await look(nodes);
     if (busy.length === 0) return;
     if (performance.now() > deadline) throw new NotSettledError(deadlineMs, busy);

@@ -173,7 +173,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
       writeFileSync(join(at, "tsconfig.json"), JSON.stringify({ compilerOptions }));
       return compile(at);
     };
-    const untyped = `${program}
+    const untyped = `${program} ${app === newest ? exampleWith("shell.repl()").replace("process.env.AMQP_URL", '"TCP"') : ""}
       broker.createService({ name: "x", mixins: [outboxMixin()], actions: { y(ctx) {
         // @ts-expect-error: tx has a type
         return this.transaction(ctx, async (tx) => tx.publis("a.b", {}));

@@ -2,7 +2,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { consumerMixin, outboxMixin } from "#backbone";
 import { replCommands } from "#backbone/repl";
-import { settled } from "#backbone/testing";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { deadLetter, libraryGround } from "./ground.ts";
@@ -46,7 +45,7 @@ const { ground, main, other, shell } = await setUp(async (defer) => {
   await main.call("orders.place", { sku: "bad" });
   await deadLetter(main, "v2.shipping");
   await deadLetter(other, "gift_wrap");
-  await settled([main, other]);
+  await ground.settled();
   return { ground, main, other, shell };
 });
 
@@ -111,7 +110,7 @@ describe("the REPL of a cluster with only the library", () => {
     await typed(`dlq edit ${id}`, { payload: '{"sku":"A-1"}' });
     expect(await typed(`dlq dry-run ${id}`)).toMatch(/^allowed +yes$/m);
     await typed(`dlq replay ${id}`);
-    await settled([main, other]);
+    await ground.settled();
     expect(await ground.all("shipping", "done")).toMatchObject([{ sku: "A-1" }]);
   });
 
