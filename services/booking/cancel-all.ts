@@ -18,10 +18,11 @@ export async function cancelAll(
   byHouse = false,
 ): Promise<void> {
   const live = { ...filter, status: { $in: [...LIVE] } };
-  for (const before of await tx.collection<BookingDoc>(BOOKINGS).find(live).toArray()) {
+  const found = await tx.collection<BookingDoc>(BOOKINGS).find(live).toArray();
+  for (const before of found) {
     const after = drop(before, reason, byHouse, tx.now);
     await saveBooking(tx, after);
-    publishStep(tx, before, after, SYSTEM);
+    publishStep(tx, before, after, SYSTEM, found.length > 1);
     await setTimer(tx, after);
   }
 }

@@ -101,7 +101,7 @@ export const closeJob: JobKind<"booking", CloseData> = {
         .toArray()) {
         const after = drop(before, reason, true, tx.now);
         await saveBooking(tx, after);
-        publishStep(tx, before, after, tx.cause.actorId ?? "system:booking");
+        publishStep(tx, before, after, tx.cause.actorId ?? "system:booking", true);
         await setTimer(tx, after);
       }
     },

@@ -41,6 +41,9 @@ import { bookingStates, waitingStates } from "./states.ts";
 
 const Reason = text(500);
 const version = Type.Integer({ description: "Version of the booking after the change." });
+const isBulk = Type.Optional(
+  Type.Boolean({ description: "The same action has changed other bookings too." }),
+);
 const head = {
   bookingId: Id,
   resourceId: Id,
@@ -143,6 +146,16 @@ export const booking = defineContract({
         from: BookingStatusSchema,
         to: BookingStatusSchema,
         reason: nullable(Type.String()),
+        refund: Type.Optional(
+          Type.Object(
+            { amount: Type.Integer(), currency: Type.String() },
+            {
+              description:
+                "What comes back of a paid booking that was rejected or has expired, in minor units.",
+            },
+          ),
+        ),
+        isBulk,
         actorId,
         version,
       },
@@ -158,6 +171,7 @@ export const booking = defineContract({
           description: "Minor units, according to the cancellation policy.",
         }),
         currency: Type.String(),
+        isBulk,
         actorId,
         version,
       },
@@ -174,6 +188,9 @@ export const booking = defineContract({
       amount: Type.Integer({ description: "Minor units." }),
       currency: Type.String(),
       reason: Type.String(),
+      isLate: Type.Optional(
+        Type.Boolean({ description: "The payment arrived after the booking had ended." }),
+      ),
     }),
     "booking.checked_in": event({ ...head, userId, at: Time, version }),
     "booking.moved": event({
@@ -339,7 +356,12 @@ export const booking = defineContract({
       summary: "Return what was booked, for the invoice",
       access: "internal",
       params: byId,
-      result: Type.Object({ resourceName: Type.String(), from: Time, to: Time }),
+      result: Type.Object({
+        resourceName: Type.String(),
+        from: Time,
+        to: Time,
+        status: Type.Optional(BookingStatusSchema),
+      }),
     }),
     upcoming: action({
       summary: "Count the bookings of a building that are not over",

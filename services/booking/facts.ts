@@ -120,24 +120,32 @@ export function publishStep(
   before: BookingDoc,
   after: BookingDoc,
   actorId: string,
+  isBulk = false,
 ): void {
-  const { userId, reason, currency } = after;
+  const { userId, reason, amount, currency } = after;
   const about = { ...head(after), userId };
+  const step = { reason, actorId, ...(isBulk && { isBulk }) };
+  const isRefunded =
+    RELEASED.includes(after.status) &&
+    after.status !== "cancelled" &&
+    after.status !== "no_show";
+  const refund = isRefunded &&
+    after.paymentId !== undefined && { refund: { amount, currency } };
   const span = { startsAt: after.from.toISOString(), endsAt: after.to.toISOString() };
   const status = { from: before.status, to: after.status };
   tx.publish(
     "booking.status_changed",
-    { ...about, ...span, ...status, reason, actorId },
+    { ...about, ...span, ...status, ...step, ...refund },
     aggregateOf(after),
   );
   if (after.status === "cancelled") {
     const refundAmount = after.refundAmount ?? 0;
     tx.publish(
       "booking.cancelled",
-      { ...about, ...span, reason, refundAmount, currency, actorId },
+      { ...about, ...span, ...step, refundAmount, currency },
       aggregateOf(after),
     );
-  } else if (RELEASED.includes(after.status) && after.status !== "no_show")
+  } else if (isRefunded)
     publishRefundDue(tx, after, reason ?? "The booking ended before it began.");
   if (after.status === "checked_in")
     tx.publish(
@@ -152,12 +160,21 @@ export function publishRefundDue(
   tx: Tx<"booking">,
   booking: BookingDoc,
   reason: string,
+  isLate = false,
 ): void {
   const { userId, paymentId, amount, currency } = booking;
   if (paymentId === undefined) return;
   tx.publish(
     "booking.refund_due",
-    { ...head(booking), userId, paymentId, amount, currency, reason },
+    {
+      ...head(booking),
+      userId,
+      paymentId,
+      amount,
+      currency,
+      reason,
+      ...(isLate && { isLate }),
+    },
     aggregateOf(booking),
   );
 }

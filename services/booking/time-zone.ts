@@ -125,7 +125,7 @@ async function shiftBooking(
     const reason = "This time does not exist in the building's corrected time zone.";
     const cancelled = drop(before, reason, true, tx.now);
     await saveBooking(tx, cancelled);
-    publishStep(tx, before, cancelled, SYSTEM);
+    publishStep(tx, before, cancelled, SYSTEM, true);
     return setTimer(tx, cancelled);
   }
   await saveBooking(tx, after);

@@ -40,6 +40,10 @@ const watcherIds = Type.Optional(
 /** Earlier versions do not send it. */
 const reporterId = Type.Optional(nullable(Id));
 
+const isBulk = Type.Optional(
+  Type.Boolean({ description: "The same action has changed other tickets too." }),
+);
+
 export const events = {
   ...incidentEvents,
   ...serviceEvents,
@@ -68,6 +72,7 @@ export const events = {
     ...head,
     reporterId,
     assigneeId: Id,
+    isBulk,
     actorId: Type.String(),
     version,
   }),
@@ -75,6 +80,7 @@ export const events = {
     ...head,
     reporterId,
     formerAssigneeId: Id,
+    isBulk,
     actorId: Type.String(),
     reason: oneOf("by_staff", "role_ended", "account_deleted"),
     version,
@@ -92,6 +98,13 @@ export const events = {
       }),
     ),
     watcherIds,
+    follows: Type.Optional(
+      described(
+        oneOf("merge", "main"),
+        "A duplicate takes the status of its main ticket: as it is merged, or later.",
+      ),
+    ),
+    isBulk,
     actorId: Type.String(),
     version,
   }),

@@ -10,6 +10,7 @@ import {
   exportPerson,
   Id,
   nullable,
+  Time,
 } from "#shared/fields";
 import { FileName, openByLink, Sha256 } from "#shared/files/file-links";
 import { areaActions } from "./areas/contract.ts";
@@ -42,6 +43,8 @@ import { TeamSchema } from "./teams/schemas.ts";
 
 /** Exported for ai, which suggests them. */
 export { CategorySchema, PrioritySchema };
+
+const Said = nullable(Type.Object({ authorId: Id, text: Type.String() }));
 
 export const tickets = defineContract({
   service: "tickets",
@@ -196,6 +199,22 @@ export const tickets = defineContract({
       params: { id: Id, ...pagingParams },
       result: pageOf(HistorySchema),
       rest: { method: "GET", path: "/tickets/{id}/history" },
+    }),
+    brief: action({
+      summary:
+        "Return what an e-mail says about a ticket, and about one of its public comments",
+      access: "internal",
+      params: { id: Id, commentId: Type.Optional(Id) },
+      result: Type.Object({
+        title: Type.String(),
+        place: Type.String(),
+        priority: PrioritySchema,
+        solveBy: Time,
+        deferUntil: nullable(Time),
+        closesAt: nullable(Time),
+        description: Said,
+        comment: Said,
+      }),
     }),
     thread: action({
       summary:

@@ -53,11 +53,12 @@ export function publishAssigned(
   ticket: TicketDoc,
   assigneeId: string,
   actorId: string,
+  isBulk = false,
 ): void {
   const { reporterId } = ticket;
   tx.publish(
     "ticket.assigned",
-    { ...head(ticket), reporterId, assigneeId, actorId },
+    { ...head(ticket), reporterId, assigneeId, actorId, ...(isBulk && { isBulk }) },
     aggregateOf(ticket),
   );
 }
@@ -70,11 +71,19 @@ export function publishUnassigned(
   formerAssigneeId: string,
   actorId: string,
   reason: UnassignedBecause,
+  isBulk = false,
 ): void {
   const { reporterId } = ticket;
   tx.publish(
     "ticket.unassigned",
-    { ...head(ticket), reporterId, formerAssigneeId, actorId, reason },
+    {
+      ...head(ticket),
+      reporterId,
+      formerAssigneeId,
+      actorId,
+      reason,
+      ...(isBulk && { isBulk }),
+    },
     aggregateOf(ticket),
   );
 }
@@ -86,6 +95,7 @@ export function publishStep(
   after: TicketDoc,
   actorId: string,
   watcherIds?: string[],
+  isBulk = false,
 ): void {
   const { reporterId, assigneeId, reason, resolution, rating } = after;
   const step = {
@@ -95,6 +105,13 @@ export function publishStep(
     to: after.status,
     reason,
     actorId,
+    ...(isBulk && { isBulk }),
+    ...(after.mergedInto && {
+      follows:
+        before.mergedInto?.id === after.mergedInto.id
+          ? ("main" as const)
+          : ("merge" as const),
+    }),
   };
   const done = after.status === "resolved" && resolution !== null && { resolution };
   tx.publish(

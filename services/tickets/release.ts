@@ -25,6 +25,6 @@ export async function releaseTickets(
       actorId: because.actorId,
       reason: REASONS[because.reason],
     });
-    publishUnassigned(tx, after, userId, because.actorId, because.reason);
+    publishUnassigned(tx, after, userId, because.actorId, because.reason, true);
   }
 }

@@ -13,10 +13,11 @@ export async function stepTaken(
   before: TicketDoc,
   after: TicketDoc,
   actorId: string,
+  isBulk = false,
 ): Promise<void> {
   // A reopened ticket needs somebody's attention.
   const watcherIds = after.status === "open" ? await findStandIns(tx, after) : undefined;
-  publishStep(tx, before, after, actorId, watcherIds);
+  publishStep(tx, before, after, actorId, watcherIds, isBulk);
   await setTimers(tx, after);
   const followers = { "mergedInto.id": after._id, status: { $nin: [...FINAL] } };
   for (const follower of await tx
@@ -32,6 +33,6 @@ export async function stepTaken(
     };
     const moved = dueStep(follower, step, tx.now);
     await saveTicket(tx, follower, moved, { actorId });
-    publishStep(tx, follower, moved, actorId);
+    publishStep(tx, follower, moved, actorId, undefined, isBulk);
   }
 }

@@ -44,6 +44,9 @@ export const invoicingEvents = {
     isPaid: Type.Boolean({
       description: "It was paid before it was issued, as for a booking.",
     }),
+    isRefund: Type.Optional(
+      Type.Boolean({ description: "A credit note that documents a refund." }),
+    ),
     issuedAt: Time,
     dueAt: nullable(Time),
   }),
@@ -198,9 +201,21 @@ export const invoicingActions = {
   }),
   invoiceLink: action({
     summary:
-      "The token for an invoice's PDF link; notifications fetches it, so that no event carries it",
+      "The token for an invoice's PDF link, and how to pay; notifications fetches them, so that no event carries them",
     access: "internal",
     params: byId,
-    result: Type.Object({ token: Type.String() }),
+    result: Type.Object({
+      token: Type.String(),
+      invoice: Type.Optional(
+        Type.Object({
+          number: nullable(Type.String()),
+          purpose: Type.String(),
+          period: nullable(Type.Object({ from: Type.String(), to: Type.String() })),
+          payee: Type.String(),
+          iban: nullable(Type.String()),
+          reference: nullable(Type.String()),
+        }),
+      ),
+    }),
   }),
 };

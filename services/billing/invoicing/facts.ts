@@ -30,6 +30,7 @@ export function publishIssued(tx: Tx<"billing">, invoice: InvoiceDoc): void {
       total,
       currency,
       isPaid: invoice.status === "paid",
+      ...(invoice.source?.startsWith("refund/") && { isRefund: true }),
       issuedAt: issuedAt.toISOString(),
       dueAt: dueAt?.toISOString() ?? null,
     },

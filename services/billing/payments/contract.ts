@@ -61,7 +61,16 @@ export const paymentEvents = {
     ref: nullable(Type.String({ description: "The provider's id for the payment." })),
     createdAt: described(Time, "When the event was created, by the provider's clock."),
   }),
-  "refund.issued": event({ ...head, refundId: Id, reason: RefundReasonSchema }),
+  "refund.issued": event({
+    ...head,
+    refundId: Id,
+    reason: RefundReasonSchema,
+    isPromised: Type.Optional(
+      Type.Boolean({
+        description: "The event that ended the booking or job has announced it.",
+      }),
+    ),
+  }),
 };
 
 export const paymentSchemas = {

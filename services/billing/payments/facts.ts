@@ -42,14 +42,23 @@ export const publishDisputed = (
     aggregateOf(payment),
   );
 
+/** How the keys of refunds begin that the end of a booking or job has caused. */
+const PROMISES = ["booking/", "job/"];
+
 /** The event's `amount` is the refund's, not the payment's. */
 export const publishRefunded = (
   tx: Tx<"billing">,
   payment: PaymentDoc,
-  { _id, amount, reason }: RefundDoc,
+  { _id, amount, reason, key }: RefundDoc,
 ) =>
   tx.publish(
     "refund.issued",
-    { ...head(payment), refundId: _id, amount, reason },
+    {
+      ...head(payment),
+      refundId: _id,
+      amount,
+      reason,
+      ...(PROMISES.some((start) => key.startsWith(start)) && { isPromised: true }),
+    },
     aggregateOf(payment),
   );

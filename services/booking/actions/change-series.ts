@@ -77,7 +77,7 @@ async function changeSeries(context: Context, { allowed, applies, decide }: Step
       after.push(next);
       if (next === booking) continue;
       await saveBooking(tx, next);
-      publishStep(tx, booking, next, actor.userId);
+      publishStep(tx, booking, next, actor.userId, true);
       await setTimer(tx, next);
     }
     return viewSeries(id, after, names);

@@ -41,7 +41,7 @@ export const onPayment = {
     if (!paid) return;
     if (!paid.late) return change(tx, before, paid.booking);
     await saveBooking(tx, paid.booking);
-    publishRefundDue(tx, paid.booking, paid.reason);
+    publishRefundDue(tx, paid.booking, paid.reason, true);
   },
   "payment.failed": async ({ payload }, tx) => {
     const before = await bookingOf(tx, payload.subject);

@@ -2,7 +2,17 @@
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
-import { byId, command, creation, Id, nullable, oneOf, Time, text } from "#shared/fields";
+import {
+  byId,
+  command,
+  creation,
+  described,
+  Id,
+  nullable,
+  oneOf,
+  Time,
+  text,
+} from "#shared/fields";
 import { ReviewSchema, reviewFields, SideSchema } from "../reviews/schemas.ts";
 import { Actor, Amount, Person, span, Version } from "../schemas.ts";
 import {
@@ -44,6 +54,9 @@ export const jobEvents = {
       to: JobStatusSchema,
       reason: nullable(Type.String()),
       ...money,
+      acceptBy: Type.Optional(
+        described(Time, "Delivered work counts as accepted from then on."),
+      ),
       refundAmount: nullable(
         Type.Integer({ description: "Minor units. Set once the job is cancelled." }),
       ),

@@ -1,9 +1,10 @@
 /** Publishes events of jobs. */
 
+import { DAY_MS, later } from "#backbone/basics";
 import type { PayloadOf } from "#shared/contract";
 import { aggregateOf } from "#shared/fields";
 import type { MarketTx } from "../repository.ts";
-import type { JobDoc } from "./model.ts";
+import { ACCEPT_DAYS, type JobDoc } from "./model.ts";
 
 const head = (job: JobDoc) => ({
   jobId: job._id,
@@ -37,6 +38,9 @@ export function publishJobStep(
     refundAmount,
     paymentId,
     version,
+    ...(after.status === "delivered" && {
+      acceptBy: later(after.stepAt, ACCEPT_DAYS * DAY_MS).toISOString(),
+    }),
   };
   tx.publish("job.status_changed", told, aggregateOf(after));
   if (after.status !== "booked" || paymentId === null) return;

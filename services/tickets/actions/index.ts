@@ -5,6 +5,7 @@ export * from "../incidents/actions/index.ts";
 export * from "../merging/actions/index.ts";
 export * from "../teams/actions/index.ts";
 export * from "./assign.ts";
+export * from "./brief.ts";
 export * from "./create.ts";
 export * from "./create-attachment.ts";
 export * from "./create-comment.ts";

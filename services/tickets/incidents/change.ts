@@ -81,6 +81,6 @@ export async function resolveTickets(
       tx.now,
     );
     await saveTicket(tx, ticket, after, { actorId });
-    await stepTaken(tx, ticket, after, actorId);
+    await stepTaken(tx, ticket, after, actorId, true);
   }
 }

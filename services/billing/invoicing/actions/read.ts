@@ -1,6 +1,6 @@
 import type { Readable } from "node:stream";
 import type { Db } from "mongodb";
-import { NotFoundError } from "#backbone/basics";
+import { excerpt, NotFoundError } from "#backbone/basics";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { NotElectronicError } from "../errors.ts";
@@ -62,11 +62,19 @@ export const getInvoiceXml = implement(
   },
 );
 
+const PURPOSE_LENGTH = 300;
+
 export const invoiceLink = implement(
   "billing.invoiceLink",
-  async ({ params, store, now }) => ({
-    token: linkToken(await loadSecret(store.db), params.id, now),
-  }),
+  async ({ params, store, now }) => {
+    const token = linkToken(await loadSecret(store.db), params.id, now);
+    const invoice = await readInvoice(store.db, params.id);
+    if (!invoice) return { token };
+    const { number, lines, period, seller, reference } = invoice;
+    const purpose = excerpt(lines.map(({ text }) => text).join("; "), PURPOSE_LENGTH);
+    const { name: payee, iban } = seller;
+    return { token, invoice: { number, purpose, period, payee, iban, reference } };
+  },
 );
 
 /** The signed token from the e-mail is the only authorization. */

@@ -38,9 +38,9 @@ export const onBooking = {
       await refundAsPromised(tx, paid, `booking/${bookingId}/${paid._id}`, refundAmount);
   },
   "booking.refund_due": async ({ payload }, tx) => {
-    const { bookingId, paymentId, amount } = payload;
+    const { bookingId, paymentId, amount, isLate } = payload;
     const paid = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: paymentId });
-    if (paid)
-      await refundAsPromised(tx, paid, `booking/${bookingId}/${paymentId}`, amount);
+    const key = isLate ? `refused/${paymentId}` : `booking/${bookingId}/${paymentId}`;
+    if (paid) await refundAsPromised(tx, paid, key, amount);
   },
 } satisfies HandlersOf<"billing">;

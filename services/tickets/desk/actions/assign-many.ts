@@ -11,6 +11,7 @@ export const assignMany = implement(
   "tickets.assignMany",
   async ({ params, actor, call, store }) => {
     const { ids, assigneeId, reason } = params;
+    const isBulk = ids.length > 1;
     const buildings: string[] = await tickets(store.db).distinct("buildingId", {
       _id: { $in: ids },
     });
@@ -29,9 +30,17 @@ export const assignMany = implement(
           return assign(ticket, assigneeId, tx.now);
         },
         async done(before, after) {
-          if (assigneeId !== null) publishAssigned(tx, after, assigneeId, actor.userId);
+          if (assigneeId !== null)
+            publishAssigned(tx, after, assigneeId, actor.userId, isBulk);
           else if (before.assigneeId !== null)
-            publishUnassigned(tx, after, before.assigneeId, actor.userId, "by_staff");
+            publishUnassigned(
+              tx,
+              after,
+              before.assigneeId,
+              actor.userId,
+              "by_staff",
+              isBulk,
+            );
           await setTimers(tx, after);
         },
       }),

@@ -13,7 +13,8 @@ export const transitionMany = implement(
         ids,
         actor,
         decide: (ticket) => transition(ticket, step, actor, tx.now),
-        done: (before, after) => stepTaken(tx, before, after, actor.userId),
+        done: (before, after) =>
+          stepTaken(tx, before, after, actor.userId, ids.length > 1),
       }),
     );
   },

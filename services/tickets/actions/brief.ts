@@ -1,0 +1,38 @@
+import { DAY_MS, later, NotFoundError } from "#backbone/basics";
+import { namesOf } from "#shared/directory/names";
+import { implement } from "#shared/domain/implement";
+import { byId } from "#shared/mongo/by-id";
+import { AUTO_CLOSE_DAYS } from "../model.ts";
+import { comments, tickets } from "../repository.ts";
+
+/** Texts of people who have deleted their account are not handed out again. */
+const saidBy = (authorId: string | null | undefined, text = "") =>
+  authorId ? { authorId, text } : null;
+
+export const brief = implement("tickets.brief", async (context) => {
+  const { id, commentId } = context.params;
+  const { db } = context.store;
+  const ticket = await byId(tickets(db))(id);
+  if (!ticket) throw new NotFoundError("The ticket");
+  const comment =
+    commentId === undefined
+      ? null
+      : await comments(db).findOne({
+          _id: commentId,
+          ticketId: id,
+          visibility: "public",
+        });
+  const { title, priority, unitId, status, stepAt } = ticket;
+  const names = await namesOf(context, { units: [unitId] });
+  const closesAt = status === "resolved" ? later(stepAt, AUTO_CLOSE_DAYS * DAY_MS) : null;
+  return {
+    title,
+    place: names.place(unitId),
+    priority,
+    solveBy: ticket.sla.solution.dueAt.toISOString(),
+    deferUntil: ticket.deferUntil?.toISOString() ?? null,
+    closesAt: closesAt?.toISOString() ?? null,
+    description: saidBy(ticket.reporterId, ticket.description),
+    comment: saidBy(comment?.authorId, comment?.body),
+  };
+});
