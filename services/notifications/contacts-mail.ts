@@ -10,7 +10,8 @@ import { letterFailed } from "./failures.ts";
 import { houseOf } from "./house.ts";
 import { htmlOf } from "./html.ts";
 import { SEND_DEADLINE_MS, within } from "./send-to-addresses.ts";
-import { render } from "./templates/render.ts";
+import { framed } from "./templates/mail/compose.ts";
+import { catalogueOf, render } from "./templates/render.ts";
 import type { TemplateVariables } from "./templates/templates.ts";
 
 const LIST = "emergency-contacts";
@@ -63,7 +64,13 @@ export const mailContact: JobKind<"notifications", ContactMail> = {
   kind: MAIL,
   async run({ data, attempts, dueAt }, { deps: { senders, read } }) {
     const house = await houseOf(read, data.buildingId);
-    const { title, body } = render("emergency", "email", data.variables, data.locale);
+    const { title, body: text } = render(
+      "emergency",
+      "email",
+      data.variables,
+      data.locale,
+    );
+    const body = framed("emergency", text, catalogueOf(data.locale), { name: "" });
     const sending = senders.email.send({
       notificationId: `${data.eventId}-${hashOf(data.address)}`,
       userId: "",

@@ -14,6 +14,7 @@ import {
 } from "./errors.ts";
 import { houseOf } from "./house.ts";
 import { htmlOf } from "./html.ts";
+import { detailsOf } from "./mail-details.ts";
 import type { NotificationDoc } from "./model.ts";
 import { obsoleteOf } from "./obsolete.ts";
 import {
@@ -26,6 +27,7 @@ import type { PersonDoc } from "./people.ts";
 import { type PreferencesDoc, wants } from "./preferences.ts";
 import { keepQuiet } from "./quiet-hours.ts";
 import { type Sent, sendToAll } from "./send-to-addresses.ts";
+import { framed } from "./templates/mail/compose.ts";
 import { catalogueOf, render } from "./templates/render.ts";
 import { TEMPLATES, type TemplateVariables } from "./templates/templates.ts";
 import { isCritical, TOPICS } from "./topics.ts";
@@ -181,15 +183,6 @@ function secretsOf(
           link: links.resetPassword(token),
         }) satisfies TemplateVariables["reset_password"],
     );
-  if (
-    (doc.template === "invoice_issued" || doc.template === "invoice_overdue") &&
-    doc.channel === "email" &&
-    doc.subject
-  )
-    return call("billing.invoiceLink", { id: doc.subject.id }).then(({ token }) => ({
-      ...doc.variables,
-      link: links.invoice(token),
-    }));
   return undefined;
 }
 
@@ -201,24 +194,26 @@ async function messageOf(
   person: PersonDoc,
   variables: object,
 ): Promise<Draft> {
-  const { topic } = TEMPLATES[doc.template];
+  const { topic, greets } = TEMPLATES[doc.template];
+  const found = doc.channel === "email" ? await detailsOf(tools, doc) : undefined;
   const { title, body } = render(
     doc.template,
     doc.channel,
     variables as never,
     person.locale,
     person.timeZone,
+    found?.details,
   );
   const canEnd = doc.channel === "email" && !isCritical(topic);
   const unsubscribeUrl = canEnd
     ? await tools.deps.unsubscribeUrl(person._id, topic)
     : null;
-  const { open, unsubscribe } = catalogueOf(person.locale);
-  const link =
-    doc.channel === "email" ? tools.deps.links.subject(doc.subject) : undefined;
-  const opening = link ? `\n\n${open}\n${link}` : "";
-  const footer = unsubscribeUrl ? `\n\n-- \n${unsubscribe(unsubscribeUrl)}` : "";
-  const text = body + opening + footer;
+  const { links } = tools.deps;
+  const link = links.subject(doc.subject) ?? (greets ? undefined : links.app);
+  const frame = { name: person.displayName, link, unsubscribeUrl };
+  const text = found
+    ? framed(doc.template, body, catalogueOf(person.locale), frame)
+    : body;
   const house =
     doc.channel === "email" ? await houseOf(tools.deps.read, doc.houseId) : null;
   return {
@@ -233,6 +228,6 @@ async function messageOf(
     urgency: TOPICS[topic].urgency,
     unsubscribeUrl,
     data: { template: doc.template, subject: doc.subject ?? null },
-    namedId: doc.namedId ?? null,
+    namedId: found?.quotedId ?? doc.namedId ?? null,
   };
 }

@@ -4,9 +4,10 @@ import type { JobKind, NewJob, Settle } from "#backbone";
 import type { JobDoc } from "#backbone/operations";
 import { codeOf } from "#backbone/support";
 import type { Message } from "./channels/channel.ts";
-import { type DeliverTools, retryAfter } from "./deliver.ts";
+import { DELIVER, type DeliverData, type DeliverTools, retryAfter } from "./deliver.ts";
 import { AddressDeadError, ThrottledError } from "./errors.ts";
 import { htmlOf } from "./html.ts";
+import { detailsOf } from "./mail-details.ts";
 import type { NotificationDoc } from "./model.ts";
 import { obsoleteOf } from "./obsolete.ts";
 import { recordOutcome } from "./outcomes.ts";
@@ -17,8 +18,8 @@ import { keepQuiet } from "./quiet-hours.ts";
 import { NOTIFICATIONS, notifications } from "./repository.ts";
 import { SEND_DEADLINE_MS, within } from "./send-to-addresses.ts";
 import { catalogueOf, render } from "./templates/render.ts";
-import { TEMPLATES, type Template } from "./templates/templates.ts";
-import type { Topic } from "./topics.ts";
+import { TEMPLATES } from "./templates/templates.ts";
+import { TOPICS, type Topic } from "./topics.ts";
 
 const DIGEST = "digest";
 /** Limit per e-mail. The app shows all of them. */
@@ -110,6 +111,8 @@ async function attempt(
       docs.map((doc) => doc._id),
       { status: "dropped" },
     );
+  if (sent.length === 1 && TOPICS[TEMPLATES[first.template].topic].urgency !== "low")
+    return both(dropped, sendAlone(first, data.digestAt));
   const ids = sent.map((doc) => doc._id);
   const { subject, text, unsubscribeUrl } = await digestOf(tools, person, sent);
   try {
@@ -150,29 +153,47 @@ const both =
     await two(tx);
   };
 
+/** An action on many objects has concerned this reader once, so they get the ordinary e-mail. */
+const sendAlone =
+  ({ _id }: NotificationDoc, since: Date): Settle<"notifications"> =>
+  async (tx) => {
+    await tx
+      .collection<NotificationDoc>(NOTIFICATIONS)
+      .updateOne({ _id }, { $unset: { digestAt: 1 } });
+    const data: DeliverData = { notificationId: _id, since };
+    await tx.schedule({
+      kind: DELIVER,
+      key: _id,
+      data,
+      lane: laneName("email", "normal"),
+    });
+  };
+
 async function digestOf(
-  { deps: { unsubscribeUrl: urlOf, links } }: DeliverTools,
-  { _id: userId, locale, timeZone }: PersonDoc,
+  tools: DeliverTools,
+  { _id: userId, displayName, locale, timeZone }: PersonDoc,
   docs: readonly NotificationDoc[],
 ) {
-  const { digest: words, unsubscribe } = catalogueOf(locale);
+  const { unsubscribeUrl: urlOf, links } = tools.deps;
+  const { digest: words, unsubscribe, mail } = catalogueOf(locale);
   const { title, intro } = words(docs.length);
-  const notices = docs.map(({ template, variables, subject }) => {
-    const one = render(
-      template as Template,
-      "email",
-      variables as never,
-      locale,
-      timeZone,
-    );
-    const link = links.subject(subject);
-    return `* ${one.title}\n  ${one.body.replaceAll("\n", "\n  ")}${link ? `\n${link}` : ""}`;
-  });
+  const notices = await Promise.all(
+    docs.map(async (doc) => {
+      const { template, variables, subject } = doc;
+      const one = render(template, "in_app", variables as never, locale, timeZone);
+      const { ticket } = (await detailsOf(tools, doc)).details;
+      const about = [ticket?.title, ticket?.place].filter(Boolean).join(", ");
+      const text = [one.title, about, one.body].filter(Boolean).join("\n");
+      const link = links.subject(subject);
+      return `* ${text.replaceAll("\n", "\n  ")}${link ? `\n${link}` : ""}`;
+    }),
+  );
   const topic: Topic = TEMPLATES[(docs[0] as NotificationDoc).template].topic;
   const unsubscribeUrl = await urlOf(userId, topic);
+  const footer = `-- \n${unsubscribe(unsubscribeUrl)}`;
   return {
     subject: title,
-    text: [intro, ...notices, `-- \n${unsubscribe(unsubscribeUrl)}`].join("\n\n"),
+    text: [mail.greeting(displayName), intro, ...notices, footer].join("\n\n"),
     unsubscribeUrl,
   };
 }

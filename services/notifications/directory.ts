@@ -7,6 +7,7 @@ export interface BuildingDoc {
   _id: string;
   managerId: string;
   name?: string;
+  address?: string;
   timeZone?: string;
   /** Version of the latest event. Absent in older documents. */
   version?: number;

@@ -4,7 +4,7 @@ import { type House, LOGO_ID } from "./channels/channel.ts";
 import { localeShown } from "./templates/render.ts";
 
 const STYLE =
-  "font-family:system-ui,sans-serif;font-size:16px;line-height:1.5;max-width:36em;margin:1em auto;padding:0 1em";
+  "font-family:system-ui,sans-serif;font-size:16px;line-height:1.5;max-width:36em;margin:1em auto;padding:0 1em;overflow-wrap:anywhere";
 
 /** @param locale of the reader @param bases of our own links; other addresses remain text */
 export function htmlOf(
@@ -36,11 +36,15 @@ function head({ name, logo }: House): string {
   return `<p style="color:#555">${logo ? picture : ""}${shown}</p>\n`;
 }
 
-const paragraph = (text: string, bases: readonly string[]): string =>
-  `<p dir="auto">${text
-    .split("\n")
-    .map((one) => line(one, bases))
-    .join("<br>\n")}</p>`;
+const QUOTE = "margin:1em 0;padding-left:1em;border-left:3px solid #ccc";
+
+function paragraph(text: string, bases: readonly string[]): string {
+  const rows = text.split("\n");
+  if (!rows.every((row) => row.startsWith("> ")))
+    return `<p dir="auto">${rows.map((row) => line(row, bases)).join("<br>\n")}</p>`;
+  const quoted = rows.map((row) => escapeHtml(row.slice(2))).join("<br>\n");
+  return `<blockquote dir="auto" style="${QUOTE}">${quoted}</blockquote>`;
+}
 
 /**
  * Only lines that consist of one of our addresses become links. Addresses written by users must not appear as links in

@@ -31,6 +31,8 @@ export interface Links {
   invoice(token: string): string;
   /** undefined: there is no app to open it. */
   subject(subject: Subject | null | undefined): string | undefined;
+  /** The app's first page, for whatever has no page of its own. undefined: there is no app. */
+  app: string | undefined;
 }
 
 /** @param app base address of the app; empty: none @param home base address of this server */
@@ -43,6 +45,7 @@ export function linksOf(app: string, home: string): Links {
     `${base}/${path}#token=${encodeURIComponent(token)}`;
   return {
     bases: known.map((one) => `${one}/`),
+    app: app === "" ? undefined : `${base}/`,
     verifyEmail: (token) => withToken("verify-email", token),
     resetPassword: (token) => withToken("reset-password", token),
     confirmEmail: (token) => withToken("confirm-email", token),

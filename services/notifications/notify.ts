@@ -9,10 +9,14 @@ import { hiddenOf } from "./hidden.ts";
 import { type NotificationDoc, notificationKey, type Subject } from "./model.ts";
 import type { PersonDoc } from "./people.ts";
 import { laneName, laneOf, type Planned, planFor, type Recipient } from "./plan.ts";
-import type { PreferencesDoc } from "./preferences.ts";
+import { type PreferencesDoc, wants } from "./preferences.ts";
 import type { SubscriptionDoc } from "./push-subscription.ts";
 import { NOTIFICATIONS, PEOPLE, PREFERENCES, SUBSCRIPTIONS } from "./repository.ts";
-import type { Template, TemplateVariables } from "./templates/templates.ts";
+import {
+  TEMPLATES,
+  type Template,
+  type TemplateVariables,
+} from "./templates/templates.ts";
 
 interface NoticeOf<T extends Template> {
   template: T;
@@ -51,6 +55,15 @@ export type AddressedNotice = Notice & {
   to: readonly (string | null | undefined)[];
   /** The person who did it, and needs no notification. */
   except?: string | null;
+  /**
+   * The same action causes this other notification, whose e-mail says it all. Whoever gets that e-mail gets none for this
+   * notice. The other channels are not affected.
+   */
+  coveredBy?: Template | false;
+  /** The recipients for whom `coveredBy` holds. Default: all. */
+  coveredFor?: readonly (string | null)[];
+  /** When an action changed many objects at once. Each reader gets one e-mail for all of them. */
+  bulkAt?: Date | undefined;
 };
 
 const peopleOf = ({ to, except }: AddressedNotice): string[] =>
@@ -106,12 +119,32 @@ function written(
   now: Date,
 ): { doc: NotificationDoc; job: NewJob | undefined }[] {
   return peopleOf(notice).flatMap((userId) =>
-    planFor(recipients(userId), notice.template, now).map((plan) => {
-      const planned = held(plan, notice.notBefore);
+    planFor(recipients(userId), notice.template, now).flatMap((plan) => {
+      if (plan.channel === "email" && isCovered(notice, recipients(userId))) return [];
+      const planned = held(gathered(plan, notice.bulkAt, now), notice.notBefore);
       const doc = notificationOf(userId, planned, event, notice, now);
       return { doc, job: jobOf(doc, planned, notice) };
     }),
   );
+}
+
+const isCovered = (
+  { coveredBy, coveredFor }: AddressedNotice,
+  { userId, preferences }: Recipient,
+): boolean =>
+  !!coveredBy &&
+  (coveredFor?.includes(userId) ?? true) &&
+  wants(preferences, TEMPLATES[coveredBy].topic, "email");
+
+/** The time for the events of one action to arrive. Milliseconds. */
+const GATHER_MS = 30_000;
+
+/** E-mails with the same time go out as one digest. Those held by quiet hours share their end already. */
+function gathered(planned: Planned, bulkAt: Date | undefined, now: Date): Planned {
+  if (!bulkAt || planned.channel !== "email" || planned.digest) return planned;
+  const steps = Math.ceil(bulkAt.getTime() / GATHER_MS) + 1;
+  const dueAt = planned.dueAt > now ? planned.dueAt : new Date(steps * GATHER_MS);
+  return { ...planned, dueAt, digest: true };
 }
 
 const held = (planned: Planned, notBefore: Date | undefined): Planned =>

@@ -1,11 +1,12 @@
 /**
- * Finds notifications that are no longer needed when they are due: the person has left the building, or the text was
- * hidden.
+ * Finds notifications that are no longer needed when they are due: the person has left the building, the text was
+ * hidden, or the offered flat is theirs already.
  */
 
 import { belonging, type Reader } from "./directory.ts";
 import { hiddenOf } from "./hidden.ts";
 import type { NotificationDoc } from "./model.ts";
+import { hasClaimed } from "./offers.ts";
 import { isEmergency } from "./templates/templates.ts";
 
 export async function obsoleteOf(
@@ -21,6 +22,12 @@ export async function obsoleteOf(
   );
   for (const doc of ofHouses)
     if (!belongs(doc.userId, doc.buildingId as string, isEmergency(doc.template)))
+      obsolete.add(doc);
+  for (const doc of docs)
+    if (
+      doc.template === "residency_offered" &&
+      (doc.blank || (await hasClaimed(reader, doc.userId, doc.subject?.id ?? "")))
+    )
       obsolete.add(doc);
   return obsolete;
 }

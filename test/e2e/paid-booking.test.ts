@@ -258,6 +258,12 @@ describe("a paid booking", () => {
       await rest.as(house.admin).get(`/payments/${latePayment.id}/refunds`)
     ).body;
     expect(items).toMatchObject([{ amount: 1_200, status: "succeeded" }]);
+    // No cancellation has announced this refund, so it has an e-mail of its own.
+    await rest.settled();
+    const mails = await rest.as(house.admin).get(`/ops/deliveries?to=${ann.email}`);
+    expect(mails.body.items.slice(0, 3)).toContainEqual(
+      expect.objectContaining({ subject: "You get back €12.00" }),
+    );
     expect(
       till.sandbox.book.all.find(({ reference }) => reference === latePayment.id)
         ?.refunds,

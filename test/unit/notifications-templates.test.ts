@@ -68,6 +68,8 @@ describe("templates", () => {
       "dueAt",
       "lastAt",
       "until",
+      "payBy",
+      "acceptBy",
       "timeZone",
     ];
     for (const template of TEMPLATE_NAMES) {

@@ -43,11 +43,17 @@ export const onBooking = {
     if (seriesId !== undefined) return [];
     const slot = await slotOf(tx, event.payload, from, to);
     const subject = about(bookingId);
+    const { amount, currency, holdExpiresAt: payBy } = event.payload;
     return [
       {
         to: [userId],
         template: "booking_created",
-        variables: { ...slot, status },
+        variables: {
+          ...slot,
+          status,
+          ...(amount > 0 && { price: { amount, currency } }),
+          ...(payBy !== null && { payBy }),
+        },
         subject,
       },
       ...(status === "pending_approval"
@@ -98,14 +104,20 @@ export const onBooking = {
     if (SILENT.has(status)) return [];
     const slot = await slotOf(tx, event.payload, startsAt, endsAt);
     const subject = about(bookingId);
-    const isPaidAndWaits = from === "pending_payment" && status === "pending_approval";
+    const isPaid =
+      from === "pending_payment" &&
+      (status === "confirmed" || status === "pending_approval");
+    const isPaidAndWaits = isPaid && status === "pending_approval";
+    const { refund } = event.payload;
     return [
       ...(isPaidAndWaits ? await toApprove(tx, event.payload, slot, subject) : []),
       {
         to: [userId],
         except: actorId,
         template: "booking_status_changed",
-        variables: { ...slot, status, reason },
+        variables: { ...slot, status, reason, ...(refund && { refund }) },
+        coveredBy: isPaid && "invoice_issued",
+        bulkAt: event.payload.isBulk ? event.timestamp : undefined,
         subject,
       },
     ];
@@ -146,6 +158,7 @@ export const onBooking = {
       {
         to: [userId],
         template: "booking_cancelled",
+        bulkAt: event.payload.isBulk ? event.timestamp : undefined,
         variables,
         subject: about(bookingId),
       },

@@ -23,11 +23,19 @@ async function remember(
 
 export const onBuilding = {
   "building.created": async (event, tx) => {
-    const { buildingId, managerId, name, timeZone } = event.payload;
-    await remember(tx, { _id: buildingId, managerId, name, timeZone, version: 1 }, event);
+    const { buildingId, managerId, name, address, timeZone } = event.payload;
+    await remember(
+      tx,
+      { _id: buildingId, managerId, name, address, timeZone, version: 1 },
+      event,
+    );
   },
   "building.updated": async (event, tx) => {
-    const { buildingId, managerId, name, timeZone, version } = event.payload;
-    await remember(tx, { _id: buildingId, managerId, name, timeZone, version }, event);
+    const { buildingId, managerId, name, address, timeZone, version } = event.payload;
+    await remember(
+      tx,
+      { _id: buildingId, managerId, name, address, timeZone, version },
+      event,
+    );
   },
 } satisfies HandlersOf<"notifications">;

@@ -1,8 +1,10 @@
 /** Notifies people about invitations and offered flats. */
 import type { HandlersOf, Tx } from "#backbone";
+import { later } from "#backbone/basics";
 import { findBuilding } from "../directory.ts";
 import { invitationJob } from "../invitation-mail.ts";
 import { notify } from "../notify.ts";
+import { hasClaimed, OFFER_WAITS_MS, withdrawOffer } from "../offers.ts";
 import { findPerson } from "../repository.ts";
 
 /** The language chosen by the manager, or the manager's own, because that of the invited person is unknown. */
@@ -40,8 +42,10 @@ export const onInvitation = {
   },
   "residency.offered": async (event, tx) => {
     const { userId, unitId, unitName: unit, buildingId } = event.payload;
+    if (await hasClaimed(tx, userId, unitId)) return;
     const building = (await findBuilding(tx, buildingId))?.name ?? "";
     await notify(tx, event, {
+      notBefore: later(tx.now, OFFER_WAITS_MS),
       to: [userId],
       template: "residency_offered",
       variables: { unit, building },
@@ -50,6 +54,7 @@ export const onInvitation = {
   },
   "residency.planned": async (event, tx) => {
     const { residencyId, userId, buildingId, from } = event.payload;
+    await withdrawOffer(tx, event.payload);
     const building = (await findBuilding(tx, buildingId))?.name ?? "";
     await notify(tx, event, {
       to: [userId],

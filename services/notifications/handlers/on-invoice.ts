@@ -27,8 +27,9 @@ export const onInvoice = {
           status,
           dueAt,
           timeZone,
-          link: null,
+          paidFor: event.payload.subject,
         },
+        coveredBy: event.payload.isRefund === true && "refund_issued",
         subject: { type: "invoice", id: invoiceId },
       },
     ];
@@ -56,7 +57,6 @@ export const onInvoice = {
           fee: fee > 0 ? { amount: fee, currency } : null,
           dueAt,
           timeZone,
-          link: null,
         },
         subject: { type: "invoice", id: invoiceId },
       },

@@ -1,12 +1,12 @@
 import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
 import { findBuilding, managersOf } from "../directory.ts";
-import { notify } from "../notify.ts";
+import { type AddressedNotice, notify } from "../notify.ts";
 import type { WorkTime } from "../templates/market/market.ts";
 
 const about = (jobId: string) => ({ type: "job", id: jobId });
 
 /** In the building's time zone. */
-async function workOf(
+export async function workOf(
   tx: Tx<"notifications">,
   { buildingId, title }: { buildingId: string; title: string },
   startsAt: string,
@@ -14,6 +14,38 @@ async function workOf(
 ): Promise<WorkTime> {
   const building = await findBuilding(tx, buildingId);
   return { title, startsAt, endsAt, timeZone: building?.timeZone ?? "UTC" };
+}
+
+/** The customer also hears of their own cancellation if money comes back. */
+function toBothSides(
+  { payload }: IncomingEvent<"job.status_changed">,
+  time: WorkTime,
+): AddressedNotice[] {
+  const { jobId, customerId, providerUserId, actorId, to: status, reason } = payload;
+  const { from, amount, currency, refundAmount, acceptBy } = payload;
+  const back = status === "cancelled" ? (refundAmount ?? 0) : 0;
+  const isInvoiced = status === "completed" || (status === "cancelled" && back < amount);
+  const variables = { ...time, status, reason };
+  const notice = { template: "job_status_changed", subject: about(jobId) } as const;
+  return [
+    { ...notice, to: [providerUserId], except: actorId, variables },
+    {
+      ...notice,
+      to: [customerId === providerUserId ? null : customerId],
+      except: back > 0 ? null : actorId,
+      // The reason for a decision or a cancellation by others is worth an e-mail of its own.
+      coveredBy:
+        isInvoiced &&
+        from !== "disputed" &&
+        (status === "completed" || actorId === customerId) &&
+        "invoice_issued",
+      variables: {
+        ...variables,
+        ...(back > 0 && { refund: { amount: back, currency } }),
+        ...(acceptBy !== undefined && { acceptBy }),
+      },
+    },
+  ];
 }
 
 type Move = IncomingEvent<"job.moved"> | IncomingEvent<"job.move_proposed">;
@@ -37,8 +69,12 @@ async function tellMove(
 
 export const onJob = {
   "job.booked": async (event, tx) => {
-    const { jobId, customerId, providerUserId, from, to } = event.payload;
-    const variables = await workOf(tx, event.payload, from, to);
+    const { jobId, customerId, providerUserId, from, to, amount, currency } =
+      event.payload;
+    const variables = {
+      ...(await workOf(tx, event.payload, from, to)),
+      price: { amount, currency },
+    };
     await notify(tx, event, {
       to: [customerId, providerUserId],
       template: "job_booked",
@@ -58,7 +94,6 @@ export const onJob = {
       from,
       to: status,
       reason,
-      actorId,
     } = event.payload;
     if (status === "booked" || from === "payment_pending") return;
     const time = await workOf(
@@ -68,14 +103,7 @@ export const onJob = {
       event.payload.endsAt,
     );
     const subject = about(jobId);
-    const variables = { ...time, status, reason };
-    await notify(tx, event, {
-      to: [customerId, providerUserId],
-      except: actorId,
-      template: "job_status_changed",
-      variables,
-      subject,
-    });
+    await notify(tx, event, ...toBothSides(event, time));
     if (status !== "disputed") return;
     const managers = (await managersOf(tx, buildingId)).filter(
       (one) => one !== customerId && one !== providerUserId,

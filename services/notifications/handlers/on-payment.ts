@@ -3,14 +3,27 @@ import type { Rules } from "../notifying.ts";
 
 const about = (paymentId: string) => ({ type: "payment", id: paymentId });
 
+/** The e-mails that confirm a payment, and those that announce a refund. */
+const AFTER_PAYMENT = {
+  booking: "invoice_issued",
+  quote: "job_booked",
+  invoice: false,
+} as const;
+const BEFORE_REFUND = {
+  booking: "booking_cancelled",
+  quote: "job_status_changed",
+  invoice: false,
+} as const;
+
 export const onPayment = {
   "payment.succeeded": async (event) => {
-    const { paymentId, payerId, amount, currency } = event.payload;
-    const variables = { paid: { amount, currency } };
+    const { paymentId, payerId, amount, currency, subject } = event.payload;
+    const variables = { paid: { amount, currency }, paidFor: subject };
     return [
       {
         to: [payerId],
         template: "payment_succeeded",
+        coveredBy: AFTER_PAYMENT[subject.type],
         variables,
         subject: about(paymentId),
       },
@@ -21,7 +34,7 @@ export const onPayment = {
     const { paymentId, payerId, amount, currency, subject, code } = event.payload;
     const isCancelled = subject.type === "invoice" && code === "cancelled";
     if (subject.type === "booking" || isCancelled) return [];
-    const variables = { asked: { amount, currency }, reason: code };
+    const variables = { asked: { amount, currency }, reason: code, paidFor: subject };
     return [
       {
         to: [payerId],
@@ -32,12 +45,20 @@ export const onPayment = {
     ];
   },
   "refund.issued": async (event) => {
-    const { paymentId, payerId, amount, currency } = event.payload;
-    const variables = { refund: { amount, currency } };
+    const {
+      paymentId,
+      payerId,
+      amount,
+      currency,
+      subject,
+      isPromised = false,
+    } = event.payload;
+    const variables = { refund: { amount, currency }, paidFor: subject };
     return [
       {
         to: [payerId],
         template: "refund_issued",
+        coveredBy: isPromised && BEFORE_REFUND[subject.type],
         variables,
         subject: about(paymentId),
       },

@@ -2,6 +2,7 @@
 import type { HandlersOf } from "#backbone";
 import { excerpt } from "#backbone/basics";
 import { notify } from "../notify.ts";
+import { workOf } from "./on-job.ts";
 
 const EXCERPT = 1_000;
 const about = (quoteId: string) => ({ type: "quote", id: quoteId });
@@ -23,8 +24,18 @@ export const onQuote = {
     });
   },
   "quote.offered": async (event, tx) => {
-    const { quoteId, customerId, title, amount, currency } = event.payload;
-    const variables = { title, price: { amount, currency } };
+    const {
+      quoteId,
+      customerId,
+      title,
+      amount,
+      currency,
+      from,
+      to,
+      expiresAt: until,
+    } = event.payload;
+    const work = await workOf(tx, event.payload, from, to);
+    const variables = { title, price: { amount, currency }, work, until };
     await notify(tx, event, {
       to: [customerId],
       template: "quote_offered",
@@ -44,12 +55,22 @@ export const onQuote = {
     });
   },
   "quote.accepted": async (event, tx) => {
-    const { quoteId, providerUserId, title } = event.payload;
+    const {
+      quoteId,
+      providerUserId,
+      title,
+      amount,
+      currency,
+      from,
+      to,
+      payBefore: payBy,
+    } = event.payload;
+    const work = await workOf(tx, event.payload, from, to);
     const subject = about(quoteId);
     await notify(tx, event, {
       to: [providerUserId],
       template: "quote_accepted",
-      variables: { title },
+      variables: { title, price: { amount, currency }, work, payBy },
       subject,
     });
   },

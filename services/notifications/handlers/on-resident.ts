@@ -2,6 +2,7 @@ import type { HandlersOf, Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import { findBuilding, managersOf, putResident } from "../directory.ts";
 import { notify } from "../notify.ts";
+import { withdrawOffer } from "../offers.ts";
 import { namesOf } from "../repository.ts";
 
 const about = (residencyId: string) => ({ type: "residency", id: residencyId });
@@ -32,6 +33,7 @@ export const onResident = {
     if (status !== "pending") return;
     const waiting = { verified: false, pending: true, version };
     await putResident(tx, { _id: residencyId, userId, buildingId, unitId, ...waiting });
+    await withdrawOffer(tx, event.payload);
     await askManagers(event, tx);
   },
   "residency.waiting": askManagers,
@@ -47,6 +49,7 @@ export const onResident = {
       pending: false,
       version,
     });
+    await withdrawOffer(tx, event.payload);
     const building = (await findBuilding(tx, buildingId))?.name ?? null;
     await notify(tx, event, {
       to: [userId],

@@ -89,8 +89,20 @@ export const onTicket = {
     await notifyAll(announced);
   }, BRIEF),
   "ticket.assigned": async (event, tx) => {
-    const { ticketId, assigneeId, actorId, number } = event.payload;
+    const {
+      ticketId,
+      assigneeId,
+      actorId,
+      number,
+      buildingId,
+      reporterId = null,
+    } = event.payload;
+    // It was assigned as it was reported, of which the reporter and the managers hear anyway.
+    const isNew = event.payload.version === 1;
     await notify(tx, event, {
+      coveredBy: "ticket_reported",
+      coveredFor: isNew ? [reporterId, ...(await managersOf(tx, buildingId))] : [],
+      bulkAt: event.payload.isBulk ? event.timestamp : undefined,
       to: [assigneeId],
       except: actorId,
       template: "ticket_assigned",
@@ -105,6 +117,7 @@ export const onTicket = {
       to: await managersOf(tx, buildingId),
       except: actorId,
       template: "ticket_unassigned",
+      bulkAt: event.payload.isBulk ? event.timestamp : undefined,
       variables: { number, reason },
       subject: about(ticketId),
     });
@@ -138,11 +151,20 @@ export const onTicket = {
       to,
       reason,
       resolution = null,
+      follows,
     } = event.payload;
+    const staff = await caring(tx, event.payload);
     await notify(tx, event, {
+      // The work goes on in the main ticket, and the e-mail about a merge is enough for the reporter.
+      coveredBy: follows !== undefined && "ticket_merged",
+      coveredFor:
+        follows === "merge"
+          ? [reporterId, ...staff]
+          : staff.filter((id) => id !== reporterId),
+      bulkAt: event.payload.isBulk ? event.timestamp : undefined,
       template: "ticket_status_changed",
       variables: { number, to, reason, resolution },
-      to: [reporterId, ...(await caring(tx, event.payload))],
+      to: [reporterId, ...staff],
       except: actorId,
       subject: about(ticketId),
     });
@@ -153,7 +175,7 @@ export const onTicket = {
     const name = (await namesOf(tx, [authorId]))(authorId);
     await notify(tx, event, {
       template: "ticket_commented",
-      variables: { number, name },
+      variables: { number, name, commentId: event.payload.commentId },
       to: [reporterId, contractorId, ...(await caring(tx, event.payload))],
       except: authorId,
       subject: about(ticketId),

@@ -1,6 +1,7 @@
+import { de as mail } from "./mail/de.ts";
 import { de as market } from "./market/de.ts";
 import type { Catalogue } from "./templates.ts";
-import { date, lines, moment, money, slot, word } from "./words.ts";
+import { lines, word } from "./words.ts";
 
 const STATUS = word({
   open: "wieder offen",
@@ -34,12 +35,6 @@ const UNHEARD = word({
     "Er wurde mit einem API-Schlüssel eingerichtet, der widerrufen oder abgelaufen ist.",
   secret_exposed:
     "Sein Geheimnis kennt jemand, der keinen Zugang mehr hat. Erzeugen Sie ein neues.",
-});
-const PRIORITY = word({
-  low: "niedrig",
-  normal: "normal",
-  high: "hoch",
-  urgent: "dringend",
 });
 const REASON = word({
   rejected: "Ihr Antrag wurde abgelehnt.",
@@ -93,11 +88,7 @@ const DISPUTE = word({
   won: "Es wurde für das Haus entschieden: Das Geld ist wieder da.",
   lost: "Es wurde für den Zahler entschieden: Das Geld ist weg.",
 });
-const DAY = "d. MMMM yyyy";
-const when = slot("de", DAY, "Ihre Zeit");
-const at = moment("de", DAY);
-const on = date("de", DAY);
-const sum = money("de");
+const { when, at, on, sum } = mail;
 const someone = (name: string | null): string => name ?? "Ein früherer Bewohner";
 const among = (building: string | null): string =>
   `Sie finden es bei den Dokumenten von ${building ?? "Ihrem Haus"}.`;
@@ -107,26 +98,26 @@ export const de: Catalogue = {
     ...market,
     welcome: ({ displayName }) => ({
       title: `Willkommen, ${displayName}`,
-      body: "Melden Sie Ihre Wohnung mit dem Code Ihrer Verwaltung an, um Mängel zu melden und Ihre Nachbarn kennenzulernen.",
+      body: "Hier melden Sie Mängel und lernen Ihre Nachbarn kennen. Fehlt Ihre Wohnung noch, hat Ihre Verwaltung einen Code für Sie.",
     }),
     verify_email: ({ displayName, link, token, expiresAt, timeZone }) => ({
       title: "Bestätigen Sie Ihre E-Mail-Adresse",
-      body: `Guten Tag ${displayName},\n\nbestätigen Sie Ihre E-Mail-Adresse mit diesem Link vor ${at(expiresAt, timeZone)}:\n\n${link}\n\noder mit diesem Code:\n\n${token}\n\nWenn Sie sich nicht registriert haben, ignorieren Sie diese E-Mail.`,
+      body: `Guten Tag ${displayName},\n\nbestätigen Sie Ihre E-Mail-Adresse mit diesem Link bis zum ${at(expiresAt, timeZone)} Uhr:\n\n${link}\n\noder mit diesem Code:\n\n${token}\n\nWenn Sie sich nicht registriert haben, ignorieren Sie diese E-Mail.`,
     }),
     reset_password: ({ displayName, link, token, expiresAt, timeZone }) => ({
       title: "Setzen Sie ein neues Passwort",
-      body: `Guten Tag ${displayName},\n\nsetzen Sie mit diesem Link vor ${at(expiresAt, timeZone)} ein neues Passwort:\n\n${link}\n\noder mit diesem Code:\n\n${token}\n\nWenn Sie das nicht angefordert haben, ignorieren Sie diese E-Mail: Es hat sich nichts geändert.`,
+      body: `Guten Tag ${displayName},\n\nsetzen Sie mit diesem Link bis zum ${at(expiresAt, timeZone)} Uhr ein neues Passwort:\n\n${link}\n\noder mit diesem Code:\n\n${token}\n\nWenn Sie das nicht angefordert haben, ignorieren Sie diese E-Mail: Es hat sich nichts geändert.`,
     }),
     email_change_old: ({ displayName, email, link, expiresAt, timeZone }) => ({
       title: "E-Mail-Adresse ändern?",
       body:
         link === null
-          ? `Hallo ${displayName},\n\ndie Adresse Ihres Kontos wird ${email}: Der Administration wurde gesagt, dass Sie hier nicht mehr lesen können.\n\nWenn das nicht stimmt, ändern Sie Ihr Passwort und sagen Sie es gleich Ihrer Hausverwaltung.`
-          : `Hallo ${displayName},\n\ndie Adresse Ihres Kontos soll künftig ${email} sein. Stimmen Sie mit diesem Link vor ${at(expiresAt, timeZone)} zu:\n\n${link}\n\nDie neue Adresse bekommt einen eigenen Link; beide sind nötig.\n\nWenn Sie das nicht waren, öffnen Sie den Link nicht und ändern Sie Ihr Passwort: Jemand kennt es.`,
+          ? `Guten Tag ${displayName},\n\ndie Adresse Ihres Kontos wird ${email}: Der Administration wurde gesagt, dass Sie hier nicht mehr lesen können.\n\nWenn das nicht stimmt, ändern Sie Ihr Passwort und sagen Sie es gleich Ihrer Hausverwaltung.`
+          : `Guten Tag ${displayName},\n\ndie Adresse Ihres Kontos soll künftig ${email} sein. Stimmen Sie mit diesem Link bis zum ${at(expiresAt, timeZone)} Uhr zu:\n\n${link}\n\nDie neue Adresse bekommt einen eigenen Link; beide sind nötig.\n\nWenn Sie das nicht waren, öffnen Sie den Link nicht und ändern Sie Ihr Passwort: Jemand kennt es.`,
     }),
     email_change_new: ({ displayName, link, expiresAt, timeZone }) => ({
       title: "Neue E-Mail-Adresse bestätigen",
-      body: `Hallo ${displayName},\n\ndies soll die Adresse Ihres Kontos werden. Bestätigen Sie sie mit diesem Link vor ${at(expiresAt, timeZone)}:\n\n${link}\n\nDie alte Adresse bekommt einen eigenen Link; beide sind nötig.\n\nWenn Sie davon nichts wissen, ignorieren Sie diese E-Mail.`,
+      body: `Guten Tag ${displayName},\n\ndies soll die Adresse Ihres Kontos werden. Bestätigen Sie sie mit diesem Link bis zum ${at(expiresAt, timeZone)} Uhr:\n\n${link}\n\nDie alte Adresse bekommt einen eigenen Link; beide sind nötig.\n\nWenn Sie davon nichts wissen, ignorieren Sie diese E-Mail.`,
     }),
     second_factor_changed: ({ change }) => ({
       title: "Der zweite Faktor Ihres Kontos wurde geändert",
@@ -142,11 +133,11 @@ export const de: Catalogue = {
     }),
     invitation: ({ building, unit, link, expiresAt, timeZone }) => ({
       title: `Willkommen in ${building}`,
-      body: `Guten Tag,\n\ndie Verwaltung von ${building} lädt Sie ein, auch online dabei zu sein: ${unit} ist dort Ihre Wohnung. Melden Sie Schäden, lesen Sie Aushänge, buchen Sie gemeinsame Räume.\n\nNehmen Sie mit diesem Link vor ${at(expiresAt, timeZone)} an:\n\n${link}\n\nWenn Sie dort nicht wohnen, ignorieren Sie diese E-Mail.`,
+      body: `Guten Tag,\n\ndie Verwaltung von ${building} lädt Sie ein, auch online dabei zu sein: ${unit} ist dort Ihre Wohnung. Melden Sie Schäden, lesen Sie Aushänge, buchen Sie gemeinsame Räume.\n\nNehmen Sie mit diesem Link bis zum ${at(expiresAt, timeZone)} Uhr an:\n\n${link}\n\nWenn Sie dort nicht wohnen, ignorieren Sie diese E-Mail.`,
     }),
     staff_invitation: ({ building, role, link, expiresAt, timeZone }) => ({
       title: `Mitarbeit in ${building}`,
-      body: `Guten Tag,\n\ndie Verwaltung von ${building} lädt Sie als ${ROLE(role)} ein: Sie sehen, was dort gemeldet wird, und können antworten.\n\nNehmen Sie mit diesem Link vor ${at(expiresAt, timeZone)} an:\n\n${link}\n\nWenn Sie davon nichts wissen, ignorieren Sie diese E-Mail.`,
+      body: `Guten Tag,\n\ndie Verwaltung von ${building} lädt Sie als ${ROLE(role)} ein: Sie sehen, was dort gemeldet wird, und können antworten.\n\nNehmen Sie mit diesem Link bis zum ${at(expiresAt, timeZone)} Uhr an:\n\n${link}\n\nWenn Sie davon nichts wissen, ignorieren Sie diese E-Mail.`,
     }),
     address_dead: ({ channel, address }) => ({
       title: `Wir erreichen ${CHANNEL(channel)} nicht`,
@@ -162,7 +153,7 @@ export const de: Catalogue = {
     }),
     deputy_ended: ({ name, buildings }) => ({
       title: `Die Vertretung ist beendet: ${buildings}`,
-      body: `${name ?? "Die Vertretung"} vertritt die Verwaltung nicht mehr. Zugewiesene Tickets gehen an das Team zurück.`,
+      body: `${name ?? "Die Vertretung"} vertritt die Verwaltung nicht mehr. Zugewiesene Meldungen gehen an das Team zurück.`,
     }),
     claim_to_decide: ({ name, unit }) => ({
       title: "Ein Antrag wartet auf Ihre Entscheidung",
@@ -194,7 +185,7 @@ export const de: Catalogue = {
     }),
     ticket_reported: ({ number, title, priority, name }) => ({
       title: `Neue Meldung ${number}: ${title}`,
-      body: `${name || "Ein Bewohner"} hat einen Mangel gemeldet. Priorität: ${PRIORITY(priority)}.`,
+      body: `${name || "Ein Bewohner"} hat einen Mangel gemeldet. Priorität: ${mail.priority(priority)}.`,
     }),
     ticket_assigned: ({ number }) => ({
       title: `Meldung ${number} wurde Ihnen zugewiesen`,
@@ -252,7 +243,7 @@ export const de: Catalogue = {
     }),
     comment_status_changed: ({ to }) => ({
       title: `Ihr Kommentar ist ${SHOWN(to)}`,
-      body: "Fragen Sie Ihre Hausverwaltung, wenn Sie Fragen haben.",
+      body: "Bei Fragen wenden Sie sich bitte an Ihre Hausverwaltung.",
     }),
     mention_created: ({ name, title }) => ({
       title: `${someone(name)} hat Sie erwähnt`,
@@ -264,7 +255,7 @@ export const de: Catalogue = {
     }),
     message_status_changed: ({ to }) => ({
       title: `Ihre Nachricht ist ${SHOWN(to)}`,
-      body: "Fragen Sie Ihre Hausverwaltung, wenn Sie Fragen haben.",
+      body: "Bei Fragen wenden Sie sich bitte an Ihre Hausverwaltung.",
     }),
     silenced: ({ until, reason, timeZone }) => ({
       title: `Sie können bis ${at(until, timeZone)} in Ihrem Haus nichts schreiben`,
@@ -298,7 +289,7 @@ export const de: Catalogue = {
       title: `Ihre Buchung „${resource}“ wurde verschoben`,
       body: `Neue Zeit: ${when(time)}`,
     }),
-    invoice_issued: ({ number, total, status, dueAt, timeZone, link }) => {
+    invoice_issued: ({ number, total, status, dueAt, timeZone }) => {
       const credit = `Von Ihrer Rechnung wurden ${sum(total)} zurückgenommen.`;
       const due =
         dueAt === null ? "" : `Bitte bezahlen Sie sie bis ${on(dueAt, timeZone)}.`;
@@ -312,9 +303,9 @@ export const de: Catalogue = {
         status === "credit_note"
           ? `Rechnungskorrektur ${number}`
           : `Rechnung ${number} über ${sum(total)}`;
-      return { title, body, ...(link && { email: `${body}\n\nPDF öffnen:\n${link}` }) };
+      return { title, body };
     },
-    invoice_overdue: ({ number, rest, fee, dueAt, timeZone, link }) => {
+    invoice_overdue: ({ number, rest, fee, dueAt, timeZone }) => {
       const late = `${sum(rest)} waren am ${on(dueAt, timeZone)} fällig und sind noch nicht eingegangen. Wenn Sie in den letzten Tagen bezahlt haben, ist nichts zu tun.`;
       const body = fee
         ? `${late}\n\nFür diese Erinnerung berechnen wir eine Gebühr von ${sum(fee)}; Sie erhalten dafür eine eigene Rechnung.`
@@ -322,7 +313,6 @@ export const de: Catalogue = {
       return {
         title: `Zahlungserinnerung: Rechnung ${number}`,
         body,
-        ...(link && { email: `${body}\n\nPDF öffnen:\n${link}` }),
       };
     },
     fees_charged: ({ plan, period, invoices, total, isIssued, open }) => ({
@@ -366,8 +356,9 @@ export const de: Catalogue = {
       body: "Der Betrag geht auf dem Weg zurück, auf dem Sie bezahlt haben. Banken brauchen dafür einige Tage.",
     }),
   },
+  mail,
   open: "Hier öffnen:",
-  unsubscribe: (url) => `Keine E-Mails dieser Art mehr: ${url}`,
+  unsubscribe: (url) => `Keine E-Mails dieser Art mehr:\n${url}`,
   digest: (count) => ({
     title:
       count === 1

@@ -1,6 +1,7 @@
+import { en as mail } from "./mail/en.ts";
 import { en as market } from "./market/en.ts";
 import type { Catalogue } from "./templates.ts";
-import { date, lines, moment, money, slot, word } from "./words.ts";
+import { lines, word } from "./words.ts";
 
 const STATUS = word({
   open: "open again",
@@ -33,7 +34,6 @@ const UNHEARD = word({
   secret_exposed:
     "Its secret is known to somebody whose access has ended. Create a new secret.",
 });
-const PRIORITY = word({ low: "low", normal: "normal", high: "high", urgent: "urgent" });
 const REASON = word({
   rejected: "Your claim was rejected.",
   ended: "Your residency has ended.",
@@ -78,11 +78,7 @@ const DISPUTE = word({
   won: "It was decided for the building: the money is back.",
   lost: "It was decided for the payer: the money is gone.",
 });
-const DAY = "d LLL yyyy";
-const when = slot("en", DAY, "your time");
-const at = moment("en", DAY);
-const on = date("en", DAY);
-const sum = money("en");
+const { when, at, on, sum } = mail;
 const someone = (name: string | null): string => name ?? "A former resident";
 const among = (building: string | null): string =>
   `You find it among the documents of ${building ?? "your building"}.`;
@@ -92,26 +88,26 @@ export const en: Catalogue = {
     ...market,
     welcome: ({ displayName }) => ({
       title: `Welcome, ${displayName}`,
-      body: "Claim your flat with the code from your manager to report problems and to meet your neighbours.",
+      body: "Here you report problems and meet your neighbours. If your flat is not shown yet, your manager has a code for you.",
     }),
     verify_email: ({ displayName, link, token, expiresAt, timeZone }) => ({
       title: "Verify your e-mail address",
-      body: `Hello ${displayName},\n\nverify your e-mail address with this link before ${at(expiresAt, timeZone)}:\n\n${link}\n\nor with this code:\n\n${token}\n\nIf you did not register, ignore this e-mail.`,
+      body: `Hello ${displayName},\n\nVerify your e-mail address with this link before ${at(expiresAt, timeZone)}:\n\n${link}\n\nor with this code:\n\n${token}\n\nIf you did not register, ignore this e-mail.`,
     }),
     reset_password: ({ displayName, link, token, expiresAt, timeZone }) => ({
       title: "Set a new password",
-      body: `Hello ${displayName},\n\nset a new password with this link before ${at(expiresAt, timeZone)}:\n\n${link}\n\nor with this code:\n\n${token}\n\nIf you did not ask for it, ignore this e-mail: nothing has changed.`,
+      body: `Hello ${displayName},\n\nSet a new password with this link before ${at(expiresAt, timeZone)}:\n\n${link}\n\nor with this code:\n\n${token}\n\nIf you did not ask for it, ignore this e-mail: nothing has changed.`,
     }),
     email_change_old: ({ displayName, email, link, expiresAt, timeZone }) => ({
       title: "Change your e-mail address?",
       body:
         link === null
-          ? `Hello ${displayName},\n\nthe address of your account becomes ${email}: an administrator was told that you can't read here any more.\n\nIf that is not so, change your password and tell your building's management at once.`
-          : `Hello ${displayName},\n\nthe address of your account shall become ${email}. Agree with this link before ${at(expiresAt, timeZone)}:\n\n${link}\n\nThe new address gets a link of its own; both are needed.\n\nIf it was not you, do not open the link, and change your password: somebody knows it.`,
+          ? `Hello ${displayName},\n\nThe address of your account becomes ${email}: an administrator was told that you can't read here any more.\n\nIf that is not so, change your password and tell your building's management at once.`
+          : `Hello ${displayName},\n\nThe address of your account shall become ${email}. Agree with this link before ${at(expiresAt, timeZone)}:\n\n${link}\n\nThe new address gets a link of its own; both are needed.\n\nIf it was not you, do not open the link, and change your password: somebody knows it.`,
     }),
     email_change_new: ({ displayName, link, expiresAt, timeZone }) => ({
       title: "Confirm your new e-mail address",
-      body: `Hello ${displayName},\n\nthis shall become the address of your account. Confirm it with this link before ${at(expiresAt, timeZone)}:\n\n${link}\n\nThe old address gets a link of its own; both are needed.\n\nIf you know nothing of it, ignore this e-mail.`,
+      body: `Hello ${displayName},\n\nThis shall become the address of your account. Confirm it with this link before ${at(expiresAt, timeZone)}:\n\n${link}\n\nThe old address gets a link of its own; both are needed.\n\nIf you know nothing of it, ignore this e-mail.`,
     }),
     second_factor_changed: ({ change }) => ({
       title: "The second factor of your account has changed",
@@ -123,15 +119,15 @@ export const en: Catalogue = {
     }),
     already_registered: ({ displayName }) => ({
       title: "You have an account already",
-      body: `Hello ${displayName},\n\nsomebody has just registered with your e-mail address. You have an account: log in with it, or ask for a new password if you have forgotten yours.\n\nIf it was not you, ignore this e-mail: nothing has changed.`,
+      body: `Hello ${displayName},\n\nSomebody has just registered with your e-mail address. You have an account: log in with it, or ask for a new password if you have forgotten yours.\n\nIf it was not you, ignore this e-mail: nothing has changed.`,
     }),
     invitation: ({ building, unit, link, expiresAt, timeZone }) => ({
       title: `Join ${building}`,
-      body: `Hello,\n\nthe management of ${building} invites you to join your building online: ${unit} is yours there. Report problems, read what is announced, book shared rooms.\n\nAccept with this link before ${at(expiresAt, timeZone)}:\n\n${link}\n\nIf you do not live there, ignore this e-mail.`,
+      body: `Hello,\n\nThe management of ${building} invites you to join your building online: ${unit} is yours there. Report problems, read what is announced, book shared rooms.\n\nAccept with this link before ${at(expiresAt, timeZone)}:\n\n${link}\n\nIf you do not live there, ignore this e-mail.`,
     }),
     staff_invitation: ({ building, role, link, expiresAt, timeZone }) => ({
       title: `Work with ${building}`,
-      body: `Hello,\n\nthe management of ${building} invites you to join online as a ${ROLE(role)}: you will see what is reported there and can answer it.\n\nAccept with this link before ${at(expiresAt, timeZone)}:\n\n${link}\n\nIf you know nothing of it, ignore this e-mail.`,
+      body: `Hello,\n\nThe management of ${building} invites you to join online as a ${ROLE(role)}: you will see what is reported there and can answer it.\n\nAccept with this link before ${at(expiresAt, timeZone)}:\n\n${link}\n\nIf you know nothing of it, ignore this e-mail.`,
     }),
     address_dead: ({ channel, address }) => ({
       title: `We can't reach your ${CHANNEL(channel)}`,
@@ -179,7 +175,7 @@ export const en: Catalogue = {
     }),
     ticket_reported: ({ number, title, priority, name }) => ({
       title: `New ticket ${number}: ${title}`,
-      body: `${name || "A resident"} has reported a problem. Priority: ${PRIORITY(priority)}.`,
+      body: `${name || "A resident"} has reported a problem. Priority: ${mail.priority(priority)}.`,
     }),
     ticket_assigned: ({ number }) => ({
       title: `Ticket ${number} was assigned to you`,
@@ -283,7 +279,7 @@ export const en: Catalogue = {
       title: `Your booking of ${resource} was moved`,
       body: `It is now: ${when(time)}`,
     }),
-    invoice_issued: ({ number, total, status, dueAt, timeZone, link }) => {
+    invoice_issued: ({ number, total, status, dueAt, timeZone }) => {
       const credit = `${sum(total)} of your invoice was taken back.`;
       const due = dueAt === null ? "" : `Please pay it by ${on(dueAt, timeZone)}.`;
       const body =
@@ -296,9 +292,9 @@ export const en: Catalogue = {
         status === "credit_note"
           ? `Credit note ${number}`
           : `Invoice ${number} of ${sum(total)}`;
-      return { title, body, ...(link && { email: `${body}\n\nOpen the PDF:\n${link}` }) };
+      return { title, body };
     },
-    invoice_overdue: ({ number, rest, fee, dueAt, timeZone, link }) => {
+    invoice_overdue: ({ number, rest, fee, dueAt, timeZone }) => {
       const late = `${sum(rest)} was due on ${on(dueAt, timeZone)} and has not come yet. If you have paid in the last days, ignore this.`;
       const body = fee
         ? `${late}\n\nA fee of ${sum(fee)} is charged for this reminder; you receive a separate invoice for it.`
@@ -306,7 +302,6 @@ export const en: Catalogue = {
       return {
         title: `Reminder: invoice ${number} is overdue`,
         body,
-        ...(link && { email: `${body}\n\nOpen the PDF:\n${link}` }),
       };
     },
     fees_charged: ({ plan, period, invoices, total, isIssued, open }) => ({
@@ -349,8 +344,9 @@ export const en: Catalogue = {
       body: "We have sent it the way that you paid. Banks take a few days for it.",
     }),
   },
+  mail,
   open: "Open it here:",
-  unsubscribe: (url) => `No more e-mails of this kind: ${url}`,
+  unsubscribe: (url) => `No more e-mails of this kind:\n${url}`,
   digest: (count) => ({
     title:
       count === 1

@@ -1,4 +1,6 @@
 /** Generates docs/notifications/<locale>.md, which shows every template in a language. Pure. */
+import { framed } from "./mail/compose.ts";
+import { sampleDetails } from "./mail/samples.ts";
 import { catalogueOf, LOCALES, render } from "./render.ts";
 import { SAMPLES } from "./samples.ts";
 import { TEMPLATE_NAMES, TEMPLATES, type Template } from "./templates.ts";
@@ -12,8 +14,20 @@ export function previewsOf(template: Template, locale: string) {
   const { topic, channels } = TEMPLATES[template];
   const byText = new Map<string, string[]>();
   for (const channel of channels) {
-    const { title, body } = render(template, channel, SAMPLES[template] as never, locale);
-    const text = channel === "sms" ? body : `${title}\n\n${body}`;
+    const { title, body } = render(
+      template,
+      channel,
+      SAMPLES[template] as never,
+      locale,
+      "UTC",
+      sampleDetails(template),
+    );
+    const link = TEMPLATES[template].greets ? undefined : "https://app.example.com/...";
+    const whole =
+      channel === "email"
+        ? framed(template, body, catalogueOf(locale), { name: "Olga", link })
+        : body;
+    const text = channel === "sms" ? body : `${title}\n\n${whole}`;
     byText.set(text, [...(byText.get(text) ?? []), channel]);
   }
   return {

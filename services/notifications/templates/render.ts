@@ -3,8 +3,11 @@ import { excerpt } from "#backbone/basics";
 import type { Channel } from "../channels/schemas.ts";
 import { de } from "./de.ts";
 import { en } from "./en.ts";
+import { compose } from "./mail/compose.ts";
+import type { Details } from "./mail/details.ts";
 import type { Catalogue, Template, TemplateVariables, Text } from "./templates.ts";
 import { uk } from "./uk.ts";
+import { sentence } from "./words.ts";
 
 export interface Rendered {
   title: string;
@@ -41,17 +44,19 @@ export function render<T extends Template>(
   variables: TemplateVariables[T],
   locale: string,
   readerZone = "UTC",
+  details: Details = {},
 ): Rendered {
-  const text = catalogueOf(locale).texts[template](onTheirClock(variables, readerZone));
+  const catalogue = catalogueOf(locale);
+  const timed = onTheirClock(variables, readerZone);
+  const text = catalogue.texts[template](timed);
+  if (channel === "email")
+    return compose(template, timed, text, catalogue, details, readerZone);
   return { title: text.title, body: BODIES[channel](text) };
 }
 
 /** The longest text for each channel. */
-const BODIES: Readonly<Record<Channel, (text: Text) => string>> = {
+const BODIES: Readonly<Record<Exclude<Channel, "email">, (text: Text) => string>> = {
   in_app: ({ body }) => body,
-  email: ({ body, email }) => email ?? body,
   sms: ({ title, body, sms }) => excerpt(sms ?? `${sentence(title)} ${body}`, SMS_LENGTH),
   push: ({ body }) => excerpt(body, PUSH_LENGTH),
 };
-
-const sentence = (title: string): string => (/[.!?…]$/.test(title) ? title : `${title}.`);

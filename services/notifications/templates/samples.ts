@@ -112,7 +112,11 @@ export const SAMPLES: TemplateVariables = {
     timeZone: "Europe/Berlin",
   },
   moderation_case_created: { contentType: "post", source: "flags" },
-  booking_created: { ...slot, status: "confirmed" },
+  booking_created: {
+    ...slot,
+    status: "confirmed",
+    price: { amount: 1250, currency: "EUR" },
+  },
   booking_to_approve: slot,
   booking_series_created: {
     ...slot,
@@ -137,7 +141,6 @@ export const SAMPLES: TemplateVariables = {
     status: "due",
     dueAt: "2030-03-15T12:00:00.000Z",
     timeZone: "Europe/Berlin",
-    link: "https://app.example.com/api/v1/invoices/document?token=TOKEN",
   },
   invoice_overdue: {
     number: "ROSE-2030-17",
@@ -145,7 +148,6 @@ export const SAMPLES: TemplateVariables = {
     fee: { amount: 250, currency: "EUR" },
     dueAt: "2030-03-15T12:00:00.000Z",
     timeZone: "Europe/Berlin",
-    link: "https://app.example.com/api/v1/invoices/document?token=TOKEN",
   },
   fees_charged: {
     plan: "House fee",

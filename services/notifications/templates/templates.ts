@@ -4,6 +4,7 @@ import { namesOf } from "#backbone/basics";
 import type { Money } from "#shared/money";
 import { CHANNELS, type OutsideChannel } from "../channels/schemas.ts";
 import type { Topic } from "../topics.ts";
+import type { MailWords } from "./mail/words.ts";
 import { MARKET_TEMPLATES, type MarketVariables } from "./market/market.ts";
 import type { TemplateDef, Text } from "./template.ts";
 
@@ -90,7 +91,7 @@ export interface TemplateVariables extends MarketVariables {
   ticket_assigned: { number: number };
   ticket_unassigned: { number: number; reason: string };
   ticket_overdue: { number: number; clock: string; dueAt: string; timeZone: string };
-  ticket_commented: { number: number; name: string | null };
+  ticket_commented: { number: number; name: string | null; commentId?: string };
   ticket_status_changed: {
     number: number;
     to: string;
@@ -117,11 +118,15 @@ export interface TemplateVariables extends MarketVariables {
   message_status_changed: { to: string };
   silenced: { until: string; reason: string; timeZone: string };
   moderation_case_created: { contentType: string; source: string };
-  booking_created: Slot & { status: string };
+  booking_created: Slot & { status: string; price?: Money; payBy?: string };
   booking_to_approve: Slot;
   booking_series_created: Slot & { status: string; count: number; lastAt: string };
   booking_offered: Slot & { until: string };
-  booking_status_changed: Slot & { status: string; reason: string | null };
+  booking_status_changed: Slot & {
+    status: string;
+    reason: string | null;
+    refund?: Money;
+  };
   booking_moved: Slot;
   invoice_issued: {
     number: string;
@@ -130,8 +135,7 @@ export interface TemplateVariables extends MarketVariables {
     /** null: there is nothing to pay. */
     dueAt: string | null;
     timeZone: string;
-    /** Link to the PDF. It is created when the e-mail is sent, and never stored. */
-    link: string | null;
+    paidFor?: PaidFor;
   };
   invoice_overdue: {
     number: string;
@@ -140,7 +144,6 @@ export interface TemplateVariables extends MarketVariables {
     fee: Money | null;
     dueAt: string;
     timeZone: string;
-    link: string | null;
   };
   fees_charged: {
     plan: string;
@@ -153,10 +156,15 @@ export interface TemplateVariables extends MarketVariables {
   };
   fees_blocked: { plan: string; period: string; code: string };
   booking_cancelled: Slot & { reason: string | null; refund: Money | null };
-  payment_succeeded: { paid: Money };
-  payment_failed: { asked: Money; reason: string };
-  refund_issued: { refund: Money };
+  payment_succeeded: { paid: Money; paidFor?: PaidFor };
+  payment_failed: { asked: Money; reason: string; paidFor?: PaidFor };
+  refund_issued: { refund: Money; paidFor?: PaidFor };
   payment_disputed: { disputed: Money; status: string };
+}
+/** A booking, quote or invoice. */
+interface PaidFor {
+  type: string;
+  id: string;
 }
 /** A booking in ISO 8601, shown in the building's time zone. */
 export interface Slot {
@@ -172,15 +180,15 @@ export type Template = keyof TemplateVariables;
 export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   ...MARKET_TEMPLATES,
   welcome: { topic: "account", channels: ["in_app"] },
-  verify_email: { topic: "account", channels: ["email"] },
-  reset_password: { topic: "account", channels: ["email"] },
-  email_change_old: { topic: "account", channels: ["email"] },
-  email_change_new: { topic: "account", channels: ["email"] },
+  verify_email: { topic: "account", channels: ["email"], greets: true },
+  reset_password: { topic: "account", channels: ["email"], greets: true },
+  email_change_old: { topic: "account", channels: ["email"], greets: true },
+  email_change_new: { topic: "account", channels: ["email"], greets: true },
   second_factor_changed: { topic: "account", channels: ["in_app", "email"] },
   webhook_disabled: { topic: "account", channels: ["in_app", "email"] },
-  already_registered: { topic: "account", channels: ["email"] },
-  invitation: { topic: "account", channels: ["email"] },
-  staff_invitation: { topic: "account", channels: ["email"] },
+  already_registered: { topic: "account", channels: ["email"], greets: true },
+  invitation: { topic: "account", channels: ["email"], greets: true },
+  staff_invitation: { topic: "account", channels: ["email"], greets: true },
   address_dead: { topic: "account", channels: ["in_app"] },
   building_assigned: { topic: "residency", channels: CHANNELS },
   deputy_named: { topic: "residency", channels: CHANNELS },
@@ -234,6 +242,7 @@ export const TEMPLATE_NAMES = namesOf(TEMPLATES);
 
 export interface Catalogue {
   readonly texts: { [T in Template]: (variables: TemplateVariables[T]) => Text };
+  readonly mail: MailWords;
   /** The text of the link in an e-mail. */
   readonly open: string;
   /** The end of e-mails that have an unsubscribe link. */

@@ -1,6 +1,7 @@
+import { uk as mail } from "./mail/uk.ts";
 import { uk as market } from "./market/uk.ts";
 import type { Catalogue } from "./templates.ts";
-import { date, lines, moment, money, slot, word } from "./words.ts";
+import { lines, word } from "./words.ts";
 
 const STATUS = word({
   open: "знову відкрита",
@@ -31,12 +32,6 @@ const UNHEARD = word({
   key_ended: "Його налаштовано ключем API, який відкликано або прострочено.",
   secret_exposed:
     "Його секрет знає особа, яка більше не має доступу. Створіть новий секрет.",
-});
-const PRIORITY = word({
-  low: "низький",
-  normal: "звичайний",
-  high: "високий",
-  urgent: "терміновий",
 });
 const REASON = word({
   rejected: "Вашу заявку на проживання відхилено.",
@@ -84,11 +79,7 @@ const DISPUTE = word({
   won: "Рішення на користь будинку: кошти повернуто.",
   lost: "Рішення на користь платника: кошти втрачено.",
 });
-const DAY = "d MMMM yyyy";
-const when = slot("uk", DAY, "за вашим часом");
-const at = moment("uk", DAY);
-const on = date("uk", DAY);
-const sum = money("uk");
+const { when, at, on, sum } = mail;
 const someone = (name: string | null): string => name ?? "Колишній мешканець";
 const among = (building: string | null): string =>
   `Він є серед документів ${building === null ? "вашого будинку" : `будинку «${building}»`}.`;
@@ -98,7 +89,7 @@ export const uk: Catalogue = {
     ...market,
     welcome: ({ displayName }) => ({
       title: `Вітаємо, ${displayName}`,
-      body: "Додайте своє помешкання за кодом від управителя, щоб повідомляти про проблеми та познайомитися із сусідами.",
+      body: "Тут можна повідомляти про проблеми та знайомитися із сусідами. Якщо вашого помешкання ще не видно, попросіть код в управителя.",
     }),
     verify_email: ({ displayName, link, token, expiresAt, timeZone }) => ({
       title: "Підтвердьте електронну адресу",
@@ -188,7 +179,7 @@ export const uk: Catalogue = {
     }),
     ticket_reported: ({ number, title, priority, name }) => ({
       title: `Нова заявка ${number}: ${title}`,
-      body: `${name ? `Про проблему повідомляє ${name}.` : "Мешканець повідомив про проблему."} Пріоритет: ${PRIORITY(priority)}.`,
+      body: `${name ? `Про проблему повідомляє ${name}.` : "Мешканець повідомив про проблему."} Пріоритет: ${mail.priority(priority)}.`,
     }),
     ticket_assigned: ({ number }) => ({
       title: `Вам призначено заявку ${number}`,
@@ -292,7 +283,7 @@ export const uk: Catalogue = {
       title: `Ваше бронювання «${resource}» перенесено`,
       body: `Новий час: ${when(time)}`,
     }),
-    invoice_issued: ({ number, total, status, dueAt, timeZone, link }) => {
+    invoice_issued: ({ number, total, status, dueAt, timeZone }) => {
       const credit = `Ваш рахунок зменшено на ${sum(total)}.`;
       const due =
         dueAt === null ? "" : `Сплатіть його, будь ласка, до ${on(dueAt, timeZone)}.`;
@@ -306,9 +297,9 @@ export const uk: Catalogue = {
         status === "credit_note"
           ? `Коригування рахунку ${number}`
           : `Рахунок ${number} на ${sum(total)}`;
-      return { title, body, ...(link && { email: `${body}\n\nВідкрити PDF:\n${link}` }) };
+      return { title, body };
     },
-    invoice_overdue: ({ number, rest, fee, dueAt, timeZone, link }) => {
+    invoice_overdue: ({ number, rest, fee, dueAt, timeZone }) => {
       const late = `${sum(rest)} треба було сплатити до ${on(dueAt, timeZone)}, але кошти ще не надійшли. Якщо ви сплатили останніми днями, нічого робити не треба.`;
       const body = fee
         ? `${late}\n\nЗа це нагадування нараховано ${sum(fee)}; ви отримаєте окремий рахунок.`
@@ -316,7 +307,6 @@ export const uk: Catalogue = {
       return {
         title: `Нагадування: рахунок ${number} не сплачено`,
         body,
-        ...(link && { email: `${body}\n\nВідкрити PDF:\n${link}` }),
       };
     },
     fees_charged: ({ plan, period, invoices, total, isIssued, open }) => ({
@@ -359,8 +349,9 @@ export const uk: Catalogue = {
       body: "Кошти повернуться тим самим способом, яким ви платили. Банкам потрібно на це кілька днів.",
     }),
   },
+  mail,
   open: "Відкрийте тут:",
-  unsubscribe: (url) => `Більше не отримувати таких листів: ${url}`,
+  unsubscribe: (url) => `Більше не отримувати таких листів:\n${url}`,
   digest: (count) => ({
     title: `Новини вашого будинку: ${count}`,
     intro: "Що відбулося останнім часом:",

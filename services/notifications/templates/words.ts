@@ -13,6 +13,9 @@ export const word =
 export const lines = (...parts: (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join("\n\n");
 
+export const sentence = (title: string): string =>
+  /[.!?…]$/.test(title) ? title : `${title}.`;
+
 /** Formats a time in the person's time zone. */
 export const moment =
   (locale: string, day: string) =>

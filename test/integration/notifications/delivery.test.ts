@@ -23,7 +23,7 @@ describe("delivery", () => {
         headerOf(mail, "list-unsubscribe") ?? "",
       )?.[1];
     expect(link).toBeDefined();
-    expect(textOf(mail)).toContain("Öffnen Sie sie");
+    expect(textOf(mail)).toContain("wann Sie sich darum kümmern");
     expect(textOf(mail)).toContain(link as string);
     expect(doc).toMatchObject({ status: "sent" });
     expect(doc.variables).toBeUndefined();

@@ -10,14 +10,19 @@ export interface MarketVariables {
   provider_status_changed: { status: string; reason: string | null };
   document_expiring: { name: string; expiresAt: string; timeZone: string };
   quote_requested: { title: string; text: string };
-  quote_offered: { title: string; price: Money };
+  quote_offered: { title: string; price: Money; work?: WorkTime; until?: string };
   quote_countered: { title: string; price: Money | null };
-  quote_accepted: { title: string };
+  quote_accepted: { title: string; price?: Money; work?: WorkTime; payBy?: string };
   quote_status_changed: { title: string; status: string; reason: string | null };
-  job_booked: WorkTime;
+  job_booked: WorkTime & { price?: Money };
   job_move_proposed: WorkTime;
   job_moved: WorkTime;
-  job_status_changed: WorkTime & { status: string; reason: string | null };
+  job_status_changed: WorkTime & {
+    status: string;
+    reason: string | null;
+    refund?: Money;
+    acceptBy?: string;
+  };
   job_to_decide: WorkTime & { reason: string | null };
   review_waiting: { title: string };
   listing_to_review: { title: string };
@@ -79,18 +84,23 @@ export const MARKET_SAMPLES: MarketVariables = {
     timeZone: "Europe/Berlin",
   },
   quote_requested: { title: work.title, text: "Six windows on the second floor." },
-  quote_offered: { title: work.title, price },
+  quote_offered: { title: work.title, price, work, until: "2030-03-01T12:00:00.000Z" },
   quote_countered: { title: work.title, price },
-  quote_accepted: { title: work.title },
+  quote_accepted: { title: work.title, price, work, payBy: "2030-03-01T12:00:00.000Z" },
   quote_status_changed: {
     title: work.title,
     status: "declined",
     reason: "We are on holiday.",
   },
-  job_booked: work,
+  job_booked: { ...work, price },
   job_move_proposed: work,
   job_moved: work,
-  job_status_changed: { ...work, status: "delivered", reason: null },
+  job_status_changed: {
+    ...work,
+    status: "delivered",
+    reason: null,
+    acceptBy: "2030-03-09T10:00:00.000Z",
+  },
   job_to_decide: { ...work, reason: "Two windows were left out." },
   review_waiting: { title: work.title },
   listing_to_review: { title: work.title },

@@ -1,0 +1,30 @@
+/** Examples of what is looked up for an e-mail, for previews and tests. */
+import { TEMPLATES, type Template } from "../templates.ts";
+import type { Details } from "./details.ts";
+
+const house = { name: "Rose House", address: "Rose Street 4", timeZone: "Europe/Berlin" };
+const ticket = {
+  title: "Leaking tap",
+  place: "B 2.01",
+  priority: "high",
+  solveBy: "2030-03-04T12:00:00.000Z",
+  deferUntil: "2030-03-08T07:00:00.000Z",
+  closesAt: null,
+  quote: "The kitchen tap drips day and night.",
+};
+const invoice = {
+  number: "ROSE-2030-17",
+  purpose: "House fee, B 2.01",
+  period: { from: "2030-03-01", to: "2030-03-31" },
+  payee: "Owners of Rose House",
+  iban: "DE89370400440532013000",
+  reference: "RF18539007547034",
+  link: "https://app.example.com/api/v1/invoices/document?token=TOKEN",
+};
+
+export function sampleDetails(template: Template): Details {
+  const { topic } = TEMPLATES[template];
+  if (topic === "account") return {};
+  if (topic === "tickets") return { house, ticket };
+  return /^(invoice|payment)_/.test(template) ? { house, invoice } : { house };
+}

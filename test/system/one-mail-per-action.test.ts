@@ -1,0 +1,360 @@
+/** What people find in their mailbox after each thing that somebody does: at most one e-mail, which says it all. */
+
+import { beforeAll, describe, expect, it } from "@jest/globals";
+import { testClock } from "../../proof/world/clock.ts";
+import { Market, workTime } from "../../proof/world/market.ts";
+import { startTill } from "../../proof/world/paying.ts";
+import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
+import { waitFor } from "../../proof/world/waits.ts";
+import { ALWAYS_OPEN } from "../support/bookable.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const HOUR = 3_600_000;
+const APP = "https://app.example.com";
+
+const { clock, till, rest, admin, buildingId, unitId, manager, ann, pat } = await setUp(
+  async (defer) => {
+    const clock = testClock();
+    const world = await createProductWorld({ APP_URL: APP });
+    defer(() => world.dispose());
+    const till = await startTill(world, { clock });
+    defer(() => till.close());
+    const { rest } = till;
+    const admin = await rest.admin();
+    const house = await rest.newBuilding(admin, "Lime");
+    const ann = await rest.newPerson(admin, "Ann");
+    const pat = await rest.newPerson(admin, "Pat");
+    await rest.moveIn(ann, house.manager, house.unitId);
+    const billing = { country: "DE", currency: "EUR", iban: "DE89370400440532013000" };
+    const path = `/buildings/${house.buildingId}/billing`;
+    await rest.ok(200, rest.as(house.manager).patch(path, billing));
+    return { clock, till, rest, admin, ...house, ann, pat };
+  },
+);
+
+async function post(person: Person, path: string, body: object = {}): Promise<Body> {
+  const answer = await rest.as(person).post(path, body);
+  expect(answer.status < 300 || answer.body).toBe(true);
+  return answer.body;
+}
+const mailbox = async (email: string): Promise<Body[]> =>
+  (await rest.as(admin).get(`/ops/deliveries?limit=100&channel=email&to=${email}`)).body
+    .items;
+
+/** @returns the action's result, and each new e-mail as its subject and text */
+async function mailsOf<T>(action: () => Promise<T>) {
+  const read = () => Promise.all([ann, manager, pat].map(({ email }) => mailbox(email)));
+  await rest.settled();
+  const known = new Set((await read()).flat().map(({ id }) => id));
+  const result = await action();
+  // E-mails about many objects wait for each other.
+  await clock.advance(61_000);
+  await rest.renew(admin, ann, manager, pat);
+  const [toAnn = [], toManager = [], toPat = []] = (await read()).map((mails) =>
+    mails.filter(({ id }) => !known.has(id)).map((one) => `${one.subject}\n${one.text}`),
+  );
+  return { result, toAnn, toManager, toPat };
+}
+
+function expectOne(mails: string[], ...parts: (string | RegExp)[]): void {
+  expect(mails).toHaveLength(1);
+  for (const part of parts) expect(mails[0]).toMatch(part);
+}
+
+/** The provider's webhook is on its way, which `settled` can't see. */
+async function pay(subjectId: string): Promise<void> {
+  await till.payFor(ann, subjectId);
+  await waitFor(
+    async () => (await till.paymentOf(ann, subjectId)).status === "succeeded",
+    {
+      message: "the payment",
+    },
+  );
+}
+const refunded = (subjectId: string) =>
+  waitFor(
+    async () => {
+      const { id } = await till.paymentOf(ann, subjectId);
+      const { items } = (await rest.as(ann).get("/notifications?limit=100")).body;
+      return items.some(
+        (one: Body) => one.template === "refund_issued" && one.subject.id === id,
+      );
+    },
+    { message: "the refund in the app" },
+  );
+
+describe("a booking", () => {
+  const newSauna = (rules: object) =>
+    post(manager, `/buildings/${buildingId}/resources`, {
+      name: "Sauna",
+      kind: "room",
+      unit: "hour",
+      openingHours: ALWAYS_OPEN,
+      ...rules,
+    });
+  const slotOf = ({ id: resourceId }: Body) => {
+    const from = (Math.floor(clock().getTime() / HOUR) + 100) * HOUR;
+    const [start, end] = [from, from + HOUR].map((ms) => new Date(ms).toISOString());
+    return { resourceId, from: start, to: end };
+  };
+  const book = async (rules: object = {}) =>
+    post(ann, "/bookings", slotOf(await newSauna({ price: 1_200, ...rules })));
+
+  it("makes one e-mail when it is made, one when it is paid, and one when it is cancelled", async () => {
+    const made = await mailsOf(book);
+    const { id } = made.result;
+    expectOne(
+      made.toAnn,
+      "Hello Ann,",
+      "Building: Lime, 1 Lime Street",
+      /Please pay €12\.00 by \d+ \w+ \d{4}, \d\d:\d\d\./,
+      `${APP}/bookings/${id}`,
+    );
+    const paid = await mailsOf(() => pay(id));
+    expectOne(
+      paid.toAnn,
+      "Sauna is confirmed",
+      "Amount: €12.00",
+      "invoices/document?token=",
+    );
+    const cancelled = await mailsOf(async () => {
+      await post(ann, `/bookings/${id}/cancel`);
+      await refunded(id);
+    });
+    expectOne(cancelled.toAnn, "Sauna was cancelled", "You get back €12.00");
+  });
+
+  it("that is paid and then rejected tells of the refund in the same e-mail", async () => {
+    const { id } = await book({ needsApproval: true });
+    await rest.settled();
+    const paid = await mailsOf(() => pay(id));
+    expectOne(paid.toAnn, "Sauna waits for approval");
+    expectOne(paid.toManager, "Please approve or reject it before");
+    const rejected = await mailsOf(async () => {
+      await post(manager, `/bookings/${id}/reject`, { reason: "It is being repaired." });
+      await refunded(id);
+    });
+    expectOne(rejected.toAnn, "Reason: It is being repaired.", "You get back €12.00");
+  });
+
+  it("is confirmed by e-mail to who wants none about payments", async () => {
+    const choose = (types: object) =>
+      rest.ok(200, rest.as(ann).call("PUT", "/notifications/preferences", { types }));
+    await choose({ payments: { email: false } });
+    const { id } = await book();
+    const { toAnn } = await mailsOf(() => pay(id));
+    await choose({});
+    expectOne(toAnn, /^Your booking of Sauna is confirmed\n/);
+  });
+
+  it("that a manager refunds by hand tells of it once", async () => {
+    const { id } = await book();
+    await pay(id);
+    const { toAnn } = await mailsOf(async () => {
+      const payment = await till.paymentOf(ann, id);
+      await post(manager, `/payments/${payment.id}/refunds`, {
+        amount: 300,
+        reason: "goodwill",
+      });
+      await refunded(id);
+    });
+    expectOne(toAnn, "You get back €3.00", "For: Sauna");
+  });
+
+  it("of a series is approved in one e-mail for all dates", async () => {
+    const slot = slotOf(await newSauna({ needsApproval: true }));
+    const { id } = await post(ann, "/booking-series", {
+      ...slot,
+      every: "day",
+      count: 3,
+    });
+    const { toAnn } = await mailsOf(() => post(manager, `/booking-series/${id}/approve`));
+    expectOne(toAnn, "Hello Ann,", /(Sauna is confirmed.*){3}/s);
+  });
+});
+
+it("an invoice names purpose, period, amount, bank account and reference", async () => {
+  const { id } = await post(manager, "/invoices", {
+    buildingId,
+    payerId: ann.id,
+    lines: [{ text: "Garage", unitPrice: 2_500 }],
+    period: { from: "2020-03-01", to: "2020-03-31" },
+  });
+  const { result, toAnn } = await mailsOf(() => post(manager, `/invoices/${id}/issue`));
+  expectOne(
+    toAnn,
+    "For: Garage",
+    "Period: 1 Mar 2020 – 31 Mar 2020",
+    "Amount: €25.00",
+    "IBAN: DE89 3704 0044 0532 0130 00",
+    "Please transfer the amount by",
+  );
+  expect(toAnn[0]?.replaceAll(" ", "")).toContain(
+    `Reference:${result.reference.replaceAll(" ", "")}`,
+  );
+});
+
+describe("a ticket", () => {
+  const report = (title: string, category = "other") =>
+    post(ann, "/tickets", {
+      unitId,
+      category,
+      title,
+      description: "It drips.\nAll night.",
+    });
+  const step = (id: string, body: object) =>
+    post(manager, `/tickets/${id}/transitions`, body);
+
+  it("says in every e-mail of its life what and where it is", async () => {
+    const made = await mailsOf(() => report("Kitchen tap"));
+    const { id, unitName } = made.result;
+    const what = [
+      "Problem: Kitchen tap",
+      "Building: Lime",
+      `Where: ${unitName}`,
+      `${APP}/tickets/${id}`,
+    ];
+    expectOne(made.toAnn, ...what);
+    expectOne(
+      made.toManager,
+      ...what,
+      "Ann has reported",
+      "> It drips.\n> All night.",
+      "To be solved by",
+    );
+    const comment = (visibility: string) =>
+      mailsOf(() =>
+        post(manager, `/tickets/${id}/comments`, { body: "At nine?", visibility }),
+      );
+    expect((await comment("internal")).toAnn).toEqual([]);
+    expectOne((await comment("public")).toAnn, ...what, "> At nine?");
+    const begun = await mailsOf(() => step(id, { to: "in_progress" }));
+    expectOne(begun.toAnn, ...what, "is being worked on");
+    const resolved = await mailsOf(async () => {
+      await step(id, { to: "resolved", resolution: "A new seal." });
+    });
+    expectOne(resolved.toAnn, ...what, "A new seal.", "reopen the ticket by");
+    expect(resolved.toManager).toEqual([]);
+  });
+
+  it("that is merged into one in progress makes one e-mail", async () => {
+    const [main, twin] = [await report("Lift"), await report("Lift again")];
+    await step(main.id, { to: "in_progress" });
+    const { toAnn } = await mailsOf(() =>
+      post(manager, `/tickets/${main.id}/merge`, { duplicateIds: [twin.id] }),
+    );
+    expectOne(toAnn, "is looked after together with");
+  });
+
+  it("that is changed with others is listed with them, or has its ordinary e-mail", async () => {
+    const own = await post(manager, "/tickets", {
+      unitId,
+      category: "other",
+      title: "Roof",
+      description: "A tile.",
+    });
+    const [door, bell, lamp] = [
+      await report("Door"),
+      await report("Bell"),
+      await report("Lamp"),
+    ];
+    const begin = (...some: Body[]) =>
+      mailsOf(() =>
+        post(manager, "/tickets/transitions", {
+          ids: some.map(({ id }) => id),
+          to: "in_progress",
+        }),
+      );
+    expectOne((await begin(door, bell)).toAnn, "Door", "Bell");
+    expectOne(
+      (await begin(lamp, own)).toAnn,
+      /^Ticket \d+ is being worked on/,
+      "Problem: Lamp",
+    );
+  });
+
+  it("that a team gives to the manager at once is told to them once", async () => {
+    const team = {
+      name: "Quiet",
+      categories: ["noise"],
+      members: [{ userId: manager.id }],
+      assigns: true,
+    };
+    await post(manager, `/buildings/${buildingId}/teams`, team);
+    const { result, toManager } = await mailsOf(() => report("Drums", "noise"));
+    expect(result.assigneeId).toBe(manager.id);
+    expectOne(toManager, "Problem: Drums");
+  });
+});
+
+it("who joins by invitation is welcomed once, and is not asked to claim the flat", async () => {
+  const email = "ida@example.com";
+  const password = "a long password of Ida";
+  await post(manager, `/units/${unitId}/contacts`, {
+    email,
+    relation: "family",
+    invite: true,
+  });
+  await rest.settled();
+  const [{ text }] = await mailbox(email);
+  const token = decodeURIComponent(/join#token=(\S+)/.exec(text)?.[1] ?? "");
+  await mailsOf(() =>
+    rest.post("/auth/accept-invitation", { token, password, displayName: "Ida" }),
+  );
+  expect((await mailbox(email)).map(({ subject }) => subject).sort()).toEqual([
+    "Join Lime",
+    "Welcome to Lime",
+  ]);
+  const { items } = (
+    await rest.as(await rest.login(email, password)).get("/notifications")
+  ).body;
+  expect(JSON.stringify(items)).not.toMatch(/claim/i);
+});
+
+it("who is on the list and has not joined is offered the flat by e-mail", async () => {
+  const { toPat } = await mailsOf(() =>
+    post(manager, `/units/${unitId}/contacts`, { email: pat.email, relation: "family" }),
+  );
+  expectOne(toPat, "is ready for you", `${APP}/\n`);
+});
+
+describe("a job of the marketplace", () => {
+  const market = new Market(till);
+  let listing: Body;
+  beforeAll(async () => {
+    ({ listing } = await market.provider(pat, manager, buildingId));
+  });
+
+  it("makes one e-mail a step, with price, time and deadline", async () => {
+    const offered = await mailsOf(() =>
+      market.offered(ann, pat, listing, workTime(clock(), 200)),
+    );
+    expectOne(offered.toPat, "> Six windows.", "Building: Lime, 1 Lime Street");
+    expectOne(offered.toAnn, "€80.00", "When: ", "The offer is valid until");
+    const accepted = await mailsOf(() =>
+      market.ok(200, market.accept(ann, offered.result)),
+    );
+    const { jobId } = accepted.result;
+    expectOne(accepted.toPat, "Price: €80.00", "Your customer has until");
+    const paid = await mailsOf(() => pay(offered.result.id));
+    for (const mails of [paid.toAnn, paid.toPat])
+      expectOne(mails, "paid and booked", "Price: €80.00");
+    const delivered = await mailsOf(() => market.step(pat, jobId, "delivered"));
+    expectOne(delivered.toAnn, "the work counts as accepted");
+    const completed = await mailsOf(() => market.step(ann, jobId, "completed"));
+    expectOne(completed.toAnn, "The job is completed.", "invoices/document?token=");
+    expectOne(completed.toPat, "is completed");
+  });
+
+  it.each([
+    ["customer", () => ann, 300],
+    ["provider", () => pat, 400],
+  ])("that the %s cancels tells of the refund in one e-mail", async (_, who, inHours) => {
+    const job = await market.booked(ann, pat, listing, workTime(clock(), inHours));
+    const { toAnn } = await mailsOf(async () => {
+      await market.ok(200, market.step(who(), job.id, "cancelled", "I am ill."));
+      await refunded(job.quoteId);
+    });
+    expectOne(toAnn, "was cancelled", "You get back €80.00");
+  });
+});

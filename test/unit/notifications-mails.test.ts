@@ -1,0 +1,105 @@
+import { describe, expect, it } from "@jest/globals";
+import { htmlOf } from "../../services/notifications/html.ts";
+import { sampleDetails } from "../../services/notifications/templates/mail/samples.ts";
+import { previewsOf } from "../../services/notifications/templates/preview.ts";
+import { LOCALES, render } from "../../services/notifications/templates/render.ts";
+import { SAMPLES } from "../../services/notifications/templates/samples.ts";
+import {
+  TEMPLATE_NAMES,
+  type Template,
+} from "../../services/notifications/templates/templates.ts";
+
+const slot = {
+  startsAt: "2030-03-02T17:00:00.000Z",
+  endsAt: "2030-03-02T19:00:00.000Z",
+  timeZone: "Europe/Berlin",
+};
+const sum = { amount: 1_250, currency: "EUR" };
+const invoice = { number: "R-1", dueAt: slot.endsAt, timeZone: "UTC", link: null };
+/** Variables as earlier releases stored them. */
+const STORED: [Template, object][] = [
+  ["booking_created", { ...slot, resource: "Sauna", status: "pending_payment" }],
+  [
+    "booking_status_changed",
+    { ...slot, resource: "Sauna", status: "rejected", reason: null },
+  ],
+  ["invoice_issued", { ...invoice, total: sum, status: "due" }],
+  ["invoice_issued", { ...invoice, total: sum, status: "paid" }],
+  ["invoice_overdue", { ...invoice, rest: sum }],
+  ["payment_succeeded", { paid: sum }],
+  ["quote_offered", { title: "Windows", price: sum }],
+  ["quote_accepted", { title: "Windows" }],
+  ["job_booked", { ...slot, title: "Windows" }],
+  [
+    "job_status_changed",
+    { ...slot, title: "Windows", status: "delivered", reason: null },
+  ],
+  ["ticket_commented", { number: 7 }],
+  ["ticket_status_changed", { number: 7, to: "resolved", reason: null }],
+];
+
+describe.each(Object.keys(LOCALES))("e-mails in %s", (locale) => {
+  it("greet once, at their beginning, and have no gaps", () => {
+    const greeting = /^(Hello|Guten Tag|Вітаємо)[ ,!]/;
+    for (const template of TEMPLATE_NAMES) {
+      const mail = previewsOf(template, locale).texts.find(({ channels }) =>
+        channels.includes("email"),
+      );
+      if (!mail) continue;
+      const [, first = "", ...others] = mail.text.split("\n\n");
+      expect(first).toMatch(greeting);
+      expect(others).not.toContain(first);
+      expect(mail.text).not.toMatch(
+        /undefined|null|false|\[object|\n\n\n|\d{4}-\d\d-\d\dT/,
+      );
+    }
+  });
+
+  it.each(STORED)(
+    "%s of an earlier release is whole, with and without details",
+    (template, variables) => {
+      for (const details of [{}, sampleDetails(template)]) {
+        const { body } = render(
+          template,
+          "email",
+          variables as never,
+          locale,
+          "UTC",
+          details,
+        );
+        expect(body).toMatch(/^\S.{9}/);
+        expect(body).not.toMatch(/undefined|null|false|NaN|\n\n\n/);
+      }
+    },
+  );
+});
+
+it("an invoice without a bank account asks for no transfer", () => {
+  const { invoice } = sampleDetails("invoice_issued");
+  const details = invoice && { invoice: { ...invoice, iban: null } };
+  const { body } = render(
+    "invoice_issued",
+    "email",
+    SAMPLES.invoice_issued,
+    "en",
+    "UTC",
+    details,
+  );
+  expect(body).toContain("Please pay it by 15 Mar 2030.");
+  expect(body).not.toMatch(/IBAN|Reference|transfer/);
+});
+
+it("a deadline is on the reader's clock, or else on the building's", () => {
+  const details = sampleDetails("ticket_assigned");
+  const shown = (zone: string) =>
+    render("ticket_assigned", "email", { number: 7 }, "en", zone, details).body;
+  expect(shown("UTC")).toContain("4 Mar 2030, 13:00");
+  expect(shown("Europe/Kyiv")).toContain("4 Mar 2030, 14:00");
+});
+
+it("what somebody wrote is set apart in HTML, without markup or links", () => {
+  const app = "https://app.example.com/";
+  const html = htmlOf("A tap", `> <b>It drips</b>\n> ${app}pay`, "en", [app]);
+  expect(html).toMatch(/<blockquote[^>]*>&lt;b&gt;It drips/);
+  expect(html).not.toContain("<a ");
+});
