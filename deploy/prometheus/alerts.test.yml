@@ -22,6 +22,34 @@ tests:
             exp_annotations:
               summary: "1506 events that search could not handle wait for an operator"
               runbook: docs/operations.md#deadletters
+  - name: a channel that mostly fails is an alert, a few failures are none
+    interval: 1m
+    input_series:
+      - series: 'residents_channel_attempts_total{channel="sms",outcome="outage"}'
+        values: "0+2x30"
+      - series: 'residents_channel_attempts_total{channel="email",outcome="outage"}'
+        values: "0+2x30"
+      - series: 'residents_channel_attempts_total{channel="email",outcome="sent"}'
+        values: "0+20x30"
+      - series: 'residents_channel_attempts_total{channel="push",outcome="outage"}'
+        values: "0 4 5x28"
+      - { series: 'residents_channel_failures{channel="sms"}', values: "3x30" }
+      - { series: 'residents_channel_failures{channel="email"}', values: "0x30" }
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ChannelFailing
+        exp_alerts:
+          - exp_labels: { channel: sms, severity: page }
+            exp_annotations:
+              summary: "Most attempts to send by sms fail"
+              runbook: docs/operations.md#channelfailing
+      - eval_time: 20m
+        alertname: MessagesGivenUp
+        exp_alerts:
+          - exp_labels: { channel: sms, severity: ticket }
+            exp_annotations:
+              summary: "3 messages by sms were given up in the last hour"
+              runbook: docs/operations.md#messagesgivenup
   - name: a relay that hands over is no alert, none at all is one
     interval: 1m
     input_series:

@@ -90,6 +90,26 @@ groups:
         annotations:
           summary: "{{ $labels.node }} keeps its callers waiting for {{ $value | humanizeDuration }}"
           runbook: docs/operations.md#eventloopslow
+  - name: residents-channels
+    rules:
+      # One full mailbox is tried six times in half an hour, which is no outage.
+      - alert: ChannelFailing
+        expr: >
+          sum by (channel) (increase(residents_channel_attempts_total{outcome=~"outage|refused"}[30m])) >= 10
+          and sum by (channel) (increase(residents_channel_attempts_total{outcome=~"outage|refused"}[30m]))
+          / sum by (channel) (increase(residents_channel_attempts_total[30m])) > 0.5
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "Most attempts to send by {{ $labels.channel }} fail"
+          runbook: docs/operations.md#channelfailing
+      - alert: MessagesGivenUp
+        expr: max by (channel) (residents_channel_failures) > 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $value }} messages by {{ $labels.channel }} were given up in the last hour"
+          runbook: docs/operations.md#messagesgivenup
   - name: residents-money
     rules:
       - alert: LedgerImbalance

@@ -12,8 +12,10 @@ import {
   Time,
 } from "#shared/fields";
 import { failedDeliveryActions } from "#shared/operations/failed-deliveries";
+import { addressActions } from "./contract-addresses.ts";
 import { events } from "./contract-events.ts";
 import { houseActions } from "./contract-house.ts";
+import { metrics } from "./contract-metrics.ts";
 import { settings } from "./contract-settings.ts";
 import {
   asked,
@@ -36,6 +38,7 @@ export const notifications = defineContract({
   service: "notifications",
   summary: "Sends notifications in the app, by e-mail, text message and push.",
   settings,
+  metrics,
   processing: {
     purpose:
       "People are notified of what concerns them, on the channels they have chosen.",
@@ -234,6 +237,7 @@ export const notifications = defineContract({
       deliveries: Type.Array(DeliverySchema),
     }),
     ...houseActions,
+    ...addressActions,
     ...failedDeliveryActions,
     listBuildingDeliveries: action({
       summary:

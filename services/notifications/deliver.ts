@@ -12,6 +12,7 @@ import {
   RefusedError,
   ThrottledError,
 } from "./errors.ts";
+import { followJob } from "./follow-job.ts";
 import { houseOf } from "./house.ts";
 import { htmlOf } from "./html.ts";
 import { detailsOf } from "./mail-details.ts";
@@ -38,6 +39,8 @@ export interface DeliverData {
   notificationId: string;
   /** First due time. */
   since?: Date;
+  /** How often the provider has taken the message and then failed to send it. */
+  resent?: number;
   /** For jobs of earlier versions, whose notifications do not contain variables. */
   variables?: object;
 }
@@ -70,7 +73,10 @@ export function retryAfter(
 
 export const deliver: JobKind<"notifications", DeliverData, Ending> = {
   kind: DELIVER,
-  endTogether: recordOutcomes,
+  async endTogether(ends) {
+    for (const { tx, end } of ends) if (end.next) await tx.schedule(end.next);
+    await recordOutcomes(ends);
+  },
   run: (job, tools) => attempt(tools, job),
   retryAfter: (failures, error, { data, dueAt }, now) =>
     retryAfter(failures, error, data.since ?? dueAt, now),
@@ -86,7 +92,7 @@ async function attempt(
 ): Promise<Ending> {
   const { db } = tools.store;
   const { read, clock } = tools.deps;
-  const { notificationId } = data;
+  const { notificationId, resent = 0 } = data;
   const ids = [notificationId];
   const doc = await read.notification(notificationId);
   if (doc?.status !== "queued" || doc.channel === "in_app") return NOTHING;
@@ -107,17 +113,21 @@ async function attempt(
     data.variables);
   if (!variables) return { ids, outcome: { status: "dropped" } };
   const message = await messageOf(tools, doc, person, variables);
+  const since = data.since ?? doc.createdAt;
   const result = await sendToAll(tools, doc, person, {
     ...message,
     repeated: attempts > 1,
-    since: data.since ?? doc.createdAt,
+    since,
   });
-  const { dead, again } = result;
+  const { dead, again, receipt } = result;
   if (again !== undefined) {
     if (dead.length > 0) await tools.store.inTransaction(disableAddresses(dead, doc));
     throw again;
   }
-  return { ids, outcome: outcomeOf(result), dead };
+  if (receipt === undefined) return { ids, outcome: outcomeOf(result), dead };
+  const takenAt = clock();
+  const taken = { notificationId, receipt, takenAt, since, resent };
+  return { ...NOTHING, next: followJob(taken, takenAt) };
 }
 
 /** One reached address is enough. */

@@ -1,12 +1,14 @@
 /** Dependencies of the service's parts, created once per broker. */
 import type { ServiceBroker } from "moleculer";
-import type { PoolOptions } from "#backbone";
+import type { Backbone, PoolOptions } from "#backbone";
 import { type Clock, tableOf } from "#backbone/basics";
 import { RateGate } from "#backbone/support";
 import { BROADCAST_LANES } from "./broadcast.ts";
 import { OUTSIDE, type OutsideChannel } from "./channels/schemas.ts";
 import { type Senders, sendersOf } from "./channels/senders.ts";
+import { FOLLOW_LANE } from "./follow-job.ts";
 import { type Links, linksOf } from "./links.ts";
+import { counted } from "./metrics.ts";
 import { LANE_WEIGHTS, LANES, laneName } from "./plan.ts";
 import { type Reads, readsOf } from "./repository.ts";
 import { loadSecret, type UnsubscribeUrl, unsubscribeToken } from "./unsubscribe.ts";
@@ -16,6 +18,7 @@ export interface NotificationDeps {
   gates: Readonly<Record<OutsideChannel, RateGate>>;
   read: Reads;
   clock: Clock;
+  metrics: Backbone["metrics"];
   /** Secret for unsubscribe links, loaded on first use. */
   secret: () => Promise<Buffer>;
   unsubscribeUrl: UnsubscribeUrl;
@@ -50,13 +53,18 @@ export function poolsOf({ senders, gates }: NotificationDeps): PoolOptions[] {
       return { ...places, concurrency: KEPT_AT_A_TIME };
     return { ...places, concurrency: CONCURRENCY, gate: gates[channel] };
   });
-  return [...channels, { concurrency: 4, lanes: BROADCAST_LANES }];
+  return [
+    ...channels,
+    { concurrency: 4, lanes: BROADCAST_LANES },
+    { concurrency: CONCURRENCY, lanes: { [FOLLOW_LANE]: 1 } },
+  ];
 }
 
 export function createDeps({ backbone }: ServiceBroker): NotificationDeps {
-  const { env, clock } = backbone;
+  const { env, clock, metrics } = backbone;
   const db = backbone.database("notifications");
-  const senders = sendersOf(backbone, db);
+  const adapters = sendersOf(backbone, db);
+  const senders = tableOf(OUTSIDE, (channel) => counted(adapters[channel], metrics));
   const gateOf = (channel: OutsideChannel) =>
     new RateGate(db, channel, senders[channel].perSecond ?? 0);
   let loading: Promise<Buffer> | undefined;
@@ -73,6 +81,7 @@ export function createDeps({ backbone }: ServiceBroker): NotificationDeps {
     gates: tableOf(OUTSIDE, gateOf),
     read: readsOf(db),
     clock,
+    metrics,
     secret,
     unsubscribeUrl: async (userId, topic) =>
       `${home}/api/v1/notifications/unsubscribe?token=${unsubscribeToken(await secret(), userId, topic)}`,

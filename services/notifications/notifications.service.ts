@@ -7,6 +7,7 @@ import { deliver } from "./deliver.ts";
 import { closeDeps, createDeps, poolsOf } from "./deps.ts";
 import { digest } from "./digest.ts";
 import { mailNewAddress } from "./email-change-mail.ts";
+import { followDelivery } from "./follow-delivery.ts";
 import { forget } from "./forget.ts";
 import { onAccount } from "./handlers/on-account.ts";
 import { onBooking } from "./handlers/on-booking.ts";
@@ -32,6 +33,7 @@ import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { hideAgain } from "./hidden.ts";
 import { mailInvitation } from "./invitation-mail.ts";
 import { lowerRoleIds } from "./lower-role-ids.ts";
+import { sampleFailures } from "./metrics.ts";
 import { notifying } from "./notifying.ts";
 import { ensureIndexes, NOTIFICATIONS } from "./repository.ts";
 
@@ -39,10 +41,12 @@ export default domain(notifications, {
   reads: NOTIFICATIONS,
   indexes: (db, { env }) => ensureIndexes(db, env.NOTIFICATION_RETENTION_DAYS),
   migrations: [lowerRoleIds],
+  prepare: sampleFailures,
   deps: createDeps,
   close: closeDeps,
   jobs: [
     deliver,
+    followDelivery,
     digest,
     tellPortion,
     listContacts,

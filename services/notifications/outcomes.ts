@@ -1,5 +1,5 @@
 /** Stores the results of external messages, and disables invalid addresses. */
-import type { EndTogether, Settle, Tx } from "#backbone";
+import type { EndTogether, NewJob, Settle, Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { fieldOf, isPersonal, type OutsideChannel } from "./channels/schemas.ts";
 import { publishFailed, publishSent } from "./facts.ts";
@@ -20,6 +20,8 @@ export interface Ending {
   ids: readonly string[];
   outcome: Outcome;
   dead?: readonly DeadAddress[];
+  /** The job that finds the result, if it is not known yet. */
+  next?: NewJob;
 }
 
 export const recordOutcome =

@@ -4,6 +4,7 @@ import { checkVersion } from "#backbone/basics";
 import { dropIndexes, lifeOf, makeIndexes } from "#backbone/support";
 import { byId } from "#shared/mongo/by-id";
 import { APPEARANCES, type AppearanceDoc } from "./appearance.ts";
+import { PERSONAL } from "./channels/schemas.ts";
 import { BUILDINGS, type BuildingDoc, ensureDirectoryIndexes } from "./directory.ts";
 import { ensureFailureIndexes } from "./failures.ts";
 import type { DeliveryDoc, NotificationDoc, Reading } from "./model.ts";
@@ -100,6 +101,10 @@ export async function ensureIndexes(db: Db, days: number): Promise<void> {
       { key: { userId: 1, _id: 1 } },
       { key: { endpoint: 1 }, unique: true },
     ]),
+    makeIndexes(
+      people(db),
+      PERSONAL.map((channel) => ({ key: { [`dead.${channel}.at`]: 1 }, sparse: true })),
+    ),
     ensureDirectoryIndexes(db),
     ensureFailureIndexes(db),
   ]);

@@ -1,20 +1,15 @@
 /** Sends a message to all addresses of a person on a channel in parallel, with a common deadline. */
-import type { Db } from "mongodb";
 import type { JobTools } from "#backbone";
 import { inTime } from "#backbone/basics";
 import { codeOf, messageOfError, traced } from "#backbone/support";
-import type { Address, Message } from "./channels/channel.ts";
+import type { Address, Message, Receipt } from "./channels/channel.ts";
 import { isPersonal, type OutsideChannel } from "./channels/schemas.ts";
-import {
-  AddressDeadError,
-  ChannelAwayError,
-  RefusedError,
-  ThrottledError,
-} from "./errors.ts";
+import { AddressDeadError, ChannelAwayError, RefusedError, ThrottledError } from "./errors.ts";
 import type { NotificationDoc } from "./model.ts";
 import type { DeadAddress } from "./outcomes.ts";
 import { addressOf, type PersonDoc } from "./people.ts";
 import { notifications, subscriptionsOf } from "./repository.ts";
+import type { Db } from "mongodb";
 
 /**
  * Together with the wait for the rate limit (10 s), this is well below a job's lease (60 s), so no other node sends the
@@ -25,6 +20,8 @@ export const SEND_DEADLINE_MS = 30_000;
 export interface Sent {
   /** Number of addresses that have received it, including earlier attempts. */
   sent: number;
+  /** The provider has only queued it. */
+  receipt?: Receipt;
   dead: DeadAddress[];
   refused?: string;
   /** An error that permits another attempt. */
@@ -47,9 +44,10 @@ export async function sendToAll(
     try {
       await within(
         SEND_DEADLINE_MS,
-        traced({ name: `send ${channel}`, kind: "client" }, () =>
-          tools.deps.senders[channel].send({ ...draft, address }),
-        ),
+        traced({ name: `send ${channel}`, kind: "client" }, async () => {
+          const receipt = await tools.deps.senders[channel].send({ ...draft, address });
+          if (typeof receipt === "string") result.receipt = receipt;
+        }),
       );
       result.sent += 1;
       if (targets.length > 1)
@@ -101,9 +99,10 @@ async function targetsOf(
 }
 
 /** @throws ChannelAwayError after `ms`; a later result is ignored */
-export const within = (ms: number, sending: Promise<void>): Promise<void> =>
-  inTime(
+export async function within(ms: number, sending: Promise<unknown>): Promise<void> {
+  await inTime(
     ms,
     sending,
     () => new ChannelAwayError("The provider did not respond in time."),
   );
+}

@@ -4,7 +4,7 @@ import { newId } from "#backbone/basics";
 import { MAX_HOLD_MS } from "../../mixins/jobs/gate.ts";
 import { LEASE_MS } from "../../mixins/jobs/job.ts";
 import { retryAfterMs } from "../../services/notifications/channels/channel.ts";
-import { verdictOf } from "../../services/notifications/channels/smtp.ts";
+import { verdictOf } from "../../services/notifications/channels/smtp-verdict.ts";
 import { MAX_AGE_MS, retryAfter } from "../../services/notifications/deliver.ts";
 import {
   AddressDeadError,

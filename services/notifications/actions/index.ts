@@ -1,5 +1,6 @@
 export * from "./appearance.ts";
 export * from "./count-unread.ts";
+export * from "./disabled-addresses.ts";
 export * from "./export-person.ts";
 export * from "./failed.ts";
 export * from "./get-preferences.ts";

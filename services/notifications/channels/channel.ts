@@ -47,12 +47,26 @@ export interface Message {
   since: Date;
 }
 
+/** The provider's id of a message. */
+export type Receipt = string;
+
+export type Progress =
+  /** `forwarded`: the carrier has it, and may never report more. */
+  | { status: "waiting" | "forwarded" | "delivered" }
+  /** `error` means the same as one that `send` throws. */
+  | { status: "failed"; error: Error; to: string };
+
 export interface Sender {
   readonly channel: OutsideChannel;
   /** The provider's limit in messages per second. 0: no limit. null: there is no provider. */
   readonly perSecond: number | null;
-  /** @throws RefusedError, AddressDeadError (final), ThrottledError; after any other error the message is sent again */
-  send(message: Message): Promise<void>;
+  /**
+   * @returns a receipt if the provider has only queued the message; `progressOf` then tells what becomes of it
+   * @throws RefusedError, AddressDeadError (final), ThrottledError; after any other error the message is sent again
+   */
+  send(message: Message): Promise<Receipt> | Promise<void>;
+  /** @throws if the provider can't be asked, which says nothing about the message */
+  progressOf?(receipt: Receipt): Promise<Progress>;
   close?(): void;
 }
 

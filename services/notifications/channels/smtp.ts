@@ -1,18 +1,12 @@
 /** Sends e-mails by SMTP (nodemailer). */
 
+import { isIPv4 } from "node:net";
 import { requirePackage } from "#shared/flow/lazy";
 import { canonicalEmail } from "#shared/formats/email";
-import {
-  AddressDeadError,
-  ChannelAwayError,
-  RefusedError,
-  ThrottledError,
-} from "../errors.ts";
 import { LOGO_ID, type Message, type Sender } from "./channel.ts";
+import { type SmtpFailure, verdictOf } from "./smtp-verdict.ts";
 
 const TIMEOUT_MS = 10_000;
-/** Used when a mail server asks to slow down, because it gives no time. */
-const THROTTLE_MS = 30_000;
 
 export interface SmtpSettings {
   /** smtp:// or smtps:// */
@@ -21,11 +15,30 @@ export interface SmtpSettings {
   perSecond: number;
 }
 
+const isThisMachine = ({ hostname, searchParams }: URL): boolean =>
+  // With these options nodemailer connects to another host than the URL names.
+  !searchParams.has("service") &&
+  !searchParams.has("proxy") &&
+  (["localhost", "[::1]"].includes(hostname.toLowerCase()) ||
+    (isIPv4(hostname) && hostname.startsWith("127.")));
+
+/**
+ * Demands STARTTLS before a login leaves this machine; otherwise nodemailer sends it in clear text to a server that
+ * offers none. The demand is put into the URL, because options there win over all others. Pure.
+ */
+export function withLoginProtected(url: string): string {
+  const parsed = new URL(url);
+  const hasLogin = parsed.username !== "" || parsed.password !== "";
+  if (!hasLogin || parsed.protocol === "smtps:" || isThisMachine(parsed)) return url;
+  parsed.searchParams.set("requireTLS", "true");
+  return parsed.href;
+}
+
 export function smtpSender({ url, from, perSecond }: SmtpSettings): Sender {
   const { createTransport } = requirePackage<typeof import("nodemailer")>("nodemailer");
   const transport = createTransport(
     {
-      url,
+      url: withLoginProtected(url),
       pool: true,
       connectionTimeout: TIMEOUT_MS,
       greetingTimeout: TIMEOUT_MS,
@@ -93,59 +106,4 @@ function headersOf({ unsubscribeUrl }: Message): Record<string, string> {
     "List-Unsubscribe": `<${unsubscribeUrl}>`,
     "List-Unsubscribe-Post": "List-Unsubscribe=One-Click",
   };
-}
-
-export interface SmtpFailure {
-  responseCode?: number;
-  /** The SMTP command that failed. */
-  command?: string;
-  response?: string;
-}
-
-/** The mailbox is unknown, moved or disabled (RFC 3463), so the address is invalid. */
-const DEAD = /^5\.(1\.(1|2|3|6|10)|2\.1)$/;
-/** Equivalent codes of RFC 5321 without an enhanced code. */
-const DEAD_CODES = new Set([550, 551, 553]);
-/** Too many messages, connections or recipients. */
-const THROTTLED = /^4\.(7\.0|5\.3|3\.2|7\.28)$/;
-
-/** Bad sender's address (RFC 3463). Many servers report it only with the recipient. */
-const BAD_SENDER = /^5\.1\.[78]$/;
-
-/** Our password or sender address is refused. Messages wait until an operator has corrected it. */
-const isOfSettings = (
-  { responseCode = 0, command = "" }: SmtpFailure,
-  enhanced = "",
-): boolean =>
-  [530, 535].includes(responseCode) ||
-  command.startsWith("AUTH") ||
-  BAD_SENDER.test(enhanced) ||
-  // 552: the message is too large.
-  (command === "MAIL FROM" && responseCode !== 552);
-
-export function verdictOf(failure: SmtpFailure): Error {
-  const { responseCode, command, response = "" } = failure;
-  if (responseCode === undefined)
-    return new ChannelAwayError("The mail server does not respond.");
-  const enhanced = /^\d{3}[ -]([245]\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1];
-  if (
-    responseCode === 421 ||
-    responseCode === 450 ||
-    responseCode === 451 ||
-    responseCode === 452
-  ) {
-    return enhanced && THROTTLED.test(enhanced)
-      ? new ThrottledError(THROTTLE_MS)
-      : new ChannelAwayError(`SMTP ${responseCode}`);
-  }
-  if (responseCode < 500) return new ChannelAwayError(`SMTP ${responseCode}`);
-  if (isOfSettings(failure, enhanced))
-    return new ChannelAwayError(`SMTP ${responseCode}`);
-  const ofRecipient = command === "RCPT TO";
-  const dead = enhanced
-    ? DEAD.test(enhanced)
-    : ofRecipient && DEAD_CODES.has(responseCode);
-  return dead
-    ? new AddressDeadError(`SMTP ${responseCode}`)
-    : new RefusedError(`SMTP ${responseCode}`);
 }

@@ -9,7 +9,13 @@ import {
   RefusedError,
   ThrottledError,
 } from "../errors.ts";
-import { type Message, retryAfterMs, type Sender } from "./channel.ts";
+import {
+  type Message,
+  type Progress,
+  type Receipt,
+  retryAfterMs,
+  type Sender,
+} from "./channel.ts";
 
 const TIMEOUT_MS = 10_000;
 
@@ -26,10 +32,20 @@ export interface TwilioSettings {
 
 /** Invalid, not a mobile number, unreachable, or the owner has replied STOP. */
 const DEAD = new Set([21211, 21214, 21217, 21610, 21614]);
+/** https://www.twilio.com/docs/api/errors. Messages wait until an operator has corrected the settings or the account. */
+const OURS = new Set([
+  // The sender number: invalid, missing, unable to send text messages, not ours, or its queue is full.
+  ...[21212, 21603, 21606, 21611, 21659, 21660, 30001],
+  // The messaging service: unknown, or without a usable number.
+  ...[21701, 21703, 21704],
+  // The account: inactive, on trial, suspended, or its number is not registered with the carriers.
+  ...[20005, 21608, 30002, 30032, 30034],
+]);
+const FAILED = ["failed", "undelivered", "canceled"];
 
 export function twilioSender(settings: TwilioSettings): Sender {
   const { url, accountSid, authToken, from, perSecond, clock } = settings;
-  const messages = `${url}/2010-04-01/Accounts/${accountSid}/Messages.json`;
+  const messages = `${url}/2010-04-01/Accounts/${accountSid}/Messages`;
   const authorization = `Basic ${Buffer.from(`${accountSid}:${authToken}`).toString("base64")}`;
   const ask = async (target: string, init: RequestInit): Promise<Response> => {
     try {
@@ -45,29 +61,32 @@ export function twilioSender(settings: TwilioSettings): Sender {
   };
 
   /** Twilio does not support idempotency keys, so before a repeated attempt we search for the message there. */
-  async function wasTaken({ address, text, since }: Message): Promise<boolean> {
-    const query = new URLSearchParams({
-      To: address.to,
-      "DateSent>": since.toISOString().slice(0, 10),
-      PageSize: "100",
-    });
-    const response = await ask(`${messages}?${query}`, { method: "GET" });
+  async function earlierOf({
+    address,
+    text,
+    since,
+  }: Message): Promise<Receipt | undefined> {
+    // Not by `DateSent`, which a message lacks while it is queued.
+    const query = new URLSearchParams({ To: address.to, PageSize: "100" });
+    const response = await ask(`${messages}.json?${query}`, { method: "GET" });
     if (!response.ok) throw await verdictOf(response, clock());
     const { messages: found = [] } = (await response.json()) as {
       messages?: TwilioMessage[];
     };
     // Twilio's times have a precision of one second.
     const from = Math.floor(since.getTime() / 1000) * 1000;
-    return found.some(
-      ({ body, date_created }) => body === text && Date.parse(date_created) >= from,
-    );
+    return found.find(
+      ({ body, status, date_created }) =>
+        body === text && !FAILED.includes(status) && Date.parse(date_created) >= from,
+    )?.sid;
   }
 
   return {
     channel: "sms",
     perSecond,
-    async send(message) {
-      if (message.repeated && (await wasTaken(message))) return;
+    async send(message): Promise<Receipt> {
+      const earlier = message.repeated ? await earlierOf(message) : undefined;
+      if (earlier !== undefined) return earlier;
       const sender = from.startsWith("MG")
         ? { MessagingServiceSid: from }
         : { From: from };
@@ -76,16 +95,44 @@ export function twilioSender(settings: TwilioSettings): Sender {
         ...sender,
         Body: message.text,
       });
-      const response = await ask(messages, { method: "POST", body });
+      const response = await ask(`${messages}.json`, { method: "POST", body });
       if (!response.ok) throw await verdictOf(response, clock());
+      return ((await response.json()) as TwilioMessage).sid;
+    },
+    async progressOf(sid) {
+      const response = await ask(`${messages}/${encodeURIComponent(sid)}.json`, {
+        method: "GET",
+      });
+      if (!response.ok) throw await verdictOf(response, clock());
+      return progressIn((await response.json()) as TwilioMessage);
     },
   };
 }
 
 interface TwilioMessage {
+  sid: string;
+  to: string;
+  status: string;
+  error_code: number | null;
   body: string;
   /** RFC 2822. */
   date_created: string;
+}
+
+function progressIn({ status, to, error_code: code }: TwilioMessage): Progress {
+  if (FAILED.includes(status))
+    return {
+      status: "failed",
+      to,
+      error: errorOf(code ?? 0, `Twilio ${status} ${code}`),
+    };
+  if (status === "delivered" || status === "read") return { status: "delivered" };
+  return { status: status === "sent" ? "forwarded" : "waiting" };
+}
+
+function errorOf(code: number, told: string): Error {
+  if (DEAD.has(code)) return new AddressDeadError(told);
+  return OURS.has(code) ? new ChannelAwayError(told) : new RefusedError(told);
 }
 
 async function verdictOf(response: Response, now: Date): Promise<Error> {
@@ -94,9 +141,8 @@ async function verdictOf(response: Response, now: Date): Promise<Error> {
   const told = `Twilio ${status}${code === undefined ? "" : ` ${code}`}`;
   if (status === 429)
     return new ThrottledError(retryAfterMs(headers.get("retry-after"), now));
-  if (code !== undefined && DEAD.has(code)) return new AddressDeadError(told);
   // A problem with our account, not with the message. An operator must correct the settings.
-  if (status === 401 || status === 403 || status >= 500)
+  if ([401, 403, 404].includes(status) || status >= 500)
     return new ChannelAwayError(told);
-  return new RefusedError(told);
+  return errorOf(code ?? 0, told);
 }

@@ -64,6 +64,7 @@ describe("text messages by Twilio", () => {
     ["stopped", "21610, its owner wants nothing from us", AddressDeadError],
     ["landline", "21614, no mobile", AddressDeadError],
     ["region", "21408, not allowed there", RefusedError],
+    ["sender", "21606, our number is wrong", ChannelAwayError],
     ["busy", "429", ThrottledError],
     ["down", "503", ChannelAwayError],
     ["cut", "no answer", ChannelAwayError],
@@ -97,6 +98,14 @@ describe("text messages by Twilio", () => {
     expect(peer.taken.filter(({ to }) => to === "+4930100006")).toHaveLength(1);
     await sender.send({ ...sent, text: "Another one.", repeated: true });
     expect(peer.taken.filter(({ to }) => to === "+4930100006")).toHaveLength(2);
+  });
+
+  it("a repeat is sent if the earlier message has failed", async () => {
+    const sender = twilioSender(settings());
+    const sent = message("+4930100008");
+    peer.plan("+4930100008", { status: "failed", error_code: 30002 });
+    const first = await sender.send(sent);
+    expect(await sender.send({ ...sent, repeated: true })).not.toBe(first);
   });
 
   it("what was taken before this one was due is another one", async () => {

@@ -5,7 +5,10 @@ import { MongoClient } from "mongodb";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import type { Message } from "../../../services/notifications/channels/channel.ts";
 import { embeddedSender } from "../../../services/notifications/channels/embedded.ts";
-import { smtpSender } from "../../../services/notifications/channels/smtp.ts";
+import {
+  smtpSender,
+  withLoginProtected,
+} from "../../../services/notifications/channels/smtp.ts";
 import {
   AddressDeadError,
   ChannelAwayError,
@@ -140,6 +143,7 @@ describe("e-mail by SMTP", () => {
     ["unnamed", { code: 553, text: "mailbox name not allowed" }, AddressDeadError],
     ["blocked", { code: 550, text: "5.7.1 Blocked by policy" }, RefusedError],
     ["full", { code: 452, text: "4.2.2 Mailbox full" }, ChannelAwayError],
+    ["relayed", { code: 550, text: "relay not permitted" }, ChannelAwayError],
     ["grey", { code: 451, text: "4.7.1 Greylisted" }, ChannelAwayError],
     ["fast", { code: 450, text: "4.7.28 Too many messages" }, ThrottledError],
   ])("%s: %j", async (name, answer, verdict) => {
@@ -155,6 +159,19 @@ describe("e-mail by SMTP", () => {
     await expect(sender.send(message("spam@example.com"))).rejects.toBeInstanceOf(
       RefusedError,
     );
+  });
+
+  it("a server without TLS gets the login on this machine only", async () => {
+    const sendAs = async (user: string, query: string): Promise<void> => {
+      const url = `${peer.url.replace("//", `//${user}:secret@`)}${query}`;
+      const one = smtpSender({ url, from: "x@example.com", perSecond: 1 });
+      await one.send(message("tls@example.com")).finally(() => one.close?.());
+    };
+    // The options that another machine would get, tried on the peer.
+    const { search } = new URL(withLoginProtected("smtp://far:secret@mail.example.com"));
+    await expect(sendAs("far", search)).rejects.toBeInstanceOf(ChannelAwayError);
+    await sendAs("near", "");
+    expect(peer.logins).toEqual(["near"]);
   });
 
   it("a server that is away is away", async () => {

@@ -18,6 +18,8 @@ export class SmtpPeer {
   readonly mails: Mail[] = [];
   /** The list includes refused recipients. */
   readonly asked: string[] = [];
+  /** The users who have logged in. The server offers no TLS. */
+  readonly logins: string[] = [];
   /** Returning undefined accepts the recipient. */
   onRecipient: (to: string) => SmtpAnswer | undefined = () => undefined;
   /** Returning undefined accepts the message. */
@@ -35,6 +37,10 @@ export class SmtpPeer {
       authOptional: true,
       disabledCommands: ["STARTTLS"],
       logger: false,
+      onAuth: ({ username = "" }, _session, callback) => {
+        peer.logins.push(username);
+        callback(null, { user: username });
+      },
       onRcptTo: ({ address }, _session, callback) => {
         peer.asked.push(address);
         callback(refusal(peer.onRecipient(address)));

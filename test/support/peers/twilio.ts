@@ -18,6 +18,8 @@ export interface Sms {
   messaging_service_sid: string | null;
   body: string;
   date_created: string;
+  status: string;
+  error_code: number | null;
 }
 
 /** A fate decides what happens to the next message to a number. */
@@ -26,9 +28,12 @@ export type Fate =
   | "stopped"
   | "landline"
   | "region"
+  | "sender"
   | "busy"
   | "down"
-  | "cut";
+  | "cut"
+  /** It is taken, and later has this status. Without a fate it is delivered. */
+  | { status: string; error_code?: number };
 
 const error = (
   status: number,
@@ -44,6 +49,12 @@ const error = (
     more_info: `https://www.twilio.com/docs/errors/${code}`,
     status,
   }),
+});
+
+const json = (status: number, body: object): Reply => ({
+  status,
+  headers: { "content-type": "application/json" },
+  body: JSON.stringify(body),
 });
 
 export class TwilioPeer {
@@ -75,7 +86,10 @@ export class TwilioPeer {
     const wanted = `Basic ${Buffer.from(`${ACCOUNT.sid}:${ACCOUNT.token}`).toString("base64")}`;
     if (headers.authorization !== wanted) return error(401, 20003, "Authenticate");
     const url = new URL(path, "http://twilio");
-    if (url.pathname !== `/2010-04-01/Accounts/${ACCOUNT.sid}/Messages.json`)
+    const messages = `/2010-04-01/Accounts/${ACCOUNT.sid}/Messages`;
+    const one = this.taken.find(({ sid }) => url.pathname === `${messages}/${sid}.json`);
+    if (one) return json(200, one);
+    if (url.pathname !== `${messages}.json`)
       return error(404, 20404, `The requested resource ${url.pathname} was not found`);
     if (method === "GET") return this.#list(url.searchParams);
     return this.#create(new URLSearchParams(body.toString()));
@@ -83,15 +97,8 @@ export class TwilioPeer {
 
   #list(query: URLSearchParams): Reply {
     this.lists++;
-    const day = Date.parse(query.get("DateSent>") ?? "1970-01-01");
-    const messages = this.taken.filter(
-      ({ to, date_created }) => to === query.get("To") && Date.parse(date_created) >= day,
-    );
-    return {
-      status: 200,
-      headers: { "content-type": "application/json" },
-      body: JSON.stringify({ messages, page: 0 }),
-    };
+    const messages = this.taken.filter(({ to }) => to === query.get("To"));
+    return json(200, { messages, page: 0 });
   }
 
   #create(fields: URLSearchParams): Reply {
@@ -114,6 +121,12 @@ export class TwilioPeer {
         21408,
         "Permission to send an SMS has not been enabled for the region",
       );
+    if (fate === "sender")
+      return error(
+        400,
+        21606,
+        "The From phone number is not a valid, SMS-capable number",
+      );
     if (fate === "busy")
       return error(429, 20429, "Too Many Requests", { "retry-after": "1" });
     if (fate === "down") return error(503, 20503, "Service Unavailable");
@@ -124,13 +137,12 @@ export class TwilioPeer {
       messaging_service_sid: fields.get("MessagingServiceSid"),
       body: text,
       date_created: new Date().toUTCString().replace("GMT", "+0000"),
+      status: "delivered",
+      error_code: null,
+      ...(typeof fate === "object" && fate),
     };
     this.taken.push(sms);
     if (fate === "cut") return { status: 0, cut: true };
-    return {
-      status: 201,
-      headers: { "content-type": "application/json" },
-      body: JSON.stringify({ ...sms, status: "queued" }),
-    };
+    return json(201, { ...sms, status: "queued", error_code: null });
   }
 }

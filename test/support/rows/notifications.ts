@@ -32,6 +32,14 @@ export const notificationRows: Record<string, Row> = {
     gets: SELF.replaceAll("ok", "409"),
     asks: () => ({ channel: "email" }),
   },
+  "notifications.listDisabledAddresses": {
+    gets: ADMIN,
+    asks: () => ({ channel: "email" }),
+  },
+  "notifications.restoreDisabledAddresses": {
+    gets: ADMIN,
+    asks: () => ({ channel: "email" }),
+  },
   "notifications.pushKey": { gets: SELF },
   "notifications.createPushSubscription": { gets: SELF, asks: () => subscription() },
   "notifications.listPushSubscriptions": { gets: SELF },

@@ -1,0 +1,83 @@
+/**
+ * Decides whom a mail server's refusal concerns: us, the message or the address. Servers use 550 for all three, and
+ * many send no enhanced code (RFC 3463), so their words count too. In doubt it is an outage, which loses nothing. Pure.
+ */
+import {
+  AddressDeadError,
+  ChannelAwayError,
+  RefusedError,
+  ThrottledError,
+} from "../errors.ts";
+
+export interface SmtpFailure {
+  responseCode?: number;
+  /** The SMTP command that failed. */
+  command?: string;
+  response?: string;
+}
+
+/** Used when a mail server asks to slow down, because it gives no time. */
+const THROTTLE_MS = 30_000;
+/** Too many messages, connections or recipients. */
+const THROTTLED = ["4.7.0", "4.5.3", "4.3.2", "4.7.28"];
+/** The mailbox is unknown, moved or disabled. */
+const DEAD = ["5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"];
+const DEAD_WORDS = [
+  ...["no such user", "no such recipient", "no such mailbox", "does not exist"],
+  ...["unknown user", "user unknown", "unknown recipient", "recipient unknown"],
+  ...["user not found", "recipient not found", "mailbox not found", "user not local"],
+  ...["invalid recipient", "mailbox unavailable", "mailbox name not allowed"],
+];
+const FULL = "5.2.2";
+const FULL_WORDS = ["mailbox full", "mailbox is full", "over quota"];
+/** Our sender address, the state of the server, our quota (5.4.5 at Gmail), our login. */
+const OURS = ["5.1.7", "5.1.8", "5.3.1", "5.3.2", "5.3.5", "5.4.5", "5.7.8", "5.7.27"];
+const OUR_WORDS = [
+  ...["relay", "client host", "authenticat", "verified"],
+  ...["quota", "daily", "sending limit", "rate limit", "too many messages"],
+];
+
+export function verdictOf({ responseCode, command, response = "" }: SmtpFailure): Error {
+  if (responseCode === undefined)
+    return new ChannelAwayError("The mail server does not respond, or TLS has failed.");
+  const enhanced = /^\d{3}[ -]([245]\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? "";
+  if ([421, 450, 451, 452].includes(responseCode) && THROTTLED.includes(enhanced))
+    return new ThrottledError(THROTTLE_MS);
+  const Verdict =
+    responseCode < 500
+      ? ChannelAwayError
+      : finalVerdict(responseCode, command, enhanced, wordsOf(response));
+  // Without the server's text, which may repeat the address.
+  return new Verdict(["SMTP", responseCode, enhanced, command].filter(Boolean).join(" "));
+}
+
+/** Without addresses and links, so that relay@example.com is an address like any other. */
+const wordsOf = (response: string): string =>
+  response
+    .toLowerCase()
+    .split(/\s/)
+    .filter((word) => !word.includes("@") && !word.includes("://"))
+    .join(" ");
+
+function finalVerdict(
+  code: number,
+  command: string | undefined,
+  enhanced: string,
+  text: string,
+) {
+  const says = (words: readonly string[]): boolean =>
+    words.some((word) => text.includes(word));
+  // 552: the message is too large.
+  if (command === "MAIL FROM" && code === 552) return RefusedError;
+  const isOfRecipient = command === "RCPT TO";
+  // Until then, the server knows neither the recipient nor the message.
+  if (!isOfRecipient && command !== "DATA") return ChannelAwayError;
+  // Postfix and Exim check the sender only once they are given a recipient, and call it an unknown user too.
+  if ([530, 535].includes(code) || OURS.includes(enhanced) || says(["sender"]))
+    return ChannelAwayError;
+  if (DEAD.includes(enhanced)) return AddressDeadError;
+  if (enhanced === FULL || says(FULL_WORDS)) return RefusedError;
+  if (says(OUR_WORDS)) return ChannelAwayError;
+  if (!isOfRecipient || enhanced !== "") return RefusedError;
+  return says(DEAD_WORDS) ? AddressDeadError : ChannelAwayError;
+}

@@ -1,0 +1,22 @@
+/** The metrics of notifications. */
+import type { MetricsOf, MetricTable } from "#backbone/support";
+
+export const metrics = {
+  "channel.attempts.total": {
+    type: "counter",
+    labels: ["channel", "outcome"],
+    description:
+      "Attempts to send an e-mail, text message or push through a provider: sent, outage, throttled, refused, address_dead.",
+  },
+  "channel.failures": {
+    type: "gauge",
+    shared: true,
+    labels: ["channel"],
+    description:
+      "Messages that were given up in the last hour and not sent again, except those to invalid addresses.",
+  },
+} as const satisfies MetricTable;
+
+declare module "#backbone/support" {
+  interface MetricTypes extends MetricsOf<typeof metrics> {}
+}

@@ -1,0 +1,143 @@
+/** Trouble that is not the recipient's, what becomes of a text message that Twilio has queued, and restoring addresses. */
+import { describe, expect, it } from "@jest/globals";
+import { DAY_MS, HOUR_MS, MINUTE_MS, newId } from "#backbone/basics";
+import { testClock } from "../../../proof/world/clock.ts";
+import type { Neighbour } from "../../../proof/world/crowd.ts";
+import { setUpDelivery } from "../../support/fixtures/delivery.ts";
+import type { Fate, Sms } from "../../support/peers/twilio.ts";
+
+const clock = testClock();
+const { smtp, twilio, broker, ask, someone, assign, told, factsOf } =
+  await setUpDelivery(clock);
+const counted: unknown[] = [];
+broker.backbone.metrics.increment = (name, labels) => void counted.push([name, labels]);
+
+/** The status after this time, with the reason of a failure. */
+async function statusAfter(ms: number, event: string, channel: string): Promise<string> {
+  await clock.advance(ms);
+  const doc = await told(event, channel);
+  const reason = (await factsOf(doc?._id ?? ""))[0]?.[2];
+  return [doc?.status, reason].filter(Boolean).join(" ");
+}
+const stateOf = async (person: Neighbour, channel: string): Promise<string> =>
+  (await ask(person, "getPreferences")).addresses[channel].state;
+const expectCounted = (channel: string, outcome: string): void =>
+  expect(counted).toContainEqual(["channel.attempts.total", { channel, outcome }]);
+
+describe("a mail server that does not relay for us", () => {
+  const refuse = () => ({ code: 550, text: "relay not permitted" });
+
+  it("sends the message once it does, to an address that was never disabled", async () => {
+    const person = await someone();
+    smtp.onRecipient = refuse;
+    const event = await assign(person);
+    expect(await statusAfter(MINUTE_MS, event, "email")).toBe("queued");
+    expectCounted("email", "outage");
+    smtp.onRecipient = () => undefined;
+    expect(await statusAfter(HOUR_MS, event, "email")).toBe("sent");
+    expect(smtp.to(person.email)).toHaveLength(1);
+    expectCounted("email", "sent");
+  });
+
+  it("is given up after a day, and the address stays", async () => {
+    const person = await someone();
+    smtp.onRecipient = refuse;
+    const event = await assign(person);
+    expect(await statusAfter(DAY_MS, event, "email")).toBe("failed CHANNEL_AWAY");
+    expect(await stateOf(person, "email")).toBe("ok");
+    smtp.onRecipient = () => undefined;
+  });
+});
+
+describe("administrators", () => {
+  const roles = [{ role: "admin", buildingId: null }];
+  const actor = { userId: newId(), sessionId: "test", roles, memberships: [] };
+  const call = (action: string, params: object): Promise<unknown> =>
+    broker.call(
+      `notifications.${action}DisabledAddresses`,
+      { channel: "email", ...params },
+      { meta: { actor } },
+    );
+
+  it("list disabled addresses, and restore one or those since a time", async () => {
+    smtp.onRecipient = () => ({ code: 550, text: "5.1.1 No such user" });
+    const [early, late] = [await someone(), await someone()];
+    await statusAfter(HOUR_MS, await assign(early), "email");
+    const since = clock().toISOString();
+    await statusAfter(0, await assign(late), "email");
+    smtp.onRecipient = () => undefined;
+    expect(await call("list", { since })).toMatchObject({
+      items: [{ userId: late.id, address: late.email, reason: "ADDRESS_DEAD" }],
+    });
+    expect(await call("restore", { since })).toEqual({ restored: 1 });
+    expect(await stateOf(early, "email")).toBe("dead");
+    expect(await call("restore", { userId: late.id })).toEqual({ restored: 0 });
+    expect(await call("restore", { userId: early.id })).toEqual({ restored: 1 });
+    expect(await statusAfter(0, await assign(early), "email")).toBe("sent");
+  });
+});
+
+describe("a text message", () => {
+  let numbers = 0;
+  async function text(...fates: Fate[]) {
+    const phone = `+4915100000${100 + numbers++}`;
+    const person = await someone({ phone });
+    const types = { tickets: { email: false, push: false, sms: true } };
+    await ask(person, "putPreferences", { types });
+    twilio.plan(phone, ...fates);
+    const event = await assign(person);
+    return {
+      person,
+      taken: () => twilio.taken.filter(({ to }) => to === phone),
+      statusAfter: (ms: number) => statusAfter(ms, event, "sms"),
+    };
+  }
+
+  it("is queued until Twilio has delivered it", async () => {
+    const sms = await text({ status: "queued" });
+    expect(await sms.statusAfter(2 * HOUR_MS)).toBe("queued");
+    (sms.taken()[0] as Sms).status = "delivered";
+    expect(await sms.statusAfter(5 * MINUTE_MS)).toBe("sent");
+    expect(sms.taken()).toHaveLength(1);
+  });
+
+  it("counts as sent if the carrier has it and reports nothing for an hour", async () => {
+    const sms = await text({ status: "sent" });
+    expect(await sms.statusAfter(MINUTE_MS)).toBe("queued");
+    expect(await sms.statusAfter(HOUR_MS)).toBe("sent");
+  });
+
+  it.each([
+    ["undelivered", 30003, "failed REFUSED", "ok"],
+    ["failed", 21610, "failed ADDRESS_DEAD", "dead"],
+  ])("has failed if it ends as %s with %s", async (status, error_code, end, state) => {
+    const sms = await text({ status, error_code });
+    expect(await sms.statusAfter(MINUTE_MS)).toBe(end);
+    expect(await stateOf(sms.person, "sms")).toBe(state);
+  });
+
+  it("is sent again after errors about our sender, at once or later", async () => {
+    const sms = await text("sender", { status: "failed", error_code: 21704 });
+    for (let step = 0; step < 3; step++) await clock.advance(MINUTE_MS);
+    expect(await sms.statusAfter(MINUTE_MS)).toBe("sent");
+    expect(sms.taken().map(({ status }) => status)).toEqual(["failed", "delivered"]);
+    expectCounted("sms", "outage");
+  });
+
+  it.each([{ status: "queued" }, { status: "failed", error_code: 30002 }])(
+    "is given up after a day of %j",
+    async (fate) => {
+      const sms = await text(...Array.from({ length: 20 }, () => fate));
+      await sms.statusAfter(DAY_MS + MINUTE_MS);
+      expect(await sms.statusAfter(MINUTE_MS)).toBe("failed CHANNEL_AWAY");
+    },
+  );
+
+  it("is given up after a day in which Twilio does not know it", async () => {
+    const sms = await text({ status: "queued" });
+    await sms.statusAfter(0);
+    twilio.taken.length = 0;
+    expect(await sms.statusAfter(HOUR_MS)).toBe("queued");
+    expect(await sms.statusAfter(DAY_MS)).toBe("failed CHANNEL_AWAY");
+  });
+});

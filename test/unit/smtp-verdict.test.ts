@@ -1,0 +1,68 @@
+/** Whom a mail server's refusal concerns, and when a login needs TLS. */
+import { describe, expect, it } from "@jest/globals";
+import { codeOf } from "#backbone/support";
+import { withLoginProtected } from "../../services/notifications/channels/smtp.ts";
+import { verdictOf } from "../../services/notifications/channels/smtp-verdict.ts";
+
+const verdict = (command: string, response: string): Error =>
+  verdictOf({ command, response, responseCode: Number(response.slice(0, 3)) });
+
+describe("a mail server's refusal", () => {
+  it.each([
+    ["RCPT TO", "550 relay not permitted"],
+    ["RCPT TO", "554 5.7.1 <ann@example.com>: Relay access denied"],
+    ["RCPT TO", "550 5.7.1 Unable to relay"],
+    ["RCPT TO", "553 sorry, that domain isn't in my list of allowed rcpthosts"],
+    ["RCPT TO", "550-Verification failed\n550-Unknown user\n550 Sender verify failed"],
+    ["RCPT TO", "550 5.1.0 <we@example.com>: Sender address rejected: User unknown"],
+    ["RCPT TO", "554 5.7.1 Service unavailable; Client host [192.0.2.1] blocked"],
+    ["RCPT TO", "550 SMTP AUTH is required for message submission on port 587"],
+    ["DATA", "550 5.4.5 Daily user sending limit exceeded."],
+    ["DATA", "554 Message rejected: Email address is not verified."],
+    ["DATA", "550 The from address does not match a verified Sender Identity."],
+    ["DATA", "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException"],
+    ["CONN", "554 No SMTP service here"],
+    ["EHLO", "550 Access denied"],
+    ["STARTTLS", "502 5.5.1 Command not implemented"],
+  ])("is an outage at %s: %s", (command, response) =>
+    expect(codeOf(verdict(command, response))).toBe("CHANNEL_AWAY"),
+  );
+
+  it.each([
+    "550 5.1.1 <ann@example.com>: Recipient address rejected: User unknown in relay recipient table",
+    "550 <sender@relay.example.com> User unknown",
+    "550 Requested action not taken: mailbox unavailable",
+  ])("disables the address: %s", (response) =>
+    expect(codeOf(verdict("RCPT TO", response))).toBe("ADDRESS_DEAD"),
+  );
+
+  it.each(["552 5.2.2 Quota exceeded", "550 Mailbox is full"])(
+    "concerns this message only: %s",
+    (response) => expect(codeOf(verdict("RCPT TO", response))).toBe("REFUSED"),
+  );
+
+  it("is logged by its codes, without the address", () =>
+    expect(verdict("RCPT TO", "554 5.7.1 <ann@example.com>: Relay denied").message).toBe(
+      "SMTP 554 5.7.1 RCPT TO",
+    ));
+});
+
+describe("a login at the mail server", () => {
+  it.each([
+    "smtp://we:s%23cret@mail.example.com:587",
+    "smtp://we:s%23cret@mail.example.com?requireTLS=false&ignoreTLS=true",
+    "smtp://we:s%23cret@127.0.0.1.example.com",
+    "smtp://we:s%23cret@localhost?service=gmail",
+  ])("demands TLS on another machine: %s", (url) => {
+    const { searchParams, password } = new URL(withLoginProtected(url));
+    expect([searchParams.getAll("requireTLS"), password]).toEqual([["true"], "s%23cret"]);
+  });
+
+  it.each([
+    "smtp://we:secret@localhost:25",
+    "smtp://we:secret@127.0.0.1:25",
+    "smtp://we:secret@[::1]:25",
+    "smtps://we:secret@mail.example.com",
+    "smtp://mail.example.com",
+  ])("needs no STARTTLS: %s", (url) => expect(withLoginProtected(url)).toBe(url));
+});
