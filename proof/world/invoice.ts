@@ -54,4 +54,4 @@ export const draft = (lines: readonly Line[], more: Partial<Content> = {}): Invo
   newDraft(ID, content(lines, more), NOW);
 
 export const issued = (lines: readonly Line[], more: Partial<Content> = {}): InvoiceDoc =>
-  issue(draft(lines, more), "ROSE-2026-17", NOW);
+  issue(draft(lines, more), "ROSE-2026-17", NOW, "Europe/Berlin");

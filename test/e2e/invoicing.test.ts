@@ -268,7 +268,7 @@ describe("invoices", () => {
         message: what,
       });
     };
-    await clock.advance(15 * 24 * HOUR);
+    await clock.advance(16 * 24 * HOUR);
     await becomes(
       ({ status }) => status === "overdue",
       `/invoices/${id}`,

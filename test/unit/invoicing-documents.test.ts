@@ -105,6 +105,7 @@ describe("the XML of an invoice", () => {
       newCreditNote(invoice, { id: "id", amount: 700, text: "Goodwill" }, NOW),
       "ROSE-CN-2026-1",
       NOW,
+      timeZone,
     );
     const xml = ublOf(note, timeZone);
     expect(brokenRules(xml)).toEqual([]);

@@ -98,10 +98,10 @@ describe("an invoice", () => {
     expect(invoice).toMatchObject({
       status: "issued",
       number: "ROSE-2026-17",
-      dueAt: later(14),
+      dueAt: new Date("2027-01-01T23:59:59.999+01:00"),
     });
     expect(isReference(invoice.reference ?? "")).toBe(true);
-    expect(() => issue(invoice, "ROSE-2026-18", NOW)).toThrow(
+    expect(() => issue(invoice, "ROSE-2026-18", NOW, "UTC")).toThrow(
       expect.objectContaining({
         code: "INVOICE_ISSUED",
         message: expect.stringContaining("ROSE-2026-17"),

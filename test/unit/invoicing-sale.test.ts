@@ -43,7 +43,7 @@ describe("the invoice of a job", () => {
     { ...content([]), ...sale, lines: linesOf({ lines }, 10_000), paymentDays: null },
     NOW,
   );
-  const invoice = receive(issue(made, "INV-JOB-2026-1", NOW), 10_000, NOW);
+  const invoice = receive(issue(made, "INV-JOB-2026-1", NOW, "UTC"), 10_000, NOW);
 
   it("is the provider's, for who has ordered it, on the day of the work by the building's clock", () => {
     expect(sale).toMatchObject({

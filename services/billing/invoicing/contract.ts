@@ -20,13 +20,13 @@ import {
 import {
   Day,
   InvoiceSchema,
-  InvoiceStatusSchema,
   KindSchema,
   LineInputSchema,
   PartyInputSchema,
   Reason,
   SettingsChangeSchema,
   SettingsSchema,
+  searchParams,
 } from "./schemas.ts";
 import { invoiceStates } from "./states.ts";
 
@@ -92,9 +92,7 @@ export const invoicingActions = {
     access: "user",
     params: {
       buildingId,
-      status: Type.Optional(InvoiceStatusSchema),
-      kind: Type.Optional(KindSchema),
-      subjectId: Type.Optional(Id),
+      ...searchParams,
       ...pagingParams,
     },
     result: pageOf(InvoiceSchema),

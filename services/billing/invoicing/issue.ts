@@ -59,7 +59,7 @@ export async function issueAll(
   const files: NewFile[] = [];
   const done: InvoiceDoc[] = [];
   for (const [index, draft] of drafts.entries()) {
-    const invoice = settle(issue(draft, numbers[index] ?? "", tx.now));
+    const invoice = settle(issue(draft, numbers[index] ?? "", tx.now, timeZone));
     const documents = await documentsOf(invoice, timeZone);
     files.push(...documents.all);
     done.push({ ...invoice, files: documents.files });

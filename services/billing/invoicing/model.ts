@@ -1,11 +1,11 @@
 /** Invoices and credit notes: types and decisions. Pure. */
 import type { Static } from "typebox";
-import { DAY_MS, later } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
 import type { StateOf } from "#shared/states";
 import { MAX_AMOUNT } from "../money.ts";
 import type { Subject } from "../payments/model.ts";
+import { endOfDayAfter } from "./days.ts";
 import {
   AmountTooLargeError,
   CreditAboveRestError,
@@ -100,6 +100,7 @@ export interface InvoiceDoc extends ResourceDoc {
   issuedAt: Date | null;
   /** The payment term in days from issue; null if it was already paid when issued. */
   paymentDays: number | null;
+  /** The end of the due day. Earlier releases stored a time during that day. */
   dueAt: Date | null;
   /** The invoice that a credit note corrects. */
   corrects: { id: string; number: string } | null;
@@ -107,6 +108,10 @@ export interface InvoiceDoc extends ResourceDoc {
   files: { pdf: StoredFile; xml: StoredFile | null } | null;
   /** The number of reminders sent. */
   reminders: number;
+  /** When the last one was sent. Earlier releases did not store it. */
+  remindedAt?: Date;
+  /** When a payment that had settled it was last taken back. */
+  reopenedAt?: Date;
   /** When a card payment was last started. Writing it forces a write conflict with any concurrent settlement. */
   cardAt?: Date;
 }
@@ -197,11 +202,16 @@ export function newDraft(id: string, content: Content, now: Date): InvoiceDoc {
 }
 
 /** @throws NotDraftError */
-export function issue(draft: InvoiceDoc, number: string, now: Date): InvoiceDoc {
+export function issue(
+  draft: InvoiceDoc,
+  number: string,
+  now: Date,
+  timeZone: string,
+): InvoiceDoc {
   if (draft.status !== "draft") throw new NotDraftError(draft.status, draft.number);
   const { kind, paymentDays, soldBy } = draft;
   const owed = kind === "invoice" && paymentDays !== null;
-  const latest = owed ? later(now, paymentDays * DAY_MS) : null;
+  const latest = owed ? endOfDayAfter(now, paymentDays, timeZone) : null;
   // An invoice can't fall due before it is issued.
   const dueAt = draft.dueAt && latest && draft.dueAt > now ? draft.dueAt : latest;
   const reference = kind === "invoice" && !soldBy ? referenceOfNumber(number) : null;
@@ -254,6 +264,7 @@ export function statusOf(invoice: InvoiceDoc, now: Date): InvoiceStatus {
 const settled = (invoice: InvoiceDoc, now: Date): InvoiceDoc => ({
   ...invoice,
   status: statusOf(invoice, now),
+  ...(invoice.status === "paid" && restOf(invoice) > 0 && { reopenedAt: now }),
 });
 
 /** Updates the status when only time has passed. */

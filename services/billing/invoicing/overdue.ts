@@ -1,8 +1,9 @@
-/** Marks unpaid invoices overdue on their due date, and schedules reminders if the building uses them. */
+/** Marks unpaid invoices overdue once their due day has ended. */
 import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
+import { endOfDayAfter } from "./days.ts";
 import { aged, type InvoiceDoc, restOf } from "./model.ts";
 import { scheduleReminders } from "./reminders.ts";
-import { INVOICES } from "./repository.ts";
+import { findSettings, INVOICES } from "./repository.ts";
 
 const KIND = "invoices-due";
 
@@ -25,6 +26,13 @@ export async function scheduleDue(
   if (jobs.size > 0) await tx.schedule(...jobs.values());
 }
 
+/** An invoice that an earlier release made due during the day gets the rest of that day. Pure. */
+function pastDue(invoice: InvoiceDoc, timeZone: string, now: Date): InvoiceDoc {
+  const dueAt = endOfDayAfter(invoice.dueAt ?? now, 0, timeZone);
+  if (dueAt <= now) return aged(invoice, now);
+  return { ...invoice, dueAt, version: invoice.version + 1, updatedAt: now };
+}
+
 export const dueInvoices: JobKind<"billing", Data> = {
   kind: KIND,
   run:
@@ -36,22 +44,22 @@ export const dueInvoices: JobKind<"billing", Data> = {
         status: { $in: ["issued" as const, "partly_paid" as const] },
       };
       const due = await invoices.find({ ...open, dueAt: { $lte: tx.now } }).toArray();
-      const changes = due.map((invoice) => {
-        const { status, version, updatedAt } = aged(invoice, tx.now);
-        return {
+      if (due.length === 0) return;
+      const { timeZone } = (await findSettings(tx, buildingId)).house;
+      const after = due.map((invoice) => pastDue(invoice, timeZone, tx.now));
+      await invoices.bulkWrite(
+        after.map(({ _id, status, dueAt, version, updatedAt }) => ({
           updateOne: {
-            filter: { _id: invoice._id },
-            update: { $set: { status, version, updatedAt } },
+            filter: { _id },
+            update: { $set: { status, dueAt, version, updatedAt } },
           },
-        };
-      });
-      if (changes.length === 0) return;
-      await invoices.bulkWrite(changes);
-      await scheduleReminders(
-        tx,
-        buildingId,
-        due.flatMap(({ dueAt }) => dueAt ?? []),
+        })),
       );
+      await scheduleDue(
+        tx,
+        after.filter(({ status }) => status !== "overdue"),
+      );
+      await scheduleReminders(tx, buildingId);
     },
   ...untilDone,
 };

@@ -8,7 +8,7 @@ import { invoicePayment } from "./from-payment.ts";
 import { creditRefund } from "./from-refund.ts";
 import { onBuilding } from "./handlers/on-building.ts";
 import { dueInvoices } from "./overdue.ts";
-import { remind } from "./reminders.ts";
+import { remind, remindAsEarlier } from "./reminders.ts";
 import { ensureInvoiceIndexes } from "./repository.ts";
 
 export const invoicing = {
@@ -20,6 +20,7 @@ export const invoicing = {
     creditRefund,
     dueInvoices,
     remind,
+    remindAsEarlier,
     chargeReminder,
     ...fees.jobs,
     ...bankStatements.jobs,

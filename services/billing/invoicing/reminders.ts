@@ -1,72 +1,125 @@
-/** Reminds payers of overdue invoices on the building's `reminderDays`, if it has any. */
-import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
-import { DAY_MS, later } from "#backbone/basics";
+/** Reminds payers of overdue invoices. One timer per building sends what is due, and sets itself for the next reminder. */
+import { type JobKind, type Tx, untilDone } from "#backbone";
+import { holdOf, type PaymentDoc } from "../payments/model.ts";
+import { PAYMENTS } from "../payments/repository.ts";
+import { morningAfter } from "./days.ts";
 import { publishOverdue } from "./facts.ts";
 import type { InvoiceDoc } from "./model.ts";
+import { nextReminder, type Reminder } from "./next-reminder.ts";
 import { feeFor, feeJob } from "./reminder-fee.ts";
-import { INVOICES, SETTINGS } from "./repository.ts";
+import { findSettings, INVOICES } from "./repository.ts";
 import type { SettingsDoc } from "./settings.ts";
 
-const KIND = "invoice-reminders";
+const KIND = "reminders-due";
+/** Reminders per transaction. */
+const AT_A_TIME = 200;
 
 interface Data {
   buildingId: string;
-  /** The invoices' due date. All invoices with that date share a timer. */
-  dueAt: Date;
-  /** The number of reminders already sent. */
-  level: number;
+}
+interface Planned extends Reminder {
+  id: string;
 }
 
-/** The job for the next reminder, or undefined after the last. Pure. */
-function reminderJob(
-  { reminderDays }: SettingsDoc,
-  data: Data,
-): NewJob<Data> | undefined {
-  const days = reminderDays[data.level];
-  if (days === undefined) return undefined;
-  const { buildingId, dueAt, level } = data;
-  const key = `${buildingId}/${dueAt.getTime()}/${level}`;
-  return { kind: KIND, key, data, dueAt: later(dueAt, days * DAY_MS) };
-}
-
-export async function scheduleReminders(
+/** Call it whenever an invoice may need a reminder earlier than was planned. */
+export const scheduleReminders = (
   tx: Tx<"billing">,
   buildingId: string,
-  due: readonly Date[],
-): Promise<void> {
-  const settings = await tx
-    .collection<SettingsDoc>(SETTINGS)
-    .findOne({ _id: buildingId });
-  if (!settings) return;
-  const days = new Map(due.map((dueAt) => [dueAt.getTime(), dueAt]));
-  await tx.schedule(
-    ...[...days.values()].flatMap(
-      (dueAt) => reminderJob(settings, { buildingId, dueAt, level: 0 }) ?? [],
-    ),
-  );
-}
+  dueAt: Date = tx.now,
+): Promise<void> =>
+  tx.reschedule({ kind: KIND, key: buildingId, data: { buildingId }, dueAt });
 
 export const remind: JobKind<"billing", Data> = {
   kind: KIND,
   run:
-    async ({ data }): Promise<Settle<"billing">> =>
-    async (tx) => {
-      const { buildingId, dueAt, level } = data;
-      const settings = await tx
-        .collection<SettingsDoc>(SETTINGS)
-        .findOne({ _id: buildingId });
-      // This reminder was disabled in the meantime.
-      if (settings?.reminderDays[level] === undefined) return;
-      const late = { buildingId, dueAt, status: "overdue" as const, reminders: level };
-      const invoices = tx.collection<InvoiceDoc>(INVOICES);
-      for (const invoice of await invoices.find(late).toArray()) {
-        const fee = feeFor(settings, invoice, level + 1);
-        publishOverdue(tx, invoice, level + 1, fee);
-        if (fee > 0) await tx.schedule(feeJob(invoice, level + 1, fee));
-      }
-      await invoices.updateMany(late, { $set: { reminders: level + 1 } });
-      const next = reminderJob(settings, { ...data, level: level + 1 });
-      if (next) await tx.schedule(next);
-    },
+    async ({ data }) =>
+    (tx) =>
+      remindDue(tx, data.buildingId),
   ...untilDone,
 };
+
+/** The timers of earlier releases, which had one for each due date. */
+export const remindAsEarlier: JobKind<"billing", Data> = {
+  ...remind,
+  kind: "invoice-reminders",
+};
+
+async function remindDue(tx: Tx<"billing">, buildingId: string): Promise<void> {
+  const settings = await findSettings(tx, buildingId);
+  if (settings.reminderDays.length === 0) return;
+  const planned = await plannedIn(tx, settings);
+  const due = await withoutProcessing(
+    tx,
+    planned.filter(({ at }) => at <= tx.now),
+  );
+  if (due.length > 0) {
+    await send(tx, settings, due.slice(0, AT_A_TIME));
+    return scheduleReminders(tx, buildingId);
+  }
+  // Those that are due wait for their payment, and are looked at again tomorrow.
+  const tomorrow = morningAfter(tx.now, 1, settings.house.timeZone);
+  const [next] = planned
+    .map(({ at }) => (at > tx.now ? at : tomorrow))
+    .sort((a, b) => a.getTime() - b.getTime());
+  if (next) await scheduleReminders(tx, buildingId, next);
+}
+
+async function plannedIn(
+  tx: Tx<"billing">,
+  { _id: buildingId, reminderDays, house }: SettingsDoc,
+): Promise<Planned[]> {
+  const overdue = await tx
+    .collection<InvoiceDoc>(INVOICES)
+    .find(
+      { buildingId, status: "overdue" },
+      { projection: { dueAt: 1, reminders: 1, remindedAt: 1, reopenedAt: 1 } },
+    )
+    .toArray();
+  // Time zones are slow, and the invoices of a run have the same dates.
+  const alike = Map.groupBy(overdue, ({ dueAt, reminders, remindedAt, reopenedAt }) =>
+    JSON.stringify([dueAt, reminders, remindedAt, reopenedAt]),
+  );
+  return [...alike.values()].flatMap((some) => {
+    const next = nextReminder(some[0] as InvoiceDoc, reminderDays, house.timeZone);
+    return next ? some.map(({ _id }) => ({ ...next, id: _id })) : [];
+  });
+}
+
+/** A debit can take days, during which the payer has done all they can. */
+async function withoutProcessing(
+  tx: Tx<"billing">,
+  due: readonly Planned[],
+): Promise<Planned[]> {
+  const holdFor = ({ id }: Planned): string => holdOf({ type: "invoice", id });
+  const processing = await tx
+    .collection<PaymentDoc>(PAYMENTS)
+    .find({ holds: { $in: due.map(holdFor) }, status: "processing" })
+    .toArray();
+  const held = new Set(processing.map(({ holds }) => holds));
+  return due.filter((one) => !held.has(holdFor(one)));
+}
+
+async function send(
+  tx: Tx<"billing">,
+  settings: SettingsDoc,
+  due: readonly Planned[],
+): Promise<void> {
+  const invoices = tx.collection<InvoiceDoc>(INVOICES);
+  const byId = new Map(due.map((one) => [one.id, one]));
+  for (const invoice of await invoices
+    .find({ _id: { $in: [...byId.keys()] } })
+    .toArray()) {
+    const { level, isRepeat } = byId.get(invoice._id) as Planned;
+    const fee = isRepeat ? 0 : feeFor(settings, invoice, level);
+    publishOverdue(tx, invoice, level, fee);
+    if (fee > 0) await tx.schedule(feeJob(invoice, level, fee));
+  }
+  await invoices.bulkWrite(
+    due.map(({ id, level }) => ({
+      updateOne: {
+        filter: { _id: id },
+        update: { $set: { reminders: level, remindedAt: tx.now } },
+      },
+    })),
+  );
+}

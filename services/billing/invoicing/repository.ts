@@ -32,6 +32,11 @@ export async function ensureInvoiceIndexes(db: Db): Promise<void> {
       { key: { runId: 1, status: 1, _id: 1 }, sparse: true },
       { key: { buildingId: 1, reference: 1 }, sparse: true },
       { key: { "subject.id": 1 } },
+      { key: { unitId: 1, _id: -1 }, partialFilterExpression: { unitId: { $gt: "" } } },
+      // No query uses the unique index, because its filter has `$type`.
+      { key: { number: 1, _id: -1 } },
+      { key: { buildingId: 1, issuedAt: 1 } },
+      { key: { buildingId: 1, dueAt: 1 } },
     ]),
     ensureFileIndexes(db),
   ]);

@@ -4,6 +4,7 @@ import { holdOf, type PaymentDoc } from "../payments/model.ts";
 import { PAYMENTS } from "../payments/repository.ts";
 import { withdraw } from "../payments/withdraw.ts";
 import { type InvoiceDoc, restOf } from "./model.ts";
+import { scheduleReminders } from "./reminders.ts";
 import { INVOICES } from "./repository.ts";
 
 export async function saveSettled(
@@ -17,6 +18,10 @@ export async function saveSettled(
     })),
   );
   await withdrawOutdated(tx, invoices);
+  // A reopened invoice is overdue without a timer having made it so.
+  const overdue = invoices.filter(({ status }) => status === "overdue");
+  for (const id of new Set(overdue.map(({ buildingId }) => buildingId)))
+    await scheduleReminders(tx, id);
 }
 
 /**

@@ -217,3 +217,28 @@ export const SettingsSchema = Type.Object({
 });
 
 export const SettingsChangeSchema = Type.Partial(Type.Object(fields), closed);
+
+const From = Type.Optional(described(Time, "At this time or later."));
+const To = Type.Optional(described(Time, "Before this time."));
+
+/** The filters of the list of invoices. */
+export const searchParams = {
+  status: Type.Optional(
+    Type.Union(
+      [
+        InvoiceStatusSchema,
+        Type.Array(InvoiceStatusSchema, { minItems: 1, maxItems: 6 }),
+      ],
+      { description: "One or several; in a query, separated by commas." },
+    ),
+  ),
+  kind: Type.Optional(KindSchema),
+  subjectId: Type.Optional(Id),
+  unitId: Type.Optional(described(Id, "The flat for which house fees were charged.")),
+  payerId: Type.Optional(Id),
+  number: Type.Optional(described(line(60), "The whole number, such as ROSE-2026-17.")),
+  issuedFrom: From,
+  issuedTo: To,
+  dueFrom: From,
+  dueTo: To,
+};

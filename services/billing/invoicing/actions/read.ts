@@ -8,18 +8,14 @@ import { openFile } from "../files.ts";
 import { linkToken, loadSecret, readLink } from "../link.ts";
 import type { InvoiceDoc, StoredFile } from "../model.ts";
 import { findInvoice, invoices, readInvoice, visibleInvoices } from "../repository.ts";
+import { filtersOf } from "../search.ts";
 import { viewInvoice } from "../view.ts";
 
 export const listInvoices = implement(
   "billing.listInvoices",
   async ({ params, actor, store }) => {
-    const { buildingId, status, kind, subjectId } = params;
-    const filter = {
-      ...visibleInvoices(actor, buildingId),
-      ...(status !== undefined && { status }),
-      ...(kind !== undefined && { kind }),
-      ...(subjectId !== undefined && { "subject.id": subjectId }),
-    };
+    const visible = visibleInvoices(actor, params.buildingId);
+    const filter = { $and: [visible, ...filtersOf(params)] };
     return findPage(invoices(store.db), filter, params, viewInvoice);
   },
 );

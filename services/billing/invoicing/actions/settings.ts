@@ -2,6 +2,7 @@ import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { knownSettings } from "../house.ts";
 import type { InvoiceDoc } from "../model.ts";
+import { scheduleReminders } from "../reminders.ts";
 import { checkManages, findSettings, INVOICES, SETTINGS } from "../repository.ts";
 import { changeSettings, type SettingsDoc, viewSettings } from "../settings.ts";
 
@@ -31,6 +32,7 @@ export const updateBillingSettings = implement(
         now,
       );
       await tx.collection<SettingsDoc>(SETTINGS).updateOne({ _id: id }, { $set: after });
+      if (changes.reminderDays) await scheduleReminders(tx, id);
       return viewSettings({ _id: id, ...after });
     });
   },

@@ -1,0 +1,25 @@
+/** Converts the filters of the list of invoices to MongoDB's. Pure. */
+import type { Filter } from "mongodb";
+import type { Static, TObject } from "typebox";
+import type { InvoiceDoc } from "./model.ts";
+import type { searchParams } from "./schemas.ts";
+
+const given = <T>(
+  value: T | undefined,
+  filter: (value: T) => Filter<InvoiceDoc>,
+): Filter<InvoiceDoc>[] => (value === undefined ? [] : [filter(value)]);
+
+export const filtersOf = (
+  asked: Static<TObject<typeof searchParams>>,
+): Filter<InvoiceDoc>[] => [
+  ...given(asked.status, (status) => ({ status: { $in: [status].flat() } })),
+  ...given(asked.kind, (kind) => ({ kind })),
+  ...given(asked.subjectId, (id) => ({ "subject.id": id })),
+  ...given(asked.unitId, (unitId) => ({ unitId })),
+  ...given(asked.payerId, (payerId) => ({ payerId })),
+  ...given(asked.number, (number) => ({ number: number.trim().toUpperCase() })),
+  ...given(asked.issuedFrom, (time) => ({ issuedAt: { $gte: new Date(time) } })),
+  ...given(asked.issuedTo, (time) => ({ issuedAt: { $lt: new Date(time) } })),
+  ...given(asked.dueFrom, (time) => ({ dueAt: { $gte: new Date(time) } })),
+  ...given(asked.dueTo, (time) => ({ dueAt: { $lt: new Date(time) } })),
+];

@@ -1,0 +1,48 @@
+/** When an invoice is overdue, and when its payer is reminded. */
+import { describe, expect, it } from "@jest/globals";
+import { draft, line } from "../../proof/world/invoice.ts";
+import { aged, issue, receive } from "../../services/billing/invoicing/model.ts";
+import {
+  nextReminder,
+  type Reminded,
+} from "../../services/billing/invoicing/next-reminder.ts";
+
+const ZONE = "Europe/Berlin";
+const at = (time: string): Date => new Date(time);
+
+describe("the due day", () => {
+  it.each([
+    [0, "2030-01-10T12:00+01:00", "2030-01-10T23:59+01:00", "2030-01-11T00:00+01:00"],
+    [14, "2030-01-10T00:30+01:00", "2030-01-24T23:59+01:00", "2030-01-25T00:00+01:00"],
+    [14, "2030-03-25T23:30+01:00", "2030-04-08T23:59+02:00", "2030-04-09T00:00+02:00"],
+  ])("%s days from %s last until %s", (paymentDays, issuedAt, inTime, late) => {
+    const invoice = issue(draft([line(100)], { paymentDays }), "A-1", at(issuedAt), ZONE);
+    expect(aged(invoice, at(inTime)).status).toBe("issued");
+    expect(receive(invoice, 1, at(inTime)).status).toBe("partly_paid");
+    expect(aged(invoice, at(late)).status).toBe("overdue");
+  });
+});
+
+describe("the next reminder, on days 3 and 10", () => {
+  const dueAt = at("2030-01-10T23:59:59.999+01:00");
+  const day = (number: number): Date => at(`2030-01-${number}T09:00+01:00`);
+  const next = (more: Partial<Reminded>, days = [3, 10]) =>
+    nextReminder({ dueAt, reminders: 0, ...more }, days, ZONE);
+
+  it("comes in the morning of its day, until none is left", () => {
+    expect(next({})).toEqual({ at: day(13), level: 1, isRepeat: false });
+    expect(next({ reminders: 1, remindedAt: day(13) })?.at).toEqual(day(20));
+    expect(next({ reminders: 2, remindedAt: day(20) })).toBeUndefined();
+    expect(next({ reopenedAt: day(20) }, [])).toBeUndefined();
+  });
+
+  it("keeps its distance from one that was late", () =>
+    expect(next({ reminders: 1, remindedAt: day(22) })?.at).toEqual(day(29)));
+
+  it("waits for the morning after a reopening, and repeats the last one once", () => {
+    expect(next({ reopenedAt: day(25) })).toMatchObject({ at: day(26), level: 1 });
+    const reopened = { reminders: 2, remindedAt: day(20), reopenedAt: day(25) };
+    expect(next(reopened)).toEqual({ at: day(26), level: 2, isRepeat: true });
+    expect(next({ ...reopened, remindedAt: day(26) })).toBeUndefined();
+  });
+});
