@@ -25,6 +25,7 @@ import { onPayment } from "./handlers/on-payment.ts";
 import { onPost } from "./handlers/on-post.ts";
 import { onProvider } from "./handlers/on-provider.ts";
 import { onQuote } from "./handlers/on-quote.ts";
+import { withRepairs } from "./handlers/on-repair.ts";
 import { onResident } from "./handlers/on-resident.ts";
 import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onTicket } from "./handlers/on-ticket.ts";
@@ -75,7 +76,7 @@ export default domain(notifications, {
     ...onComment,
     ...onProvider,
     ...onQuote,
-    ...onJob,
+    ...withRepairs(onJob),
     ...onFees,
     ...notifying({ ...onBooking, ...onInvoice, ...onPayment }),
   },

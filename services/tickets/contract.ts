@@ -81,6 +81,23 @@ export const tickets = defineContract({
     ...teamActions,
     ...incidentActions,
     ...serviceActions,
+    waitingFor: action({
+      summary:
+        "Return who waits for the work on a ticket and its duplicates; nobody once it has ended",
+      access: "internal",
+      params: byId,
+      result: Type.Object({
+        tickets: Type.Array(
+          Type.Object({
+            id: Id,
+            number: Type.Integer(),
+            reporterId: nullable(Id),
+            caretakerIds: Type.Array(Id),
+          }),
+          { description: "The ticket itself comes first." },
+        ),
+      }),
+    }),
     create: action({
       summary:
         "Report a problem in one of the caller's units or a common area. Staff can report for somebody else",

@@ -25,3 +25,4 @@ export * from "./receipt.ts";
 export * from "./transition-job.ts";
 export * from "./update-listing.ts";
 export * from "./update-provider.ts";
+export * from "./visit-of.ts";

@@ -129,6 +129,17 @@ export const jobActions = {
     result: JobSchema,
     rest: { method: "GET", path: "/jobs/{id}" },
   }),
+  visitOf: action({
+    summary: "Return who comes for a job, and when",
+    access: "internal",
+    params: byId,
+    result: Type.Object({
+      name: nullable(Type.String()),
+      startsAt: Time,
+      endsAt: Time,
+      isOff: Type.Boolean({ description: "The job is cancelled." }),
+    }),
+  }),
   transitionJob: action({
     summary:
       "Change the status of a job: start, deliver, accept, ask for changes, dispute, cancel, decide a dispute",

@@ -8,6 +8,7 @@ import {
 import { findBuilding, managersIn, managersOf, staffOf } from "../directory.ts";
 import { type AddressedNotice, type Announcement, notify, notifyAll } from "../notify.ts";
 import { namesOf } from "../repository.ts";
+import { isBookingOfJob } from "./on-repair.ts";
 
 const about = (ticketId: string) => ({ type: "ticket", id: ticketId });
 
@@ -143,6 +144,7 @@ export const onTicket = {
     batch: false,
   },
   "ticket.status_changed": async (event, tx) => {
+    if (isBookingOfJob(event.payload)) return;
     const {
       ticketId,
       reporterId,

@@ -1,6 +1,7 @@
 import { de as mail } from "./mail/de.ts";
 import { de as market } from "./market/de.ts";
 import type { Catalogue } from "./templates.ts";
+import { VISIT_TEXTS } from "./visit-texts.ts";
 import { lines, word } from "./words.ts";
 
 const STATUS = word({
@@ -96,6 +97,7 @@ const among = (building: string | null): string =>
 export const de: Catalogue = {
   texts: {
     ...market,
+    ...VISIT_TEXTS.de,
     welcome: ({ displayName }) => ({
       title: `Willkommen, ${displayName}`,
       body: "Hier melden Sie Mängel und lernen Ihre Nachbarn kennen. Fehlt Ihre Wohnung noch, hat Ihre Verwaltung einen Code für Sie.",

@@ -1,6 +1,7 @@
 import { en as mail } from "./mail/en.ts";
 import { en as market } from "./market/en.ts";
 import type { Catalogue } from "./templates.ts";
+import { VISIT_TEXTS } from "./visit-texts.ts";
 import { lines, word } from "./words.ts";
 
 const STATUS = word({
@@ -86,6 +87,7 @@ const among = (building: string | null): string =>
 export const en: Catalogue = {
   texts: {
     ...market,
+    ...VISIT_TEXTS.en,
     welcome: ({ displayName }) => ({
       title: `Welcome, ${displayName}`,
       body: "Here you report problems and meet your neighbours. If your flat is not shown yet, your manager has a code for you.",

@@ -1,6 +1,7 @@
 /** An example of each template's variables, for previews and tests. */
 import { MARKET_SAMPLES } from "./market/market.ts";
 import type { TemplateVariables } from "./templates.ts";
+import { VISIT_SAMPLES } from "./visits.ts";
 
 const slot = {
   resource: "Sauna",
@@ -13,6 +14,7 @@ const water = "The water is turned off until noon. Please close your taps.";
 
 export const SAMPLES: TemplateVariables = {
   ...MARKET_SAMPLES,
+  ...VISIT_SAMPLES,
   welcome: { displayName: "Olga" },
   verify_email: {
     displayName: "Olga",

@@ -7,11 +7,12 @@ import type { Topic } from "../topics.ts";
 import type { MailWords } from "./mail/words.ts";
 import { MARKET_TEMPLATES, type MarketVariables } from "./market/market.ts";
 import type { TemplateDef, Text } from "./template.ts";
+import { VISIT_TEMPLATES, type VisitVariables } from "./visits.ts";
 
 export type { Text } from "./template.ts";
 
 /** Names are null after the person has left. Notifications from earlier releases may have fewer variables. */
-export interface TemplateVariables extends MarketVariables {
+export interface TemplateVariables extends MarketVariables, VisitVariables {
   welcome: { displayName: string };
   verify_email: {
     displayName: string;
@@ -178,6 +179,7 @@ export interface Slot {
 export type Template = keyof TemplateVariables;
 
 export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
+  ...VISIT_TEMPLATES,
   ...MARKET_TEMPLATES,
   welcome: { topic: "account", channels: ["in_app"] },
   verify_email: { topic: "account", channels: ["email"], greets: true },

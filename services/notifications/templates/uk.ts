@@ -1,6 +1,7 @@
 import { uk as mail } from "./mail/uk.ts";
 import { uk as market } from "./market/uk.ts";
 import type { Catalogue } from "./templates.ts";
+import { VISIT_TEXTS } from "./visit-texts.ts";
 import { lines, word } from "./words.ts";
 
 const STATUS = word({
@@ -87,6 +88,7 @@ const among = (building: string | null): string =>
 export const uk: Catalogue = {
   texts: {
     ...market,
+    ...VISIT_TEXTS.uk,
     welcome: ({ displayName }) => ({
       title: `Вітаємо, ${displayName}`,
       body: "Тут можна повідомляти про проблеми та знайомитися із сусідами. Якщо вашого помешкання ще не видно, попросіть код в управителя.",

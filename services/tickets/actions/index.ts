@@ -21,3 +21,4 @@ export * from "./rate.ts";
 export * from "./thread.ts";
 export * from "./transition.ts";
 export * from "./update.ts";
+export * from "./waiting-for.ts";
