@@ -31,11 +31,13 @@ const selected = routes
   .filter((route) => only?.includes(serviceOf(route)) ?? true)
   .sort((a, b) => isLast(a) - isLast(b));
 
-/** Selects the routes that only show what the platform does. Messages to people are excluded, because they hold tokens. */
+/** Selects the routes that only show what the platform does. Messages to people are excluded, because they hold tokens, and so are their addresses. */
 const watches = ({ method, path, action }: Route): boolean =>
   method === "GET" &&
   path.startsWith("/ops/") &&
-  action !== "notifications.listDeliveries";
+  !["notifications.listDeliveries", "notifications.listDisabledAddresses"].includes(
+    action,
+  );
 
 const client = await buildClient();
 
