@@ -1,15 +1,21 @@
 /** Sends a message to all addresses of a person on a channel in parallel, with a common deadline. */
+
+import type { Db } from "mongodb";
 import type { JobTools } from "#backbone";
 import { inTime } from "#backbone/basics";
 import { codeOf, messageOfError, traced } from "#backbone/support";
 import type { Address, Message, Receipt } from "./channels/channel.ts";
 import { isPersonal, type OutsideChannel } from "./channels/schemas.ts";
-import { AddressDeadError, ChannelAwayError, RefusedError, ThrottledError } from "./errors.ts";
+import {
+  AddressDeadError,
+  ChannelAwayError,
+  RefusedError,
+  ThrottledError,
+} from "./errors.ts";
 import type { NotificationDoc } from "./model.ts";
 import type { DeadAddress } from "./outcomes.ts";
 import { addressOf, type PersonDoc } from "./people.ts";
 import { notifications, subscriptionsOf } from "./repository.ts";
-import type { Db } from "mongodb";
 
 /**
  * Together with the wait for the rate limit (10 s), this is well below a job's lease (60 s), so no other node sends the

@@ -9,5 +9,5 @@ export const contactKey = ({
 }: {
   unitId: string;
   email: string | null;
-  name: string | null;
+  name?: string | null;
 }): string => `${unitId}/${email ?? ` ${nameKey(name ?? "")}`}`;
