@@ -33,11 +33,14 @@ export async function declaredErrors(): Promise<DeclaredError[]> {
       .filter((name) => !name.startsWith("kit/"))
       .map((name) => join(ROOT, folder, name)),
   );
+  // An error that another file exports again is still one error.
+  const seen = new Set<DeclaredError>();
   const found = files.map(async (file) => {
     const exported: unknown[] = Object.values(await import(file));
     const owner = basename(dirname(file));
     return exported
       .filter(isDeclared)
+      .filter((error) => !seen.has(error) && seen.add(error))
       .map(({ code, status, sentence }) => ({ code, status, sentence, owner }));
   });
   return [...(await Promise.all(found)).flat(), INTERNAL_ERROR];

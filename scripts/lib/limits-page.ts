@@ -5,6 +5,7 @@ import { MAX_PAYLOAD_BYTES } from "#backbone/operations";
 import type { Contract } from "#shared/contract";
 import { MAX_TEXT_MS } from "#shared/documents/text-of-pdf";
 import { LARGE_PIXELS, MAX_PIXELS, MAX_SECONDS } from "#shared/files/pictures";
+import { TABLE_LIMITS } from "#shared/tables/limits";
 import { POOL_LIMITS } from "#shared/workers/pool";
 import { MAX_LINES } from "../../services/billing/books/journal.ts";
 import * as earnings from "../../services/billing/payouts/model.ts";
@@ -34,7 +35,7 @@ const STATEMENT = "413 `STATEMENT_TOO_LARGE`";
 function ofRoutes(contracts: readonly Contract[]): string[][] {
   return routesOf(contracts).flatMap(({ method, path, upload, textBody }) => {
     const bytes = (upload ?? textBody)?.maxBytes;
-    const what = `${upload ? "File" : "Text"} for ${code(`${method} ${path}`)}`;
+    const what = `${upload || textBody?.otherBytes ? "File" : "Text"} for ${code(`${method} ${path}`)}`;
     return bytes === undefined ? [] : [[what, size(bytes), TOO_LARGE]];
   });
 }
@@ -61,6 +62,11 @@ export function limitsPage(contracts: readonly Contract[]): string {
       "Text of an uploaded PDF",
       `${count(MAX_TEXT)} characters, read within ${MAX_TEXT_MS / 1_000} s`,
       "the file is kept whole; the rest can't be searched",
+    ],
+    [
+      "Spreadsheet",
+      `${TABLE_LIMITS.maxColumns} columns; as .xlsx, ${size(TABLE_LIMITS.maxUnpacked)} unpacked and ${count(TABLE_LIMITS.maxCells)} cells`,
+      "422 `TOO_MUCH_WORK`",
     ],
     ["Bank statement", `${count(MAX_TRANSFERS)} incoming payments`, STATEMENT],
     [

@@ -83,20 +83,36 @@ export async function refuseBody(
 
 type TextBody = Omit<NonNullable<RestDef["textBody"]>, "field">;
 
+/** A body that is not text in UTF-8. */
+export interface OtherBytes {
+  base64: string;
+  /** As the sender has named it. */
+  charset: string | undefined;
+}
+
+type ReadText = (
+  req: IncomingMessage,
+  res: ServerResponse,
+) => Promise<string | OtherBytes | undefined>;
+
 /**
- * Returns a UTF-8 body with one of these media types as text, or the file of a form if the route accepts one. Otherwise
- * undefined.
+ * Returns a body with one of these media types, or the file of a form if the route accepts one. Otherwise undefined.
  */
-export function textReader({ types, maxBytes, form }: TextBody): ReadBody {
+export function textReader({ types, maxBytes, form, otherBytes }: TextBody): ReadText {
   const read = bytesReader(maxBytes);
+  // The bytes decide, because clients name types and charsets by habit.
+  const taken = (content: Buffer, charset?: string): string | OtherBytes =>
+    otherBytes && otherThanText(content) !== undefined
+      ? { base64: content.toString("base64"), charset }
+      : utf8(content);
   /** @throws MalformedBodyError, BodyTooLargeError, UnsupportedMediaTypeError (another charset) */
   return async (req, res) => {
-    if (form && isForm(req)) return utf8((await readForm(req, maxBytes)).content);
-    const { type, isUtf8 } = mediaTypeOf(req);
+    if (form && isForm(req)) return taken((await readForm(req, maxBytes)).content);
+    const { type, charset, isUtf8 } = mediaTypeOf(req);
     if (!types.some((ours) => type.startsWith(ours))) return undefined;
-    if (!types.some((ours) => ours === type) || !isUtf8)
+    if (!types.some((ours) => ours === type) || !(isUtf8 || otherBytes))
       throw new UnsupportedMediaTypeError(types);
-    return utf8(await read(req, res));
+    return taken(await read(req, res), isUtf8 ? undefined : charset);
   };
 }
 

@@ -1,11 +1,8 @@
 /** Errors of the HTTP layer. */
 import { errorsOf, forbidden, notFound, rateLimited, tooLarge } from "#backbone/basics";
 
-/** The body is incomplete or not JSON. */
-export const MalformedBodyError = errorsOf(400)(
-  "MALFORMED_BODY",
-  (message: string) => message,
-);
+export { MalformedBodyError } from "#shared/tables/errors";
+
 /** The request line or a header is malformed. */
 export const MalformedRequestError = errorsOf(400)(
   "MALFORMED_REQUEST",

@@ -173,7 +173,15 @@ function requestBody(
   const text =
     textBody &&
     Object.fromEntries(
-      textBody.types.map((type) => [type, { schema: { type: "string" } }]),
+      textBody.types.map((type) => [
+        type,
+        {
+          schema: {
+            type: "string",
+            ...(type.endsWith(".sheet") && { format: "binary" }),
+          },
+        },
+      ]),
     );
   const json = { schema: refer(schema), example: exampleBody(schema) };
   return { required: needed.length > 0, content: { [JSON_TYPE]: json, ...text } };

@@ -2,7 +2,13 @@
 import { createHash } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { ApiRequest } from "./api-request.ts";
-import { bodyReader, fileReader, refuseBody, textReader } from "./body.ts";
+import {
+  bodyReader,
+  fileReader,
+  type OtherBytes,
+  refuseBody,
+  textReader,
+} from "./body.ts";
 import { assemble } from "./input.ts";
 import type { FormFile } from "./multipart.ts";
 import type { Route } from "./routes.ts";
@@ -28,11 +34,23 @@ export function sentReader(route: Route, bodyLimit: number): SentReader {
       : await (takesBody(route) ? readBody : refuseBody)(req, res);
     const { params: path } = req.$params;
     const sent = assemble(route, { path, search: searchOf(req.originalUrl), body });
-    if (textBody && text !== undefined) sent[textBody.field] = text;
+    if (textBody && text !== undefined) addText(sent, textBody, text);
     addHeaders(sent, route, req);
     if (upload && file) addFile(sent, file);
     return { sent, file };
   };
+}
+
+function addText(
+  sent: Sent["sent"],
+  { field, otherBytes }: NonNullable<Route["textBody"]>,
+  text: string | OtherBytes,
+): void {
+  if (typeof text === "string") sent[field] = text;
+  else if (otherBytes) {
+    sent[otherBytes.field] = text.base64;
+    if (text.charset) sent[otherBytes.charset] ??= text.charset;
+  }
 }
 
 function addHeaders(

@@ -80,7 +80,12 @@ function routeOf(service: string, name: string, def: ActionDef, rest: RestDef): 
     eventStream,
     headers = {},
   } = rest;
-  const taken = new Set([textBody?.field, upload && "sha256", ...Object.keys(headers)]);
+  const taken = new Set([
+    textBody?.field,
+    textBody?.otherBytes?.field,
+    upload && "sha256",
+    ...Object.keys(headers),
+  ]);
   const inBody = others.filter((field) => !inQuery.includes(field) && !taken.has(field));
   return {
     action,

@@ -14,12 +14,12 @@ import {
   patterned,
   Time,
 } from "#shared/fields";
+import { tableBody, tableFile, tableOptions, tableResult } from "#shared/tables/schemas";
 import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import {
   CodeSchema,
   ContactRowSchema,
   ContactSchema,
-  csvBody,
   FaultsSchema,
   Floor,
   MAX_CSV,
@@ -35,7 +35,6 @@ const Partial = Type.Optional(
       "Import the valid rows and report the others. Otherwise, one invalid row refuses all.",
   }),
 );
-const Csv = Type.Optional(Type.String({ maxLength: MAX_CSV }));
 const Phone = patterned(
   "^\\+[1-9][0-9]{6,14}$",
   "must be an E.164 phone number, such as +4930901820",
@@ -79,6 +78,41 @@ const Counts = Type.Object({
   changed: Type.Integer(),
   unchanged: Type.Integer(),
 });
+
+const importOptions = {
+  partial: Partial,
+  dryRun: Type.Optional(
+    Type.Boolean({
+      description: "Return the changes and errors without writing anything.",
+    }),
+  ),
+  ...tableOptions,
+  shareFactor: Type.Optional(
+    Type.Integer({
+      minimum: 1,
+      maximum: 100_000,
+      description:
+        "Multiplies the shares, which are stored as whole numbers: 100 makes 8532 of 85,32. Default: the power of ten that they need.",
+    }),
+  ),
+};
+const importResult = {
+  dryRun: Type.Boolean(),
+  units: Counts,
+  people: Counts,
+  residenciesChanged: Type.Integer({
+    description:
+      "People who have joined, and get another relation, first day or last day.",
+  }),
+  shareFactor: Type.Integer({ description: "By how much the shares were multiplied." }),
+  rejected: FaultsSchema,
+  ...tableResult,
+};
+const importRoute = {
+  method: "POST",
+  query: Object.keys(importOptions),
+  textBody: tableBody(MAX_CSV),
+} as const;
 
 export const listActions = {
   createCode: action({
@@ -130,32 +164,16 @@ export const listActions = {
   }),
   importHouse: action({
     summary:
-      "Import units and people of a building, as JSON or CSV with the columns unit, floor, share, name, email, phone, relation, from, to. Rows add or change data; nothing is deleted",
+      "Import units and people of a building, as JSON, CSV or .xlsx with the columns unit, floor, share, name, email, phone, relation, from, to. Rows add or change data; nothing is deleted",
     access: "manager",
     params: {
       id: Id,
-      partial: Partial,
-      dryRun: Type.Optional(
-        Type.Boolean({
-          description: "Return the changes and errors without writing anything.",
-        }),
-      ),
+      ...importOptions,
       rows: Type.Optional(Type.Array(HouseRowSchema, { minItems: 1, maxItems: 1_000 })),
-      csv: Csv,
+      ...tableFile(MAX_CSV),
     },
-    result: Type.Object({
-      dryRun: Type.Boolean(),
-      units: Counts,
-      people: Counts,
-      rejected: FaultsSchema,
-    }),
-    rest: {
-      method: "POST",
-      path: "/buildings/{id}/import",
-      query: ["partial", "dryRun"],
-      perMinute: 20,
-      textBody: csvBody,
-    },
+    result: Type.Object(importResult),
+    rest: { ...importRoute, path: "/buildings/{id}/import", perMinute: 20 },
   }),
   exportHouse: action({
     summary:
@@ -173,24 +191,18 @@ export const listActions = {
   }),
   importContacts: action({
     summary:
-      "Add people to the contact list, so that their claims are verified by their e-mail address. JSON, or CSV with the columns email and unit and those of the import",
+      "Add people to the contact list, so that their claims are verified by their e-mail address. JSON, or CSV or .xlsx with the columns email and unit and those of the import",
     access: "manager",
     params: {
       id: Id,
-      partial: Partial,
+      ...importOptions,
       contacts: Type.Optional(
         Type.Array(ContactRowSchema, { minItems: 1, maxItems: 1_000 }),
       ),
-      csv: Csv,
+      ...tableFile(MAX_CSV),
     },
-    result: Type.Object({ imported: Type.Integer(), rejected: FaultsSchema }),
-    rest: {
-      method: "POST",
-      path: "/buildings/{id}/contacts",
-      query: ["partial"],
-      perMinute: 10,
-      textBody: csvBody,
-    },
+    result: Type.Object({ imported: Type.Integer(), ...importResult }),
+    rest: { ...importRoute, path: "/buildings/{id}/contacts", perMinute: 10 },
   }),
   listContacts: action({
     summary: "List the people on a building's contact list",

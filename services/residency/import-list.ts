@@ -1,9 +1,12 @@
 /** Plans and writes an import in one transaction, so that two simultaneous imports can't create a unit twice. */
 
-import type { Store, Tx } from "#backbone";
+import type { Call, Store, Tx } from "#backbone";
 import { inPieces, PIECE } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
 import { pack, unpack } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
+import { changeStay } from "./change-stay.ts";
+import { accountsOf } from "./claimants.ts";
 import type { ContactDoc } from "./contacts.ts";
 import { ContactsInvalidError } from "./errors.ts";
 import { publishListUpdated, publishUnitStep, publishUnitUpdated } from "./facts.ts";
@@ -15,60 +18,100 @@ import type {
   SentList,
 } from "./import-plan.ts";
 import type { Rules } from "./list-plan.ts";
-import type { UnitDoc } from "./model.ts";
+import type { BuildingDoc, ResidencyDoc, UnitDoc } from "./model.ts";
 import { offerJob } from "./offers.ts";
-import { CONTACTS, UNITS } from "./repository.ts";
+import {
+  CONTACTS,
+  findManagedBuilding,
+  RESIDENCIES,
+  residencies,
+  UNITS,
+} from "./repository.ts";
 
 const planOf = inWorker<typeof planImport>(
   new URL("./import-plan.ts", import.meta.url),
   "planImport",
 );
 
-export interface Import extends Pick<Rules, "addsUnits" | "required"> {
-  buildingId: string;
-  actorId: string;
-  list: SentList;
-  /** Import the valid rows. Otherwise, one invalid row refuses all. */
-  partial: boolean;
-  /** Write nothing. */
-  dryRun: boolean;
+interface Caller {
+  store: Store<"residency">;
+  call: Call;
+  actor: Actor & { userId: string };
 }
 
+interface Import extends SentList {
+  /** Of the building. */
+  id: string;
+  partial?: boolean;
+  dryRun?: boolean;
+}
+
+type Answer = ImportPlan["told"] & {
+  dryRun: boolean;
+  units: ImportPlan["units"]["counts"];
+  people: ImportPlan["people"]["counts"];
+  residenciesChanged: number;
+};
+
+const joinedIn = (buildingId: string) => ({
+  buildingId,
+  status: { $in: ["verified" as const, "upcoming" as const] },
+});
+
 /**
- * @param answer creates the response within the transaction, so that a repeated request gets the same @throws
- * InvalidInputError, ContactsInvalidError
+ * @param answer creates the response within the transaction, so that a repeated request gets the same
+ * @throws InvalidInputError, ContactsInvalidError
  */
-export function importList<R>(
-  store: Store<"residency">,
-  { buildingId, list, partial, dryRun, addsUnits, required, actorId }: Import,
-  answer: (plan: ImportPlan) => R,
+export async function importList<R>(
+  { store, call, actor }: Caller,
+  { id, partial = false, dryRun = false, ...list }: Import,
+  kind: Pick<Rules, "addsUnits" | "required">,
+  answer: (all: Answer) => R,
 ): Promise<R> {
+  const building = await findManagedBuilding(store.db, id, actor);
+  const { _id: buildingId } = building;
+  const userIds = await residencies(store.db).distinct("userId", joinedIn(buildingId));
+  const accounts = await accountsOf(call, userIds);
   return store.inTransaction(async (tx) => {
-    const rules = { now: tx.now, addsUnits, required };
-    const plan = await planOf(list, await houseOf(tx, buildingId), rules);
+    const house = await houseOf(tx, building, accounts);
+    const plan = await planOf(list, house, { ...kind, now: tx.now, partial });
     if (plan.faults > 0 && !partial && !dryRun)
-      throw new ContactsInvalidError(plan.rejected, plan.faults);
-    if (!dryRun) await write(tx, plan, { buildingId, actorId });
-    return answer(plan);
+      throw new ContactsInvalidError(plan.told.rejected, plan.faults);
+    if (!dryRun) await write(tx, plan, buildingId, actor.userId);
+    return answer({
+      dryRun,
+      units: plan.units.counts,
+      people: plan.people.counts,
+      residenciesChanged: plan.stays.length,
+      ...plan.told,
+    });
   });
 }
 
-async function houseOf(tx: Tx<"residency">, buildingId: string): Promise<PackedHouse> {
-  const all = async <D extends { _id: string }>(name: string) => {
-    const found = tx.collection(name).find({ buildingId }, { batchSize: PIECE });
-    return pack((await found.toArray()) as D[]);
-  };
+async function houseOf(
+  tx: Tx<"residency">,
+  { _id: buildingId, timeZone }: BuildingDoc,
+  accounts: Awaited<ReturnType<typeof accountsOf>>,
+): Promise<PackedHouse> {
+  const all = async <D>(name: string, filter: object = { buildingId }) =>
+    (await tx.collection(name).find(filter, { batchSize: PIECE }).toArray()) as D[];
+  const joined = await all<ResidencyDoc>(RESIDENCIES, joinedIn(buildingId));
   return {
     buildingId,
-    units: await all<UnitDoc>(UNITS),
-    people: await all<ContactDoc>(CONTACTS),
+    timeZone,
+    units: await pack(await all<UnitDoc>(UNITS)),
+    people: await pack(await all<ContactDoc>(CONTACTS)),
+    joined: await pack(
+      joined.map((one) => ({ ...one, account: accounts.get(one.userId) })),
+    ),
   };
 }
 
 async function write(
   tx: Tx<"residency">,
   plan: ImportPlan,
-  { buildingId, actorId }: Pick<Import, "buildingId" | "actorId">,
+  buildingId: string,
+  actorId: string,
 ): Promise<void> {
   const { replaced } = plan;
   const units = await put(tx, UNITS, plan.units);
@@ -79,6 +122,12 @@ async function write(
     for (const unit of some) publishUnitStep(tx, "unit.created", unit, actorId);
   for await (const some of inPieces(units.changed))
     for (const unit of some) publishUnitUpdated(tx, unit, actorId, ["floor", "share"]);
+  for (const { residencyId, changes } of plan.stays) {
+    const old = await tx
+      .collection<ResidencyDoc>(RESIDENCIES)
+      .findOne({ _id: residencyId });
+    if (old) await changeStay(tx, old, changes, actorId);
+  }
   publishListUpdated(tx, buildingId, actorId, {
     added: people.added.length - replaced.length,
     changed: people.changed.length + replaced.length,

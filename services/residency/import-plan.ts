@@ -1,27 +1,34 @@
 /** Reads a list and plans its import. Runs in a worker thread. */
+import { DateTime } from "luxon";
 import { type FieldError, InvalidInputError, newId } from "#backbone/basics";
 import { phoneReader } from "#shared/formats/phone";
+import { countryOfZone } from "#shared/tables/conventions";
+import { TABLE_LIMITS } from "#shared/tables/limits";
+import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { type Packed, pack, unpack } from "#shared/workers/packed";
 import type { ContactDoc } from "./contacts.ts";
-import { readCsv } from "./contacts-csv.ts";
 import { type Changes, planList, type Rules } from "./list-plan.ts";
-import type { Column, PlacedRow } from "./list-rows.ts";
+import type { PlacedRow } from "./list-rows.ts";
+import type { Joined, StayPlan } from "./list-stays.ts";
+import { type ReadList, readList } from "./list-table.ts";
 import type { UnitDoc } from "./model.ts";
 
-/** Maximum number of errors in a response. */
-const MAX_TOLD = 100;
-
-/** A list as it was sent: as rows of JSON in `field`, or as CSV. */
-export interface SentList {
+/** A list as it was sent: as rows of JSON in `field`, or as a file. */
+export interface SentList extends TableOptions {
   field: string;
   rows: readonly PlacedRow["row"][] | undefined;
-  csv: string | undefined;
+  csv?: string;
+  /** In base64. */
+  file?: string;
+  shareFactor?: number;
 }
 
 export interface PackedHouse {
   buildingId: string;
+  timeZone: string;
   units: Packed<UnitDoc>;
   people: Packed<ContactDoc>;
+  joined: Packed<Joined>;
 }
 
 export interface PackedChanges<D> {
@@ -34,28 +41,59 @@ export interface ImportPlan {
   units: PackedChanges<UnitDoc>;
   people: PackedChanges<ContactDoc>;
   replaced: string[];
-  /** The first faults, and how many there are. */
-  rejected: FieldError[];
+  stays: StayPlan[];
   faults: number;
+  /** For the answer, with the beginning of each list. */
+  told: {
+    rejected: FieldError[];
+    leftOut: LeftOut[];
+    leftOutCount: number;
+    shareFactor: number;
+    table?: TableReport;
+  };
 }
 
-/** @throws InvalidInputError */
+type ImportRules = Pick<Rules, "now" | "addsUnits" | "required" | "partial">;
+
+/** @throws InvalidInputError, MalformedBodyError, TooMuchWorkError */
 export async function planImport(
   list: SentList,
-  { buildingId, units, people }: PackedHouse,
-  rules: Pick<Rules, "now" | "addsUnits" | "required">,
+  { buildingId, timeZone, units, people, joined }: PackedHouse,
+  rules: ImportRules,
 ): Promise<ImportPlan> {
+  const country = list.country ?? countryOfZone(timeZone);
+  const { rows, table, leftOut: ofFile } = await rowsOf({ ...list, country }, rules);
   const plan = planList(
-    rowsOf(list, rules.required),
-    { buildingId, units: await unpack(units), people: await unpack(people) },
-    { ...rules, newId, phoneOf: await phoneReader() },
+    rows,
+    {
+      buildingId,
+      units: await unpack(units),
+      people: await unpack(people),
+      joined: await unpack(joined),
+    },
+    {
+      ...rules,
+      newId,
+      phoneOf: await phoneReader(country),
+      today: DateTime.fromJSDate(rules.now, { zone: timeZone }).toISODate() ?? "",
+      // In JSON, shares are on the scale in which they are stored.
+      shareFactor: list.shareFactor ?? (table ? undefined : 1),
+    },
   );
+  const leftOut = [...ofFile, ...plan.leftOut];
   return {
     units: await packed(plan.units),
     people: await packed(plan.people),
     replaced: plan.replaced,
-    rejected: plan.faults.slice(0, MAX_TOLD),
+    stays: plan.stays,
     faults: plan.faults.length,
+    told: {
+      rejected: plan.faults.slice(0, TABLE_LIMITS.maxTold),
+      leftOut: leftOut.slice(0, TABLE_LIMITS.maxTold),
+      leftOutCount: leftOut.length,
+      shareFactor: plan.shareFactor,
+      ...(table && { table }),
+    },
   };
 }
 
@@ -69,12 +107,19 @@ const packed = async <D>({
   counts: { added: added.length, changed: changed.length, unchanged },
 });
 
-function rowsOf(
-  { field, rows, csv }: SentList,
-  required: readonly Column[],
-): PlacedRow[] {
-  if (csv !== undefined) return readCsv(csv, required);
-  if (rows) return rows.map((row, index) => ({ place: `/${field}/${index}`, row }));
+async function rowsOf(
+  { field, rows, csv, file, ...options }: SentList,
+  rules: ImportRules,
+): Promise<ReadList> {
+  const content = file === undefined ? csv : Buffer.from(file, "base64");
+  if (content !== undefined) return readList(content, rules, options);
+  if (rows)
+    return {
+      rows: rows.map((row, index) => ({ place: `/${field}/${index}`, row })),
+      leftOut: [],
+    };
   const errors = [{ path: `/${field}`, message: "is required" }];
-  throw new InvalidInputError(`Send ${field} as JSON, or as text/csv.`, { errors });
+  throw new InvalidInputError(`Send ${field} as JSON, or a file as text/csv or .xlsx.`, {
+    errors,
+  });
 }

@@ -4,19 +4,22 @@
  */
 import { type FieldError, lineFault, tidyLine } from "#backbone/basics";
 import type { ReadPhone } from "#shared/formats/phone";
-import { unitKey } from "#shared/text/name-key";
+import type { Read } from "#shared/tables/columns";
+import { readFloor } from "#shared/tables/floors";
+import type { LeftOut } from "#shared/tables/schemas";
+import { nameKey, unitKey } from "#shared/text/name-key";
 import { contactKey } from "./contact-key.ts";
 import type { ContactDoc } from "./contacts.ts";
 import {
   type Column,
   type PlacedRow,
   placeOf,
-  type Read,
   type RowPerson,
-  readNumber,
   readPerson,
   textOf,
 } from "./list-rows.ts";
+import { factorBeside, factorOf, readShare } from "./list-shares.ts";
+import { type Joined, type StayPlan, Stays } from "./list-stays.ts";
 import type { UnitDoc } from "./model.ts";
 import { UnitsByName } from "./units-by-name.ts";
 
@@ -24,14 +27,21 @@ export interface House {
   buildingId: string;
   units: readonly UnitDoc[];
   people: readonly ContactDoc[];
+  joined: readonly Joined[];
 }
 export interface Rules {
   now: Date;
+  /** In the building's time zone. */
+  today: string;
   newId: () => string;
   required: readonly Column[];
   phoneOf: ReadPhone;
   /** Create missing units. */
   addsUnits: boolean;
+  /** Import the valid rows. Otherwise, one invalid row refuses all. */
+  partial: boolean;
+  /** Absent: it follows from the shares. */
+  shareFactor?: number | undefined;
 }
 /** The documents in their new state. */
 export interface Changes<D> {
@@ -44,24 +54,44 @@ export interface ListPlan {
   people: Changes<ContactDoc>;
   /** Keys of contacts that get a new key because their address has become known. */
   replaced: string[];
+  stays: StayPlan[];
+  shareFactor: number;
   faults: FieldError[];
+  leftOut: LeftOut[];
 }
 
-const FLOORS = { min: -20, max: 300 };
-const SHARES = { min: 1, max: 100_000_000 };
 const MAX_UNIT_NAME = 120;
 
+/** @throws InvalidInputError if the scale of the shares is unclear */
 export function planList(
   rows: readonly PlacedRow[],
   house: House,
   rules: Rules,
 ): ListPlan {
-  const units = new Units(house, rules);
-  const people = new People(house, rules);
+  const own = rules.shareFactor ?? factorOf(rows);
+  const units = new Units(house, rules, own);
+  const plan = planWith(units, rows, house, rules);
+  const isRefused = plan.faults.length > 0 && !rules.partial;
+  if (rules.shareFactor || isRefused || !units.changesShares) return plan;
+  const factor = factorBeside(units.withOldShares(), own);
+  return factor === own
+    ? plan
+    : planWith(new Units(house, rules, factor), rows, house, rules);
+}
+
+function planWith(
+  units: Units,
+  rows: readonly PlacedRow[],
+  house: House,
+  rules: Rules,
+): ListPlan {
+  const leftOut: LeftOut[] = [];
+  const people = new People(house, rules, leftOut);
+  const stays = new Stays(house.joined, rules.today, leftOut);
   const faults: FieldError[] = [];
   for (const row of rows) {
     const { read, faults: ofUnit } = units.read(row);
-    const { person, faults: ofPerson } = readPerson(row, rules.required, rules.phoneOf);
+    const { person, faults: ofPerson } = readPerson(row, rules);
     const wrong = [...ofPerson, ...ofUnit];
     if (
       !person.email &&
@@ -76,13 +106,18 @@ export function planList(
     faults.push(...wrong);
     if (wrong.length > 0 || !read) continue;
     const { _id: unitId } = units.put(read);
-    if (Object.keys(person).length > 0) people.put(unitId, person);
+    if (Object.keys(person).length === 0) continue;
+    const own = people.withOwnAddress(row, unitId, person);
+    stays.put(row, unitId, own, people.put(row, unitId, own));
   }
   return {
     units: units.changes(),
     people: people.changes(),
     replaced: [...people.replaced],
+    stays: stays.changes(),
+    shareFactor: units.shareFactor,
     faults,
+    leftOut,
   };
 }
 
@@ -133,23 +168,25 @@ interface ReadUnit {
 
 /** Rows of the same unit must not contradict each other. */
 function consistent(
-  number: Read<number | undefined>,
+  number: Read<number>,
   before: number | null | undefined,
-): Read<number | undefined> {
-  if ("fault" in number || number.value === undefined) return number;
-  return (before ?? number.value) === number.value
-    ? number
-    : { fault: "differs from an earlier row" };
+): Read<number> {
+  return "value" in number && (before ?? number.value) !== number.value
+    ? { fault: "differs from an earlier row" }
+    : number;
 }
 
 class Units {
+  readonly shareFactor: number;
+  changesShares = false;
   readonly #house: House;
   readonly #rules: Rules;
   readonly #known: Changing<UnitDoc>;
   readonly #byName: UnitsByName;
   /** Values from earlier rows. If rows contradict each other, the later one is invalid. */
   readonly #said = new Map<string, Said>();
-  constructor(house: House, rules: Rules) {
+  constructor(house: House, rules: Rules, shareFactor: number) {
+    this.shareFactor = shareFactor;
     this.#house = house;
     this.#rules = rules;
     this.#known = new Changing(house.units);
@@ -159,18 +196,17 @@ class Units {
   read(row: PlacedRow): { read?: ReadUnit; faults: FieldError[] } {
     const faults: FieldError[] = [];
     const said: Said = {};
-    const unit = this.#unitOf(row);
+    const unit = row.faults?.unit ?? this.#unitOf(row);
     if (typeof unit === "string")
       faults.push({ path: placeOf(row, "unit"), message: unit });
     const before = typeof unit === "string" ? undefined : this.#said.get(unit._id);
-    for (const [column, range] of [
-      ["floor", FLOORS] as const,
-      ["share", SHARES] as const,
-    ]) {
-      const number = consistent(readNumber(row, column, range), before?.[column]);
+    for (const column of ["floor", "share"] as const) {
+      const found = this.#numberOf(row, column);
+      if (!found) continue;
+      const number = consistent(found, before?.[column]);
       if ("fault" in number)
         faults.push({ path: placeOf(row, column), message: number.fault });
-      else if (number.value !== undefined) said[column] = number.value;
+      else if ("value" in number) said[column] = number.value;
     }
     return typeof unit === "string" || faults.length > 0
       ? { faults }
@@ -182,16 +218,35 @@ class Units {
     if (!this.#known.get(unit._id)) this.#byName.add(unit);
     this.#said.set(unit._id, { ...this.#said.get(unit._id), ...said });
     const other = differing<UnitDoc>(unit, said);
-    const next = {
+    const next: UnitDoc = {
       ...unit,
       ...other,
       ...(isThere && { version: unit.version + 1, updatedAt: this.#rules.now }),
     };
+    if (other?.share) {
+      this.changesShares = true;
+      if (this.shareFactor > 1) next.shareFactor = this.shareFactor;
+      else delete next.shareFactor;
+    }
     this.#known.set(other ? next : unit);
     return unit;
   }
 
   changes = (): Changes<UnitDoc> => this.#known.changes();
+
+  /** Units in use that have a share, and get none from the rows. */
+  withOldShares = (): UnitDoc[] =>
+    this.#house.units.filter(
+      ({ _id, share, retiredAt }) => share && !retiredAt && !this.#said.get(_id)?.share,
+    );
+
+  /** undefined: the field is blank. */
+  #numberOf(row: PlacedRow, column: keyof Said): Read<number> | undefined {
+    const [text, fault] = [textOf(row, column), row.faults?.[column]];
+    if (fault) return { fault };
+    if (text === "") return undefined;
+    return column === "floor" ? readFloor(text) : readShare(text, this.shareFactor);
+  }
 
   /** Returns an existing or new unit, or the error in its name. */
   #unitOf(row: PlacedRow): UnitDoc | string {
@@ -223,20 +278,52 @@ class People {
   readonly #house: House;
   readonly #rules: Rules;
   readonly #known: Changing<ContactDoc>;
-  constructor(house: House, rules: Rules) {
+  readonly #leftOut: LeftOut[];
+  /** The first row of each person, by key. */
+  readonly #seen = new Map<string, { place: string; name: string | null }>();
+  constructor(house: House, rules: Rules, leftOut: LeftOut[]) {
     this.#house = house;
     this.#rules = rules;
     this.#known = new Changing(house.people);
+    this.#leftOut = leftOut;
   }
 
-  put(unitId: string, person: RowPerson): void {
+  /** An address stands for one person of a unit. Whoever shares it is listed without it. */
+  withOwnAddress(row: PlacedRow, unitId: string, person: RowPerson): RowPerson {
+    const { email, ...others } = person;
+    const { name } = person;
+    if (!email || !name) return person;
+    const key = contactKey({ unitId, email });
+    const holder = this.#known.get(key)?.name;
+    // Another name for an address is a correction, unless the list has both people.
+    const areBoth =
+      this.#seen.get(key)?.name ||
+      this.#known.get(contactKey({ unitId, email: null, name }));
+    if (!holder || !areBoth || nameKey(holder) === nameKey(name)) return person;
+    this.#leftOut.push({
+      path: placeOf(row, "email"),
+      reason:
+        "is the address of another person in this unit, so this one is listed without it",
+    });
+    return others;
+  }
+
+  /** @returns the person's entry before this row */
+  put(row: PlacedRow, unitId: string, person: RowPerson): ContactDoc | undefined {
     const { email = null, name = null } = person;
     const _id = contactKey({ unitId, email, name });
+    const { place = row.place, name: seenName = null } = this.#seen.get(_id) ?? {};
+    if (place !== row.place)
+      this.#leftOut.push({
+        path: row.place,
+        reason: `names the same person as ${place}, so both make one entry`,
+      });
+    this.#seen.set(_id, { place, name: seenName ?? name });
     const old = this.#known.get(_id);
     if (old) {
       const other = differing<ContactDoc>(old, person);
       this.#known.set(other ? { ...old, ...other } : old);
-      return;
+      return old;
     }
     const { newId, now } = this.#rules;
     const made = {
@@ -253,6 +340,7 @@ class People {
       ...person,
       _id,
     });
+    return undefined;
   }
 
   /** Replaces the entry that the person had before their address was known. */

@@ -1,8 +1,10 @@
 /** Parses a row of a contact list. Every error names its column. */
-import { DateTime } from "luxon";
-import { type FieldError, lineFault, namesOf, tidyLine, trimmer } from "#backbone/basics";
+import { type FieldError, lineFault, namesOf, tidyLine } from "#backbone/basics";
 import { canonicalEmail, emailFault } from "#shared/formats/email";
 import type { ReadPhone } from "#shared/formats/phone";
+import type { Read } from "#shared/tables/columns";
+import { readDate } from "#shared/tables/dates";
+import { withoutEdges } from "#shared/tables/grid";
 import { nameKey } from "#shared/text/name-key";
 import type { ContactFields } from "./contacts.ts";
 import type { Relation } from "./model.ts";
@@ -24,24 +26,25 @@ export type Column = (typeof COLUMNS)[number];
 export interface PlacedRow {
   place: string;
   row: Partial<Record<Column, unknown>>;
+  /** What the reader of a file has found wrong. */
+  faults?: Partial<Record<Column, string>>;
 }
 
 export const placeOf = ({ place }: PlacedRow, column: Column): string =>
   place.startsWith("/") ? `${place}/${column}` : `${place}, column ${column}`;
 
-/** Removes spaces and invisible characters from copied text. */
-const withoutEdges = trimmer("\\s\\p{Cf}");
 /** Our own exports add it so that spreadsheet programs do not read `+49 30 …` as a formula. */
 const TEXT_MARK = /^'(?=[=+@-])/;
 export const textOf = ({ row }: PlacedRow, column: Column): string =>
   withoutEdges(String(row[column] ?? "")).replace(TEXT_MARK, "");
 
-export type Read<T> = { value: T } | { fault: string };
-
 const RELATIONS: Readonly<Record<Relation, string>> = {
-  owner: "owner, eigentümer, eigentümerin, власник, власниця",
-  tenant: "tenant, mieter, mieterin, орендар, орендарка",
-  family: "family, familie, angehörige, angehöriger, сім'я, родина",
+  owner:
+    "owner, co-owner, owner-occupier, landlord, leaseholder, eigentümer, eigentümerin, eigentuemer, miteigentümer, miteigentümerin, selbstnutzer, vermieter, vermieterin, власник, власниця, співвласник, співвласниця",
+  tenant:
+    "tenant, renter, subtenant, mieter, mieterin, hauptmieter, hauptmieterin, untermieter, untermieterin, орендар, орендарка, наймач",
+  family:
+    "family, family member, spouse, child, familie, angehörige, angehöriger, ehepartner, kind, сім'я, родина, член сім'ї",
 };
 const RELATION_OF = new Map(
   namesOf(RELATIONS).flatMap((relation) =>
@@ -49,21 +52,9 @@ const RELATION_OF = new Map(
   ),
 );
 
-function relationOf(text: string): Read<Relation> {
-  const value = RELATION_OF.get(nameKey(text));
+export function relationOf(text: string): Read<Relation> {
+  const value = RELATION_OF.get(nameKey(text).replace(/[/*:_]-?in$|\(in\)$/, ""));
   return value ? { value } : { fault: "must be owner, tenant or family" };
-}
-
-/** ISO, German and Ukrainian formats. American dates are ambiguous, and not accepted. */
-const DAY_FORMS = ["yyyy-MM-dd", "d.M.yyyy"];
-
-function dayOf(text: string): Read<string> {
-  const day = DAY_FORMS.map((form) =>
-    DateTime.fromFormat(text, form, { zone: "UTC" }),
-  ).find(({ isValid }) => isValid);
-  return day
-    ? { value: day.toISODate() ?? "" }
-    : { fault: "must be a date, such as 2026-03-31 or 31.3.2026" };
 }
 
 function emailOf(text: string): Read<string> {
@@ -94,13 +85,13 @@ function addressFault(text: string): string {
   return "is not an e-mail address";
 }
 
-const readersOf = (phoneOf: ReadPhone) => ({
+const readersOf = (phoneOf: ReadPhone, now: Date) => ({
   name: nameOf,
   email: emailOf,
   phone: phoneOf,
   relation: relationOf,
-  from: dayOf,
-  to: dayOf,
+  from: (text: string) => readDate(text, now),
+  to: (text: string) => readDate(text, now),
 });
 
 /** The person's data in the row. Blank fields are absent. */
@@ -108,40 +99,26 @@ export type RowPerson = Partial<ContactFields>;
 
 export function readPerson(
   row: PlacedRow,
-  required: readonly Column[],
-  phoneOf: ReadPhone,
+  {
+    required,
+    phoneOf,
+    now,
+  }: { required: readonly Column[]; phoneOf: ReadPhone; now: Date },
 ): { person: RowPerson; faults: FieldError[] } {
   const person: Record<string, string> = {};
   const faults: FieldError[] = [];
-  for (const [name, read] of Object.entries(readersOf(phoneOf))) {
+  for (const [name, read] of Object.entries(readersOf(phoneOf, now))) {
     const column = name as keyof ReturnType<typeof readersOf>;
     const text = textOf(row, column);
-    if (text === "" && !required.includes(column)) continue;
-    const found = read(text);
+    const fault = row.faults?.[column];
+    if (!fault && text === "" && !required.includes(column)) continue;
+    const found = fault ? { fault } : read(text);
     if ("fault" in found)
       faults.push({ path: placeOf(row, column), message: found.fault });
-    else person[column] = found.value;
+    else if ("value" in found) person[column] = found.value;
   }
   const { from, to } = person;
   if (from && to && to < from)
     faults.push({ path: placeOf(row, "to"), message: "is before the first day" });
   return { person: person as RowPerson, faults };
-}
-
-export interface Range {
-  min: number;
-  max: number;
-}
-
-/** Parses a whole number. undefined: the field is blank. */
-export function readNumber(
-  row: PlacedRow,
-  column: "floor" | "share",
-  { min, max }: Range,
-): Read<number | undefined> {
-  const text = textOf(row, column);
-  if (text === "") return { value: undefined };
-  const value = Number(text);
-  const fits = /^-?\d{1,9}$/.test(text) && value >= min && value <= max;
-  return fits ? { value } : { fault: `must be a whole number from ${min} to ${max}` };
 }

@@ -40,6 +40,8 @@ export interface UnitDoc extends ResourceDoc {
   floor: number | null;
   /** Absent in older units. */
   share?: number | null;
+  /** By how much an import has multiplied the share to make it whole. Absent: 1. */
+  shareFactor?: number;
   /** null or absent: the unit is in use. */
   retiredAt?: Date | null;
 }

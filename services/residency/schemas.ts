@@ -164,11 +164,5 @@ export const FaultsSchema = Type.Array(
   Type.Object({ path: Type.String(), message: Type.String() }),
 );
 
-/** Maximum size of a CSV file in bytes, about 20,000 rows. */
+/** Maximum size of a spreadsheet in bytes, about 20,000 rows of CSV. */
 export const MAX_CSV = 2_000_000;
-export const csvBody = {
-  types: ["text/csv", "application/csv", "application/vnd.ms-excel"],
-  field: "csv",
-  maxBytes: MAX_CSV,
-  form: true,
-} as const;

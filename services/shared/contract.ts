@@ -36,14 +36,16 @@ export {
 } from "#backbone/contracts";
 
 /**
- * In this order: JSON whose exact text was signed; CSV; the type that browsers on Windows use for CSV; HTML forms;
- * forms of e-mail programs for one-click unsubscription (RFC 8058).
+ * In this order: JSON whose exact text was signed; CSV; the type that browsers on Windows use for CSV; tables with
+ * tabs; .xlsx; HTML forms; forms of e-mail programs for one-click unsubscription (RFC 8058).
  */
 export type TextType =
   | "application/json"
   | "text/csv"
   | "application/csv"
   | "application/vnd.ms-excel"
+  | "text/tab-separated-values"
+  | "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
   | "application/x-www-form-urlencoded"
   | "multipart/form-data";
 
@@ -63,6 +65,8 @@ export interface RestDef {
     readonly maxBytes: number;
     /** Also accept a form (`multipart/form-data`) with the file. */
     readonly form?: true;
+    /** Also accept what is not text in UTF-8: `field` receives it in base64, and `charset` that of the Content-Type. */
+    readonly otherBytes?: { readonly field: string; readonly charset: string };
   };
   /** Parameters that come from headers: field -> name of the header. */
   readonly headers?: Readonly<Record<string, string>>;

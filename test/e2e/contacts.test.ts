@@ -163,26 +163,27 @@ describe("the list of contacts", () => {
     );
   });
 
-  it.each<[string, Buffer, RegExp]>([
-    [
-      "Windows-1252",
-      Buffer.from("email,unit\nq@example.com,Gr\xf6\xdfe\n", "latin1"),
-      /Windows-1252.*CSV UTF-8/,
-    ],
-    [
-      "UTF-16",
-      Buffer.concat([
-        Buffer.from("fffe", "hex"),
-        Buffer.from("email\tunit\n", "utf16le"),
-      ]),
-      /UTF-16/,
-    ],
-    ["UTF-16 without a mark", Buffer.from("email\tunit\n", "utf16le"), /UTF-16/],
-    ["a workbook", Buffer.from("504b030414000600", "hex"), /\.xlsx/],
-  ])("tells %s by name, with the remedy", async (_, bytes, detail) => {
+  const named = 'email,unit\nq@example.com,"Ü 2, left"\n';
+  it.each<[string, Buffer]>([
+    ["Windows-1252", Buffer.from(named, "latin1")],
+    ["UTF-16", Buffer.from(`\uFEFF${named}`, "utf16le")],
+    ["UTF-16 without a mark", Buffer.from(named, "utf16le")],
+  ])("takes a CSV in %s", async (_, bytes) => {
     expect(await csv(bytes, "", "application/vnd.ms-excel")).toMatchObject({
+      status: 200,
+      body: { imported: 1, rejected: [] },
+    });
+  });
+
+  it.each([
+    ["a damaged workbook", "504b030414000600", /damaged.*\.xlsx/],
+    ["an old workbook", "d0cf11e0a1b11ae1", /\(\.xls\).*CSV UTF-8/],
+  ])("tells %s by name, with the remedy", async (_, hex, detail) => {
+    expect(
+      await csv(Buffer.from(hex, "hex"), "", "application/vnd.ms-excel"),
+    ).toMatchObject({
       status: 400,
-      body: { detail: expect.stringMatching(detail) },
+      body: { code: "MALFORMED_BODY", detail: expect.stringMatching(detail) },
     });
   });
 
@@ -226,13 +227,12 @@ describe("the list of contacts", () => {
     ["a header and no rows", "email,unit\n", "text/csv", 422, "line 1, column email"],
     ["nothing", "", "text/csv", 422, ""],
     [
-      "Latin-1",
+      "an unknown charset",
       Buffer.from("email,unit\nm\xfcller@example.com,A1\n", "latin1"),
-      "text/csv",
-      400,
-      "",
+      "text/csv; charset=runes",
+      422,
+      "/encoding",
     ],
-    ["another charset", "email,unit\n", "text/csv; charset=utf-16", 415, ""],
     ["a spreadsheet's own format", "PK\u0003\u0004", "application/vnd.ms-excel", 400, ""],
     ["more than 2 MB", "email,unit\n".padEnd(2_000_100, "x"), "text/csv", 413, ""],
   ])("refuses %s", async (_, text, type, status, where) => {

@@ -195,7 +195,7 @@ describe("the manager", () => {
       units: { added: 400, changed: 0, unchanged: 0 },
       people: { added: 700, changed: 0, unchanged: 0 },
     };
-    expect((await send("?dryRun=true", whole)).body).toEqual({
+    expect((await send("?dryRun=true", whole)).body).toMatchObject({
       dryRun: true,
       ...counts,
       rejected: [],
@@ -203,7 +203,7 @@ describe("the manager", () => {
     expect(
       (await rest.as(own).get(`/buildings/${buildingId}/contacts`)).body.items,
     ).toEqual([]);
-    expect((await send("", whole)).body).toEqual({
+    expect((await send("", whole)).body).toMatchObject({
       dryRun: false,
       ...counts,
       rejected: [],

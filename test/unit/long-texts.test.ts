@@ -26,18 +26,21 @@ describe("a Content-Type", () => {
   const padding = `;boundary=a${" ".repeat(9)}`.repeat(500);
   const readers = routes.flatMap(({ path, def: { rest } }) => {
     const body = rest?.textBody;
-    return body?.types.map((type) => [type, path, textReader(body)] as const) ?? [];
+    return body?.types.map((type) => [type, path, textReader(body), body] as const) ?? [];
   });
 
-  it.each(readers)("%s for %s is judged by its charset alone", async (type, _, read) => {
-    expect(await read(sent(`${type}${padding};x`), response)).toBe("{}");
-    expect(await read(sent(`${type.toUpperCase()} ; Charset="UTF8"`), response)).toBe(
-      "{}",
-    );
-    await expect(
-      read(sent(`${type}${padding};charset=utf-16`), response),
-    ).rejects.toMatchObject({ status: 415 });
-  });
+  it.each(readers)(
+    "%s for %s is judged by its type and charset alone",
+    async (type, _, read, body) => {
+      expect(await read(sent(`${type}${padding};x`), response)).toBe("{}");
+      expect(await read(sent(`${type.toUpperCase()} ; Charset="UTF8"`), response)).toBe(
+        "{}",
+      );
+      const other = read(sent(`${type}${padding};charset=utf-16`), response);
+      if (body.otherBytes) expect(await other).toBe("{}");
+      else await expect(other).rejects.toMatchObject({ status: 415 });
+    },
+  );
 
   it("of JSON is recognised in any case and with any parameters", async () => {
     const read = bodyReader(100);

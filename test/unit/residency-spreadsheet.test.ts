@@ -2,42 +2,85 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { sheetOf } from "#shared/text/spreadsheet";
-import { readCsv } from "../../services/residency/contacts-csv.ts";
 import { rowsOfHouse } from "../../services/residency/house-rows.ts";
 import { COLUMNS } from "../../services/residency/list-rows.ts";
+import { readList } from "../../services/residency/list-table.ts";
 import { newClaim } from "../../services/residency/model.ts";
 import { contact, house, now, plan, unit } from "../support/fixtures/residency-list.ts";
+
+const rowsOf = async (csv: string) =>
+  (await readList(csv, { required: ["unit"], now }, { country: "DE" })).rows;
 
 describe("the columns of a CSV", () => {
   it.each([
     [
       "Wohnung;Etage;Anteil;Name;E-Mail;Telefon;Einzug;Auszug",
-      "A1;1;2;Ann;a@b.de;+49;x;y",
+      "A1;1;2;Ann;a@b.de;+49;1.4.21;y",
     ],
-    ["name,floor,share,relation,name,phone,from,to", "A1,1,2,owner,Ann,+49,x,y"],
-    ["Квартира\tПоверх\tЧастка\tІм’я\tТелефон\tЗаселення", "A1\t1\t2\tAnn\t+49\tx"],
-  ])("%s", (header, line) => {
-    const [row] = readCsv(`${header}\n${line}\n`, ["unit"]);
+    ["name,floor,share,relation,name,phone,from,to", "A1,1,2,owner,Ann,+49,1.4.21,y"],
+    ["Квартира\tПоверх\tЧастка\tІм’я\tТелефон\tЗаселення", "A1\t1\t2\tAnn\t+49\t1.4.21"],
+  ])("%s", async (header, line) => {
+    const [row] = await rowsOf(`${header}\n${line}\n`);
     expect(row).toMatchObject({
       place: "line 2",
-      row: { unit: "A1", floor: "1", share: "2", name: "Ann", from: "x" },
+      row: { unit: "A1", floor: 1, share: "2", name: "Ann", from: "2021-04-01" },
     });
   });
 
-  it("takes the first value of columns that mean the same", () => {
-    const rows = readCsv(
-      "Wohnung;Telefon;Handy\nA1;030 1;\nA2;;0170 2\nA3;030 3;0170 3",
-      ["unit"],
+  it("takes the first value of columns that mean the same", async () => {
+    const rows = await rowsOf(
+      "Wohnung;Telefon;Handy\nA1;030 901821;\nA2;;0170 1234562\nA3;030 901823;0170 1234563",
     );
-    expect(rows.map(({ row }) => row.phone)).toEqual(["030 1", "0170 2", "030 3"]);
+    expect(rows.map(({ row }) => row.phone)).toEqual([
+      "+4930901821",
+      "+491701234562",
+      "+4930901823",
+    ]);
   });
 
-  it("refuses lines in which an unquoted separator has moved the cells", () => {
-    const read = (list: string) => () => readCsv(list, ["unit"]);
-    expect(read("unit,name\nA1,Ann,,\nA2,Smith, John\n")).toThrow(
+  it("refuses lines in which an unquoted separator has moved the cells", async () => {
+    await expect(rowsOf("unit,name\nA1,Ann,,\nA2,Smith, John\n")).rejects.toThrow(
       /^Line 3 has more cells than the first line; .* in quotes\.$/,
     );
-    expect(read('unit,name\nA1,Ann,,\nA2,"Smith, John"\n')()).toHaveLength(2);
+    expect(await rowsOf('unit,name\nA1,Ann,,\nA2,"Smith, John"\n')).toHaveLength(2);
+  });
+
+  it.each<[string, object[]]>([
+    [
+      "Flat,First name,Last name,Email address,Phone number\n1,Ann,Lee,a@b.de,030 901820",
+      [{ name: "Ann Lee", email: "a@b.de", phone: "+4930901820" }],
+    ],
+    [
+      "Whg.-Nr.;Vorname;Name;Rolle\n1;Anna;Roth;Eigentümer/in\n1;Bernd;Bernd Roth;Mieter",
+      [
+        { name: "Anna Roth", relation: "Eigentümer/in" },
+        { name: "Bernd Roth", relation: "Mieter" },
+      ],
+    ],
+    ["№ квартири;Прізвище;Ім'я\n1;Коваль;Олена", [{ name: "Олена Коваль" }]],
+    [
+      "Wohnung;Eigentümer;Mieter\n1;Anna Roth;Otto Blau\n1;;Leerstand",
+      [
+        { name: "Anna Roth", relation: "owner" },
+        { name: "Otto Blau", relation: "tenant" },
+        {},
+      ],
+    ],
+    [
+      "unit,email,owner,status,Email (agent)\n1,a@b.de,yes,active,c@d.de",
+      [{ email: "a@b.de" }],
+    ],
+  ])("finds the people in %j", async (csv, people) => {
+    expect((await rowsOf(csv)).map(({ row }) => row)).toEqual(
+      people.map((one) => ({ unit: "1", ...one })),
+    );
+  });
+
+  it("asks whose address it is if a row has an owner and a tenant", async () => {
+    const [row] = await rowsOf("Wohnung;Eigentümer;Mieter;E-Mail\n1;Anna;Otto;a@b.de");
+    expect(row?.faults).toEqual({
+      email: expect.stringContaining("owner's or the tenant's"),
+    });
   });
 });
 
@@ -68,9 +111,9 @@ describe("a house as a spreadsheet", () => {
     expect(rows[0]).toMatchObject({ relation: "owner", from: "2026-01-01", share: 80 });
   });
 
-  it.each(["de", "en"])("(%s) is imported again without a change", (language) => {
+  it.each(["de", "en"])("(%s) is imported again without a change", async (language) => {
     const rows = rowsOfHouse({ units, listed, residents: [], accounts: new Map() });
-    const sent = readCsv(sheetOf(rows, COLUMNS, language), ["unit"]);
+    const sent = await rowsOf(sheetOf(rows, COLUMNS, language));
     const {
       units: houses,
       people,

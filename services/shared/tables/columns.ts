@@ -1,0 +1,37 @@
+/** How an import describes its columns. */
+
+export type Read<T> = { value: T } | { fault: string } | { leftOut: string };
+
+/** What each type of column yields. */
+export interface Values {
+  text: string;
+  integer: number;
+  /** Exact, with a point: `85.32`. */
+  decimal: string;
+  /** Minor units of the table's currency. */
+  amount: number;
+  /** `2026-03-31`. */
+  date: string;
+  /** E.164. */
+  phone: string;
+  floor: number;
+}
+
+export interface ColumnDef {
+  type: keyof Values;
+  /** Separated by commas. Case, accents, spaces and punctuation do not matter. The column's own name counts too. */
+  headings: string;
+  /** They count if the table has none of `headings`. If it has several of these, the sender is asked. */
+  otherwise?: string;
+  /** They may mean something else, as `Status` and `Nr`. They count last, and only if a cell below passes `fits`. */
+  vague?: string;
+  fits?(text: string): boolean;
+  /** A table may have several, such as `Telefon 1` and `Telefon 2`. The first with a value counts. */
+  several?: true;
+  /** It is not looked for if the table has one of these columns. */
+  unless?: readonly string[];
+  /** If it is missing and the table has that column twice, it is the first of the two. */
+  firstOfTwo?: string;
+}
+
+export type Columns = Readonly<Record<string, ColumnDef>>;

@@ -1,0 +1,225 @@
+/** Finds the header of a table, and which of its columns is which. */
+import { excerpt, type FieldError } from "#backbone/basics";
+import { fold } from "../text/fold.ts";
+import type { ColumnDef, Columns } from "./columns.ts";
+import { filledOf, indexOfLetter, type Line, letterOf, optionFault } from "./grid.ts";
+import { TABLE_LIMITS } from "./limits.ts";
+
+export interface Header extends Line {
+  /** For each column that was found, its places in a line. */
+  places: Map<string, number[]>;
+  /** Why a place is not read, unless its heading is simply unknown. */
+  reasons: Map<number, string>;
+  /** What the sender has to decide. */
+  questions: FieldError[];
+}
+
+/** `unit:Objekt` as a pair. */
+type Mapping = readonly (readonly [name: string, column: string])[];
+const IGNORE = "ignore";
+const MAPPING = "/columns";
+const MAX_HEADING = 100;
+
+/** Makes `E-Mail` and `email` equal, and `Eigentuemer` and `Eigentümer`. */
+const keyOf = (heading: string): string =>
+  fold(heading.slice(0, MAX_HEADING))
+    .replace(/[^\p{L}\p{N}]/gu, "")
+    .replace(/(?<=[aou])e/g, "");
+
+/** `Anteil (‰)` and `Fläche in m²` without their remarks. */
+const stemOf = (heading: string): string =>
+  keyOf(heading.slice(0, MAX_HEADING).split(/[([]| in /)[0] ?? "");
+
+const keysOf = (list = ""): Set<string> =>
+  new Set(list.split(",").map(keyOf).filter(Boolean));
+
+/** @param text `unit:Objekt,name:C,ignore:Notiz` @throws InvalidInputError */
+function mappingOf(text: string | undefined, columns: Columns): Mapping {
+  const names = [...Object.keys(columns), IGNORE];
+  return (text?.split(",") ?? []).map((pair) => {
+    const [name = "", ...rest] = pair.split(":").map((part) => part.trim());
+    const column = rest.join(":");
+    if (names.includes(name) && column !== "") return [name, column];
+    throw optionFault(
+      "columns",
+      `must be pairs such as ${names[0]}:B, of a heading or letter after one of ${names.join(", ")}`,
+    );
+  });
+}
+
+interface Sought extends ColumnDef {
+  name: string;
+  /** The keys of `headings`, `otherwise` and `vague`. */
+  ranks: Set<string>[];
+}
+
+interface Heading {
+  at: number;
+  key: string;
+  stem: string;
+}
+
+function isCalled(
+  { type, several, ranks }: Sought,
+  rank: number,
+  { key, stem }: Heading,
+): boolean {
+  const has = (at: number, word: string): boolean => ranks[at]?.has(word) === true;
+  if (rank === 0) return has(0, key);
+  // Beside a name or an address, a remark may say that it is somebody else's.
+  const plain = type === "text" || type === "phone" ? key : stem;
+  const word = several ? plain.replace(/\d$/, "") : plain;
+  return has(rank, word) || (rank === 1 && has(0, word));
+}
+
+/** @returns false if another column is read instead */
+function assign(
+  header: Header,
+  { name, several, unless = [] }: Sought,
+  found: number[],
+  isMapped: boolean,
+): boolean {
+  const { places, reasons } = header;
+  const before = places.get(name);
+  const rival =
+    before && (!several || isMapped) ? name : unless.find((one) => places.has(one));
+  if (!rival) places.set(name, [...(before ?? []), ...found]);
+  else for (const at of found) reasons.set(at, `another column is read as ${rival}`);
+  return !rival;
+}
+
+function choiceOf(
+  { line, cells }: Line,
+  name: string,
+  found: readonly number[],
+): FieldError {
+  const all = found
+    .slice(0, 10)
+    .map((at) => `${letterOf(at)} (${excerpt(cells[at]?.text ?? "", 40)})`);
+  return {
+    path: `line ${line}, column ${name}`,
+    message: `may be ${all.join(" or ")}; choose with columns=${name}:${letterOf(found[0] ?? 0)}`,
+  };
+}
+
+export class HeaderFinder {
+  readonly #required: readonly string[];
+  readonly #mapping: Mapping;
+  readonly #headerLine: number | undefined;
+  readonly #columns: Sought[];
+
+  constructor(
+    columns: Columns,
+    required: readonly string[],
+    options: { columns?: string | undefined; headerLine?: number | undefined },
+  ) {
+    this.#required = required;
+    this.#mapping = mappingOf(options.columns, columns);
+    this.#headerLine = options.headerLine;
+    this.#columns = Object.entries(columns).map(([name, def]) => ({
+      ...def,
+      name,
+      ranks: [`${name},${def.headings}`, def.otherwise, def.vague].map(keysOf),
+    }));
+  }
+
+  missingIn = ({ places }: Header): string[] =>
+    this.#required.filter((name) => !places.has(name));
+
+  /** The first line that names the required columns; without one, the line that comes closest. */
+  find(lines: readonly Line[]): Header {
+    const head = lines.slice(0, TABLE_LIMITS.headLines);
+    const at = this.#headerLine;
+    if (at !== undefined) {
+      const line = lines.find((one) => one.line === at) ?? { line: at, cells: [] };
+      return this.#read(line, head);
+    }
+    const all = head.map((line) => this.#read(line, head));
+    const complete = all.filter((one) => this.missingIn(one).length === 0);
+    const mapped = complete.filter(({ questions }) =>
+      questions.every(({ path }) => path !== MAPPING),
+    );
+    const [first, ...later] = mapped.length > 0 ? mapped : complete;
+    if (!first)
+      return (
+        all.toSorted((a, b) => b.places.size - a.places.size)[0] ??
+        this.#read({ line: 1, cells: [] }, [])
+      );
+    // A title may begin with a heading too: "Wohnung", or "Einheit: alle".
+    const isBetter = (one: Header): boolean =>
+      one.places.size > first.places.size &&
+      filledOf(one).length > filledOf(first).length;
+    return (filledOf(first).length <= 2 && later.find(isBetter)) || first;
+  }
+
+  #read(line: Line, head: readonly Line[]): Header {
+    const header: Header = {
+      ...line,
+      places: new Map(),
+      reasons: new Map(),
+      questions: [],
+    };
+    const { places } = header;
+    const headings = Array.from(
+      line.cells.slice(0, TABLE_LIMITS.maxColumns),
+      (cell, at) => ({
+        at,
+        key: keyOf(cell?.text ?? ""),
+        stem: stemOf(cell?.text ?? ""),
+      }),
+    );
+    const taken = this.#map(
+      header,
+      headings.map(({ key }) => key),
+      head,
+    );
+    const mapped = new Set(places.keys());
+    const below = head.filter((one) => one.line > line.line);
+    const seek = (sought: Sought, rank: number): void => {
+      const { name, several, fits } = sought;
+      const found = headings
+        .filter((heading) => !taken.has(heading.at) && isCalled(sought, rank, heading))
+        .map(({ at }) => at)
+        .filter(
+          (at) =>
+            rank < 2 || !fits || below.some(({ cells }) => fits(cells[at]?.text ?? "")),
+        );
+      if (found.length === 0 || !assign(header, sought, found, mapped.has(name))) return;
+      if (found.length > 1 && rank > 0 && !several)
+        header.questions.push(choiceOf(line, name, found));
+      for (const at of found) taken.add(at);
+    };
+    for (const rank of [0, 1, 2]) for (const sought of this.#columns) seek(sought, rank);
+    for (const { name, firstOfTwo = "" } of this.#columns) {
+      const twins = places.get(firstOfTwo) ?? [];
+      if (!places.has(name) && twins.length > 1) places.set(name, twins.splice(0, 1));
+    }
+    return header;
+  }
+
+  /** Applies the sender's mapping. @returns the places that it names */
+  #map(
+    { places, reasons, questions }: Header,
+    keys: readonly string[],
+    head: readonly Line[],
+  ): Set<number> {
+    const width = Math.max(0, ...head.map(({ cells }) => cells.length));
+    const taken = new Set<number>();
+    for (const [name, column] of this.#mapping) {
+      const named = [...keys.keys()].filter(
+        (at) => keys[at] !== "" && keys[at] === keyOf(column),
+      );
+      const [at = /^[A-Z]{1,2}$/.test(column) ? indexOfLetter(column) : width, twin] =
+        named;
+      if (at >= width || twin !== undefined || taken.has(at)) {
+        const message = `must name each column once, by its letter or by a heading that occurs once; ${excerpt(column, 40)} does not`;
+        questions.push({ path: MAPPING, message });
+        continue;
+      }
+      taken.add(at);
+      if (name === IGNORE) reasons.set(at, "it is ignored on request");
+      else places.set(name, [...(places.get(name) ?? []), at]);
+    }
+    return taken;
+  }
+}

@@ -1,0 +1,188 @@
+/**
+ * The one reader of the tables that people upload, as CSV or .xlsx (docs/spreadsheets.md). It is heavy work: call it in
+ * a worker thread.
+ */
+import {
+  type AppError,
+  excerpt,
+  type FieldError,
+  InvalidInputError,
+} from "#backbone/basics";
+import { phoneReader } from "../formats/phone.ts";
+import { TooMuchWorkError } from "../workers/errors.ts";
+import { isNothing, readerOf, type Setting } from "./cells.ts";
+import type { Columns, Read, Values } from "./columns.ts";
+import { type Line, letterOf } from "./grid.ts";
+import { type Header, HeaderFinder } from "./header.ts";
+import { TABLE_LIMITS } from "./limits.ts";
+import { type Opened, openTable } from "./open.ts";
+import { otherLines } from "./other-lines.ts";
+import type { LeftOut, TableOptions, TableReport } from "./schemas.ts";
+
+export interface TableDef<C extends Columns> {
+  columns: C;
+  /** The header must have them. Whether their cells may be blank is up to the import. */
+  required: readonly (keyof C & string)[];
+  /** Decides the century of `1.4.21`. */
+  now: Date;
+  /** Required for columns of the type `amount`. */
+  currency?: string;
+}
+
+export interface Row<C extends Columns> {
+  line: number;
+  /** Blank cells and those with a fault are absent. */
+  values: { -readonly [K in keyof C]?: Values[C[K]["type"]] };
+  faults?: Partial<Record<keyof C, string>>;
+}
+
+export interface Table<C extends Columns> {
+  rows: Row<C>[];
+  report: TableReport;
+  /** Sheets, lines and cells. */
+  leftOut: LeftOut[];
+}
+
+/** @throws InvalidInputError if the file as a whole is wrong or ambiguous, MalformedBodyError, TooMuchWorkError */
+export async function readTable<C extends Columns>(
+  file: string | Buffer,
+  { columns, required, now, currency }: TableDef<C>,
+  options: TableOptions = {},
+): Promise<Table<C>> {
+  const finder = new HeaderFinder(columns, required, options);
+  const opened = await openTable(file, finder, options);
+  const { header, lines, leftOut, delimiter } = opened;
+  const below = lines.filter(({ line }) => line > header.line);
+  const missing = below.length === 0 ? required : finder.missingIn(header);
+  refuse(header.questions);
+  if (missing.length > 0) throw missingColumns(header, required, missing);
+  const keys = required.flatMap((name) => header.places.get(name) ?? []);
+  const reasonOf = otherLines(header, keys, below);
+  for (const { line } of lines)
+    if (line < header.line)
+      leftOut.push({ path: `line ${line}`, reason: "stands above the header" });
+  const data = below.filter(({ line }, index) => {
+    const reason = reasonOf(index);
+    if (reason) leftOut.push({ path: `line ${line}`, reason });
+    return !reason;
+  });
+  // In these lines, a name such as `Smith, John` would lose its end or push the other cells aside.
+  if (delimiter && header.cells.length > 0)
+    refuse(
+      data
+        .filter(({ cells }) => cells.slice(header.cells.length).some(Boolean))
+        .map(({ line }) => ({
+          path: `line ${line}`,
+          message:
+            "has more cells than the first line; put text that contains the separator in quotes",
+        })),
+    );
+  const report = reportOf(opened, data, options.country);
+  const phoneOf = await phoneReader(options.country);
+  const setting = { ...options, now, currency, delimiter, phoneOf };
+  return { rows: rowsOf(data, header, columns, setting, leftOut), report, leftOut };
+}
+
+function rowsOf<C extends Columns>(
+  lines: readonly Line[],
+  { places }: Header,
+  columns: C,
+  setting: Setting,
+  leftOut: LeftOut[],
+): Row<C>[] {
+  const readers = [...places].flatMap(([name, all]) =>
+    all.map((at) => {
+      const column = lines.flatMap(({ cells }) => cells[at] ?? []);
+      return { name, at, read: readerOf(columns[name]?.type ?? "text", column, setting) };
+    }),
+  );
+  return lines.map(({ line, cells }) => {
+    const row: Row<Columns> = { line, values: {} };
+    for (const { name, at, read } of readers) {
+      const cell = cells[at];
+      const reason = cell && !isNothing(cell) && put(row, name, read(cell));
+      if (reason) leftOut.push({ path: `line ${line}, column ${letterOf(at)}`, reason });
+    }
+    return row as Row<C>;
+  });
+}
+
+/** @returns why the cell is left out, if it is */
+function put(
+  row: Row<Columns>,
+  name: string,
+  found: Read<string | number>,
+): string | undefined {
+  if ("leftOut" in found) return found.leftOut;
+  if (name in row.values || row.faults?.[name])
+    return "value" in found && found.value === row.values[name]
+      ? undefined
+      : `is a second value for ${name}`;
+  if ("value" in found) row.values[name] = found.value;
+  else row.faults = { ...row.faults, [name]: found.fault };
+  return undefined;
+}
+
+function reportOf(
+  { format, encoding, sheet, header }: Opened,
+  data: readonly Line[],
+  country: string | undefined,
+): TableReport {
+  const names = new Map(
+    [...header.places].flatMap(([name, all]) => all.map((at) => [at, name] as const)),
+  );
+  const used = new Set(names.keys());
+  for (const { cells } of [header, ...data])
+    for (const [at, cell] of cells.entries()) if (cell) used.add(at);
+  if (used.size > TABLE_LIMITS.maxColumns)
+    throw new TooMuchWorkError(`${TABLE_LIMITS.maxColumns} columns`);
+  const columns = [...used]
+    .sort((a, b) => a - b)
+    .map((at) => {
+      const heading = excerpt(header.cells[at]?.text ?? "", 100);
+      const readAs = names.get(at) ?? null;
+      const reason =
+        header.reasons.get(at) ??
+        (heading ? "its heading is not known" : "it has no heading");
+      return { column: letterOf(at), heading, readAs, reason: readAs ? null : reason };
+    });
+  return {
+    format,
+    encoding,
+    sheet,
+    country: country ?? null,
+    headerLine: header.line,
+    columns,
+  };
+}
+
+function refuse(faults: readonly FieldError[]): void {
+  const [first] = faults;
+  if (first)
+    throw new InvalidInputError(
+      `${first.path.replace(/^line/, "Line")} ${first.message}.`,
+      {
+        errors: faults.slice(0, TABLE_LIMITS.maxTold),
+      },
+    );
+}
+
+function missingColumns(
+  { line, cells }: Header,
+  required: readonly string[],
+  missing: readonly string[],
+): AppError {
+  const seen = excerpt(cells.flatMap((cell) => cell?.text ?? []).join(", "), 300);
+  const hint =
+    seen &&
+    ` Line ${line} has: ${seen}. Other headings are named like this: columns=${missing[0]}:A.`;
+  return new InvalidInputError(
+    `The table must have a header with the column${required.length > 1 ? "s" : ""} ${required.join(" and ")}, followed by rows.${hint}`,
+    {
+      errors: missing.map((name) => ({
+        path: `line ${line}, column ${name}`,
+        message: "is missing",
+      })),
+    },
+  );
+}

@@ -1,0 +1,104 @@
+/** What the contract of an import needs: its body, its options, and the report in its answer. */
+import Type, { type Static, type TObject } from "typebox";
+import { Country, nullable, oneOf } from "../fields.ts";
+import { TABLE_LIMITS } from "./limits.ts";
+
+const option = (maxLength: number, description: string, example: string) =>
+  Type.Optional(
+    Type.String({
+      minLength: 1,
+      maxLength,
+      format: "line",
+      description,
+      examples: [example],
+    }),
+  );
+
+/** They come from the query. */
+export const tableOptions = {
+  columns: option(
+    1_000,
+    "Which column of the file is which, by heading or letter. `ignore:` leaves one out. The others are recognised by their headings.",
+    "unit:Objekt,name:C,ignore:Notiz",
+  ),
+  headerLine: Type.Optional(
+    Type.Integer({
+      minimum: 0,
+      maximum: TABLE_LIMITS.headLines,
+      description:
+        "The line with the headings; 0 if there is none. Default: it is looked for.",
+    }),
+  ),
+  sheet: option(
+    100,
+    "The sheet of a workbook, if several have the required columns.",
+    "Owners",
+  ),
+  encoding: option(
+    40,
+    "Of a CSV file that is not in Unicode. Default: the charset of the Content-Type, or it is detected.",
+    "windows-1252",
+  ),
+  country: Type.Optional(Country),
+  decimalMark: Type.Optional(oneOf("comma", "point")),
+  dateOrder: Type.Optional(oneOf("dmy", "mdy")),
+};
+type Options = Static<TObject<typeof tableOptions>>;
+export type TableOptions = { [K in keyof Options]?: Options[K] | undefined };
+
+/** The gateway fills one of them: `csv` with text in UTF-8, or `file` with any other content, in base64. */
+export const tableFile = (maxBytes: number) => ({
+  csv: Type.Optional(Type.String({ maxLength: maxBytes })),
+  file: Type.Optional(Type.String({ maxLength: Math.ceil(maxBytes / 3) * 4 })),
+});
+
+export const tableBody = (maxBytes: number) =>
+  ({
+    types: [
+      "text/csv",
+      "application/csv",
+      "application/vnd.ms-excel",
+      "text/tab-separated-values",
+      "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+    ],
+    field: "csv",
+    maxBytes,
+    form: true,
+    otherBytes: { field: "file", charset: "encoding" },
+  }) as const;
+
+const TableReportSchema = Type.Object(
+  {
+    format: oneOf("csv", "xlsx"),
+    encoding: nullable(Type.String()),
+    sheet: nullable(Type.String()),
+    country: nullable(
+      Type.String({
+        description: "By whose conventions numbers, dates and phone numbers were read.",
+      }),
+    ),
+    headerLine: Type.Integer(),
+    columns: Type.Array(
+      Type.Object({
+        column: Type.String({ description: "Its letter." }),
+        heading: Type.String(),
+        readAs: nullable(Type.String()),
+        reason: nullable(Type.String({ description: "Why it was left out." })),
+      }),
+    ),
+  },
+  { description: "How the file was read. Absent for JSON." },
+);
+export type TableReport = Static<typeof TableReportSchema>;
+
+const LeftOutSchema = Type.Object({ path: Type.String(), reason: Type.String() });
+export type LeftOut = Static<typeof LeftOutSchema>;
+
+/** Fields of the answer. */
+export const tableResult = {
+  table: Type.Optional(TableReportSchema),
+  leftOut: Type.Array(LeftOutSchema, {
+    description: `The first ${TABLE_LIMITS.maxTold} sheets, lines and cells that are no errors, but were not imported.`,
+  }),
+  leftOutCount: Type.Integer(),
+};

@@ -1,0 +1,116 @@
+/** A manager's own spreadsheet, from the request to what is stored. */
+import { describe, expect, it } from "@jest/globals";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+import { workbook } from "../support/xlsx.ts";
+
+const { rest, admin, home } = await setUp(openHouse);
+const manager = rest.as(home.manager);
+const building = `/buildings/${home.buildingId}`;
+const XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
+const send = async (path: string, file: string | Buffer, type = "text/csv") =>
+  (
+    await rest.ok(
+      200,
+      manager.post(`${building}/${path}`, file, { "content-type": type }),
+    )
+  ).body;
+const items = async (path: string) =>
+  (await manager.get(`${building}/${path}`)).body.items;
+
+describe("a manager's spreadsheet", () => {
+  it("is imported from a workbook, as its dry run has told", async () => {
+    const file = workbook({
+      rows: [
+        ["Eigentümerliste"],
+        ["WE", "Etage", "MEA", "Vorname", "Name", "Telefon", "Rolle", "Einzug", "Saldo"],
+        [
+          "W 1",
+          "EG",
+          85.32,
+          "Anna",
+          "Roth",
+          "030 901820",
+          "Eigentümer",
+          [44287, "dd.mm.yy"],
+          -250,
+        ],
+        ["W 2", "DG", 914.68],
+        ["Summe", null, 1000],
+      ],
+    });
+    const dry = await send("import?dryRun=true&country=DE", file, XLSX);
+    expect(dry).toMatchObject({
+      units: { added: 2 },
+      people: { added: 1 },
+      shareFactor: 100,
+      rejected: [],
+      table: { format: "xlsx", headerLine: 2 },
+      leftOut: [{ path: "line 1" }, { path: "line 5" }, { path: "line 4, column B" }],
+      leftOutCount: 3,
+    });
+    expect(dry.table.columns.at(-1)).toMatchObject({ heading: "Saldo", readAs: null });
+    expect(await items("units?q=W")).toEqual([]);
+    expect(await send("import?country=DE", file, XLSX)).toEqual({
+      ...dry,
+      dryRun: false,
+    });
+    const units = await items("units?q=W");
+    expect(units).toHaveLength(2);
+    expect(units).toEqual(
+      expect.arrayContaining([
+        expect.objectContaining({ name: "W 1", floor: 0, share: 8532 }),
+        expect.objectContaining({ name: "W 2", floor: null, share: 91468 }),
+      ]),
+    );
+    expect(await items("contacts?q=Roth")).toMatchObject([
+      { name: "Anna Roth", phone: "+4930901820", relation: "owner", from: "2021-04-01" },
+    ]);
+  });
+
+  it("is read by the building's country, the charset that is named, and the columns that are named", async () => {
+    const place = {
+      name: "Kyiv",
+      address: "Main Street 1",
+      timeZone: "Europe/Kyiv",
+      managerId: home.manager.id,
+    };
+    const { id } = (await rest.ok(201, rest.as(admin).post("/buildings", place))).body;
+    const file = Buffer.from("Objekt;Kunde;Tel\n1;M\x9fller;050 123 45 67", "latin1");
+    const path = `/buildings/${id}/import?columns=unit:Objekt,name:B`;
+    await rest.ok(
+      200,
+      rest.as(admin).post(path, file, { "content-type": "text/csv; charset=macintosh" }),
+    );
+    expect(
+      (await rest.as(admin).get(`/buildings/${id}/contacts`)).body.items,
+    ).toMatchObject([{ name: "Müller", phone: "+380501234567" }]);
+  });
+
+  it("of contacts has a dry run", async () => {
+    const answer = await send("contacts?dryRun=true", "email,unit\ndry@example.com,A1\n");
+    expect(answer).toMatchObject({ dryRun: true, imported: 1, people: { added: 1 } });
+    expect(await items("contacts?q=dry")).toEqual([]);
+  });
+
+  it("that was exported and corrected changes the residency of somebody who has joined", async () => {
+    const ann = await rest.newPerson(admin, "Ann");
+    await rest.moveIn(ann, home.manager, home.unitId);
+    const mine = async () => (await rest.as(ann).get("/residencies")).body.items;
+    expect(await mine()).toMatchObject([{ relation: "tenant" }]);
+    const corrected = (await manager.get(`${building}/people.csv`)).body.replace(
+      ",tenant,",
+      ",owner,",
+    );
+    expect(await send("import", corrected)).toMatchObject({
+      residenciesChanged: 1,
+      units: { changed: 0 },
+    });
+    expect(await mine()).toMatchObject([{ relation: "owner" }]);
+    expect(await send("import", corrected)).toMatchObject({
+      residenciesChanged: 0,
+      people: { added: 0, changed: 0 },
+    });
+  });
+});

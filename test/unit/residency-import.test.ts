@@ -1,0 +1,105 @@
+/** What a list does with shares that have decimal places, shared addresses, and people who have joined. */
+import { describe, expect, it } from "@jest/globals";
+import type { Joined } from "../../services/residency/list-stays.ts";
+import { newClaim } from "../../services/residency/model.ts";
+import { contact, house, now, plan, unit } from "../support/fixtures/residency-list.ts";
+
+describe("shares with decimal places", () => {
+  const both = [
+    { unit: "1", share: "85.32" },
+    { unit: "2", share: "914" },
+  ];
+  const scaled = house(plan(both).units.added);
+  const whole = house([unit("a", "1", { share: 85 }), unit("b", "2", { share: 915 })]);
+
+  it("keep their proportions", () => {
+    expect(plan(both, whole)).toMatchObject({
+      shareFactor: 100,
+      units: { changed: [{ share: 8532 }, { share: 91400 }] },
+    });
+    expect(plan(both, scaled).units.unchanged).toBe(2);
+  });
+
+  it("of some units get the scale of the others", () => {
+    expect(plan([{ unit: "3", share: "1.5" }], scaled).units.added).toMatchObject([
+      { share: 150 },
+    ]);
+  });
+
+  it("are asked about if the scale of the others may differ", () => {
+    expect(() => plan(both.slice(0, 1), whole)).toThrow(/shareFactor=100 if they fit/);
+    const third = [{ unit: "3", share: "90" }];
+    expect(() => plan(third, scaled)).toThrow(/shareFactor=100 .* shareFactor=1 /);
+    expect(plan(third, scaled, true, { shareFactor: 100 }).units.added).toMatchObject([
+      { share: 9000 },
+    ]);
+    const halfValid = [
+      { unit: "1", share: "85.32" },
+      { unit: "2", share: "914", email: "no" },
+    ];
+    expect(plan(halfValid, whole).faults).toHaveLength(1);
+    expect(() => plan(halfValid, whole, true, { partial: true })).toThrow(/shareFactor/);
+  });
+});
+
+describe("a couple with one address", () => {
+  const rows = ["Anna", "Bernd"].map((name) => ({
+    unit: "1",
+    name,
+    email: "roth@example.com",
+  }));
+
+  it("stays two people, in whatever order they are imported again", () => {
+    const { units, people, leftOut } = plan(rows);
+    expect(people.added).toMatchObject([
+      { name: "Anna", email: "roth@example.com" },
+      { name: "Bernd", email: null },
+    ]);
+    expect(leftOut).toMatchObject([{ path: "line 3, column email" }]);
+    for (const again of [rows, rows.toReversed()])
+      expect(plan(again, house(units.added, people.added)).people).toEqual({
+        added: [],
+        changed: [],
+        unchanged: 2,
+      });
+  });
+
+  it("is told if nothing tells the two apart", () => {
+    expect(plan(rows.map((row) => ({ ...row, name: "Roth" }))).leftOut).toEqual([
+      { path: "line 3", reason: expect.stringContaining("same person as line 2") },
+    ]);
+  });
+});
+
+describe("the row of somebody who has joined", () => {
+  const email = "ann@example.com";
+  const ann: Joined = {
+    ...newClaim("r", "ann", { _id: "u", buildingId: "house" }, "tenant", now),
+    status: "verified",
+    to: "2026-06-30",
+    account: { displayName: "Ann", email },
+  };
+  const planned = (row: object, listed: object = {}) =>
+    plan([{ unit: "1", email, ...row }], {
+      ...house([unit("u", "1")], [contact("u", { email, ...listed })]),
+      joined: [ann],
+    });
+
+  it("changes the residency", () => {
+    expect(planned({ relation: "owner", to: "2026-06-30" }).stays).toEqual([
+      { residencyId: "r", changes: { relation: "owner" } },
+    ]);
+  });
+
+  it.each([
+    ["undo a later change", "to", "2027-12-31", { to: "2027-12-31" }],
+    ["move the person out", "to", "2026-02-28", {}],
+    ["put off a stay that has begun", "from", "2026-03-02", {}],
+  ])("does not %s, and says so", (_, column, value, listed) => {
+    expect(planned({ [column]: value }, listed)).toMatchObject({
+      stays: [],
+      faults: [],
+      leftOut: [{ path: `line 2, column ${column}` }],
+    });
+  });
+});
