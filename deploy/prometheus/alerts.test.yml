@@ -231,6 +231,31 @@ tests:
             exp_annotations:
               summary: "2 jobs of providers do not get on"
               runbook: docs/operations.md#jobsstuck
+  - name: an AI provider that fails three times of four alerts
+    interval: 1m
+    input_series:
+      - series: 'residents_ai_requests_total{outcome="answered"}'
+        values: "0+1x30"
+      - series: 'residents_ai_requests_total{outcome="refused"}'
+        values: "0+3x30"
+    alert_rule_test:
+      - { eval_time: 14m, alertname: AiProviderFailing }
+      - eval_time: 20m
+        alertname: AiProviderFailing
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: "75% of the questions for the AI provider fail"
+              runbook: docs/operations.md#aiproviderfailing
+  - name: an AI provider that fails now and then does not
+    interval: 1m
+    input_series:
+      - series: 'residents_ai_requests_total{outcome="answered"}'
+        values: "0+9x30"
+      - series: 'residents_ai_requests_total{outcome="away"}'
+        values: "0+1x30"
+    alert_rule_test:
+      - { eval_time: 30m, alertname: AiProviderFailing }
   - name: requests of one to two seconds alert after ten minutes
     interval: 1m
     input_series:

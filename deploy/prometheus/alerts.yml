@@ -90,6 +90,13 @@ groups:
         annotations:
           summary: "{{ $labels.node }} keeps its callers waiting for {{ $value | humanizeDuration }}"
           runbook: docs/operations.md#eventloopslow
+      - alert: AiProviderFailing
+        expr: sum(increase(residents_ai_requests_total{outcome!="answered"}[15m])) / sum(increase(residents_ai_requests_total[15m])) > 0.5
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the questions for the AI provider fail"
+          runbook: docs/operations.md#aiproviderfailing
   - name: residents-channels
     rules:
       # One full mailbox is tried six times in half an hour, which is no outage.

@@ -2,6 +2,7 @@
 import { type Away, isAwayTooLong, type JobKind, type Retry, type Tx } from "#backbone";
 import { isErased, whoHasLeft } from "#backbone/support";
 import { AiAwayError } from "./errors.ts";
+import { Refusal } from "./http/dialect.ts";
 import { moderate } from "./local/moderation.ts";
 import { localProvider } from "./local/provider.ts";
 import { triage } from "./local/triage.ts";
@@ -28,17 +29,19 @@ const BACKOFF_MS = [1_000, 5_000, 30_000, 120_000];
 
 /**
  * An unavailable provider pauses the work for a day without counting attempts. After that, the problem may be this text
- * alone. Unusable answers are retried.
+ * alone. Unusable answers are retried; a refused request is not.
  */
 export const retryAfter = (
   failures: number,
   error: unknown,
   job: Away,
   now: Date,
-): Retry | null =>
-  error instanceof AiAwayError && !isAwayTooLong(job, now)
+): Retry | null => {
+  if (error instanceof Refusal) return null;
+  return error instanceof AiAwayError && !isAwayTooLong(job, now)
     ? { inMs: error.retryMs, free: true }
     : (BACKOFF_MS[failures - 1] ?? null);
+};
 
 interface Learned {
   moderation: Moderation;

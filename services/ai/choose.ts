@@ -3,7 +3,7 @@ import type { Db } from "mongodb";
 import type { Clock } from "#backbone/basics";
 import type { Env } from "#shared/settings/env";
 import { budgetOf } from "./http/budget.ts";
-import { Chat } from "./http/chat.ts";
+import { Chat, type Watcher } from "./http/chat.ts";
 import { httpProvider } from "./http/provider.ts";
 import { localProvider } from "./local/provider.ts";
 import type { AiProvider } from "./provider.ts";
@@ -13,7 +13,12 @@ type Settings = Pick<
   "AI_BASE_URL" | "AI_API_KEY" | "AI_MODEL" | "AI_TIMEOUT_MS" | "AI_DAILY_TOKENS"
 >;
 
-export function chooseProvider(env: Settings, db: Db, clock: Clock): AiProvider {
+export function chooseProvider(
+  env: Settings,
+  db: Db,
+  clock: Clock,
+  watcher: Watcher,
+): AiProvider {
   const {
     AI_BASE_URL: baseUrl,
     AI_API_KEY: apiKey,
@@ -27,6 +32,7 @@ export function chooseProvider(env: Settings, db: Db, clock: Clock): AiProvider 
     model,
     timeoutMs,
     clock,
+    watcher,
     budget: budgetOf(db, env.AI_DAILY_TOKENS, clock),
   });
   return httpProvider(chat, new URL(baseUrl).host, model);

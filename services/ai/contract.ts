@@ -19,6 +19,7 @@ import {
   Time,
   text,
 } from "#shared/fields";
+import { metrics } from "./contract-metrics.ts";
 import { settings } from "./contract-settings.ts";
 
 export const SubjectTypeSchema = oneOf("ticket", "post", "comment", "message");
@@ -88,6 +89,7 @@ export const ai = defineContract({
   service: "ai",
   summary: "Moderation, triage and summaries. It advises; people decide.",
   settings,
+  metrics,
   processing: {
     purpose:
       "Texts are moderated, summarised and categorised so that people can decide faster.",

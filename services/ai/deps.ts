@@ -12,8 +12,12 @@ declare module "#shared/contract" {
   }
 }
 
-export const createDeps = ({
-  backbone: { env, clock, database },
-}: ServiceBroker): AiDeps => ({
-  provider: chooseProvider(env, database("ai"), clock),
-});
+export function createDeps(broker: ServiceBroker): AiDeps {
+  const { env, clock, database, metrics } = broker.backbone;
+  const logger = broker.getLogger("AI");
+  const provider = chooseProvider(env, database("ai"), clock, {
+    warn: (line) => logger.warn(line),
+    count: (outcome) => metrics.increment("ai.requests.total", { outcome }),
+  });
+  return { provider };
+}

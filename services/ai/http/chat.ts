@@ -8,6 +8,13 @@ import { backOff, type Clock } from "#backbone/basics";
 import { compileCheck } from "#backbone/contracts";
 import { AiAnswerError, AiAwayError } from "../errors.ts";
 import type { Budget } from "./budget.ts";
+import { complaintIn, type Parameter, parametersFor, Refusal } from "./dialect.ts";
+
+/** Tells operators how the provider is doing. */
+export interface Watcher {
+  warn: (line: string) => void;
+  count: (outcome: "answered" | "refused" | "unusable" | "away") => void;
+}
 
 export interface ChatOptions {
   /** Including `/v1`. */
@@ -18,6 +25,7 @@ export interface ChatOptions {
   timeoutMs: number;
   clock: Clock;
   budget: Budget;
+  watcher: Watcher;
 }
 export interface Ask<S extends TSchema> {
   /** The instructions. */
@@ -51,6 +59,7 @@ const BYTES_PER_TOKEN = 3;
 
 export class Chat {
   readonly #options: ChatOptions;
+  readonly #unsupported = new Set<Parameter>();
   #awayUntil = 0;
   #failures = 0;
 
@@ -59,12 +68,39 @@ export class Chat {
   }
 
   /** @throws AiAwayError, AiAnswerError */
-  async ask<S extends TSchema>({
-    rules,
-    data,
-    schema,
-    maxTokens,
-  }: Ask<S>): Promise<Static<S>> {
+  async ask<S extends TSchema>(ask: Ask<S>): Promise<Static<S>> {
+    const { watcher } = this.#options;
+    try {
+      const answer = await this.#adapting(ask);
+      watcher.count("answered");
+      return answer;
+    } catch (error) {
+      if (error instanceof AiAwayError) watcher.count("away");
+      else if (error instanceof AiAnswerError)
+        watcher.count(error instanceof Refusal ? "refused" : "unusable");
+      throw error;
+    }
+  }
+
+  /** Asks again once for each parameter that the model turns out not to support. */
+  async #adapting<S extends TSchema>(ask: Ask<S>): Promise<Static<S>> {
+    // Other requests learn at the same time.
+    const without = new Set(this.#unsupported);
+    try {
+      return await this.#within(ask, without);
+    } catch (error) {
+      const named = error instanceof Refusal ? error.unsupported : undefined;
+      if (named === undefined || without.has(named)) throw error;
+      this.#unsupported.add(named);
+      return this.#adapting(ask);
+    }
+  }
+
+  /** Asks within the budget. */
+  async #within<S extends TSchema>(
+    { rules, data, schema, maxTokens }: Ask<S>,
+    without: ReadonlySet<Parameter>,
+  ): Promise<Static<S>> {
     const { model, clock, budget } = this.#options;
     const left = this.#awayUntil - clock().getTime();
     if (left > 0) throw new AiAwayError("it has not recovered yet", left);
@@ -72,13 +108,9 @@ export class Chat {
       { role: "system", content: rules },
       { role: "user", content: JSON.stringify(data) },
     ];
-    const format = {
-      temperature: 0,
-      max_tokens: maxTokens,
-      response_format: { type: "json_object" },
-    };
-    const body = JSON.stringify({ model, messages, ...format });
-    const estimate = Math.ceil(Buffer.byteLength(body) / BYTES_PER_TOKEN) + maxTokens;
+    const { parameters, limit } = parametersFor(maxTokens, without);
+    const body = JSON.stringify({ model, messages, ...parameters });
+    const estimate = Math.ceil(Buffer.byteLength(body) / BYTES_PER_TOKEN) + limit;
     await budget.take(estimate);
     const completion = await this.#completion(body).catch(async (error: unknown) => {
       await budget.settle(estimate, 0);
@@ -121,8 +153,9 @@ export class Chat {
   #backOff = (): number => backOff(this.#failures, PAUSE_MS.least, PAUSE_MS.most);
 
   async #once(body: string): Promise<Static<typeof CompletionSchema>> {
-    const { baseUrl, apiKey, timeoutMs } = this.#options;
+    const { baseUrl, apiKey, timeoutMs, watcher } = this.#options;
     let status: number;
+    let headers: Headers;
     let text: string;
     try {
       const response = await fetch(`${baseUrl.replace(/\/$/, "")}/chat/completions`, {
@@ -135,21 +168,24 @@ export class Chat {
         redirect: "error",
         signal: AbortSignal.timeout(timeoutMs),
       });
-      status = response.status;
-      if (status === 429) {
-        await response.body?.cancel();
-        throw new AiAwayError(
-          "it has received too many requests",
-          this.#waitOf(response.headers),
-        );
-      }
+      ({ status, headers } = response);
       text = await textOf(response);
     } catch (error) {
-      if (error instanceof AiAwayError || error instanceof AiAnswerError) throw error;
+      if (error instanceof AiAnswerError) throw error;
       if ((error as Error).name === "TimeoutError")
         throw new AiAwayError("it took too long", this.#backOff());
       throw new Hiccup("it is unreachable");
     }
+    if (status === 200)
+      return parsed(
+        text,
+        checkCompletion,
+        "the response is not a chat completion",
+      ) as Static<typeof CompletionSchema>;
+    const { message, unsupported } = complaintIn(text, apiKey);
+    watcher.warn(`The AI provider answered ${status}: ${message}`);
+    if (status === 429)
+      throw new AiAwayError("it has received too many requests", this.#waitOf(headers));
     if (status === 401 || status === 403)
       throw new AiAwayError(`it refused the key (${status})`, REFUSED_MS);
     if (status === 404)
@@ -159,12 +195,7 @@ export class Chat {
       );
     if (status >= 500 || status === 408)
       throw new Hiccup(`it reported an error (${status})`);
-    if (status !== 200) throw new AiAnswerError(`status ${status}`);
-    return parsed(
-      text,
-      checkCompletion,
-      "the response is not a chat completion",
-    ) as Static<typeof CompletionSchema>;
+    throw new Refusal(status, unsupported);
   }
 
   /** Reads `Retry-After` in seconds or as a date, within limits. */

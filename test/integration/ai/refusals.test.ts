@@ -1,0 +1,95 @@
+/** What the provider's client makes of a refusal, against a local server that answers as OpenAI's reasoning models do. */
+import { describe, expect, it } from "@jest/globals";
+import { retryAfter } from "../../../services/ai/analyse.ts";
+import {
+  type Behaviour,
+  fault,
+  obedient,
+  type Reply,
+} from "../../support/chat-server.ts";
+import { failure, nobody, setUpProvider } from "../../support/fixtures/ai-provider.ts";
+
+const { server, provider, time, logged, counted } = await setUpProvider();
+
+const NO_MAX_TOKENS =
+  "Unsupported parameter: 'max_tokens' is not supported with this model. Use 'max_completion_tokens' instead.";
+const NO_TEMPERATURE =
+  "Unsupported value: 'temperature' does not support 0 with this model. Only the default (1) value is supported.";
+
+type Refuse = (message: string, param: string, code: string) => Reply;
+const directly: Refuse = (message, param, code) => ({
+  status: 400,
+  body: { error: { message, type: "invalid_request_error", param, code } },
+});
+const throughProxy: Refuse = (message) => fault(400, message);
+
+const reasoning =
+  (refuse: Refuse): Behaviour =>
+  (request) => {
+    const sent = JSON.parse(request.text);
+    if ("max_tokens" in sent)
+      return refuse(NO_MAX_TOKENS, "max_tokens", "unsupported_parameter");
+    if ("temperature" in sent)
+      return refuse(NO_TEMPERATURE, "temperature", "unsupported_value");
+    return obedient(request);
+  };
+const lastSent = () => JSON.parse(server.requests.at(-1)?.text ?? "");
+
+describe("a reasoning model", () => {
+  it.each([
+    ["directly", directly],
+    ["through a proxy", throughProxy],
+  ])(
+    "that is asked %s answers, and is not offered again what it refused",
+    async (_, refuse) => {
+      server.behave = reasoning(refuse);
+      const ai = provider();
+      await Promise.all([ai.moderate("Hello.", nobody), ai.triage("Hello.", nobody)]);
+      expect(counted).toEqual(["answered", "answered"]);
+      expect(logged).toContain(`The AI provider answered 400: ${NO_MAX_TOKENS}`);
+      server.requests.length = 0;
+      await ai.moderate("Hello.", nobody);
+      expect(server.requests).toHaveLength(1);
+      expect(lastSent()).toMatchObject({
+        max_completion_tokens: 4_200,
+        response_format: { type: "json_object" },
+      });
+    },
+  );
+
+  it("that goes on naming the same parameter is given up", async () => {
+    server.behave = () => directly(NO_MAX_TOKENS, "max_tokens", "unsupported_parameter");
+    await failure(provider().moderate("Hello.", nobody));
+    expect([server.requests.length, counted]).toEqual([2, ["refused"]]);
+  });
+});
+
+describe("any other refusal", () => {
+  it("is logged, leaves the work to the built-in rules at once, and changes no later request", async () => {
+    const message = "max_tokens is too large: 200.";
+    server.behave = () => directly(message, "max_tokens", "invalid_value");
+    const ai = provider();
+    const error = await failure(ai.moderate("Hello.", nobody));
+    expect(logged).toEqual([`The AI provider answered 400: ${message}`]);
+    expect(retryAfter(1, error, {}, time.now)).toBeNull();
+    server.behave = obedient;
+    await ai.moderate("Hello.", nobody);
+    expect(lastSent()).toMatchObject({ max_tokens: 200, temperature: 0 });
+  });
+
+  it("reaches the log as one short line without the key", async () => {
+    server.behave = () => fault(401, `Incorrect key:\nsk-test. ${"x".repeat(1_000)}`);
+    await failure(provider().moderate("Hello.", nobody));
+    expect(logged).toEqual([expect.stringMatching(/^.{0,40}key: …\. x{1,300}…$/)]);
+    expect(counted).toEqual(["away"]);
+  });
+
+  it.each(["<html>Bad request</html>", "null", '{"error":"No."}', '{"error":7}'])(
+    "may have the body %s",
+    async (body) => {
+      server.behave = () => ({ status: 400, body });
+      await failure(provider().moderate("Hello.", nobody));
+      expect([logged.length, counted]).toEqual([1, ["refused"]]);
+    },
+  );
+});
