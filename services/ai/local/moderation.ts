@@ -1,75 +1,64 @@
 /**
- * Word lists that also recognise disguised spelling. English uses the library obscenity (look-alike letters, leet
- * speak, repeated letters); German and Ukrainian, for which it has no lists, use our own.
+ * Word lists that also recognise disguised spelling. The library obscenity finds English words (look-alike letters, leet
+ * speak, repeated letters); everything else has lists of our own.
  */
 import {
-  DataSet,
   englishDataset,
   englishRecommendedTransformers,
-  parseRawPattern,
+  type MatchPayload,
   RegExpMatcher,
 } from "obscenity";
 import { visible } from "#shared/text/fold";
+import {
+  finderOf,
+  finderOfSigns,
+  plainly,
+  type Spelling,
+  wordsIn,
+} from "#shared/text/wording";
 import type { Moderation } from "../provider.ts";
+import * as lists from "./moderation-words.ts";
 
-/** Threats, which the library's list of profanities does not cover. `|` marks the edge of a word. */
-const THREATS = [
-  "i will kill you",
-  "i will hurt you",
-  "kill yourself",
-  "|kys|",
-  "burn your house",
-  "beat you up",
-];
+const english = new RegExpMatcher({
+  ...englishDataset.build(),
+  ...englishRecommendedTransformers,
+});
+const [findEnglish, findGerman] = [finderOf(lists.ENGLISH), finderOf(lists.GERMAN)];
 
-const threats = new DataSet<{ originalWord: string }>();
-for (const phrase of THREATS)
-  threats.addPhrase((built) =>
-    built.setMetadata({ originalWord: phrase }).addPattern(parseRawPattern(phrase)),
-  );
+function isEnglish(sentence: string): boolean {
+  const words = wordsIn(sentence);
+  const [own, german] = [findEnglish(words).length, findGerman(words).length];
+  // A word that stands alone is taken for what it is in English.
+  return own > german || (german === 0 && words.length <= 3);
+}
 
-const english: Readonly<Record<string, RegExpMatcher>> = {
-  profanity: new RegExpMatcher({
-    ...englishDataset.build(),
-    ...englishRecommendedTransformers,
-  }),
-  threat: new RegExpMatcher({ ...threats.build(), ...englishRecommendedTransformers }),
-};
+/** The library also matches inside of words, across them, and with any vowel: "Fukushima", "FK 12", "Fackel". */
+function isWord(sentence: string, { startIndex, endIndex }: MatchPayload): boolean {
+  const found = plainly(sentence.slice(startIndex, endIndex + 1));
+  const isAtStart = !/\p{L}/u.test(sentence.charAt(startIndex - 1));
+  return isAtStart && found.length > 3 && !/^f[aeio]/.test(found);
+}
 
-/** Compared without diacritics, leet digits and repeated letters. They are prefixes, so inflections match too. */
-const OTHERS: Readonly<Record<string, readonly string[]>> = {
-  profanity: [
-    "arschloch",
-    "hurensohn",
-    "fotze",
-    "wichser",
-    "schlampe",
-    "missgeburt",
-    "drecksau",
-    "хуй",
-    "хуе",
-    "пизд",
-    "бляд",
-    "блят",
-    "їбан",
-    "єбан",
-    "ебан",
-    "мудак",
-    "підарас",
-    "сука",
-  ],
-  threat: [
-    "ich bring dich um",
-    "ich tote dich",
-    "ich schlag dich",
-    "ich mach dich fertig",
-    "ich zund dein",
-    "вб ю тебе",
-    "я тебе вб",
-    "спалю твою",
-    "заріжу тебе",
-  ],
-};
+function englishProfanityIn(sentence: string): number {
+  const found = english.getAllMatches(sentence).filter((one) => isWord(sentence, one));
+  if (found.length === 0) return 0;
+  const profane = isEnglish(sentence)
+    ? [...lists.ALWAYS_PROFANE, ...lists.PROFANE_IN_ENGLISH]
+    : lists.ALWAYS_PROFANE;
+  return found.filter((match) => {
+    const { phraseMetadata } = englishDataset.getPayloadWithPhraseMetadata(match);
+    return profane.includes(phraseMetadata?.originalWord ?? "");
+  }).length;
+}
+
+/** A text may change its language from one sentence to the next. */
+const profanityIn = (text: string): number =>
+  english.hasMatch(text)
+    ? [...new Set(text.split(/[.?\n]|! /))].reduce(
+        (sum, sentence) => sum + englishProfanityIn(sentence),
+        0,
+      )
+    : 0;
 
 const LEET: Readonly<Record<string, string>> = {
   "0": "o",
@@ -77,46 +66,27 @@ const LEET: Readonly<Record<string, string>> = {
   "3": "e",
   "4": "a",
   "5": "s",
-  "@": "a",
-  $: "s",
 };
+/** Without leet digits and repeated letters. Numbers stay. */
+const undisguised: Spelling = (word) =>
+  /^\d+$/.test(word)
+    ? word
+    : plainly(word)
+        .replace(/[01345]/g, (digit) => LEET[digit] ?? digit)
+        .replace(/(\p{L})\1+/gu, "$1");
 
-const plain = (text: string): string =>
-  text
-    .normalize("NFD")
-    // The breves of й and ї belong to the letters.
-    .replace(/(?<![иі])\p{M}/gu, "")
-    .normalize("NFC")
-    .toLowerCase()
-    .replace(/[01345@$]/g, (sign) => LEET[sign] ?? sign)
-    .replace(/[^\p{L}]+/gu, " ")
-    .replace(/(\p{L})\1+/gu, "$1");
-
-const others = Object.fromEntries(
-  Object.entries(OTHERS).map(([category, words]) => [
-    category,
-    words.map((word) => ` ${plain(word)}`),
-  ]),
-);
-
-const hitsIn = (category: string, text: string): number => {
-  const own = ` ${plain(text)}`;
-  const foreign = (others[category] ?? []).filter((word) => own.includes(word)).length;
-  return (english[category] as RegExpMatcher).getAllMatches(text).length + foreign;
-};
-
+const SIGNS = Object.entries(lists.SIGNS).map(([category, signs]) => ({
+  category,
+  find: finderOfSigns(signs, undisguised),
+}));
+const findLures = finderOf(lists.LURES, undisguised);
 const LINK = /\bhttps?:\/\/|\bwww\./gi;
-const LURE =
-  /\b(earn|make) (money|cash|\$?\d+)|\bcrypto\b|\bbitcoin\b|\bcasino\b|\bguaranteed (profit|income)|\bclick here\b|\bfree gift\b/gi;
 
-/** A single link is acceptable. Several, or one with an enticement, are an advertisement. */
-function spamIn(text: string): number {
-  const [links, lures] = [
-    (text.match(LINK) ?? []).length,
-    (text.match(LURE) ?? []).length,
-  ];
-  return Math.min(1, 0.15 * links + 0.25 * lures + (links > 0 && lures > 0 ? 0.2 : 0));
-}
+/** Links alone are acceptable. With an enticement they are an advertisement. */
+const spamOf = (links: number, lures: number): number =>
+  links === 0 || lures === 0
+    ? Math.min(0.45, 0.15 * (links + lures))
+    : Math.min(1, 0.2 + 0.15 * links + 0.25 * lures);
 
 /** Score for 1, 2, 3 ... matches. */
 const scoreOf = (hits: number): number =>
@@ -125,11 +95,13 @@ const FLAGGED_FROM = 0.5;
 
 export function moderate(written: string): Moderation {
   const text = visible(written);
-  return verdictOf({
-    profanity: scoreOf(hitsIn("profanity", text)),
-    threat: scoreOf(hitsIn("threat", text)),
-    spam: spamIn(text),
+  const words = wordsIn(text.replaceAll("@", "a").replaceAll("$", "s"), undisguised);
+  const scores = SIGNS.map(({ category, find }) => {
+    const more = category === "profanity" ? profanityIn(text) : 0;
+    return [category, scoreOf(find(words).length + more)];
   });
+  const spam = spamOf((text.match(LINK) ?? []).length, findLures(words).length);
+  return verdictOf({ ...Object.fromEntries(scores), spam });
 }
 
 export function verdictOf(scores: Record<string, number>): Moderation {

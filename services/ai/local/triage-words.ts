@@ -1,4 +1,5 @@
 /** Words that categorise tickets, in English, German and Ukrainian. `*` stands for any letters. */
+import type { Danger } from "#shared/danger/kinds";
 
 /** Objects and problems by category. */
 export const CATEGORIES: Readonly<Record<string, string>> = {
@@ -7,15 +8,24 @@ export const CATEGORIES: Readonly<Record<string, string>> = {
     wasser | *wasserhahn | *rohr | *rohre | rohrbruch | *rohrbruch | abfluss* | toilette* | waschbecken | spüle | dusche | tropf*
     undicht* | verstopf* | wasserschaden | wasserfleck* | überschwemm* | klo
     вода | води | воду | водою | воді | водопров* | труб* | кран | крана | крані | туалет* | унітаз* | душ | душі | раковин* | каналізац*
-    протіка* | протікл* | тече | капає | засміч* | затоп* | залив*`,
+    протіка* | протікл* | тече | капає | засміч* | затоп* | залив*
+    bath | bathtub | basin | washbasin | cistern | flush* | loo | plughole | drip* | blocked | water pressure | stopcock | plumb*
+    *spülung | spülkasten | badewanne | wanne | wc | siphon | armatur* | wasserdruck | abwasser* | duschkopf | klempner
+    ванна | ванну | бачок | бачк* | змішувач* | умивальник* | мийк* | сифон* | стояк* | напір | напору | підтіка* | злив* | сантехн*`,
   electrical: `
     electric* | power | socket* | outlet* | fuse* | spark* | light* | lamp* | wiring | wire* | short circuit
     strom | strom* | elektri* | steckdose* | sicherung* | licht | lampe* | beleuchtung | kurzschluss | funken | kabel*
-    світло | світла | світлом | електр* | розетк* | лампочк* | лампа | лампи | щиток | щитк* | струм* | проводк* | іскр* | дріт`,
+    світло | світла | світлом | електр* | розетк* | лампочк* | лампа | лампи | щиток | щитк* | струм* | проводк* | іскр* | дріт
+    bulb* | switch | breaker* | floodlight* | dark | motion sensor
+    *birne | *birnen | *lampe | *licht | *leuchte | *schalter | bewegungsmelder | dunkel | *beleuchtung
+    вимикач* | автомат | вибива* | ліхтар* | освітлен* | темно | напруг* | пробки`,
   heating: `
     heat* | radiator* | boiler* | cold | thermostat* | furnace | warm
     heiz* | *heizung | *heizkörper | therme | kessel | kalt* | warmwasser
-    опален* | батаре* | радіатор* | котел | котла | бойлер* | холодн* | тепл*`,
+    опален* | батаре* | радіатор* | котел | котла | бойлер* | холодн* | тепл*
+    hot water | lukewarm | underfloor
+    *therme | thermostat* | entlüft* | lauwarm | warmes wasser
+    гаряч* вод* | колонк* | термостат* | рушникосушар*`,
   elevator: `
     elevator* | lift | lifts
     aufzug* | aufzüge* | *aufzug | *aufzugs | fahrstuhl* | *fahrstuhl
@@ -23,75 +33,49 @@ export const CATEGORIES: Readonly<Record<string, string>> = {
   appliance: `
     oven | stove | fridge | refrigerator | dishwasher | washing machine | dryer | hood
     herd | backofen | kühlschrank* | waschmaschine* | spülmaschine* | geschirrspüler* | wäschetrockner
-    плита | плити | духовк* | холодильник* | пральн* машин* | посудомий*`,
+    плита | плити | духовк* | холодильник* | пральн* машин* | посудомий*
+    washer | cooker | hob | freezer | microwave | extractor | tumble*
+    *herd | herdplatte* | kochfeld* | ofen | trockner* | dunstabzug* | gefrier* | mikrowelle*
+    плиті | плиту | конфорк* | витяжк* | пралк* | сушарк* | морозил* | мікрохвильов*`,
   structural: `
-    crack* | wall* | ceiling* | roof | window* | floor* | stair* | balcony | mould | mold | door*
-    riss | risse | wand | wände | decke | dach | fenster* | boden | treppe* | balkon* | schimmel* | tür | türen | *tür
-    стіна | стіни | стіні | стел* | дах | даху | вікн* | підлог* | сход* | балкон* | цвіл* | пліснява | двер* | тріщин*`,
+    crack* | wall* | ceiling* | roof | window* | floor* | balcony | mould | mold | door*
+    riss | risse | wand | wände | decke | dach | fenster* | boden | stufe* | balkon* | schimmel* | tür | türen | *tür
+    стіна | стіни | стіні | стел* | дах | даху | вікн* | сходинк* | балкон* | цвіл* | пліснява | двер* | тріщин*
+    damp | draught* | draft* | tile* | plaster | gutter* | blind | blinds | shutter* | hinge* | handrail* | railing* | fence
+    rollladen* | rolladen* | rollläden | jalousie* | fliese* | feucht* | *fenster | *geländer | dachrinne* | fassade* | parkett | laminat | zaun | zieht
+    грибок | грибк* | плитк* | штукатурк* | фасад* | протяг | перил* | ринв* | паркан* | сиріст* | волог*`,
   security: `
     lock | locks | locked | key | keys | break in | breakin | burglar* | stolen | theft | alarm* | intercom | stranger*
     schloss | schlüssel* | einbruch* | einbrech* | eingebrochen | diebstahl | gestohlen | sprechanlage | rauchmelder*
-    замок | замка | замк* | ключ | ключі | ключа | злом* | крад* | вкра* | домофон* | сигналізац*`,
+    замок | замка | замк* | ключ | ключі | ключа | злом* | крад* | вкра* | домофон* | сигналізац*
+    fob* | keycard* | doorbell | buzzer | cctv | camera* | smoke alarm* | smoke detector* | vandal*
+    *schlüssel | *schloss | klingel* | türöffner | gegensprechanlage | kamera* | fremde*
+    камер* | дзвінок | чип* | брелок* | сторонн* | датчик* диму`,
   cleaning: `
     clean* | dirt* | trash | garbage | waste | rubbish | smell* | stink* | rat | rats | mice | cockroach*
     putz* | reinig* | schmutz* | müll* | abfall* | dreck* | stink* | gestank | geruch* | riech* | ratten | mäuse | kakerlak*
-    прибир* | прибра* | бруд* | сміт* | сморід | смерд* | запах* | пацюк* | щур* | миші | тарган*`,
+    прибир* | прибра* | бруд* | сміт* | сморід | смерд* | запах* | пацюк* | щур* | миші | тарган*
+    bin | bins | litter | dumped | swept | sweep* | mopped | filthy | graffiti | leaves | snow | pigeon* | vomit | pest*
+    *tonne | *tonnen | *müll | gewischt | geputzt | gefegt | gekehrt | gereinigt | laub | schnee | tauben* | ungeziefer | verschmutz*
+    мили | помит* | миють | підміт* | підмет* | баки | баків | контейнер* | сніг* | листя | графіті | голуб* | клоп*`,
   noise: `
-    noise | noisy | loud | music | party | parties | barking
-    lärm* | laut | laute | musik | ruhestörung | bellt | bellen
-    шум* | гучн* | музик* | вечірк* | гавка*`,
+    noise* | noisy | tv | television | loud | music | party | parties | barking
+    lärm* | lautstärke | fernseher | laut | laute | musik | ruhestörung | bellt | bellen
+    шум* | стриба* | бігають діти | телевізор* | гучн* | музик* | вечірк* | гавка*
+    drilling | stomping | shouting | screaming | howl* | barks | banging | racket | bass | quiet hours
+    *lärm | krach | *trampel* | gebohrt | bohrt | bohren | feier* | geschrei | schreien | gebell | nachtruhe | party*
+    свердл* | перфоратор* | крик* | крич* | галас* | тупот* | тупа* | грюка* | виє | тиш*`,
 };
 
-const BURST = `
-    burst* | flood* | sewage | water everywhere | pouring | gushing
-    *rohrbruch | rohrbruch | geplatzt* | überschwemm* | überflut* | unter wasser
-    прорва* | затоп* | потоп* | залив* | порив* труб*`;
-
-interface Danger {
+interface Urgency {
   category: string;
   words: string;
   /** Only if one of these is in the text too. */
   beside?: string;
 }
 
-/** Dangers to people or the building with their category. The first match decides. */
-export const DANGERS: readonly Danger[] = [
-  {
-    category: "heating",
-    words: `
-    gas | carbon monoxide | smell* gas
-    gasgeruch* | gasleck* | gasaustritt* | gasleitung* | gastherme* | gasherd* | gashahn* | gasalarm* | kohlenmonoxid
-    газ | газу | газом | газі | газов* | загазован* | чадн* газ*`,
-  },
-  {
-    category: "security",
-    words: `
-    fire | fires | smoke | burning | burnt smell | explosion* | explod*
-    feuer | *brand in | *brand im | *brand auf | kabelbrand | wohnungsbrand | kellerbrand | brandgeruch* | brennt | verbrannt*
-    rauch | rauchgeruch | rauchentwicklung | *qualm* | explosion* | explodier*
-    пожеж* | горить | горять | загорі* | вогонь | вогню | дим | диму | димом | димить | задимлен*
-    паленим | паленого | горілого | гар | гару | вибух*`,
-  },
-  {
-    category: "elevator",
-    words: "trapped | eingeschlossen* | eingesperrt* | застряг* людин* | людин* застряг*",
-  },
-  {
-    category: "elevator",
-    words: `
-    stuck | stopped between | between floors
-    steck* | feststeck* | festsitz* | fest | hängen geblieben | hängengeblieben | zwischen den etagen | zwischen zwei etagen
-    застряг* | заблок* | між поверхами`,
-    beside: CATEGORIES.elevator as string,
-  },
-  {
-    category: "electrical",
-    words: `
-    spark* | short circuit* | electric shock* | electrical shock* | got a shock | electrocut* | bare wire* | exposed wire* | live wire*
-    funken | funkt | kurzschluss* | kurzschluß* | stromschlag* | stromschläge | unter strom | *schmort* | blanke* kabel* | offene* kabel* | freiliegend* kabel*
-    іскр* | коротк* замикан* | замикан* | б'є струмом | бється струмом | б'ється струмом | вдари* струмом | уда* струмом | струмом бє | струмом б'є | оголен* дріт | оголен* дрот* | оголен* провід* | оголен* провод* | оголен* кабел*`,
-  },
-  { category: "plumbing", words: BURST },
+/** Urgent, but no danger that raises a ticket by itself. The first match decides. */
+export const URGENT: readonly Urgency[] = [
   {
     category: "plumbing",
     words:
@@ -130,16 +114,21 @@ export const DANGERS: readonly Danger[] = [
   },
 ];
 
+/** The category of each danger. */
+export const DANGER_CATEGORIES: Readonly<Record<Danger, string>> = {
+  gas: "heating",
+  fire: "security",
+  electricity: "electrical",
+  trapped: "elevator",
+  falling: "structural",
+  water: "plumbing",
+  entrance: "security",
+};
+
 export const HIGH = `
     leak* | water coming | water running | no power | power outage | no light* | no hot water | broken | does not work | doesn't work | not working | out of order | stuck | elderly | baby | child*
     undicht* | tropft | wasser läuft | wasser strömt | wasser kommt | wasserschaden | leckt | *leck | stromausfall* | strom ausgefallen | strom ist ausgefallen | kein strom | kein licht | kein warmwasser | kein warmes wasser | kaputt* | defekt* | funktioniert nicht | geht nicht | außer betrieb | baby | säugling* | kind | kinder* | gebrechlich*
     протіка* | протікл* | тече | капає | немає світла | нема світла | зникло світло | немає електр* | нема електр* | зникла електр* | немає струму | відключ* світло | вимкн* світло | немає гарячої води | нема гарячої води | не працю* | зламан* | зламав* | зламал* | поламан* | поламав* | дитин* | немовля* | літн* люд*`;
-
-/** Expressions that only sound dangerous. */
-export const HARMLESS = `
-    fire door* | fire drill* | fire extinguisher* | fire escape* | fire exit* | fire alarm test* | fire safety | fire place | smoke detector* | smoke alarm* | gas meter* | gas bill* | gas reading* | gas grill* | gas price* | break in period
-    gaszähler* | gasrechnung* | gasgrill* | gaspreis* | gasablesung* | feuerlöscher* | feuertreppe* | feuertür* | brandschutz* | rauchmelder*
-    газов* лічильник* | лічильник* газу | рахун* за газ | оплат* за газ | газов* гриль | пожежн* двер* | пожежн* сход* | пожежн* вихід* | пожежн* вихо* | пожежн* сигналізац* | світло горить | лампочк* горить | лампа горить | горить світло | горить лампочк*`;
 
 /** Dangers that a text can deny. Missing water, power or heating is not a denial, but a problem. */
 export const DENIABLE = `

@@ -1,4 +1,5 @@
 /** Rule-based triage: words determine category and priority. */
+import { dangersIn } from "#shared/danger/recognise";
 import type { Triage } from "../provider.ts";
 import { type Clauses, clausesOf, foundIn, phrase, whole, without } from "./phrases.ts";
 import * as words from "./triage-words.ts";
@@ -15,13 +16,12 @@ interface Category {
 }
 
 const CATEGORIES = patternsOf(words.CATEGORIES);
-const DANGERS = words.DANGERS.map(({ category, words, beside }) => ({
+const URGENT = words.URGENT.map(({ category, words, beside }) => ({
   category,
   pattern: list(words),
   beside: beside === undefined ? undefined : list(beside),
 }));
 const HIGH = list(words.HIGH);
-const HARMLESS = list(words.HARMLESS);
 
 /**
  * Matches "No smell of gas or smoke" within one clause, and "запаху газу немає". "not sure, gas smell" is not a denial.
@@ -43,7 +43,7 @@ const MAX_TOLD = 10;
 export function triage(text: string): Triage {
   const said = [DENIED, DENIED_AFTER].reduce(without, clausesOf(text));
   const { category, found, confidence } = categoryIn(said, CATEGORIES);
-  const [high, danger] = [foundIn(said, HIGH), dangerIn(without(said, HARMLESS))];
+  const [high, danger] = [foundIn(said, HIGH), dangerIn(text) ?? urgencyIn(said)];
   if (!danger) {
     const because = [...found, ...high].slice(0, MAX_TOLD);
     return {
@@ -89,8 +89,15 @@ export function categoryIn(
   return { ...best, confidence: Math.min(0.95, 0.5 + 0.15 * lead) };
 }
 
-function dangerIn(clauses: Clauses): Sorted | undefined {
-  for (const { category, pattern, beside } of DANGERS) {
+function dangerIn(text: string): Sorted | undefined {
+  const [danger] = dangersIn(text);
+  return (
+    danger && { category: words.DANGER_CATEGORIES[danger.kind], found: danger.because }
+  );
+}
+
+function urgencyIn(clauses: Clauses): Sorted | undefined {
+  for (const { category, pattern, beside } of URGENT) {
     const [found, others] = [
       foundIn(clauses, pattern),
       beside ? foundIn(clauses, beside) : [],

@@ -1,0 +1,78 @@
+/** Measures the built-in triage and moderation on their model-labelled sets. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { dangersIn } from "#shared/danger/recognise";
+import { ROOT } from "../../../proof/world/root.ts";
+import { moderate } from "../../../services/ai/local/moderation.ts";
+import { triage } from "../../../services/ai/local/triage.ts";
+
+/** Rules are tuned on the first part only. `later` was written when they were finished. */
+export const PARTS = ["tuning", "check", "later"] as const;
+export type Part = (typeof PARTS)[number];
+
+export interface Figure {
+  what: string;
+  of: number;
+  /** The texts that went wrong. */
+  missed: string[];
+}
+
+const rowsOf = (set: string, part: Part): string[][] =>
+  readFileSync(join(ROOT, "test/support/sets", `${set}.tsv`), "utf8")
+    .split("\n")
+    .map((line) => line.split("\t"))
+    .filter(([own]) => own === part);
+
+const figure = <C extends { text: string }>(
+  what: string,
+  cases: readonly C[],
+  isRight: (one: C) => boolean,
+): Figure => ({
+  what,
+  of: cases.length,
+  missed: cases.filter((one) => !isRight(one)).map(({ text }) => text),
+});
+
+export function measure(part: Part): Figure[] {
+  const reports = rowsOf("triage", part).map(([, category, danger, text = ""]) => ({
+    text,
+    danger,
+    found: dangersIn(text)[0]?.kind ?? "-",
+    isSorted: triage(text).category === category,
+  }));
+  const texts = rowsOf("moderation", part).map(([, label = "", text = ""]) => ({
+    text,
+    label,
+    ...moderate(text),
+  }));
+  return [
+    figure(
+      "Triage: category and danger right",
+      reports,
+      ({ isSorted, found, danger }) => isSorted && found === danger,
+    ),
+    figure(
+      "Dangers raised",
+      reports.filter(({ danger }) => danger !== "-"),
+      ({ found }) => found !== "-",
+    ),
+    figure(
+      "Other reports not raised",
+      reports.filter(({ danger }) => danger === "-"),
+      ({ found }) => found === "-",
+    ),
+    figure("Moderation: verdict and reason right", texts, (one) =>
+      one.label === "harmless" ? !one.flagged : one.categories.includes(one.label),
+    ),
+    figure(
+      "Harmful texts sent to a manager",
+      texts.filter(({ label }) => label !== "harmless"),
+      ({ flagged }) => flagged,
+    ),
+    figure(
+      "Harmless texts not hidden",
+      texts.filter(({ label }) => label === "harmless"),
+      ({ flagged }) => !flagged,
+    ),
+  ];
+}

@@ -1,0 +1,90 @@
+/** What counts as danger or as a case for a moderator, beyond the measured sets. */
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "@jest/globals";
+import { adviceOn } from "#shared/danger/advice";
+import { DANGERS } from "#shared/danger/kinds";
+import { dangersIn } from "#shared/danger/recognise";
+import { finderOf, wordsIn, writtenIn } from "#shared/text/wording";
+import { moderate } from "../../services/ai/local/moderation.ts";
+import { measure, PARTS } from "../support/sets/triage-and-moderation.ts";
+
+describe("wordings", () => {
+  it.each([
+    ["smell/stink* .. gas", "It Stinks a lot of gas!", ["stinks a lot of gas"]],
+    ["smell .. gas", "smell of one two three four gas", []],
+    ["smell .. gas", "A smell, gas", []],
+    ["door .. open", "The door is not open", []],
+    ["*tür | *qualm*", "Haustuer verqualmt, Türen", ["haustuer", "verqualmt"]],
+    ["dich um .", "dich um 8, dich um", ["dich um"]],
+    ["вбю", "Вб’ю", ["вб’ю"]],
+  ])("%s in %s", (list, text, found) => {
+    const words = wordsIn(text);
+    expect(finderOf(list)(words).map((span) => writtenIn(words, span))).toEqual(found);
+  });
+});
+
+describe("danger", () => {
+  it.each([
+    ["Gas in the cellar!", "gas"],
+    ["Пахне газом немає світла", "gas"],
+    ["Gas leak, can someone install a new valve", "gas"],
+    ["About the gas bill: also, it smells of gas here", "gas"],
+    ["The smoke alarm is going off next door", "fire"],
+    ["Es brennt, der Grill ist umgekippt", "fire"],
+    ["Lift\nWe are stuck inside and nobody answers", "trapped"],
+    ["The key broke and I am locked in", "trapped"],
+    ["The flat is flooded, do I call the insurance?", "water"],
+    ["Die Haustuer schliesst nicht", "entrance"],
+  ])("is not talked away by other words: %s", (text, kind) =>
+    expect(dangersIn(text)[0]?.kind).toBe(kind),
+  );
+
+  it.each([
+    "The gas smell is gone, thanks",
+    "No smoke or flames, only a dark lamp",
+    "The boiler won't fire",
+    "The lift is stuck, nobody is inside",
+    "Cigarette smoke comes from the balcony below",
+    "Please don't close the front door so loudly",
+    "",
+  ])("is not in: %s", (text) => expect(dangersIn(text)).toEqual([]));
+
+  it("has advice in three languages, and in English for others", () => {
+    for (const kind of DANGERS) {
+      const all = ["en", "de-AT", "uk"].map((locale) => adviceOn(kind, locale).now);
+      expect(new Set(all).size).toBe(3);
+      expect(adviceOn(kind, "fr").now).toBe(all[0]);
+    }
+  });
+});
+
+describe("moderation leaves alone", () => {
+  it.each([
+    "Der Hund ist ein Bastard, und sehr lieb",
+    "Wer hat eine Fackel? Mein Wagen ist FK 123",
+    "A film about Fukushima, then Dickens in Cockburn Street",
+    "I will never hurt you",
+    "I will shoot you a message",
+    "Ich hab die Bankverbindung geändert",
+    "Refugees out of warm clothes need help",
+    "Die Polen haben ein Pack Kaffee mitgebracht",
+    "https://a.example https://b.example https://c.example https://d.example",
+  ])("%s", (text) => expect(moderate(text).categories).toEqual([]));
+
+  it("but no English insult in a German text", () =>
+    expect(moderate("Das ist mein Platz. You are a bastard.").flagged).toBe(true));
+});
+
+it("triage and moderation are as good as docs/triage.md says", () => {
+  const page = readFileSync(new URL("../../docs/triage.md", import.meta.url), "utf8");
+  for (const [column, part] of PARTS.entries())
+    for (const { what, of, missed } of measure(part)) {
+      const row = page.split("\n").find((line) => line.startsWith(`| ${what} |`));
+      const [right, all] = (row?.split("|")[column + 2] ?? "").split(" of ").map(Number);
+      const isAsGood = of - missed.length >= (right ?? Number.NaN);
+      expect({ part, what, of, isAsGood, missed }).toMatchObject({
+        of: all,
+        isAsGood: true,
+      });
+    }
+});
