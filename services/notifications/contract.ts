@@ -95,6 +95,7 @@ export const notifications = defineContract({
     "ticket.assigned",
     "ticket.unassigned",
     "ticket.merged",
+    "ticket.danger_reported",
     "ticket.escalated",
     "ticket.sla_breached",
     "building.updated",

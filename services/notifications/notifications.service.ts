@@ -14,6 +14,7 @@ import { onBooking } from "./handlers/on-booking.ts";
 import { onBuilding } from "./handlers/on-building.ts";
 import { onComment } from "./handlers/on-comment.ts";
 import { onContentStatusChanged } from "./handlers/on-content-status-changed.ts";
+import { onDanger } from "./handlers/on-danger.ts";
 import { onDeputy } from "./handlers/on-deputy.ts";
 import { onDocument } from "./handlers/on-document.ts";
 import { onFees } from "./handlers/on-fees.ts";
@@ -69,6 +70,7 @@ export default domain(notifications, {
     ...onResident,
     ...onInvitation,
     ...onTicket,
+    ...onDanger,
     ...onIncident,
     ...onDocument,
     ...onPost,

@@ -4,7 +4,13 @@ import { event, olderVersion, versionedEvent } from "#shared/contract";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { serviceEvents } from "./hours/contract.ts";
 import { incidentEvents } from "./incidents/contract.ts";
-import { CategorySchema, ClockSchema, PrioritySchema, StatusSchema } from "./schemas.ts";
+import {
+  CategorySchema,
+  ClockSchema,
+  DangerSchema,
+  PrioritySchema,
+  StatusSchema,
+} from "./schemas.ts";
 
 const head = { ticketId: Id, number: Type.Integer(), buildingId: Id };
 const version = Type.Integer({ description: "Version of the ticket after the change." });
@@ -27,6 +33,10 @@ const TicketCreatedV2 = {
     Type.Array(Id, {
       description: "Available members of the team responsible for the category.",
     }),
+  ),
+  teamId: Type.Optional(nullable(described(Id, "null: no team is responsible."))),
+  danger: Type.Optional(
+    described(DangerSchema, "The ticket is also announced by `ticket.danger_reported`."),
   ),
 };
 
@@ -67,6 +77,21 @@ export const events = {
       version,
     },
     { personal: { of: "reporterId", blank: { title: "", description: "" } } },
+  ),
+  "ticket.danger_reported": event(
+    {
+      ...head,
+      reporterId: nullable(Id),
+      danger: DangerSchema,
+      title: Type.String(),
+      place: Type.String({ description: "Names of the building and the unit." }),
+      onDutyIds: Type.Array(Id, {
+        description:
+          "The assignee and the team's members, unless they are away. Empty: all staff are concerned.",
+      }),
+      version,
+    },
+    { personal: { of: "reporterId", blank: { title: "" } } },
   ),
   "ticket.assigned": event({
     ...head,

@@ -21,6 +21,7 @@ export function publishCreated(
 ): void {
   const { unitId, category, priority, title, description } = ticket;
   const text = { unitId, category, priority, title, description };
+  const danger = ticket.dangers?.[0];
   tx.publish(
     "ticket.created",
     {
@@ -29,7 +30,22 @@ export function publishCreated(
       ...text,
       dueAt: ticket.sla.solution.dueAt.toISOString(),
       watcherIds,
+      teamId: ticket.teamId ?? null,
+      ...(danger && { danger }),
     },
+    aggregateOf(ticket),
+  );
+}
+
+export function publishDanger(
+  tx: Tx<"tickets">,
+  ticket: TicketDoc,
+  alarm: Pick<PayloadOf<"ticket.danger_reported">, "danger" | "place" | "onDutyIds">,
+): void {
+  const { reporterId, title } = ticket;
+  tx.publish(
+    "ticket.danger_reported",
+    { ...head(ticket), reporterId, title, ...alarm },
     aggregateOf(ticket),
   );
 }

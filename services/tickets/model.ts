@@ -1,6 +1,7 @@
 /** Types, state machine and rules for tickets. */
 import { type Actor, isPerson, isStaffOf } from "#shared/actor";
 import type { Calendar } from "#shared/business-time";
+import type { Danger } from "#shared/danger/kinds";
 import type { ResourceDoc } from "#shared/fields";
 import {
   AlreadyRatedError,
@@ -32,6 +33,8 @@ export interface TicketDoc extends ResourceDoc {
   unitId: string;
   /** null: a former resident. */
   reporterId: string | null;
+  /** The dangers that have raised it, the latest first. Absent: none. */
+  dangers?: Danger[];
   /** Absent in older tickets, which came from the app. */
   source?: Source;
   /** The member of staff who created it for somebody else. */
@@ -116,7 +119,13 @@ export interface Origin
     Partial<
       Pick<
         TicketDoc,
-        "source" | "recordedById" | "caller" | "teamId" | "assigneeId" | "targets"
+        | "source"
+        | "recordedById"
+        | "caller"
+        | "teamId"
+        | "assigneeId"
+        | "targets"
+        | "dangers"
       >
     > {
   reporterId: string;

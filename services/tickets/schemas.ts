@@ -1,5 +1,6 @@
 /** Schemas that tickets uses in parameters and results. */
 import Type, { type Static } from "typebox";
+import { DANGERS } from "#shared/danger/kinds";
 import {
   described,
   Id,
@@ -27,6 +28,7 @@ export const CategorySchema = oneOf(
 );
 export type Category = Static<typeof CategorySchema>;
 export const PrioritySchema = oneOf("low", "normal", "high", "urgent");
+export const DangerSchema = oneOf(...DANGERS);
 export const StatusSchema = oneOf(
   "open",
   "in_progress",
@@ -132,6 +134,19 @@ export const TicketSchema = Type.Object({
     Type.Object(
       { id: Id, title: Type.String() },
       { description: "The incident that caused the problem." },
+    ),
+  ),
+  danger: nullable(
+    Type.Object(
+      {
+        kind: DangerSchema,
+        name: Type.String(),
+        advice: Type.String({ description: "What to do now. Show it at once." }),
+      },
+      {
+        description:
+          "The danger that has made the ticket urgent, in the reader's language. null again when staff lower the priority or the ticket is resolved.",
+      },
     ),
   ),
 });

@@ -1,6 +1,7 @@
 /** Converts tickets and comments to results. */
 import type { Names } from "#shared/directory/names";
 import { viewOf } from "#shared/view";
+import { viewDanger } from "./danger.ts";
 import type { CommentDoc, TicketDoc } from "./model.ts";
 import { CommentSchema, TicketSchema } from "./schemas.ts";
 import { CLOCKS } from "./sla.ts";
@@ -30,6 +31,7 @@ export const viewTicket = viewOf(TicketSchema, (ticket: TicketDoc, names: Names)
   jobId: ticket.work?.jobId ?? null,
   mergedInto: ticket.mergedInto ?? null,
   incident: ticket.incident ?? null,
+  danger: viewDanger(ticket, names.locale),
 }));
 
 export const viewComment = viewOf(CommentSchema, (doc: CommentDoc, names: Names) => ({

@@ -5,6 +5,7 @@ import {
   onTogether,
   type Tx,
 } from "#backbone";
+import { caretakersFor } from "../caretakers.ts";
 import { findBuilding, managersIn, managersOf, staffOf } from "../directory.ts";
 import { type AddressedNotice, type Announcement, notify, notifyAll } from "../notify.ts";
 import { namesOf } from "../repository.ts";
@@ -58,6 +59,10 @@ export const onTicket = {
       arrivals[0].tx,
       arrivals.map(({ event }) => event.payload.reporterId),
     );
+    const caretakersOf = await caretakersFor(
+      arrivals[0].tx,
+      arrivals.map(({ event }) => event.payload),
+    );
     const announced = arrivals.map(({ tx, event }): Announcement => {
       const {
         ticketId,
@@ -77,7 +82,7 @@ export const onTicket = {
           subject,
         },
         {
-          to: [...managersOf(buildingId), ...watcherIds],
+          to: [...managersOf(buildingId), ...watcherIds, ...caretakersOf(event.payload)],
           except: reporterId,
           template: "ticket_reported",
           subject,

@@ -1,3 +1,4 @@
+import { dangerTexts } from "./danger.ts";
 import { de as mail } from "./mail/de.ts";
 import { de as market } from "./market/de.ts";
 import type { Catalogue } from "./templates.ts";
@@ -96,6 +97,7 @@ const among = (building: string | null): string =>
 
 export const de: Catalogue = {
   texts: {
+    ...dangerTexts.de,
     ...market,
     ...VISIT_TEXTS.de,
     welcome: ({ displayName }) => ({

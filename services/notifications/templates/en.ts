@@ -1,3 +1,4 @@
+import { dangerTexts } from "./danger.ts";
 import { en as mail } from "./mail/en.ts";
 import { en as market } from "./market/en.ts";
 import type { Catalogue } from "./templates.ts";
@@ -86,6 +87,7 @@ const among = (building: string | null): string =>
 
 export const en: Catalogue = {
   texts: {
+    ...dangerTexts.en,
     ...market,
     ...VISIT_TEXTS.en,
     welcome: ({ displayName }) => ({

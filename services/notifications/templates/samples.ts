@@ -1,4 +1,5 @@
 /** An example of each template's variables, for previews and tests. */
+import { DANGER_SAMPLES } from "./danger.ts";
 import { MARKET_SAMPLES } from "./market/market.ts";
 import type { TemplateVariables } from "./templates.ts";
 import { VISIT_SAMPLES } from "./visits.ts";
@@ -13,6 +14,7 @@ const expires = { expiresAt: "2030-03-01T12:00:00.000Z", timeZone: "Europe/Kyiv"
 const water = "The water is turned off until noon. Please close your taps.";
 
 export const SAMPLES: TemplateVariables = {
+  ...DANGER_SAMPLES,
   ...MARKET_SAMPLES,
   ...VISIT_SAMPLES,
   welcome: { displayName: "Olga" },

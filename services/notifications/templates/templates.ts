@@ -4,6 +4,7 @@ import { namesOf } from "#backbone/basics";
 import type { Money } from "#shared/money";
 import { CHANNELS, type OutsideChannel } from "../channels/schemas.ts";
 import type { Topic } from "../topics.ts";
+import { DANGER_TEMPLATES, type DangerVariables } from "./danger.ts";
 import type { MailWords } from "./mail/words.ts";
 import { MARKET_TEMPLATES, type MarketVariables } from "./market/market.ts";
 import type { TemplateDef, Text } from "./template.ts";
@@ -12,7 +13,7 @@ import { VISIT_TEMPLATES, type VisitVariables } from "./visits.ts";
 export type { Text } from "./template.ts";
 
 /** Names are null after the person has left. Notifications from earlier releases may have fewer variables. */
-export interface TemplateVariables extends MarketVariables, VisitVariables {
+export interface TemplateVariables extends MarketVariables, VisitVariables, DangerVariables {
   welcome: { displayName: string };
   verify_email: {
     displayName: string;
@@ -181,6 +182,7 @@ export type Template = keyof TemplateVariables;
 export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   ...VISIT_TEMPLATES,
   ...MARKET_TEMPLATES,
+  ...DANGER_TEMPLATES,
   welcome: { topic: "account", channels: ["in_app"] },
   verify_email: { topic: "account", channels: ["email"], greets: true },
   reset_password: { topic: "account", channels: ["email"], greets: true },

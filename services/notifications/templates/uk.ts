@@ -1,3 +1,4 @@
+import { dangerTexts } from "./danger.ts";
 import { uk as mail } from "./mail/uk.ts";
 import { uk as market } from "./market/uk.ts";
 import type { Catalogue } from "./templates.ts";
@@ -87,6 +88,7 @@ const among = (building: string | null): string =>
 
 export const uk: Catalogue = {
   texts: {
+    ...dangerTexts.uk,
     ...market,
     ...VISIT_TEXTS.uk,
     welcome: ({ displayName }) => ({

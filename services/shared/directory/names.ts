@@ -26,6 +26,8 @@ export interface Asking {
 }
 
 export interface Names {
+  /** The reader's language. */
+  readonly locale?: string | undefined;
   /** `Former resident` for null and deleted accounts. Empty: currently unknown. */
   person(id: string | null): string;
   /** Name of a unit or building. Empty: currently unknown. */
@@ -64,6 +66,7 @@ export async function namesOf(
 }
 
 const namesIn = (known: ReadonlyMap<string, string | null>, locale?: string): Names => ({
+  locale,
   person(id) {
     const name = id === null ? null : known.get(id);
     return name === null ? formerResident(locale) : (name ?? "");

@@ -1,7 +1,8 @@
 import { newId } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
-import { namesOf } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
+import { raiseFor } from "../alarm.ts";
+import { dangersOf } from "../danger.ts";
 import { publishComment } from "../facts.ts";
 import {
   type CommentDoc,
@@ -9,6 +10,7 @@ import {
   comment as decide,
   type TicketDoc,
 } from "../model.ts";
+import { namesBefore } from "../names.ts";
 import { COMMENTS, changeTicket } from "../repository.ts";
 import { findStandIns } from "../teams/team.ts";
 import { viewComment } from "../views.ts";
@@ -25,7 +27,8 @@ export const createComment = implement("tickets.createComment", async (context) 
     visibility,
     ...stamp,
   };
-  const names = await namesOf(context, { people: [actor.userId] });
+  const names = await namesBefore(context, id, [actor.userId]);
+  const dangers = dangersOf({ title: "", description: body });
   return store.inTransaction(async (tx) => {
     const answer = (ticket: TicketDoc) => decide(ticket, visibility, actor, tx.now);
     const { after } = await changeTicket(tx, { id, actor, ifMatch }, answer, canWorkOn);
@@ -34,6 +37,7 @@ export const createComment = implement("tickets.createComment", async (context) 
       const isAnswer = isStaffOf(actor, after.buildingId);
       const watcherIds = isAnswer ? undefined : await findStandIns(tx, after);
       publishComment(tx, after, doc, actor.userId, watcherIds);
+      if (!isAnswer) await raiseFor(tx, after, dangers, names);
     }
     return viewComment(doc, names);
   });

@@ -2,6 +2,8 @@ import type { Tx } from "#backbone";
 import { NotFoundError, newId } from "#backbone/basics";
 import { type Actor, isKey, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { alertStaff } from "../alarm.ts";
+import { dangersOf } from "../danger.ts";
 import { NotYourStepError, ReporterNotResidentError } from "../errors.ts";
 import { publishAssigned, publishCreated } from "../facts.ts";
 import { calendarOf, serviceOf, targetsOf } from "../hours/service.ts";
@@ -40,6 +42,9 @@ export const create = implement("tickets.create", async (context) => {
     [{ ...about, teamId: team?._id ?? null }],
     members,
   );
+  const dangers = dangersOf(asked);
+  const isDanger = dangers.length > 0;
+  const report = isDanger ? { ...asked, priority: "urgent" as const } : asked;
   const origin: Origin = {
     buildingId,
     reporterId,
@@ -47,15 +52,17 @@ export const create = implement("tickets.create", async (context) => {
     calendar: await calendarOf(service, site, now),
     targets: targetsOf(service),
     caller: caller ?? null,
+    ...(isDanger && { dangers }),
     source: source ?? (caller || recordedById ? "phone" : "app"),
   };
   const insert = async (tx: Tx<"tickets">) => {
     const number = await nextNumber(tx, buildingId);
     const { watcherIds, ...duty } = team ? await takeDuty(tx, team._id) : NO_DUTY;
-    const ticket = newTicket(newId(), number, asked, { ...origin, ...duty }, now);
+    const ticket = newTicket(newId(), number, report, { ...origin, ...duty }, now);
     await insertTicket(tx, ticket);
     publishCreated(tx, ticket, reporterId, watcherIds);
     if (duty.assigneeId !== null) publishAssigned(tx, ticket, duty.assigneeId, SYSTEM);
+    await alertStaff(tx, ticket, names);
     await setFirstTimers(tx, ticket);
     return viewTicket(ticket, names);
   };

@@ -1,5 +1,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { type ActionContext, implement } from "#shared/domain/implement";
+import { raiseFor } from "../alarm.ts";
+import { dangersOf } from "../danger.ts";
 import { publishUpdated } from "../facts.ts";
 import { update as decide } from "../model.ts";
 import { namesOfTickets } from "../names.ts";
@@ -13,12 +15,17 @@ export const update = implement("tickets.update", async (context) => {
   const { id, ...changes } = params;
   const names = await namesAfter(context, id, changes.unitId);
   return store.inTransaction(async (tx) => {
-    const { after } = await changeTicket(tx, { id, actor, ifMatch }, (ticket) =>
+    const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, (ticket) =>
       decide(ticket, changes, actor, tx.now),
     );
     await setTimers(tx, after);
     publishUpdated(tx, after, actor.userId);
-    return viewTicket(after, names);
+    // Staff who choose a priority have read the text.
+    const isNewText = (changes.title ?? changes.description) !== undefined;
+    if (!isNewText || changes.priority !== undefined) return viewTicket(after, names);
+    const known = dangersOf(before);
+    const added = dangersOf(after).filter((danger) => !known.includes(danger));
+    return viewTicket(await raiseFor(tx, after, added, names), names);
   });
 });
 

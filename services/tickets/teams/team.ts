@@ -102,6 +102,19 @@ export async function findStandIns(
   return standInsOf(team?.members ?? [], assigneeId, tx.now);
 }
 
+/** The assignee and the team's members, without those who are away. */
+export async function findOnDuty(
+  tx: Tx<"tickets">,
+  { teamId = null, assigneeId }: Pick<TicketDoc, "teamId" | "assigneeId">,
+): Promise<string[]> {
+  const team =
+    teamId === null ? null : await tx.collection<TeamDoc>(TEAMS).findOne({ _id: teamId });
+  const members = team?.members ?? [];
+  const there = members.filter((one) => isThere(one, tx.now)).map(({ userId }) => userId);
+  const isOutsider = !members.some(({ userId }) => userId === assigneeId);
+  return assigneeId !== null && isOutsider ? [assigneeId, ...there] : there;
+}
+
 /** @param buildingId where the role has ended; undefined: everywhere */
 export async function leaveTeams(
   tx: Tx<"tickets">,
