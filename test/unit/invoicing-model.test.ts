@@ -93,6 +93,23 @@ describe("the sums of an invoice", () => {
 });
 
 describe("an invoice", () => {
+  it("is not issued under reverse charge without the buyer's VAT id, and an older one can be credited", () => {
+    const buyer = {
+      name: "Bau GmbH",
+      address: "Ring 2",
+      country: "DE",
+      taxId: "30/123/45678",
+    };
+    const lines = [line(100), line(100, 0, { taxCategory: "AE" })];
+    expect(() => issued(lines, { buyer })).toThrow(/line 2 .* no VAT id/);
+    const older = {
+      ...issued(lines, { buyer: { ...buyer, taxId: "DE123456789" } }),
+      buyer,
+    };
+    const note = newCreditNote(older, { id: "id", amount: 200, text: "Wrong" }, NOW);
+    expect(issue(note, "ROSE-CN-2026-1", NOW).total).toBe(200);
+  });
+
   it("is frozen by its issue, with a number, a reference and a day on which it is due", () => {
     const invoice = issued([line(1_000)]);
     expect(invoice).toMatchObject({

@@ -39,6 +39,7 @@ export const AmountTooLargeError = invalid(
 const TAX_FAULTS = {
   rate: "must be S with a rate above 0, or one of Z, E, AE, O with the rate 0",
   buyer: "can't be AE (reverse charge): the payer has no tax id",
+  vat: "can't be AE (reverse charge): the payer's tax id is no VAT id, such as DE123456789",
   mix: "can't be O (outside of the scope of tax) beside lines of another category",
 } as const;
 

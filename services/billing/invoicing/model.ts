@@ -1,25 +1,16 @@
 /** Invoices and credit notes: types and decisions. Pure. */
-import type { Static } from "typebox";
-import { type Actor, isManagerOf } from "#shared/actor";
+import { isManagerOf, type Actor } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
 import type { StateOf } from "#shared/states";
 import { MAX_AMOUNT } from "../money.ts";
 import type { Subject } from "../payments/model.ts";
 import { endOfDayAfter } from "./days.ts";
-import {
-  AmountTooLargeError,
-  CreditAboveRestError,
-  EmptyInvoiceError,
-  NotDraftError,
-  NothingToPayError,
-  NotIssuedError,
-  TaxCategoryError,
-} from "./errors.ts";
-import type { Kind } from "./number.ts";
-import { referenceOfNumber } from "./number.ts";
+import { AmountTooLargeError, CreditAboveRestError, EmptyInvoiceError, NotDraftError, NotIssuedError, NothingToPayError, TaxCategoryError } from "./errors.ts";
+import { referenceOfNumber, type Kind } from "./number.ts";
 import type { LanguageSchema } from "./schemas.ts";
 import type { invoiceStates } from "./states.ts";
-import { type Amounts, type Priced, priced, type TaxSum } from "./tax.ts";
+import { priced, type Amounts, type Priced, type TaxSum } from "./tax.ts";
+import type { Static } from "typebox";
 
 export type InvoiceStatus = StateOf<typeof invoiceStates>;
 export type Language = Static<typeof LanguageSchema>;
@@ -156,6 +147,18 @@ function checkTax(lines: readonly Line[], buyer: Party): void {
   });
 }
 
+/** A VAT id begins with its country, unlike a national tax number. */
+export const isVatId = (taxId: string | null): boolean => /^[A-Z]{2}/.test(taxId ?? "");
+
+/**
+ * Rule BR-AE-02 of EN 16931. It is no part of `checkTax`, so that an invoice that breaks it can still be credited.
+ * @throws TaxCategoryError
+ */
+export function checkReverseCharge({ lines, buyer }: InvoiceDoc): void {
+  const index = lines.findIndex(({ taxCategory }) => taxCategory === "AE");
+  if (index >= 0 && !isVatId(buyer.taxId)) throw new TaxCategoryError(index, "vat");
+}
+
 function amountsOf(lines: readonly Line[]) {
   const result = priced(lines);
   const sum = (of: (one: TaxSum) => number): number =>
@@ -201,7 +204,7 @@ export function newDraft(id: string, content: Content, now: Date): InvoiceDoc {
   };
 }
 
-/** @throws NotDraftError */
+/** @throws NotDraftError, TaxCategoryError */
 export function issue(
   draft: InvoiceDoc,
   number: string,
@@ -210,6 +213,7 @@ export function issue(
 ): InvoiceDoc {
   if (draft.status !== "draft") throw new NotDraftError(draft.status, draft.number);
   const { kind, paymentDays, soldBy } = draft;
+  if (kind === "invoice") checkReverseCharge(draft);
   const owed = kind === "invoice" && paymentDays !== null;
   const latest = owed ? endOfDayAfter(now, paymentDays, timeZone) : null;
   // An invoice can't fall due before it is issued.

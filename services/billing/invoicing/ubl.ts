@@ -4,7 +4,13 @@ import { exponentOf } from "#shared/formats/currency";
 import { decimal } from "#shared/money";
 import { xmlOf } from "../xml.ts";
 import { pointed } from "./decimals.ts";
-import { type InvoiceDoc, type Party, type PricedLine, restOf } from "./model.ts";
+import {
+  type InvoiceDoc,
+  isVatId,
+  type Party,
+  type PricedLine,
+  restOf,
+} from "./model.ts";
 import { WORDS } from "./pdf/words.ts";
 import type { TaxCategory, TaxSum } from "./tax.ts";
 
@@ -88,7 +94,7 @@ function partyOf(
   untaxed: boolean,
   id?: string,
 ): Node {
-  const isVat = taxId !== null && /^[A-Z]{2}/.test(taxId);
+  const isVat = isVatId(taxId);
   const scheme = isVat ? VAT : { "cac:TaxScheme": { "cbc:ID": "FC" } };
   return {
     "cac:PartyIdentification": id === undefined ? undefined : { "cbc:ID": id },

@@ -12,6 +12,7 @@ import {
 import { knownSettings } from "../house.ts";
 import { issueAll, issuingGroup } from "../issue.ts";
 import {
+  checkReverseCharge,
   credit,
   discard,
   type InvoiceDoc,
@@ -93,6 +94,7 @@ export const createInvoice = implement(
       },
       now,
     );
+    checkReverseCharge(invoice);
     return store.inTransaction(async (tx) => {
       await saveInvoice(tx, invoice);
       return viewInvoice(invoice);
