@@ -10,6 +10,10 @@ import { POOL_LIMITS } from "#shared/workers/pool";
 import { MAX_LINES } from "../../services/billing/books/journal.ts";
 import * as earnings from "../../services/billing/payouts/model.ts";
 import {
+  MAX_ARCHIVE_FILES,
+  MAX_UNPACKED_MB,
+} from "../../services/billing/statements/archive.ts";
+import {
   MAX_PAYER,
   MAX_PURPOSE,
   MAX_TRANSFERS,
@@ -69,6 +73,11 @@ export function limitsPage(contracts: readonly Contract[]): string {
       "422 `TOO_MUCH_WORK`",
     ],
     ["Bank statement", `${count(MAX_TRANSFERS)} incoming payments`, STATEMENT],
+    [
+      "ZIP archive of bank statements",
+      `${count(MAX_ARCHIVE_FILES)} files, ${MAX_UNPACKED_MB} MB unpacked`,
+      STATEMENT,
+    ],
     [
       "A payment in a bank statement",
       `${count(MAX_PURPOSE)} characters of text, ${MAX_PAYER} of the payer's name or IBAN`,

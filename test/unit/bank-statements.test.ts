@@ -1,10 +1,11 @@
 /** Bank statements: what is read of them, what is refused and where, and which invoice a payment belongs to. */
 import { describe, expect, it } from "@jest/globals";
-import { issued, line, NOW } from "../../proof/world/invoice.ts";
+import { issued, line } from "../../proof/world/invoice.ts";
+import { referencesIn } from "../../services/billing/invoicing/reference.ts";
 import { parseCamt } from "../../services/billing/statements/camt.ts";
 import { matchOf } from "../../services/billing/statements/matching.ts";
-import { transfersOf } from "../../services/billing/statements/model.ts";
 import { parseMt940 } from "../../services/billing/statements/mt940.ts";
+import { entriesOnce } from "../../services/billing/statements/overlap.ts";
 import { readStatements } from "../../services/billing/statements/read.ts";
 import { camt, IBAN } from "../support/camt.ts";
 
@@ -18,7 +19,7 @@ const refusal = (read: () => unknown) => {
 };
 
 describe("a CAMT.053 file", () => {
-  it("gives what has come: amount, day, payer and text; what has gone is counted only", () => {
+  it("gives every entry with its sign, day, payer and text", () => {
     const entry = {
       amount: "250.5",
       text: "Hausgeld RF18 5390 0754 7034",
@@ -26,19 +27,19 @@ describe("a CAMT.053 file", () => {
       name: "Олена",
     };
     const [statement] = parseCamt(camt([entry, { amount: "9.99", direction: "DBIT" }]));
-    expect(statement).toEqual({
-      iban: IBAN,
-      debits: 1,
-      credits: [
+    expect(statement).toMatchObject({
+      account: IBAN,
+      entries: [
         {
           day: "2026-12-20",
           amount: 25_050,
           currency: "EUR",
-          bankReference: null,
+          booking: { reference: null },
           name: "Олена",
           iban: "DE02120300000000202051",
           text: "Hausgeld RF18 5390 0754 7034",
         },
+        { amount: -999 },
       ],
     });
   });
@@ -49,8 +50,8 @@ describe("a CAMT.053 file", () => {
         `<TxDtls><Amt Ccy="EUR">${amount}</Amt><RmtInf><Strd><CdtrRefInf><Ref>RF${amount}</Ref></CdtrRefInf></Strd></RmtInf></TxDtls>`,
     );
     const xml = camt([{ amount: "30.00" }]).replace(/<TxDtls>.*<\/TxDtls>/, two.join(""));
-    const credits = parseCamt(xml)[0]?.credits;
-    expect(credits?.map(({ amount, text, day }) => [amount, text, day])).toEqual([
+    const entries = parseCamt(xml)[0]?.entries;
+    expect(entries?.map(({ amount, text, day }) => [amount, text, day])).toEqual([
       [1_000, "RF10.00", "2026-12-20"],
       [2_000, "RF20.00", "2026-12-20"],
     ]);
@@ -61,7 +62,7 @@ describe("a CAMT.053 file", () => {
       Array.from({ length: 10_000 }, (_, index) => ({ amount: `${index + 1}.00` })),
     );
     const since = performance.now();
-    expect(parseCamt(xml)[0]?.credits).toHaveLength(10_000);
+    expect(parseCamt(xml)[0]?.entries).toHaveLength(10_000);
     // A tree of it, or a search from the start for each entry, would take minutes.
     expect(performance.now() - since).toBeLessThan(20_000);
   });
@@ -96,14 +97,14 @@ describe("a CAMT.053 file", () => {
     expect(of([head, ...rest]).message).toContain("entity");
   });
 
-  it("is read by the encoding that it names, and refused when it is packed", () => {
+  it("is read by the encoding that it names, and refused when it is a broken archive", async () => {
     const xml = camt([{ amount: "1.00", name: "Müller" }]).replace("UTF-8", "ISO-8859-1");
-    const { form, statements } = readStatements(Buffer.from(xml, "latin1"));
-    expect([form, statements[0]?.credits[0]?.name]).toEqual(["camt", "Müller"]);
+    const { form, statements } = await readStatements(Buffer.from(xml, "latin1"));
+    expect([form, statements[0]?.entries[0]?.name]).toEqual(["camt", "Müller"]);
     const zip = Buffer.from([0x50, 0x4b, 3, 4, 0xff, 0xfe, 0x80]);
-    expect(() => readStatements(zip)).toThrow(
-      expect.objectContaining({ code: "STATEMENT_INVALID" }),
-    );
+    await expect(readStatements(zip)).rejects.toMatchObject({
+      code: "STATEMENT_INVALID",
+    });
   });
 });
 
@@ -126,28 +127,34 @@ describe("an MT940 file", () => {
     ":62F:C270102EUR1241,70",
     "-",
   ].join("\r\n");
-  const credit = { currency: "EUR", bankReference: null, name: null, iban: null };
+  const credit = {
+    currency: "EUR",
+    booking: { reference: null },
+    name: null,
+    iban: null,
+  };
 
-  it("gives what has come, as German banks tell it, and knows the account by its old number", () => {
-    expect(parseMt940(sparkasse)).toEqual([
+  it("gives every entry, as German banks tell it", () => {
+    expect(parseMt940(sparkasse)).toMatchObject([
       {
-        iban: IBAN,
-        debits: 1,
-        credits: [
+        account: "37040044/0532013000",
+        entries: [
           {
             ...credit,
             day: "2026-12-21",
             amount: 25_050,
-            bankReference: "B2612210001",
+            booking: { reference: "B2612210001" },
             name: "Jörg Müller und Olena Gudz",
             iban: "DE02120300000000202051",
             text: "Hausgeld Dezember RF18 5390 0754 7034, danke",
           },
+          { amount: -2_380, name: "Strom", reversal: false },
           // Booked in December, with a value date in January.
           {
             ...credit,
             day: "2026-12-31",
             amount: 1_500,
+            reversal: true,
             name: "Strom",
             text: "RE-0999 Zurück",
           },
@@ -159,12 +166,12 @@ describe("an MT940 file", () => {
   it("joins words that a part has broken, and no others", () => {
     const text = "?20SVWZ+Hausgeld fuer die Wohn?21ung 4?22Haus B";
     const file = sparkasse.replace(/\?20EREF\+NOT.*danke/s, text);
-    expect(parseMt940(file)[0]?.credits[0]?.text).toBe(
+    expect(parseMt940(file)[0]?.entries[0]?.text).toBe(
       "Hausgeld fuer die Wohnung 4 Haus B",
     );
   });
 
-  it("may come in the envelope of SWIFT, in several messages, with text as it is", () => {
+  it("may come in the envelope of SWIFT, in several messages, with text as it is", async () => {
     const message = (from: string, entry: string, to: string) =>
       [
         "{1:F01INGBNL2ABXXX0000000000}{2:I940INGBNL2AXXXN}{4:",
@@ -184,13 +191,17 @@ describe("an MT940 file", () => {
       message("D261221EUR10,00", "261221C1,56NTRFEREF//1", "D261221EUR8,44"),
       message("D261221EUR8,44", "261221C10,NTRFEREF//2", "C261221EUR1,56"),
     ].join("\n");
-    const { form, statements } = readStatements(Buffer.from(file));
+    const { form, statements } = await readStatements(Buffer.from(file));
     expect(form).toBe("mt940");
-    expect(statements.map(({ iban, credits }) => [iban, credits[0]?.amount])).toEqual([
-      [IBAN, 156],
-      [IBAN, 1_000],
+    expect(
+      statements.map(({ account, entries }) => [account, entries[0]?.amount]),
+    ).toEqual([
+      [`${IBAN}EUR`, 156],
+      [`${IBAN}EUR`, 1_000],
     ]);
-    expect(statements[0]?.credits[0]?.text).toContain("RF18 5390 0754 7034");
+    expect(referencesIn(statements[0]?.entries[0]?.text ?? "")).toContain(
+      "RF18539007547034",
+    );
   });
 
   it("is refused with the line where it is cut, does not add up, or can't be read", () => {
@@ -198,7 +209,7 @@ describe("an MT940 file", () => {
       ["250,5N", "250,6N", 14, /do not add up/],
       [":62F:", ":64:", 14, /closing balance/],
       ["CR250,5", "CR250.5", 5, /no entry/],
-      ["37040044/", "", 2, /\(:25:\)/],
+      ["37040044/0532013000", "", 4, /\(:25:\)/],
       ["EUR1000,00", "XXQ1000,00", 4, /no balance/],
       [":60F:", ":60X", 5, /opening balance/],
     ];
@@ -212,11 +223,8 @@ describe("an MT940 file", () => {
 });
 
 describe("transfers", () => {
-  const statement = { _id: "s", buildingId: "b", createdAt: NOW };
   const keys = (entries: Parameters<typeof camt>[0]) =>
-    transfersOf(parseCamt(camt(entries))[0]?.credits ?? [], "camt", statement).map(
-      ({ key }) => key,
-    );
+    entriesOnce(parseCamt(camt(entries))).map(({ key }) => key);
 
   it("have the same key in every file that tells of them, and two equal ones of a day have two", () => {
     const rent = { amount: "5.00", text: "Rent" };

@@ -1,5 +1,5 @@
 /** Account numbers (ISO 13616), by the rules of each country. Pure. */
-import { composeIBAN, isValidIBAN } from "ibantools";
+import { isValidIBAN } from "ibantools";
 
 /** Group separators: any whitespace (as in letters and PDFs), any dash, and invisible format characters. */
 const BETWEEN = /[\s\p{Pd}\p{Cf}]/gu;
@@ -11,7 +11,3 @@ export const plainIban = (text: string): string =>
   text.normalize("NFKC").replace(BETWEEN, "").toUpperCase().replace(LABEL, "");
 
 export const isIban = (text: string): boolean => isValidIBAN(plainIban(text));
-
-/** The IBAN for a bank code and an account number, as German banks still write them. */
-export const germanIban = (bankCode: string, account: string): string | null =>
-  composeIBAN({ countryCode: "DE", bban: bankCode + account.padStart(10, "0") });

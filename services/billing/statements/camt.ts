@@ -1,156 +1,139 @@
 /**
- * Parses CAMT.053 (ISO 20022) bank statements of any version. SAX parsing avoids a tree for 10,000 entries, and gives
+ * Parses CAMT.052, .053 and .054 (ISO 20022) of any version. SAX parsing avoids a tree for 10,000 entries, and gives
  * errors a line number. A DOCTYPE is rejected, which prevents entity expansion and external entity (XXE) attacks. Pure.
  */
 import sax, { type QualifiedTag } from "sax";
-import { type Credit, minorOf, type Statement } from "./credit.ts";
-import { StatementInvalidError } from "./errors.ts";
+import { type Element, entriesOf, minorIn, textAt } from "./camt-entry.ts";
+import type { Message, Statement } from "./credit.ts";
+import { failIn } from "./errors.ts";
 
-const NAMESPACE = /^urn:iso:std:iso:20022:tech:xsd:camt\.053\.\d/;
+/** Austrian and Swiss banks put the message's name into namespaces of their own. */
+export const CAMT_MESSAGE = /camt\.05[234](?=\.\d)/;
+const STATEMENTS = new Set(["Rpt", "Stmt", "Ntfctn"]);
 const MAX_DEPTH = 40;
 
-/** A partly parsed entry, or one payment of a batch entry. */
-interface Part {
-  amount?: { value: string; currency: string };
-  direction?: string;
-  day?: string;
-  bankReference?: string;
-  name?: string;
-  iban?: string;
-  text: string[];
+/** An element whose values are being collected. `depth` is the length of its path. */
+interface Open {
+  values: Element;
+  depth: number;
+  line: number;
 }
 
-/** The paths of values within an entry (`Ntry`) or one of its payments (`TxDtls`). */
-const TEXTS: readonly [RegExp, (part: Part, value: string) => void][] = [
-  [/^CdtDbtInd$/, (part, value) => set(part, "direction", value)],
-  [/^BookgDt\/(Dt|DtTm)$/, (part, value) => set(part, "day", value.slice(0, 10))],
-  [/^(Refs\/)?AcctSvcrRef$/, (part, value) => set(part, "bankReference", value)],
-  [/^RltdPties\/Dbtr\/(Pty\/)?Nm$/, (part, value) => set(part, "name", value)],
-  [/^RltdPties\/DbtrAcct\/Id\/IBAN$/, (part, value) => set(part, "iban", value)],
-  [
-    /^RmtInf\/(Ustrd|Strd\/CdtrRefInf\/Ref)$/,
-    (part, value) => void part.text.push(value),
-  ],
-  [
-    /^Refs\/EndToEndId$/,
-    (part, value) => void (value !== "NOTPROVIDED" && part.text.push(value)),
-  ],
-];
-const AMOUNT = /^(Amt|AmtDtls\/TxAmt\/Amt)$/;
-
-function set<K extends Exclude<keyof Part, "text" | "amount">>(
-  part: Part,
-  field: K,
-  value: string,
-): void {
-  part[field] ??= value;
-}
-
-/** @throws StatementInvalidError */
-export function parseCamt(xml: string): Statement[] {
+/** @param file its name, if it is part of an archive @throws StatementInvalidError */
+export function parseCamt(xml: string, file?: string): Statement[] {
   const parser = sax.parser(true, { xmlns: true, position: true, trim: true });
-  const fail = (fault: string, line = parser.line + 1): never => {
-    throw new StatementInvalidError(line, fault);
-  };
+  const fail = (fault: string, line = parser.line + 1): never =>
+    failIn(file, line, fault);
   const statements: Statement[] = [];
   const path: string[] = [];
+  const open: Open[] = [];
+  let message: Message = "camt.053";
   let text = "";
   let currency = "";
-  let entry: { part: Part; line: number; at: number } | undefined;
-  let payment: { part: Part; at: number } | undefined;
-  let payments: Part[] = [];
+  let header: Element = [];
+  let balances: Element[] = [];
+  let payments: Element[] = [];
+  let entries: Statement["entries"] = [];
 
-  const book = (statement: Statement, { part, line }: { part: Part; line: number }) => {
-    if (part.direction === "DBIT") statement.debits++;
-    else
-      for (const one of wholeOf(part, payments))
-        statement.credits.push(creditOf(one, (fault) => fail(fault, line)));
+  const close = (name: string, { values, line }: Open): void => {
+    if (name === "GrpHdr") header = values;
+    else if (name === "Bal") balances.push(values);
+    else if (name === "TxDtls") payments.push(values);
+    else if (name === "Ntry") {
+      const own = textAt(open[0]?.values ?? [], "Acct/Id/IBAN");
+      for (const entry of entriesOf(values, payments, own, (fault) => fail(fault, line)))
+        entries.push(entry);
+      payments = [];
+    } else {
+      statements.push({
+        message,
+        account:
+          accountOf(values) ?? fail("A statement does not name its account.", line),
+        entries,
+        balances: balancesOf(balances),
+        continues: [...header, ...values].some(
+          ({ place, text }) => place.endsWith("Pgntn/PgNb") && Number(text) > 1,
+        ),
+      });
+      [entries, balances] = [[], []];
+    }
   };
 
   parser.onerror = (error) => fail(`${error.message.split("\n")[0]}.`);
   parser.ondoctype = () => fail("A document type (DOCTYPE) is not allowed.");
   parser.onopentag = (tag) => {
     const { local, uri, attributes } = tag as QualifiedTag;
-    if (path.length === 0 && !isCamt(local, uri))
-      fail(`This is no CAMT.053: it begins with ${fullName(local, uri)}.`);
+    if (path.length === 0) message = messageOf(local, uri, fail);
     if (path.length === MAX_DEPTH) fail("The elements are nested too deeply.");
     path.push(local);
     text = "";
     currency = attributes.Ccy?.value ?? currency;
-    if (local === "Stmt" && path.length === 3)
-      statements.push({ iban: "", credits: [], debits: 0 });
-    if (local === "Ntry" && path.length === 4) {
-      entry = { part: { text: [] }, line: parser.line + 1, at: path.length };
-      payments = [];
-    }
-    if (local === "TxDtls" && entry) {
-      payment = { part: { text: [] }, at: path.length };
-      payments.push(payment.part);
-    }
+    if (isCollected(path))
+      open.push({ values: [], depth: path.length, line: parser.line + 1 });
   };
   parser.ontext = (piece) => {
     text += piece;
   };
   parser.oncdata = parser.ontext;
   parser.onclosetag = () => {
-    const statement = statements.at(-1);
-    const place = payment ?? entry;
-    if (place && text !== "")
-      keep(place.part, path.slice(place.at).join("/"), text, currency);
-    if (statement && path.slice(2).join("/") === "Stmt/Acct/Id/IBAN")
-      statement.iban = text;
-    const closed = path.pop();
+    const inner = open.at(-1);
+    if (inner && text !== "")
+      inner.values.push({ place: path.slice(inner.depth).join("/"), text, currency });
+    const name = path.pop() ?? "";
     text = "";
-    if (closed === "TxDtls") payment = undefined;
-    if (closed !== "Ntry" || !entry || !statement) return;
-    book(statement, entry);
-    entry = undefined;
+    if (!inner || inner.depth <= path.length) return;
+    open.pop();
+    close(name, inner);
   };
   parser.write(xml).close();
-  if (statements.length === 0) fail("There is no statement (Stmt) in it.");
-  for (const { iban } of statements)
-    if (iban === "") fail("A statement does not name its account by an IBAN.");
+  if (statements.length === 0) fail("There is no statement (Rpt, Stmt or Ntfctn) in it.");
   return statements;
 }
 
-const isCamt = (local: string, uri: string): boolean =>
-  local === "Document" && NAMESPACE.test(uri);
-
-const fullName = (local: string, uri: string): string =>
-  uri === "" ? local : `${local} of ${uri}`;
-
-function keep(part: Part, place: string, value: string, currency: string): void {
-  if (AMOUNT.test(place)) part.amount ??= { value, currency };
-  for (const [form, put] of TEXTS) if (form.test(place)) put(part, value);
+function messageOf(local: string, uri: string, fail: (fault: string) => never): Message {
+  const [message] = (local === "Document" && CAMT_MESSAGE.exec(uri)) || [];
+  const root = uri === "" ? local : `${local} of ${uri}`;
+  return (
+    (message as Message | undefined) ??
+    fail(`This is no CAMT.052, .053 or .054: it begins with ${root}.`)
+  );
 }
 
-/** Splits a batch entry into its payments, which inherit missing fields from the entry. */
-function wholeOf(entry: Part, payments: readonly Part[]): Part[] {
-  if (payments.length === 0) return [entry];
-  const [only] = payments;
-  if (payments.length === 1 && only)
-    return [{ ...entry, ...only, amount: entry.amount ?? only.amount } as Part];
-  return payments.map((payment) => {
-    const { amount: _, ...shared } = entry;
-    return { ...shared, ...payment };
+function isCollected(path: readonly string[]): boolean {
+  const [, , part = "", child] = path;
+  if (!STATEMENTS.has(part)) return path.length === 3 && part === "GrpHdr";
+  if (path.length <= 4) return child === undefined || child === "Bal" || child === "Ntry";
+  return child === "Ntry" && path.at(-1) === "TxDtls";
+}
+
+function accountOf(statement: Element): string | undefined {
+  const number = textAt(
+    statement,
+    "Acct/Id/Othr/Id",
+    "Acct/Id/PrtryAcct/Id",
+    "Acct/Id/BBAN",
+  );
+  const bank = textAt(
+    statement,
+    ...["ClrSysMmbId/MmbId", "BIC", "BICFI"].map((id) => `Acct/Svcr/FinInstnId/${id}`),
+  );
+  return (
+    textAt(statement, "Acct/Id/IBAN") ??
+    (number && bank && !number.includes("/") ? `${bank}/${number}` : number)
+  );
+}
+
+/** The booked balances. Those between the pages of a statement are interim ones (`ITBD`). */
+function balancesOf(all: readonly Element[]): Statement["balances"] {
+  const ofType = (...types: readonly string[]): Element[] =>
+    all.filter((one) => types.includes(textAt(one, "Tp/CdOrPrtry/Cd", "Tp/Cd") ?? ""));
+  const interim = ofType("ITBD");
+  const first = ofType("OPBD")[0] ?? ofType("PRCD")[0] ?? interim.shift();
+  const last = ofType("CLBD")[0] ?? interim.pop();
+  const currency = first?.find(({ place }) => place === "Amt")?.currency ?? "";
+  const [opening, closing] = [first, last].map((balance = []) => {
+    const minor = minorIn(balance, currency, "Amt");
+    return minor && textAt(balance, "CdtDbtInd") === "DBIT" ? -minor : minor;
   });
-}
-
-function creditOf(part: Part, fail: (fault: string) => never): Credit {
-  const { amount, day = "", bankReference = null, name = null, iban = null, text } = part;
-  if (!amount) return fail("An entry has no amount.");
-  if (!/^\d{4}-\d\d-\d\d$/.test(day))
-    return fail("An entry does not say on which day it was booked.");
-  const minor = minorOf(amount.value, amount.currency);
-  if (minor === undefined)
-    return fail(`${amount.value} ${amount.currency} is no amount of money.`);
-  return {
-    day,
-    amount: minor,
-    currency: amount.currency,
-    bankReference,
-    name,
-    iban,
-    text: text.join(" "),
-  };
+  return opening === undefined || closing === undefined ? null : { opening, closing };
 }

@@ -3,7 +3,16 @@
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
-import { byId, command, creation, Id, nullable, oneOf, resource } from "#shared/fields";
+import {
+  byId,
+  command,
+  creation,
+  described,
+  Id,
+  nullable,
+  oneOf,
+  resource,
+} from "#shared/fields";
 import { FileName, Sha256 } from "#shared/files/file-links";
 import { Day } from "../invoicing/schemas.ts";
 import { Amount, Currency } from "../payments/schemas.ts";
@@ -12,6 +21,36 @@ import { transferStates } from "./states.ts";
 export const statementStateMachines = { "a transfer": transferStates };
 
 const StatusSchema = oneOf("new", "matched", "open", "ignored");
+
+export const ReadingSchema = Type.Object(
+  {
+    pending: Type.Integer({
+      description:
+        "The number of entries that the bank has not booked yet. They are not stored.",
+    }),
+    reversedCredits: Type.Integer({
+      description:
+        "How many of the debits take back an incoming payment. They are not booked: an invoice that an earlier file paid stays paid.",
+    }),
+    otherAccounts: Type.Array(Type.String(), {
+      description:
+        "The first 20 other accounts in the file. Their entries are not imported.",
+    }),
+    otherFiles: Type.Array(Type.String(), {
+      description: "The first 20 files of an archive that are no statements.",
+    }),
+    balanced: nullable(
+      Type.Boolean({
+        description:
+          "Whether the booked entries lead from each opening to its closing balance. null: the file has no balances.",
+      }),
+    ),
+  },
+  {
+    description:
+      "What was read and not booked. Absent in statements from earlier releases.",
+  },
+);
 
 export const StatementSchema = Type.Object({
   ...resource,
@@ -27,6 +66,7 @@ export const StatementSchema = Type.Object({
   debits: Type.Integer({
     description: "The number of outgoing payments, which are not stored.",
   }),
+  reading: Type.Optional(ReadingSchema),
 });
 export const TransferSchema = Type.Object({
   ...resource,
@@ -40,6 +80,12 @@ export const TransferSchema = Type.Object({
   iban: nullable(Type.String()),
   text: Type.String({ description: "The payer's remittance information." }),
   invoiceId: nullable(Id),
+  held: Type.Optional(
+    described(
+      oneOf("reversal", "reversed", "batch"),
+      "Why it is never matched automatically: it returns an outgoing payment, its file takes it back, or it is several payments whose amounts the file does not give.",
+    ),
+  ),
 });
 
 export const statementSchemas = {
@@ -50,7 +96,7 @@ export const statementSchemas = {
 export const statementActions = {
   importStatement: action({
     summary:
-      "Import a statement of the building's bank account (CAMT.053 or MT940): the file is the body, or the one file of a form. The same payment is booked once, however often it comes",
+      "Import a statement of the building's bank account (CAMT.052, .053, .054 or MT940, also as a ZIP archive): the file is the body, or the one file of a form. The same payment is booked once, however often it comes",
     access: "manager",
     params: { id: Id, name: FileName, sha256: Sha256 },
     result: StatementSchema,

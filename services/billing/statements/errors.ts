@@ -2,6 +2,7 @@ import { at, conflict, excerpt, invalid, tooLarge } from "#backbone/basics";
 
 /** A fault may quote the file. */
 const MAX_FAULT = 500;
+export const MAX_FILE_NAME = 100;
 
 /** `line` is the one-based line number in the file. */
 export const StatementInvalidError = invalid(
@@ -10,6 +11,13 @@ export const StatementInvalidError = invalid(
     `The file is no bank statement that can be read. Line ${line}: ${excerpt(fault, MAX_FAULT)}`,
   (line, fault) => at(`/lines/${line}`, excerpt(fault, MAX_FAULT)),
 );
+
+/** @param file its name, if it is part of an archive @throws StatementInvalidError */
+export function failIn(file: string | undefined, line: number, fault: string): never {
+  const place = file === undefined ? "" : `(in ${excerpt(file, MAX_FILE_NAME)}) `;
+  throw new StatementInvalidError(line, place + fault);
+}
+
 export const StatementTooLargeError = tooLarge(
   "STATEMENT_TOO_LARGE",
   (limit: string) =>
@@ -24,7 +32,7 @@ export const OtherAccountError = invalid(
 export const OtherFormError = conflict(
   "STATEMENT_OTHER_FORM",
   (day: string) =>
-    `What came on ${day} was imported from a file of the other form (CAMT.053, MT940), and would be booked twice. Go on with that form, or export the days after it. Nothing was imported.`,
+    `What came on ${day} was imported from a file of the other form (CAMT, MT940), and would be booked twice. Go on with that form, or export the days after it. Nothing was imported.`,
 );
 export const OtherCurrencyError = invalid(
   "CURRENCY_MISMATCH",

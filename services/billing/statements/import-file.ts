@@ -1,11 +1,20 @@
 /** Turns a statement file into transfers. Runs in a worker thread. */
 import { excerpt } from "#backbone/basics";
+import { currencyFault } from "#shared/formats/currency";
 import { type Packed, pack } from "#shared/workers/packed";
-import { plainIban } from "../invoicing/iban.ts";
-import type { Credit } from "./credit.ts";
-import { OtherAccountError, StatementTooLargeError } from "./errors.ts";
-import { type TransferDoc, transfersOf } from "./model.ts";
+import { isAccountOf } from "./account.ts";
+import { addsUp, type Details, type Message, type Statement } from "./credit.ts";
+import {
+  failIn,
+  MAX_FILE_NAME,
+  OtherAccountError,
+  StatementTooLargeError,
+} from "./errors.ts";
+import { withHolds } from "./holds.ts";
+import { type StatementDoc, type TransferDoc, transfersOf } from "./model.ts";
+import { entriesOnce, type Keyed } from "./overlap.ts";
 import { readStatements } from "./read.ts";
+import { withoutTwins } from "./twins.ts";
 
 /** More than fit into the largest CAMT.053 file. */
 export const MAX_TRANSFERS = 100_000;
@@ -13,7 +22,7 @@ export const MAX_TRANSFERS = 100_000;
 export const MAX_PURPOSE = 10_000;
 export const MAX_PAYER = 500;
 
-function checkSizes(credits: readonly Credit[]): void {
+function checkSizes(credits: readonly Details[]): void {
   if (credits.length > MAX_TRANSFERS)
     throw new StatementTooLargeError(`${MAX_TRANSFERS} incoming payments`);
   for (const { text, name, iban } of credits) {
@@ -26,19 +35,68 @@ function checkSizes(credits: readonly Credit[]): void {
   }
 }
 
+/** A notification has the payments of a batch, where a statement may have only their sum. */
+const MOST_DETAILED_FIRST: readonly Message[] = [
+  "camt.054",
+  "camt.053",
+  "camt.052",
+  "mt940",
+];
+
+async function entriesOf(statements: readonly Statement[]): Promise<Keyed[]> {
+  const all = entriesOnce(statements).filter(({ amount }) => amount !== 0);
+  let booked: Keyed[] = [];
+  for (const message of MOST_DETAILED_FIRST) {
+    const told = all.filter((entry) => entry.message === message && !entry.pending);
+    booked = booked.concat(await withoutTwins(told, booked));
+  }
+  return booked.concat(all.filter(({ pending }) => pending));
+}
+
+const MAX_LISTED = 20;
+const listed = (names: readonly string[]): string[] =>
+  [...new Set(names)].slice(0, MAX_LISTED).map((name) => excerpt(name, MAX_FILE_NAME));
+
 /** @param own the building's IBAN @throws StatementInvalidError, OtherAccountError, StatementTooLargeError */
 export async function transfersInFile(
   file: Buffer,
   own: string,
   about: Parameters<typeof transfersOf>[2],
-): Promise<{ transfers: Packed<TransferDoc>; debits: number }> {
-  const { form, statements } = readStatements(file);
-  const foreign = statements.find(({ iban }) => plainIban(iban) !== own);
-  if (foreign) throw new OtherAccountError(excerpt(foreign.iban, MAX_PAYER), own);
-  const credits = statements.flatMap((statement) => statement.credits);
+): Promise<
+  { transfers: Packed<TransferDoc> } & Required<Pick<StatementDoc, "debits" | "reading">>
+> {
+  const { form, statements, otherFiles } = await readStatements(file);
+  const { ours = [], others = [] } = Object.groupBy(statements, ({ account }) =>
+    isAccountOf(account, own) ? "ours" : "others",
+  );
+  const otherAccounts = listed(others.map(({ account }) => account));
+  if (ours.length === 0) throw new OtherAccountError(otherAccounts.join(", "), own);
+  const {
+    pending = [],
+    credits = [],
+    debits = [],
+  } = Object.groupBy(await entriesOf(ours), (entry) =>
+    entry.pending ? "pending" : entry.amount > 0 ? "credits" : "debits",
+  );
   checkSizes(credits);
+  const old = credits.find(({ currency }) => currencyFault(currency));
+  if (old)
+    failIn(
+      undefined,
+      1,
+      `The account is in ${old.currency}, which is no currency in use.`,
+    );
+  const reversals = debits.filter(({ reversal }) => reversal);
+  const checked = ours.map(addsUp).filter((result) => result !== null);
   return {
-    transfers: await pack(transfersOf(credits, form, about)),
-    debits: statements.reduce((sum, statement) => sum + statement.debits, 0),
+    transfers: await pack(transfersOf(withHolds(credits, reversals), form, about)),
+    debits: debits.length,
+    reading: {
+      pending: pending.length,
+      reversedCredits: reversals.length,
+      otherAccounts,
+      otherFiles: listed(otherFiles),
+      balanced: checked.length === 0 ? null : checked.every(Boolean),
+    },
   };
 }

@@ -97,7 +97,7 @@ async function matchBatch(tx: Tx<"billing">, statementId: string): Promise<boole
         (invoice) => invoice.account === account && restOf(invoice) > 0,
       ),
     });
-    if (!match) {
+    if (!match || transfer.held) {
       after.push({
         ...transfer,
         status: "open",

@@ -1,13 +1,16 @@
 /** Incoming transfers to a building's bank account. Pure. */
-import { createHash } from "node:crypto";
+
+import type { Static } from "typebox";
 import { newId } from "#backbone/basics";
 import type { ResourceDoc } from "#shared/fields";
 import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
 import { plainIban } from "../invoicing/iban.ts";
 import { referencesIn } from "../invoicing/reference.ts";
-import { TransferSchema } from "./contract.ts";
-import type { Credit } from "./credit.ts";
+import { type ReadingSchema, TransferSchema } from "./contract.ts";
+import type { Booking, Message } from "./credit.ts";
+import type { Hold } from "./holds.ts";
+import type { Keyed } from "./overlap.ts";
 import type { Form } from "./read.ts";
 import type { transferStates } from "./states.ts";
 
@@ -20,6 +23,8 @@ export interface StatementDoc extends ResourceDoc {
   transfers: number;
   fresh: number;
   debits: number;
+  /** Absent in statements from earlier releases. */
+  reading?: Static<typeof ReadingSchema>;
 }
 
 export interface TransferDoc extends ResourceDoc {
@@ -29,6 +34,12 @@ export interface TransferDoc extends ResourceDoc {
   key: string;
   /** The file's format. Absent in transfers from earlier releases, which were CAMT.053. */
   form?: Form;
+  /** Like `booking`, absent in transfers from earlier releases. */
+  message?: Message;
+  /** `id` is the same in all payments of a batch. */
+  booking?: Booking & { id: string };
+  /** Why it is never matched automatically. */
+  held?: Hold;
   status: StateOf<typeof transferStates>;
   day: string;
   amount: number;
@@ -42,15 +53,9 @@ export interface TransferDoc extends ResourceDoc {
   account?: string;
 }
 
-const fingerprint = (parts: readonly unknown[]): string =>
-  createHash("sha256").update(JSON.stringify(parts)).digest("base64url");
-
-/**
- * Gives each credit a deduplication key, because statements overlap and banks resend them. The key hashes all fields,
- * including any bank reference, and adds a count so that identical payments on one day stay separate.
- */
+/** @param credits booked ones */
 export function transfersOf(
-  credits: readonly Credit[],
+  credits: readonly (Keyed & { held?: Hold })[],
   form: Form,
   {
     _id: statementId,
@@ -58,20 +63,19 @@ export function transfersOf(
     createdAt,
   }: Pick<StatementDoc, "_id" | "buildingId" | "createdAt">,
 ): TransferDoc[] {
-  const seen = new Map<string, number>();
   return credits.map((credit) => {
-    const { day, amount, currency, bankReference, name, iban, text } = credit;
-    const what = fingerprint([day, amount, currency, bankReference, name, iban, text]);
-    const count = (seen.get(what) ?? 0) + 1;
-    seen.set(what, count);
+    const { key, message, booking, day, amount, currency, name, iban, text } = credit;
     return {
       _id: newId(),
       buildingId,
       statementId,
-      key: `${what}/${count}`,
+      key,
       form,
+      message,
+      booking,
+      ...(credit.held && { held: credit.held }),
       status: "new",
-      day,
+      day: day as string,
       amount,
       currency,
       name,

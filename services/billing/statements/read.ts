@@ -1,17 +1,66 @@
-/** Detects a statement file's format (CAMT.053 or MT940) and parses it. Pure. */
-import { parseCamt } from "./camt.ts";
+/** Detects the format of a statement file, or of the files in a ZIP archive, and parses it. */
+import { filesIn, isArchive } from "./archive.ts";
+import { CAMT_MESSAGE, parseCamt } from "./camt.ts";
 import type { Statement } from "./credit.ts";
-import { StatementInvalidError } from "./errors.ts";
+import { failIn } from "./errors.ts";
 import { parseMt940 } from "./mt940.ts";
 
 export type Form = "camt" | "mt940";
 
-/** @throws StatementInvalidError */
-export function readStatements(bytes: Buffer): { form: Form; statements: Statement[] } {
-  const isMt940 = /^(?:\xEF\xBB\xBF)?:20:/m.test(bytes.toString("latin1", 0, 1_000));
-  return isMt940
-    ? { form: "mt940", statements: parseMt940(decodeText(bytes)) }
-    : { form: "camt", statements: parseCamt(decodeXml(bytes)) };
+export interface Read {
+  form: Form;
+  statements: Statement[];
+  /** The names of an archive's files that are no statements. */
+  otherFiles: string[];
+}
+
+const FORMATS = "Ask the bank for CAMT.052, CAMT.053, CAMT.054 or MT940.";
+/** Bytes. An envelope or a comment may come first. */
+const HEAD = 4_000;
+
+const headOf = (bytes: Buffer): string => bytes.toString("latin1", 0, HEAD);
+
+function formOf(bytes: Buffer): Form | undefined {
+  const head = headOf(bytes);
+  if (/^(?:\xEF\xBB\xBF)?\s*</.test(head)) return "camt";
+  return /^(?:\xEF\xBB\xBF)?:(?:20|25|60F|61):/m.test(head) ? "mt940" : undefined;
+}
+
+const parse = (form: Form, bytes: Buffer, file?: string): Statement[] =>
+  form === "mt940"
+    ? parseMt940(decodeText(bytes), file)
+    : parseCamt(decodeXml(bytes, file), file);
+
+/** @throws StatementInvalidError, StatementTooLargeError */
+export async function readStatements(bytes: Buffer): Promise<Read> {
+  if (isArchive(bytes)) return readArchive(bytes);
+  const form =
+    formOf(bytes) ?? failIn(undefined, 1, `It is neither XML nor MT940. ${FORMATS}`);
+  return { form, statements: parse(form, bytes), otherFiles: [] };
+}
+
+async function readArchive(archive: Buffer): Promise<Read> {
+  const statements: Statement[] = [];
+  const otherFiles: string[] = [];
+  let first: Form | undefined;
+  for (const { name, bytes } of await filesIn(archive)) {
+    const form = formOf(bytes);
+    if (!form || (form === "camt" && !CAMT_MESSAGE.test(headOf(bytes)))) {
+      otherFiles.push(name);
+      continue;
+    }
+    first ??= form;
+    if (form !== first)
+      failIn(
+        name,
+        1,
+        "The archive has both CAMT and MT940, and a payment in both would be booked twice. Send one form.",
+      );
+    for (const statement of parse(form, bytes, name)) statements.push(statement);
+  }
+  const form =
+    first ?? failIn(undefined, 1, `The archive has no statement in it. ${FORMATS}`);
+  return { form, statements, otherFiles };
 }
 
 /** Banks use UTF-8 or Windows-1252 without declaring which. */
@@ -24,7 +73,7 @@ function decodeText(bytes: Buffer): string {
 }
 
 /** Decodes with the declared encoding, or UTF-8 by default. */
-function decodeXml(bytes: Buffer): string {
+function decodeXml(bytes: Buffer, file: string | undefined): string {
   const [, encoding = "utf-8"] =
     /^\s*<\?xml[^>]*\sencoding=["']([\w.-]+)["']/.exec(
       bytes.toString("latin1", 0, 200),
@@ -32,9 +81,6 @@ function decodeXml(bytes: Buffer): string {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
-    throw new StatementInvalidError(
-      1,
-      `this is no text in ${encoding}. Send the file itself, not packed.`,
-    );
+    return failIn(file, 1, `This is no text in ${encoding}.`);
   }
 }

@@ -1,6 +1,12 @@
 import { buffer } from "node:stream/consumers";
 import type { Tx } from "#backbone";
-import { inPieces, MalformedUploadError, NotFoundError, newId } from "#backbone/basics";
+import {
+  inPieces,
+  MalformedUploadError,
+  NotFoundError,
+  newId,
+  PIECE,
+} from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
@@ -16,6 +22,7 @@ import type { transfersInFile } from "../import-file.ts";
 import { matchJob } from "../match-job.ts";
 import type { StatementDoc, TransferDoc } from "../model.ts";
 import { STATEMENTS, statements, TRANSFERS } from "../repository.ts";
+import { withoutTwins } from "../twins.ts";
 
 const viewStatement = viewOf(StatementSchema);
 const readFile = inWorker<typeof transfersInFile>(
@@ -42,6 +49,35 @@ async function freshOf(
   return fresh;
 }
 
+/** Drops what was imported from another CAMT message, in other words. @param all the file's transfers */
+async function withoutImportedTwins(
+  tx: Tx<"billing">,
+  fresh: readonly TransferDoc[],
+  all: readonly TransferDoc[],
+): Promise<TransferDoc[]> {
+  const [first] = fresh;
+  if (first?.form !== "camt") return [...fresh];
+  const keys = new Set<string>();
+  for await (const some of inPieces(all)) for (const { key } of some) keys.add(key);
+  let kept: TransferDoc[] = [];
+  for (const [message, told] of Map.groupBy(fresh, (one) => one.message ?? "camt.053")) {
+    const others: TransferDoc[] = [];
+    const stored = tx.collection<TransferDoc>(TRANSFERS).find(
+      {
+        buildingId: first.buildingId,
+        day: { $in: [...new Set(told.map(({ day }) => day))] },
+        // Earlier releases read only CAMT.053, and did not store the message.
+        message: { $ne: message, ...(message === "camt.053" && { $exists: true }) },
+      },
+      { sort: { _id: 1 }, batchSize: PIECE },
+    );
+    for await (const transfer of stored)
+      if (!keys.has(transfer.key)) others.push(transfer);
+    kept = kept.concat(await withoutTwins(told, others));
+  }
+  return kept;
+}
+
 /** @throws OtherFormError */
 async function checkForm(
   tx: Tx<"billing">,
@@ -66,15 +102,16 @@ export const importStatement = implement("billing.importStatement", async (conte
   const own = (await knownSettings({ db: store.db, call, now }, buildingId)).iban;
   if (!own) throw new IbanMissingError();
   const about = { _id: newId(), buildingId, createdAt: now };
-  const { transfers, debits } = await readFile(await buffer(upload), own, about);
+  const { transfers, ...read } = await readFile(await buffer(upload), own, about);
   const all = await unpack(transfers);
   const write = async (tx: Tx<"billing">) => {
     const collection = tx.collection<StatementDoc>(STATEMENTS);
     const same = await collection.findOne({ buildingId, sha256 });
     if (same) return viewStatement({ ...same, fresh: 0 });
-    const fresh = await freshOf(tx, buildingId, all);
-    await checkForm(tx, buildingId, fresh);
-    const counts = { transfers: all.length, fresh: fresh.length, debits };
+    const unknown = await freshOf(tx, buildingId, all);
+    await checkForm(tx, buildingId, unknown);
+    const fresh = await withoutImportedTwins(tx, unknown, all);
+    const counts = { transfers: all.length, fresh: fresh.length, ...read };
     const statement: StatementDoc = {
       ...about,
       ...counts,

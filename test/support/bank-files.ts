@@ -1,0 +1,125 @@
+/** Builds bank files of every kind. All names and accounts are made up. */
+import { crc32, deflateRawSync } from "node:zlib";
+import { IBAN } from "./camt.ts";
+
+export const ANN = "DE02120300000000202051";
+export const BOB = "NL91ABNA0417164300";
+
+const tag = (name: string, value: string | undefined): string =>
+  value === undefined ? "" : `<${name}>${value}</${name}>`;
+const money = (amount: number | undefined): string =>
+  amount === undefined
+    ? ""
+    : `<Amt Ccy="EUR">${Math.abs(amount).toFixed(2)}</Amt>${tag("CdtDbtInd", amount < 0 ? "DBIT" : "CRDT")}`;
+
+interface Payment {
+  /** Euros, with their sign. */
+  amount?: number;
+  iban?: string;
+  text?: string;
+  more?: string;
+}
+
+export const payment = ({ amount, iban, text, more = "" }: Payment): string =>
+  tag(
+    "TxDtls",
+    money(amount) +
+      (iban
+        ? `<RltdPties><Dbtr><Nm>Ann</Nm></Dbtr><DbtrAcct><Id><IBAN>${iban}</IBAN></Id></DbtrAcct></RltdPties>`
+        : "") +
+      tag("RmtInf", tag("Ustrd", text)) +
+      more,
+  );
+
+interface Entry extends Omit<Payment, "amount"> {
+  day?: string;
+  status?: string;
+  reference?: string;
+  payments?: string[];
+}
+
+export function entry(
+  amount: number,
+  {
+    day = "2026-03-02",
+    status = "BOOK",
+    reference,
+    payments,
+    more = "",
+    ...only
+  }: Entry = {},
+): string {
+  const head = money(amount) + tag("Sts", status) + tag("BookgDt", tag("Dt", day));
+  const details = tag("NtryDtls", (payments ?? [payment(only)]).join(""));
+  return tag("Ntry", head + tag("AcctSvcrRef", reference) + more + details);
+}
+
+export const REVERSED = "<RvslInd>true</RvslInd>";
+
+export const balance = (type: string, amount: number): string =>
+  tag("Bal", tag("Tp", tag("CdOrPrtry", tag("Cd", type))) + money(amount));
+
+export const account = (id = tag("IBAN", IBAN)): string => tag("Acct", tag("Id", id));
+
+const ELEMENTS = {
+  52: ["BkToCstmrAcctRpt", "Rpt"],
+  53: ["BkToCstmrStmt", "Stmt"],
+  54: ["BkToCstmrDbtCdtNtfctn", "Ntfctn"],
+} as const;
+
+/** @param statements the elements of each; without an account, it is the building's */
+export function message(kind: keyof typeof ELEMENTS, ...statements: string[][]): string {
+  const [root, part] = ELEMENTS[kind];
+  const all = statements.map((elements) =>
+    tag(part, (elements[0]?.startsWith("<Acct>") ? "" : account()) + elements.join("\n")),
+  );
+  return `<Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.0${kind}.001.02">${tag(root, all.join("\n"))}</Document>`;
+}
+
+/** Balances in euros. */
+export const mt940 = (opening: number, rows: string[], closing: number): string =>
+  [
+    ":20:S",
+    `:25:${IBAN}`,
+    ":28C:1",
+    `:60F:C260301EUR${opening},`,
+    ...rows,
+    `:62F:C260302EUR${closing},`,
+    "-",
+    "",
+  ].join("\r\n");
+
+/** @param declared what the archive says of each file, in place of the truth */
+export function zip(
+  files: Record<string, string | Buffer>,
+  declared: { size?: number; checksum?: number; flags?: number } = {},
+): Buffer {
+  const contents: Buffer[] = [];
+  const directory: Buffer[] = [];
+  let offset = 0;
+  for (const [path, content] of Object.entries(files)) {
+    const [name, bytes] = [Buffer.from(path), Buffer.from(content)];
+    const packed = deflateRawSync(bytes);
+    const local = Buffer.alloc(30);
+    local.writeUInt32LE(0x04034b50);
+    local.writeUInt16LE(declared.flags ?? 0, 6);
+    local.writeUInt16LE(8, 8);
+    local.writeUInt32LE(declared.checksum ?? crc32(bytes), 14);
+    local.writeUInt32LE(packed.length, 18);
+    local.writeUInt32LE(declared.size ?? bytes.length, 22);
+    local.writeUInt16LE(name.length, 26);
+    const central = Buffer.alloc(46);
+    central.writeUInt32LE(0x02014b50);
+    local.copy(central, 6, 4);
+    central.writeUInt32LE(offset, 42);
+    contents.push(local, name, packed);
+    directory.push(central, name);
+    offset += local.length + name.length + packed.length;
+  }
+  const end = Buffer.alloc(22);
+  end.writeUInt32LE(0x06054b50);
+  for (const at of [8, 10]) end.writeUInt16LE(directory.length / 2, at);
+  end.writeUInt32LE(Buffer.concat(directory).length, 12);
+  end.writeUInt32LE(offset, 16);
+  return Buffer.concat([...contents, ...directory, end]);
+}
