@@ -93,6 +93,9 @@ describe("the XML of an invoice", () => {
       1_000,
       NOW,
     ),
+    "reverse charge": issued([line(25_000, 0, { taxCategory: "AE" })], {
+      buyer: { name: "Bau GmbH", address: "Ring 2", country: "AT", taxId: "ATU12345678" },
+    }),
     yen: issued([line(1_000)], { currency: "JPY" }),
   };
   it.each(Object.keys(invoices))("keeps all rules of EN 16931: %s", (name) => {
