@@ -1,9 +1,11 @@
-import type { ServiceBroker } from "moleculer";
 import { chooseProvider } from "./choose.ts";
 import type { AiProvider } from "./provider.ts";
+import type { ServiceBroker } from "moleculer";
 
 export interface AiDeps {
   provider: AiProvider;
+  /** How long after its start a question may still be searched in other words. */
+  patienceMs: number;
 }
 
 declare module "#shared/contract" {
@@ -19,5 +21,5 @@ export function createDeps(broker: ServiceBroker): AiDeps {
     warn: (line) => logger.warn(line),
     count: (outcome) => metrics.increment("ai.requests.total", { outcome }),
   });
-  return { provider };
+  return { provider, patienceMs: Math.floor(env.REQUEST_TIMEOUT_MS * 0.8) };
 }

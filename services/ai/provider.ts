@@ -34,6 +34,10 @@ export interface Question {
   question: string;
   /** The relevant words of the question. */
   asked: readonly string[];
+  /** Those of them that name a thing or matter. A source must mention all. */
+  subjects?: readonly string[];
+  /** Those of them that say little by themselves. */
+  general?: readonly string[];
   passages: readonly Passage[];
 }
 export interface Answer {
@@ -65,4 +69,6 @@ export interface AiProvider {
   summarise(parts: readonly Part[], known: Known): Promise<Summary | null>;
   /** null: the passages do not contain the answer. */
   answer(question: Question, known: Known): Promise<Answer | null>;
+  /** The question in other words, to search with. Absent: the provider has none. */
+  rephrase?(question: string, known: Known): Promise<string[]>;
 }

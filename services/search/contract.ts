@@ -1,7 +1,7 @@
 import Type, { type TSchema } from "typebox";
 import { pagingParams } from "#backbone/contracts";
 import { type ActionsOf, action, defineContract } from "#shared/contract";
-import { command, Id, nullable, oneOf, Time } from "#shared/fields";
+import { byId, command, Id, nullable, oneOf, patterned, Time } from "#shared/fields";
 import { settings } from "./contract-settings.ts";
 
 const DocumentTypeSchema = oneOf(
@@ -69,6 +69,28 @@ const Passage = Type.Object({
   ),
 });
 
+const Groups = Type.Array(
+  Type.Array(
+    patterned("^[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}'’-]*$", "must be a single word", {
+      minLength: 2,
+      maxLength: 40,
+      examples: ["dungeon"],
+    }),
+    { minItems: 2, maxItems: 10 },
+  ),
+  {
+    maxItems: 100,
+    description:
+      "Each group lists single words that mean the same in this building, in any language. A word of the built-in thesaurus brings its synonyms along.",
+  },
+);
+const SynonymsSchema = Type.Object({
+  buildingId: Id,
+  groups: Groups,
+  version: Type.Integer({ description: "0: nothing was set yet." }),
+});
+const SYNONYMS = "/buildings/{id}/synonyms";
+
 export const search = defineContract({
   service: "search",
   summary: "Full-text search over what the caller may see.",
@@ -78,7 +100,7 @@ export const search = defineContract({
     data: ["copies of texts from other domains"],
     afterDeletion: "Texts that stay in their domain, without the person.",
   },
-  schemas: { SearchHit: Hit, SearchRebuild: RebuildSchema },
+  schemas: { SearchHit: Hit, SearchRebuild: RebuildSchema, Synonyms: SynonymsSchema },
   events: {},
   consumes: [
     "post.created",
@@ -104,7 +126,7 @@ export const search = defineContract({
   actions: {
     query: action({
       summary:
-        "Search for words. Other word forms, prefixes and small typing errors match too",
+        "Search for words. Other word forms, synonyms, prefixes and small typing errors match too",
       access: "user",
       params: {
         q: Type.String({ minLength: 1, maxLength: 200, format: "query" }),
@@ -137,8 +159,33 @@ export const search = defineContract({
         asked: Type.Array(Type.String(), {
           description: "The relevant words of the question.",
         }),
+        subjects: Type.Optional(
+          Type.Array(Type.String(), {
+            description: "Those that the thesaurus knows as a thing or matter.",
+          }),
+        ),
+        general: Type.Optional(
+          Type.Array(Type.String(), {
+            description: "Those that say little by themselves.",
+          }),
+        ),
         items: Type.Array(Passage),
       }),
+    }),
+    getSynonyms: action({
+      summary: "Show the words that a building has added to the thesaurus",
+      access: "manager",
+      params: byId,
+      result: SynonymsSchema,
+      rest: { method: "GET", path: SYNONYMS },
+    }),
+    putSynonyms: action({
+      summary:
+        "Replace the words that a building adds to the thesaurus of search and answers",
+      access: "manager",
+      params: { id: Id, groups: Groups },
+      result: SynonymsSchema,
+      rest: { method: "PUT", path: SYNONYMS },
     }),
     rebuild: action({
       summary:

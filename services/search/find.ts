@@ -1,10 +1,10 @@
 /**
- * Executes searches: expands the query's words with the vocabulary, then looks them up together with the permission
+ * Executes searches: expands the query's words with the vocabulary and the thesaurus, then looks them up together with the permission
  * filter.
  */
 import type { Db, Filter } from "mongodb";
 import { editsIn, isSpelt, swappedIn } from "#shared/text/typos";
-import { type Asked, askedWords, isPair } from "#shared/text/words";
+import { type Asked, isPair } from "#shared/text/words";
 import type { Allowed } from "./access.ts";
 import {
   BY_OWNER,
@@ -24,13 +24,16 @@ import {
   strongTerms,
   type Widened,
   weakTerms,
+  wholeTerms,
 } from "./ranking.ts";
+import { withRelated } from "./related.ts";
 import type { Languages } from "./repository.ts";
+import { tellingWords } from "./thesaurus/meaning.ts";
 import { alike, beginningsOf, sameStem } from "./vocabulary.ts";
 
 /** More than anybody pages through. For more frequent words, only the newest documents are ranked. */
 const MAX_CANDIDATES = 500;
-/** With fewer exact hits, typing errors are considered. */
+/** With fewer exact hits, synonyms and typing errors are considered. */
 const ENOUGH = 20;
 /** Number of documents per word of a question. */
 const PER_WORD = 100;
@@ -49,18 +52,25 @@ export interface Search {
 /** Documents with all words, or if there are none, with some of them. Best first. */
 export async function find(search: Search, query: string): Promise<Ranked<Found>[]> {
   const generation = (await readIndex(search.db)).live;
-  const strong = await widened(search, generation, askedWords(query));
+  const strong = await widened(search, generation, tellingWords(query));
   const found = new Map<string, Found>();
   const add = (docs: readonly Found[]): void => {
     for (const doc of docs) found.set(doc._id, doc);
   };
   add(await withAll(search, generation, strong));
   if (found.size >= ENOUGH) return ranked([...found.values()], strong);
-  const wide = await misspelt(search, generation, strong);
+  const wide = await withRelated(
+    scopeOf(search, generation),
+    query,
+    await misspelt(search, generation, strong),
+  );
   add(await withAll(search, generation, wide));
   if (found.size > 0) return ranked([...found.values()], wide);
-  return ranked(await withAny(search, generation, wide), wide).filter(({ matches }) =>
-    hasOne(wide, matches),
+  // The synonyms of "open" or "new" would find half of the house, so such a word is looked up as it was written.
+  const written = (one: Widened): Widened =>
+    one.kind === "general" ? (strong.find(({ word }) => word === one.word) ?? one) : one;
+  return ranked(await withAny(search, generation, wide.map(written)), wide).filter(
+    ({ matches }) => hasOne(wide, matches),
   );
 }
 
@@ -68,15 +78,25 @@ export async function find(search: Search, query: string): Promise<Ranked<Found>
 export async function findAbout(
   search: Search,
   question: string,
-): Promise<Ranked<Found>[]> {
+): Promise<{ asked: Widened[]; found: Ranked<Found>[] }> {
   const generation = (await readIndex(search.db)).live;
-  const wide = await misspelt(
-    search,
-    generation,
-    await widened(search, generation, askedWords(question)),
+  const strong = await widened(search, generation, tellingWords(question));
+  const related = await withRelated(
+    scopeOf(search, generation),
+    question,
+    strong,
+    wholeTerms,
   );
-  return ranked(await withAny(search, generation, wide), wide);
+  // A word that the thesaurus knows is no typing error.
+  const asked = await misspelt(search, generation, related, ({ kind }) => !kind);
+  return { asked, found: ranked(await withAny(search, generation, asked), asked) };
 }
+
+const scopeOf = ({ db, allowed }: Search, generation: number) => ({
+  db,
+  generation,
+  buildings: allowed.vocabularies,
+});
 
 /** Objects available in several of the caller's buildings are returned once. */
 function ranked(found: readonly Found[], query: readonly Widened[]): Ranked<Found>[] {
@@ -127,11 +147,12 @@ function misspelt(
   { db, allowed }: Search,
   generation: number,
   query: readonly Widened[],
+  mayBe: (one: Widened) => boolean = () => true,
 ): Promise<Widened[]> {
   const vocabulary = vocabularyOf(db, generation);
   return Promise.all(
     query.map(async (one) => {
-      if (editsIn(one.word) === 0) return one;
+      if (editsIn(one.word) === 0 || !mayBe(one)) return one;
       const candidates = await alike(vocabulary, allowed.vocabularies, one.word);
       return weakTerms(one, [...candidates, ...swappedIn(one.word)]);
     }),

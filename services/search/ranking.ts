@@ -6,11 +6,18 @@ import type { SearchDoc } from "./model.ts";
 /** A word of the query with all matching words and their weights (0 to 1). */
 export interface Widened extends Asked {
   terms: ReadonlyMap<string, number>;
+  /** What the thesaurus knows about it: a thing or matter, or a word that says little by itself. */
+  kind?: "subject" | "general";
 }
 
 const EXACT = 1;
 const STEM = 0.9;
 const BEGINNING = 0.7;
+/** Even in a title, a synonym counts less than a form of the word itself in the text. */
+const SYNONYM = 0.65;
+const SYNONYM_IN_COMPOUND = 0.55;
+/** What a general word counts in a query, beside 1 for the others. */
+const GENERAL = 0.35;
 const IN_TITLE = 1.3;
 /** Weight by number of typing errors. */
 const TYPO: readonly number[] = [1, 0.5, 0.3];
@@ -29,6 +36,25 @@ export function strongTerms(
   for (const term of [...stems, ...also]) terms.set(term, STEM);
   return { ...asked, terms: terms.set(word, EXACT) };
 }
+
+/** Adds words that mean the same. */
+export function relatedTerms(
+  asked: Widened,
+  { synonyms, compounds }: { synonyms: readonly string[]; compounds: readonly string[] },
+): Widened {
+  const terms = new Map(asked.terms);
+  const raise = (term: string, worth: number) =>
+    terms.set(term, Math.max(worth, terms.get(term) ?? 0));
+  for (const term of compounds) raise(term, SYNONYM_IN_COMPOUND);
+  for (const term of synonyms) raise(term, SYNONYM);
+  return { ...asked, terms };
+}
+
+/** Without the words that only begin like it: a question about a cat is not about the caterer. */
+export const wholeTerms = (asked: Widened): Widened => ({
+  ...asked,
+  terms: new Map([...asked.terms].filter(([, worth]) => worth > BEGINNING)),
+});
 
 /** Adds words that may have been meant, and compounds. An incomplete word is also compared as a prefix. */
 export function weakTerms(asked: Widened, candidates: readonly string[]): Widened {
@@ -92,7 +118,9 @@ export function rank<D extends Rankable>(doc: D, query: readonly Widened[]): Ran
   const inTitle = new Set(doc.titleWords);
   const matches: Ranked<D>["matches"] = [];
   let sum = 0;
-  for (const { word: asked, terms } of query) {
+  let most = 0;
+  for (const { word: asked, terms, kind } of query) {
+    const weight = kind === "general" ? GENERAL : 1;
     let best = 0;
     const words: string[] = [];
     for (const word of doc.words) {
@@ -101,11 +129,12 @@ export function rank<D extends Rankable>(doc: D, query: readonly Widened[]): Ran
       best = Math.max(best, worth);
     }
     if (words.length > 0) matches.push({ asked, words });
-    sum += best;
+    sum += best * weight;
+    most += IN_TITLE * weight;
   }
   return {
     doc,
-    score: Math.round((sum / (IN_TITLE * Math.max(1, query.length))) * 1000) / 1000,
+    score: Math.round((sum / (most || 1)) * 1000) / 1000,
     matches,
   };
 }

@@ -144,3 +144,38 @@ export async function alike(
     .toArray();
   return asWords(found);
 }
+
+const MAX_RELATED = 1_000;
+
+/**
+ * Words that begin with one of `starts`, or end with one of `ends` and an inflection. Shortest first, so that the limit
+ * cuts off compounds. The stems consist of letters.
+ */
+export async function withStems(
+  words: Collection<WordDoc>,
+  buildings: readonly string[],
+  { starts, ends }: { starts: readonly string[]; ends: readonly string[] },
+): Promise<string[]> {
+  if (starts.length === 0) return [];
+  const grams = [...starts, ...ends].flatMap((stem) => gramsOfWord(stem).slice(-1));
+  const patterns = [
+    `^(?:${starts.join("|")})`,
+    ...(ends.length > 0 ? [`(?:${ends.join("|")}).{0,3}$`] : []),
+  ];
+  const found = await words
+    .aggregate<{ _id: string }>([
+      {
+        $match: {
+          building: { $in: [...buildings] },
+          grams: { $in: [...new Set(grams)] },
+          word: { $regex: patterns.join("|") },
+        },
+      },
+      { $group: { _id: "$word" } },
+      { $set: { length: { $strLenCP: "$_id" } } },
+      { $sort: { length: 1, _id: 1 } },
+      { $limit: MAX_RELATED },
+    ])
+    .toArray();
+  return found.map(({ _id }) => _id);
+}

@@ -137,7 +137,7 @@ describe("search", () => {
       ["水", []],
       ["मीटर", ["मीटर"]],
       ["मूटर", []],
-      ["Aufgang", ["Auf\u00adgang"]],
+      ["Aufgang", ["Auf\u00adgang", "Dark stairs"]],
       ["🔥", ["🔥"]],
     ];
     for (const [q, wanted] of asked)

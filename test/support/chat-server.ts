@@ -80,6 +80,7 @@ export const obedient: Behaviour = ({ system, user }) => {
       confidence: 0.5,
       because: [],
     });
+  if (system.includes('"queries"')) return completion({ queries: [] });
   if (data.parts)
     return completion({
       summary: `In short: ${data.parts[0]?.text.slice(0, 60)}`,

@@ -1,5 +1,6 @@
 /** The external provider. Its results are checked against the texts it was given. */
 import Type from "typebox";
+import { excerpt } from "#backbone/basics";
 import { visible } from "#shared/text/fold";
 import { CategorySchema, PrioritySchema } from "../../tickets/contract.ts";
 import { AiAnswerError } from "../errors.ts";
@@ -39,6 +40,10 @@ const AnswerSchema = Type.Object({
   answer: Type.String({ maxLength: 2_000 }),
   sources: Positions,
 });
+const RephrasedSchema = Type.Object({
+  queries: Type.Array(Type.String({ maxLength: 500 }), { maxItems: 10 }),
+});
+const MAX_QUERIES = 3;
 
 /** Shorter texts are not summarised. */
 const SHORT = 400;
@@ -129,6 +134,18 @@ export function httpProvider(
         used.flatMap(({ title, text: body }) => [title, body]),
       );
       return { text, sources: used.map((passage) => passages.indexOf(passage)) };
+    },
+    async rephrase(question, known) {
+      const mask = await masked(known);
+      const { queries } = await chat.ask({
+        rules: RULES.rephrase,
+        data: { question: mask.hide(question) },
+        schema: RephrasedSchema,
+        maxTokens: 300,
+      });
+      return queries
+        .slice(0, MAX_QUERIES)
+        .map((query) => excerpt(mask.show(query), 500, ""));
     },
   };
 }

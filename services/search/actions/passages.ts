@@ -2,11 +2,8 @@ import { NotFoundError } from "#backbone/basics";
 import { homesOrNone } from "#shared/access/homes";
 import { belongsTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { askedWords } from "#shared/text/words";
 import { allowedTo } from "../access.ts";
-import { findAbout } from "../find.ts";
-import { matchedIn } from "../ranking.ts";
-import { snippetOf } from "../snippet.ts";
+import { passagesFor } from "../passages.ts";
 import { unverifiedBuildings } from "../unverified.ts";
 
 /** Uses the same permission filter as the search. */
@@ -21,17 +18,6 @@ export const passages = implement(
     if (!belongsTo(actor, buildingId) && !waiting.includes(buildingId))
       throw new NotFoundError("The building");
     const allowed = allowedTo(actor, homes, waiting, buildingId);
-    const found = await findAbout({ db: store.db, allowed, languages }, question);
-    const items = found.slice(0, limit).map(({ doc, matches }) => ({
-      type: doc.type,
-      id: doc.refId,
-      title: doc.title,
-      text: doc.body,
-      at: doc.at.toISOString(),
-      snippet: snippetOf(doc.body, matchedIn(matches)),
-      ownerId: doc.ownerId,
-      matches,
-    }));
-    return { asked: askedWords(question).map(({ word }) => word), items };
+    return passagesFor({ db: store.db, allowed, languages }, question, limit);
   },
 );

@@ -206,11 +206,13 @@ const STOP_WORDS = new Set(
   ].flatMap((line) => line.split(" ").flatMap((word) => wordsOf(word))),
 );
 
-/** The distinct words of a query in order. */
-export function askedWords(query: string): Asked[] {
+/** The distinct words of a query in order. @param ignored further words that are treated like the stop words */
+export function askedWords(query: string, ignored?: ReadonlySet<string>): Asked[] {
   const all = [...read(query)].flatMap(({ asked }) => asked);
   const words = [...new Map(all.map((asked) => [asked.word, asked])).values()];
-  const telling = words.filter(({ word }) => !STOP_WORDS.has(word));
+  const telling = words.filter(
+    ({ word }) => !STOP_WORDS.has(word) && !ignored?.has(word),
+  );
   return joinedWithNeighbours(
     (telling.length > 0 ? telling : words).slice(0, MAX_QUERY_WORDS),
   );

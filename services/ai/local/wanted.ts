@@ -1,0 +1,52 @@
+/** What kind of fact a question asks for, and whether a sentence tells one. */
+import { clausesOf, phrase } from "./phrases.ts";
+
+export interface Wanted {
+  isIn: (sentence: string) => boolean;
+  /** A text without such a fact does not answer the question. */
+  isNeeded: boolean;
+}
+
+const anyOf = (list: string): ((text: string) => boolean) => {
+  const pattern = new RegExp(` ${phrase(list)} `, "u");
+  return (text) => pattern.test(clausesOf(text).text);
+};
+
+const hasMoneyWord =
+  anyOf(`euro* | eur | cent* | pound* | dollar* | chf | franken | free | kostenlos* | gratis | kostenfrei*
+  грн | грив* | євро | безкоштовн* | безплатн*`);
+const hasTimeWord =
+  anyOf(`*day | *days | week* | month* | daily | tomorrow | tonight | noon | midnight | hour* | morning* | evening*
+  january | february | march | april | june | july | august | september | october | november | december
+  *tag | *tags | *tage | *tagen | mittwoch* | *woche | *wochen | monat* | täglich | heute | morgen* | *abend | *abends | stunde*
+  januar | februar | märz | mai | juni | juli | oktober | dezember
+  *понеділ* | *вівтор* | серед* | щосереди | *четвер* | *п'ятниц* | *субот* | *неділ* | тиж* | місяц* | щодня | завтра | сьогодні | цілодобово
+  січн* | лют* | берез* | квітн* | травн* | червн* | липн* | серпн* | вересн* | жовтн* | листопад* | грудн*`);
+
+/** The first that the question asks for counts. */
+const KINDS: readonly (Wanted & { isAsked: (question: string) => boolean })[] = [
+  {
+    isAsked:
+      anyOf(`how much is | how much are | how much for | cost | costs | price | how expensive
+      kostet | was kosten | wie teuer | preis | коштує | коштують | ціна | вартість`),
+    isIn: (sentence) => /\p{Sc}/u.test(sentence) || hasMoneyWord(sentence),
+    isNeeded: true,
+  },
+  {
+    isAsked: anyOf(
+      `phone number | telephone number | telefonnummer | rufnummer | номер телефону | який телефон`,
+    ),
+    isIn: (sentence) => /\d(?:[ ()/-]{0,2}\d){5}/.test(sentence),
+    isNeeded: true,
+  },
+  {
+    isAsked:
+      anyOf(`when | what time | what day | which day | how long | how often | since | until
+      wann | wie lang* | wie oft | коли | котрої | котрій | якого числа | як довго | як часто`),
+    isIn: (sentence) => /\d/.test(sentence) || hasTimeWord(sentence),
+    isNeeded: false,
+  },
+];
+
+export const wantedBy = (question: string): Wanted | undefined =>
+  KINDS.find(({ isAsked }) => isAsked(question));

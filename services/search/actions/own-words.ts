@@ -1,0 +1,40 @@
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { type Actor, isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { keysOf, OWN_WORDS, type OwnWordsDoc } from "../own-words.ts";
+
+const NONE = { groups: [], version: 0 };
+
+function checkManager(actor: Actor, buildingId: string): void {
+  if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
+}
+
+export const getSynonyms = implement(
+  "search.getSynonyms",
+  async ({ params: { id }, actor, store }) => {
+    checkManager(actor, id);
+    const { groups, version } =
+      (await store.db.collection<OwnWordsDoc>(OWN_WORDS).findOne({ _id: id })) ?? NONE;
+    return { buildingId: id, groups, version };
+  },
+);
+
+export const putSynonyms = implement(
+  "search.putSynonyms",
+  ({ params: { id, groups }, actor, store, ifMatch }) => {
+    checkManager(actor, id);
+    const keys = keysOf(groups);
+    return store.inTransaction(async (tx) => {
+      const all = tx.collection<OwnWordsDoc>(OWN_WORDS);
+      const old = (await all.findOne({ _id: id })) ?? NONE;
+      checkVersion(old, ifMatch);
+      const version = old.version + 1;
+      await all.updateOne(
+        { _id: id },
+        { $set: { groups, keys, version } },
+        { upsert: true },
+      );
+      return { buildingId: id, groups, version };
+    });
+  },
+);

@@ -1,0 +1,61 @@
+/** When the rules decline to answer, and how the search in other words ends. */
+import { expect, it } from "@jest/globals";
+import { type Asking, answerTo } from "../../services/ai/answering.ts";
+import { answer } from "../../services/ai/local/answer.ts";
+import { localProvider } from "../../services/ai/local/provider.ts";
+
+const passage = (text: string, ...words: string[]) => ({
+  title: "Notice",
+  text,
+  matches: words.map((word) => ({ asked: word, words: [word] })),
+});
+
+it("a text that lacks a subject of the question is no answer, however much else it has", () => {
+  const question = {
+    question: "Is the garage door lamp on?",
+    asked: ["garage", "door", "lamp"],
+    passages: [passage("The garage door is new.", "garage", "door")],
+  };
+  expect(answer(question)).not.toBeNull();
+  expect(answer({ ...question, subjects: question.asked })).toBeNull();
+});
+
+it("a question for a price is answered only with one", () => {
+  const ask = (text: string) =>
+    answer({
+      question: "How much is the sauna?",
+      asked: ["much", "sauna"],
+      general: ["much"],
+      passages: [passage(text, "sauna")],
+    })?.text;
+  expect(ask("The sauna opens at 9.")).toBeUndefined();
+  expect(ask("The sauna is new. A visit is €4. Bring a towel.")).toBe(
+    "The sauna is new. A visit is €4.",
+  );
+});
+
+it("a provider that is slow to rephrase is not waited for, and nothing is searched afterwards", async () => {
+  const patience = new AbortController();
+  const late = Promise.withResolvers<string[]>();
+  const searches: string[] = [];
+  const asking: Asking = {
+    ai: {
+      ...localProvider,
+      rephrase: () => {
+        queueMicrotask(() => patience.abort());
+        return late.promise;
+      },
+    },
+    search: async (question) => {
+      searches.push(question);
+      return { asked: [], items: [] };
+    },
+    known: () => ({ names: async () => [] }),
+    logger: console,
+    patience: patience.signal,
+  };
+  expect((await answerTo(asking, "Why?")).answer).toBeNull();
+  late.resolve(["Wherefore?"]);
+  await new Promise(setImmediate);
+  expect(searches).toEqual(["Why?"]);
+});

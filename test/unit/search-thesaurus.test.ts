@@ -1,0 +1,96 @@
+/** The thesaurus: its data, the forms of its words, compounds, phrases and a building's own words. */
+import { describe, expect, it } from "@jest/globals";
+import { wordsOf } from "#shared/text/words";
+import { keysOf } from "../../services/search/own-words.ts";
+import { rank, relatedTerms, strongTerms } from "../../services/search/ranking.ts";
+import { Meanings, tellingWords } from "../../services/search/thesaurus/meaning.ts";
+import { CONCEPTS } from "../../services/search/thesaurus/thesaurus.ts";
+
+/** Whether every word of the query means some word of the text. */
+function means(query: string, text: string, groups: string[][] = []): boolean {
+  const meanings = new Meanings(keysOf(groups));
+  const relatedTo = meanings.sort(wordsOf(text));
+  return meanings
+    .of(query, tellingWords(query))
+    .flat()
+    .every(({ concepts }) => Object.values(relatedTo(concepts)).flat().length > 0);
+}
+
+describe("the thesaurus", () => {
+  it("has each concept in all three languages, in words as the index spells them", () => {
+    expect(CONCEPTS.length).toBeGreaterThan(250);
+    for (const { words, phrases } of CONCEPTS) {
+      const all = [...words, ...phrases.flat()];
+      expect([all[0], new Set(all.map(({ language }) => language)).size]).toEqual([
+        all[0],
+        3,
+      ]);
+      for (const { word, language } of all) {
+        expect(wordsOf(word)).toEqual([word]);
+        expect(word).toMatch(language === "uk" ? /^\p{Script=Cyrillic}+$/u : /^[a-z]+$/);
+      }
+    }
+  });
+
+  it.each([
+    ["elevators", "lift"],
+    ["garbage", "bins"],
+    ["Aufzüge", "ліфта"],
+    ["ліфтом", "Lastenaufzug"],
+    ["dripping", "протікає"],
+    ["geheizt", "heating"],
+    ["Kellerschlüssel", "key for the basement"],
+    ["washing machines", "Waschküche"],
+    ["Wi-Fi", "Glasfaser"],
+    ["can anyone fix the tap", "Reparatur am Wasserhahn"],
+  ])("%s means %s", (query, text) => expect(means(query, text)).toBe(true));
+
+  it.each([
+    ["Auto", "caring"],
+    ["Maus", "rated"],
+    ["rent", "Mieter"],
+    ["Kellerschlüssel", "basement"],
+    ["smoke alarm", "cigarette siren"],
+  ])("%s does not mean %s", (query, text) => expect(means(query, text)).toBe(false));
+
+  it("a building's own word brings along the synonyms of its group's built-in words, in both directions", () => {
+    const groups = [
+      ["Dungeon", "cellar"],
+      ["B-12", "Пентхаус"],
+    ];
+    for (const [query, text] of [
+      ["dungeons", "Keller"],
+      ["підвал", "dungeon"],
+      ["пентхаусі", "B12"],
+    ] as const)
+      expect([query, means(query, text), means(query, text, groups)]).toEqual([
+        query,
+        false,
+        true,
+      ]);
+  });
+
+  it("a synonym in a title counts less than a form of the word itself in a text", () => {
+    const asked = strongTerms({ word: "elevator", also: [] }, ["elevators"], []);
+    const query = [
+      relatedTerms(asked, {
+        synonyms: ["lift", "elevator"],
+        compounds: ["lastenaufzug"],
+      }),
+    ];
+    const score = (title: string[], body: string[]) =>
+      rank(
+        { _id: "", titleWords: title, words: [...title, ...body], at: new Date(0) },
+        query,
+      ).score;
+    const scores = [
+      score([], ["elevator"]),
+      score([], ["elevators"]),
+      score(["lift"], []),
+      score([], ["lift"]),
+      score([], ["lastenaufzug"]),
+      0,
+    ];
+    expect(scores).toEqual([...new Set(scores)].sort((a, b) => b - a));
+  });
+});
