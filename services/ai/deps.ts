@@ -1,6 +1,6 @@
+import type { ServiceBroker } from "moleculer";
 import { chooseProvider } from "./choose.ts";
 import type { AiProvider } from "./provider.ts";
-import type { ServiceBroker } from "moleculer";
 
 export interface AiDeps {
   provider: AiProvider;

@@ -1,16 +1,25 @@
 /** Invoices and credit notes: types and decisions. Pure. */
-import { isManagerOf, type Actor } from "#shared/actor";
+
+import type { Static } from "typebox";
+import { type Actor, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
 import type { StateOf } from "#shared/states";
 import { MAX_AMOUNT } from "../money.ts";
 import type { Subject } from "../payments/model.ts";
 import { endOfDayAfter } from "./days.ts";
-import { AmountTooLargeError, CreditAboveRestError, EmptyInvoiceError, NotDraftError, NotIssuedError, NothingToPayError, TaxCategoryError } from "./errors.ts";
-import { referenceOfNumber, type Kind } from "./number.ts";
+import {
+  AmountTooLargeError,
+  CreditAboveRestError,
+  EmptyInvoiceError,
+  NotDraftError,
+  NothingToPayError,
+  NotIssuedError,
+  TaxCategoryError,
+} from "./errors.ts";
+import { type Kind, referenceOfNumber } from "./number.ts";
 import type { LanguageSchema } from "./schemas.ts";
 import type { invoiceStates } from "./states.ts";
-import { priced, type Amounts, type Priced, type TaxSum } from "./tax.ts";
-import type { Static } from "typebox";
+import { type Amounts, type Priced, priced, type TaxSum } from "./tax.ts";
 
 export type InvoiceStatus = StateOf<typeof invoiceStates>;
 export type Language = Static<typeof LanguageSchema>;

@@ -74,17 +74,22 @@ export const onTicket = {
         watcherIds = [],
       } = event.payload;
       const subject = about(ticketId);
+      const isDanger = event.payload.danger !== undefined;
       const notices: AddressedNotice[] = [
         {
           to: [reporterId],
           template: "ticket_created",
           variables: { number, title },
           subject,
+          coveredBy: isDanger && "danger_advice",
         },
         {
           to: [...managersOf(buildingId), ...watcherIds, ...caretakersOf(event.payload)],
           except: reporterId,
           template: "ticket_reported",
+          // The others may not be on duty, and then get no alert.
+          coveredBy: isDanger && "danger_alert",
+          coveredFor: managersOf(buildingId),
           subject,
           namedId: reporterId,
           variables: { number, title, priority, name: nameOf(reporterId) },

@@ -13,7 +13,10 @@ import { VISIT_TEMPLATES, type VisitVariables } from "./visits.ts";
 export type { Text } from "./template.ts";
 
 /** Names are null after the person has left. Notifications from earlier releases may have fewer variables. */
-export interface TemplateVariables extends MarketVariables, VisitVariables, DangerVariables {
+export interface TemplateVariables
+  extends MarketVariables,
+    VisitVariables,
+    DangerVariables {
   welcome: { displayName: string };
   verify_email: {
     displayName: string;
