@@ -1,5 +1,6 @@
 /** What kind of fact a question asks for, and whether a sentence tells one. */
-import { clausesOf, phrase } from "./phrases.ts";
+import { fold } from "#shared/text/fold";
+import { clausesOf } from "./phrases.ts";
 
 export interface Wanted {
   isIn: (sentence: string) => boolean;
@@ -7,10 +8,17 @@ export interface Wanted {
   isNeeded: boolean;
 }
 
-const anyOf = (list: string): ((text: string) => boolean) => {
-  const pattern = new RegExp(` ${phrase(list)} `, "u");
-  return (text) => pattern.test(clausesOf(text).text);
-};
+/** @param list phrases separated by `|` or lines; `*` at an end stands for any letters */
+function anyOf(list: string): (text: string) => boolean {
+  const parts = fold(list)
+    .replaceAll("'", "")
+    .split(/[|\n]/)
+    .map((one) => ` ${one.trim()} `.replace(" *", "").replace("* ", ""));
+  return (raw) => {
+    const { text } = clausesOf(raw);
+    return parts.some((part) => text.includes(part));
+  };
+}
 
 const hasMoneyWord =
   anyOf(`euro* | eur | cent* | pound* | dollar* | chf | franken | free | kostenlos* | gratis | kostenfrei*
