@@ -74,9 +74,8 @@ const Groups = Type.Array(
     patterned("^[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}'’-]*$", "must be a single word", {
       minLength: 2,
       maxLength: 40,
-      examples: ["dungeon"],
     }),
-    { minItems: 2, maxItems: 10 },
+    { minItems: 2, maxItems: 10, examples: [["dungeon", "cellar"]] },
   ),
   {
     maxItems: 100,
