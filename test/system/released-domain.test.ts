@@ -81,7 +81,12 @@ async function started(tree: string, defer: Defer): Promise<Rest> {
 
 const defer = deferPerTest();
 
-describe.each(releasesIn())("the domain of release %s", (release) => {
+/** One release for each form that the template has had. */
+const forms = new Map(
+  releasesIn().map((release) => [JSON.stringify(frozenDomain(release)), release]),
+);
+
+describe.each([...forms.values()])("the domain of release %s", (release) => {
   it("compiles", () => {
     expect(compile(treeWith(release, defer, copyOrLink))).toBe("");
   });
