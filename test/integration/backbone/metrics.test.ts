@@ -46,7 +46,7 @@ describe("metrics", () => {
     return Number(line?.split(" ").at(-1) ?? Number.NaN);
   };
 
-  it("has every metric of the table, except those of failures and payments, which did not happen", async () => {
+  it("has every metric of the table, except those of failures, payments and providers, which did not happen", async () => {
     const page = await waitFor(
       async () => {
         const found = await scrape();
@@ -65,6 +65,8 @@ describe("metrics", () => {
       "payments.total",
       "webhooks.lag.seconds",
       "webhooks.total",
+      "channel.attempts.total",
+      "ai.requests.total",
     ]);
   });
 
