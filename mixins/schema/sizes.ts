@@ -88,11 +88,14 @@ function ofItems(measure: Measure): Measure {
   };
 }
 
+const SMALL_TYPES: readonly unknown[] = ["null", "boolean", "integer", "number"];
+const canBeLarge = (schema: TSchema): boolean =>
+  !SMALL_TYPES.includes(partOf(schema, "type")) &&
+  !("enum" in schema || "const" in schema);
+
 /** A value is too large only if it is so for every alternative. */
 function ofChoice(anyOf: readonly TSchema[]): Measure {
-  const measures = anyOf
-    .filter((one) => partOf(one, "type") !== "null")
-    .map(compileMeasure);
+  const measures = anyOf.filter(canBeLarge).map(compileMeasure);
   if (measures.includes(unlimited)) return unlimited;
   return (value) => {
     const errors = measures.map((measure) => measure(value));

@@ -71,9 +71,9 @@ const Passage = Type.Object({
 
 const Groups = Type.Array(
   Type.Array(
-    patterned("^[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}'’-]*$", "must be a single word", {
+    patterned("^[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}'’-]{0,34}$", "must be a single word", {
       minLength: 2,
-      maxLength: 40,
+      maxLength: 35,
     }),
     { minItems: 2, maxItems: 10, examples: [["dungeon", "cellar"]] },
   ),

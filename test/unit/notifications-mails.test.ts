@@ -50,7 +50,7 @@ describe.each(Object.keys(LOCALES))("e-mails in %s", (locale) => {
       expect(first).toMatch(greeting);
       expect(others).not.toContain(first);
       expect(mail.text).not.toMatch(
-        /undefined|null|false|\[object|\n\n\n|\d{4}-\d\d-\d\dT/,
+        /undefined|null|false(?! alarm)|\[object|\n\n\n|\d{4}-\d\d-\d\dT/,
       );
     }
   });
