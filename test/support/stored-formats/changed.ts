@@ -19,6 +19,19 @@ export const CHANGED: readonly Changed[] = [
       "The text is made when it is read, and this one begins with another sentence.",
   },
   {
+    route: /^\/(notifications|users\/me\/export)$/,
+    field: /(items|notifications)\[\]\.body$/,
+    was: /^Claim your flat with the code from your manager /,
+    reason:
+      "The text is made when it is read, and told people to claim a flat that they had.",
+  },
+  {
+    route: /^\/search$/,
+    field: /^items\[\]\.snippet$/,
+    was: /<mark>radiator<\/mark>.* warm /,
+    reason: "Words of the same concept are marked too.",
+  },
+  {
     format: 1,
     route: /^\/ops\/search\/rebuild$/,
     field: /^(state|phase|startedAt|events|documents)$/,
