@@ -11,7 +11,8 @@ export type Account =
   | "refunds_pending"
   | "dispute_reserve"
   | `fees:${string}`
-  | `unallocated:${string}`;
+  | `unallocated:${string}`
+  | `outgoing:${string}`;
 
 export interface Line {
   account: Account;
@@ -41,6 +42,8 @@ export const disputeReserve: Account = "dispute_reserve";
 export const fees = (provider: string): Account => `fees:${provider}`;
 /** Incoming bank transfers that are not matched to an invoice. */
 export const unallocated = (buildingId: string): Account => `unallocated:${buildingId}`;
+/** What the building has spent: debits of its bank account that are no returns, and its own repairs. */
+export const outgoing = (buildingId: string): Account => `outgoing:${buildingId}`;
 
 /** Groups per-person accounts into one line of the trial balance. */
 export const groupOf = (account: Account): string =>

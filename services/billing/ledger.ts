@@ -39,6 +39,8 @@ export interface Entry {
   subject: About;
   currency: string;
   buildingId: string;
+  /** When the money moved, if not now: a day (`2026-12-01`) in the building's time zone, or an instant. */
+  movedOn?: string | Date;
 }
 
 export const debit = (account: Account, amount: number): Line => ({ account, amount });

@@ -10,6 +10,11 @@ export interface MoneyHooks {
   paid?: (tx: Tx<"billing">, payment: PaymentDoc) => Promise<void>;
   /** A refund was accepted, and is on its way: the credit note is issued. */
   refunded?: (tx: Tx<"billing">, payment: PaymentDoc, refund: RefundDoc) => Promise<void>;
+  /**
+   * A bounced debit or a lost dispute has taken `amount` of a payment back, and has debited the payer's `receivable`: the
+   * invoice is open again. A negative amount gives it back, when a lost dispute is won after all.
+   */
+  returned?: (tx: Tx<"billing">, payment: PaymentDoc, amount: number) => Promise<void>;
   /** Somebody has deleted their account. */
   forgotten?: (tx: Tx<"billing">, userId: string) => Promise<void>;
 }
