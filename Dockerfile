@@ -1,10 +1,14 @@
 # One image for every kind of node; SERVICES says which services a container runs.
-FROM node:24-bookworm-slim AS build
+FROM node:24-bookworm-slim AS packages
 WORKDIR /app
 COPY package.json package-lock.json ./
 COPY mixins/package.json mixins/
 # The image has its own Node 24, and never downloads a MongoDB.
 RUN npm pkg delete dependencies.node dependencies.mongodb-memory-server-core && npm ci --omit=dev --ignore-scripts
+
+FROM packages AS build
+# The portal is built from development packages.
+RUN npm ci --ignore-scripts
 COPY . .
 # The same build as in the package.
 RUN node --disable-warning=ExperimentalWarning scripts/build.ts
@@ -16,7 +20,7 @@ ENV NODE_ENV=production HOST=0.0.0.0 PATH=$PATH:/app/scripts
 # These save a node 100 MB (scripts/lib/nodes.ts says why).
 ENV NODE_OPTIONS=--max-semi-space-size=4 MALLOC_ARENA_MAX=1
 WORKDIR /app
-COPY --from=build /app/node_modules node_modules
+COPY --from=packages /app/node_modules node_modules
 COPY --from=build /app/dist .
 ENV NODE_COMPILE_CACHE=/app/.compile-cache
 RUN install -d -o node .compile-cache

@@ -33,7 +33,8 @@ function installPackages() {
   console.log("• dependencies: npm ci (about a minute for the first start)");
   const { status, error } = spawnSync(
     "npm",
-    ["ci", "--no-audit", "--no-fund", "--loglevel=error"],
+    // The portal is built from development packages, also with NODE_ENV=production.
+    ["ci", "--include=dev", "--no-audit", "--no-fund", "--loglevel=error"],
     {
       cwd: root,
       stdio: ["ignore", "inherit", "inherit"],

@@ -74,7 +74,7 @@ run(async () => {
       port,
       metricsPort: metricsPorts[index] as number,
       adminPassword,
-      payments: sandbox?.settings ?? {},
+      more: { ...sandbox?.settings, ...demoLoginsOf(env, dataDir) },
     }),
   }));
   const stopMs = env.DRAIN_NOTICE_MS + STOP_MS;
@@ -149,7 +149,7 @@ function nodeEnv(
     port: number;
     metricsPort: number;
     adminPassword: string;
-    payments: NodeJS.ProcessEnv;
+    more: NodeJS.ProcessEnv;
   },
 ): NodeJS.ProcessEnv {
   // moleculer-runner also reads SERVICES, but expects other values.
@@ -166,7 +166,7 @@ function nodeEnv(
     TRANSPORTER_URL: servers.transporterUrl,
     RABBITMQ_MANAGEMENT_URL: servers.managementUrl ?? "",
     ADMIN_PASSWORD: node.adminPassword,
-    ...node.payments,
+    ...node.more,
   };
 }
 
@@ -191,14 +191,24 @@ async function waitUntilReady(url: string): Promise<boolean> {
   );
 }
 
-/** Creates the demo building if it is enabled and possible. Its accounts are verified with the stored e-mails. */
+/** The demo accounts are verified with the stored e-mails, so there must be no mail server. */
+const hasDemo = (env: Env): boolean =>
+  env.NODE_ENV === "development" && env.SEED_DEMO && !env.SMTP_URL;
+
+function demoLoginsOf(env: Env, dataDir: string): NodeJS.ProcessEnv {
+  if (!hasDemo(env)) return {};
+  const password = demoPassword(dataDir);
+  const logins = demoAccounts.map(({ role, email }) => `${role}:${email}:${password}`);
+  return { DEMO_LOGINS: logins.join(",") };
+}
+
 async function demoOf(
   env: Env,
   url: string,
   dataDir: string,
   adminPassword: string,
 ): Promise<string[][]> {
-  if (env.NODE_ENV !== "development" || !env.SEED_DEMO || env.SMTP_URL) return [];
+  if (!hasDemo(env)) return [];
   const password = demoPassword(dataDir);
   try {
     const made = await seedDemo({
@@ -234,6 +244,7 @@ function printLinks(
       ? []
       : [["admin", `${env.ADMIN_EMAIL}  password ${adminPassword}`]];
   const rows = [
+    ["portal", `${url}/app/`],
     ["API reference", `${url}/docs`],
     ["events", `${url}/docs/events`],
     ["operations", `${url}/console`],

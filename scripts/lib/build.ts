@@ -16,6 +16,7 @@ import { basename, dirname, join } from "node:path";
 /** Any other file is built only if one of these names it by a relative path, directly or through others. */
 const PRODUCT = [
   "{mixins,services,repl,sandbox}/**",
+  "portal/built/*",
   "deploy/*.mjs",
   "scripts/residents.mjs",
   "moleculer.config.ts",

@@ -20,6 +20,7 @@ import { sentReader } from "./read-sent.ts";
 import { clientIpOf, idempotencyKeyOf, ifMatchOf, traceparentOf } from "./request.ts";
 import { sendResult, sendStream } from "./respond.ts";
 import { isKeyed, type PathGroup, type Route } from "./routes.ts";
+import { keepInCookie, withSessionCookie } from "./session-cookie.ts";
 import type { GatewaySettings } from "./settings.ts";
 import type { StreamHub } from "./streams/hub.ts";
 import {
@@ -80,11 +81,11 @@ export function pathHandler(
       const params = reader.door(withLastEventId(sent, req.headers)) as StreamParams;
       return openStream(streams, req, res, { actor, params });
     }
-    const params = reader.door(sent);
+    const params = reader.door(withSessionCookie(req, route, sent));
     markLetIn(params, route.action);
     const options = { meta, ...(file && { stream: streamOf(file) }) };
     const result = await req.$ctx.call(route.action, params, options);
-    return respond(req, res, route, params, result);
+    return respond(req, res, route, params, keepInCookie(req, res, route, result));
   };
 }
 

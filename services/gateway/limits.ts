@@ -10,8 +10,10 @@ export function limitAddress(
   clientIp: string,
 ): void {
   limiter.take(`ip:${clientIp}`, limits.perIp);
-  // Attempts to guess passwords or tokens come without a token.
-  if (route.service === "iam" && route.def.access === "public")
+  // Attempts to guess passwords or tokens come without a token. A refresh token can't be guessed, and every
+  // opened page of the portal sends one.
+  const { access, rest } = route.def;
+  if (route.service === "iam" && access === "public" && rest?.session !== "renews")
     limiter.take(`auth:${clientIp}`, limits.authPerIp);
 }
 

@@ -36,6 +36,14 @@ export const HEADER_PARAMETERS: JsonObject = {
       "ETags known to the client. The response is 304 if one of them is current.",
     schema: { type: "string", examples: ['"3"'] },
   },
+  RefreshTokenIn: {
+    name: "Refresh-Token-In",
+    in: "header",
+    required: false,
+    description:
+      "For pages of this server: the refresh token travels in a cookie that scripts can't read, and the field `refreshToken` is empty.",
+    schema: { type: "string", enum: ["cookie"] },
+  },
   IdempotencyKey: {
     name: "Idempotency-Key",
     in: "header",

@@ -115,6 +115,7 @@ function parameters(route: Route): Json[] {
   if (sendsNotModified(route)) headers.push("IfNoneMatch");
   if (honoursIfMatch(route)) headers.push("IfMatch");
   if (isKeyed(route)) headers.push("IdempotencyKey");
+  if (def.rest?.session) headers.push("RefreshTokenIn");
   const shared = headers.map(
     (name): Json => ({ $ref: `#/components/parameters/${name}` }),
   );

@@ -15,6 +15,7 @@ import { eventsPage } from "./events-page.ts";
 import { answerOptions, PAGE_CSP } from "./headers.ts";
 import { readiness, statusOf } from "./health.ts";
 import { openApi } from "./openapi.ts";
+import { portalPages } from "./portal.ts";
 import { HTML, sendBody, sendJson } from "./respond.ts";
 import { API_PREFIX } from "./routes.ts";
 import type { GatewaySettings } from "./settings.ts";
@@ -56,22 +57,15 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
       ),
     ],
     [`${API_PREFIX}/asyncapi.json`, asyncApiPage(registry, env.AMQP_URL)],
-    ["/", asset(HTML, "index.html")],
     ["/docs", asset(HTML, "docs.html")],
     ["/docs/assets/docs.js", asset(SCRIPT, "docs.js")],
     ["/docs/assets/pages.css", asset(CSS, "pages.css")],
     ["/docs/assets/swagger-ui.css", swagger(CSS, "swagger-ui.css")],
     ["/docs/assets/swagger-ui-bundle.js", swagger(SCRIPT, "swagger-ui-bundle.js")],
-    // Targets of links in e-mails while there is no app.
-    ["/verify-email", asset(HTML, "account.html")],
-    ["/reset-password", asset(HTML, "account.html")],
-    ["/confirm-email", asset(HTML, "account.html")],
-    ["/join", asset(HTML, "join.html")],
-    ["/docs/assets/join.js", asset(SCRIPT, "join.js")],
-    ["/docs/assets/account.js", asset(SCRIPT, "account.js")],
     ["/docs/mails", mailsPage(broker)],
     ["/docs/events", fixed(HTML, () => eventsPage(registry.contracts))],
     ...consolePages(),
+    ...portalPages(env),
   ]);
 }
 

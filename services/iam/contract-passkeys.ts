@@ -94,6 +94,11 @@ export const passkeyActions = {
     access: "public",
     params: { credential: Signed, device: loginParams.device },
     result: TokensSchema,
-    rest: { method: "POST", path: "/auth/passkey/login", problems: [401] },
+    rest: {
+      method: "POST",
+      path: "/auth/passkey/login",
+      session: "opens",
+      problems: [401],
+    },
   }),
 };

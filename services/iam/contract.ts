@@ -113,20 +113,25 @@ export const iam = defineContract({
       access: "public",
       params: loginParams,
       result: TokensSchema,
-      rest: { method: "POST", path: "/auth/login", problems: [401, 403] },
+      rest: {
+        method: "POST",
+        path: "/auth/login",
+        session: "opens",
+        problems: [401, 403],
+      },
     }),
     refresh: action({
       summary: "Exchange a refresh token for new tokens; each can be used once",
       access: "public",
       params: { refreshToken: Type.String({ minLength: 20, maxLength: 200 }) },
       result: TokensSchema,
-      rest: { method: "POST", path: "/auth/refresh", problems: [401] },
+      rest: { method: "POST", path: "/auth/refresh", session: "renews", problems: [401] },
     }),
     logout: action({
       summary: "End the current session",
       access: "user",
       params: {},
-      rest: { method: "POST", path: "/auth/logout", status: 204 },
+      rest: { method: "POST", path: "/auth/logout", session: "ends", status: 204 },
     }),
     logoutAll: action({
       summary: "End all sessions of the caller's account",

@@ -91,6 +91,8 @@ export interface RestDef {
   readonly shownOnce?: true;
   /** The response contains a secret that a repeated request must get too. It is stored encrypted with the `Idempotency-Key`. */
   readonly sealed?: true;
+  /** What the route does to a login. A browser can have its refresh token kept in a cookie. */
+  readonly session?: "opens" | "renews" | "ends";
   /** The response stays open and sends server-sent events, from this hub of the gateway. */
   readonly eventStream?: "changes" | "overview";
   /** Additional error statuses, for the documentation only. */

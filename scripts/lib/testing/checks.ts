@@ -9,6 +9,9 @@ const CHECKS = [
   ["lint", "biome", "ci", "--error-on-warnings"],
   ["types", "tsc", "--noEmit"],
   ["types of the console", "tsc", "-p", "services/gateway/console"],
+  ["types of the API", "node", "scripts/build-client.ts", "--types"],
+  ["types of the portal", "tsc", "-p", "portal"],
+  ["types of its service worker", "tsc", "-p", "portal/worker"],
 ] as const;
 
 export async function runChecks(): Promise<Tally> {

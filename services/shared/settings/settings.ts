@@ -158,6 +158,10 @@ export const SETTINGS = {
     read: flag(true),
     help: "Fill an empty database with a demo building (development only).",
   },
+  DEMO_LOGINS: {
+    read: listOf((login) => login, "logins such as role:email:password"),
+    help: "Accounts that the portal's login page offers to everybody (development only). `npm start` names those of the demo building.",
+  },
   APP_URL: {
     read: url("", ["https:", "http:"]),
     begins: true,

@@ -1,0 +1,116 @@
+import { useQuery } from "@tanstack/preact-query";
+import { KeyRound } from "lucide-preact";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { api, type Tokens } from "../api/api.ts";
+import { ApiError } from "../api/problem.ts";
+import { beginSession } from "../api/session.ts";
+import { ActionButton } from "../ui/button.tsx";
+import { Field } from "../ui/fields.tsx";
+import { Form, type Values } from "../ui/form.tsx";
+import { Card } from "../ui/page.tsx";
+import { InputError } from "../ui/problem.tsx";
+import { Door, Email } from "./parts.tsx";
+import { demoRoles, explain, t } from "./words.ts";
+
+/** A code that waits for its owner to register and log in. */
+export const WAITING_CODE = "residents.code";
+
+export default function Login(): VNode {
+  const { path, route } = useLocation();
+  const [needsCode, setNeedsCode] = useState(false);
+
+  function enter(tokens: Tokens): void {
+    if (localStorage.getItem(WAITING_CODE)) route("/app/join", true);
+    else if (path === "/app/login") route("/app/", true);
+    beginSession(tokens);
+  }
+
+  async function logIn(values: Values): Promise<void> {
+    const body = {
+      email: values.text("email"),
+      password: values.exact("password"),
+      code: values.optional("code"),
+    };
+    try {
+      enter(await api.post("/auth/login", { body }));
+    } catch (error) {
+      if (!(error instanceof ApiError && error.code === "SECOND_FACTOR_NEEDED")) throw error;
+      setNeedsCode(true);
+    }
+  }
+
+  const below = (
+    <>
+      <p class="d-flex flex-wrap justify-content-between gap-2">
+        <a href="/app/join">{t.haveCode}</a>
+        <a href="/app/register">{t.register}</a>
+      </p>
+      <Demo enter={enter} />
+    </>
+  );
+  return (
+    <Door title={t.logIn} below={below}>
+      <Form
+        draft="login"
+        submit={t.logIn}
+        onSubmit={logIn}
+        explain={explain}
+        beside={
+          "PublicKeyCredential" in window && (
+            <ActionButton onClick={async () => enter(await withPasskey())} explain={explain}>
+              <KeyRound aria-hidden="true" /> {t.passkey}
+            </ActionButton>
+          )
+        }
+      >
+        <Email />
+        <Field name="password" label={t.password} type="password" autocomplete="current-password" />
+        {needsCode && (
+          <Field name="code" label={t.secondFactor} help={t.secondFactorHelp} autocomplete="one-time-code" />
+        )}
+        <p>
+          <a href="/app/forgot-password">{t.forgot}</a>
+        </p>
+      </Form>
+    </Door>
+  );
+}
+
+async function withPasskey(): Promise<Tokens> {
+  const [{ startAuthentication }, { options }] = await Promise.all([
+    import("@simplewebauthn/browser"),
+    api.post("/auth/passkey/options"),
+  ]);
+  const credential = await startAuthentication({ optionsJSON: options as never }).catch(() =>
+    Promise.reject(new InputError(t.noPasskey)),
+  );
+  return api.post("/auth/passkey/login", { body: { credential: credential as never } });
+}
+
+interface DemoLogin {
+  role: string;
+  email: string;
+  password: string;
+}
+
+function Demo({ enter }: { enter: (tokens: Tokens) => void }): VNode | null {
+  const { data = [] } = useQuery({
+    queryKey: ["demo"],
+    queryFn: async (): Promise<DemoLogin[]> => (await fetch("/app/demo.json")).json(),
+    staleTime: "static",
+  });
+  if (data.length === 0) return null;
+  return (
+    <Card title={t.demo}>
+      <div class="d-flex flex-wrap gap-2">
+        {data.map(({ role, ...body }) => (
+          <ActionButton key={role} explain={explain} onClick={async () => enter(await api.post("/auth/login", { body }))}>
+            {demoRoles[role] ?? role}
+          </ActionButton>
+        ))}
+      </div>
+    </Card>
+  );
+}

@@ -1,0 +1,17 @@
+import { render } from "preact";
+import { queries } from "./api/hooks.ts";
+import { App } from "./shell/app.tsx";
+
+const dark = matchMedia("(prefers-color-scheme: dark)");
+const followTheme = (): void =>
+  document.documentElement.setAttribute("data-bs-theme", dark.matches ? "dark" : "light");
+dark.addEventListener("change", followTheme);
+followTheme();
+
+addEventListener("sessionchange", () => queries.clear());
+render(<App />, document.getElementById("app") as HTMLElement);
+
+// Plain http has no service workers, and a private window may refuse them.
+navigator.serviceWorker
+  ?.register("/app/assets/service-worker.js", { scope: "/app/" })
+  .catch(() => {});

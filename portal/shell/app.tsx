@@ -1,0 +1,65 @@
+import { QueryClientProvider } from "@tanstack/preact-query";
+import type { VNode } from "preact";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { LocationProvider, useLocation } from "preact-iso/router";
+import { queries } from "../api/hooks.ts";
+import { isLoggedIn } from "../api/session.ts";
+import { entrance, LOGIN } from "../entrance/index.ts";
+import { language } from "../language/language.ts";
+import { Toasts } from "../ui/toast.tsx";
+import { Inside } from "./inside.tsx";
+import { Lazy } from "./lazy.tsx";
+import { match } from "./match.ts";
+import { t } from "./words.ts";
+
+/** Draws again after each of these events of the window. @returns how many have come */
+function useEvents(...names: string[]): number {
+  const [seen, setSeen] = useState(0);
+  useLayoutEffect(() => {
+    const hear = (): void => setSeen((before) => before + 1);
+    for (const name of names) addEventListener(name, hear);
+    return () => {
+      for (const name of names) removeEventListener(name, hear);
+    };
+  }, names);
+  return seen;
+}
+
+export const App = (): VNode => (
+  <LocationProvider scope="/app">
+    <QueryClientProvider client={queries}>
+      <Offline />
+      <Current />
+      <Toasts />
+    </QueryClientProvider>
+  </LocationProvider>
+);
+
+function Current(): VNode {
+  const { path } = useLocation();
+  const sessions = useEvents("sessionchange");
+  useEvents("languagechange");
+  document.documentElement.lang = language();
+  useEffect(() => scrollTo(0, 0), [path]);
+  const open = match(entrance.views, path);
+  if (!open && isLoggedIn()) return <Inside key={`${sessions} ${language()}`} />;
+  // The login takes the place of any view, so that a link in an e-mail leads to its target afterwards.
+  const found = open ?? { view: LOGIN, params: {} };
+  return (
+    <main class="entrance mx-auto px-3 pt-5">
+      <img class="rounded mb-3" src="/app/assets/icon.svg" alt="" width={48} height={48} />
+      <Lazy key={`${found.view.path} ${language()}`} {...found} />
+    </main>
+  );
+}
+
+function Offline(): VNode {
+  useEvents("online", "offline");
+  return (
+    <div role="status" class="sticky-top">
+      {!navigator.onLine && (
+        <div class="alert alert-warning rounded-0 text-center py-1 mb-0">{t.offline}</div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,126 @@
+/** The frame around the views of somebody who is logged in. */
+import type { VNode } from "preact";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import type { Building, User } from "../api/api.ts";
+import { useAll, useApi } from "../api/hooks.ts";
+import { followChanges } from "../api/live.ts";
+import { features } from "../features.ts";
+import { setLocale } from "../language/language.ts";
+import { draftsBelongTo } from "../ui/drafts.ts";
+import { Loaded } from "../ui/loaded.tsx";
+import { Page } from "../ui/page.tsx";
+import { Lazy } from "./lazy.tsx";
+import { match } from "./match.ts";
+import { MenuView, PhoneBar, WholeMenu } from "./menu.tsx";
+import { PersonContext, personOf, rememberBuilding, rememberedBuilding, usePerson } from "./person.ts";
+import { t } from "./words.ts";
+
+const VIEWS = features.flatMap(({ views }) => views);
+
+export function Inside(): VNode {
+  const me = useApi("/users/me");
+  const buildings = useAll("/buildings");
+  // The stream has no word for a new home or role, but the account's version changes with them.
+  const version = me.data?.version;
+  const known = useRef(version);
+  useEffect(() => {
+    if (known.current !== undefined && known.current !== version) buildings.refetch();
+    known.current = version;
+  }, [version, buildings.refetch]);
+  useEffect(() => {
+    const following = new AbortController();
+    void followChanges(following.signal);
+    return () => following.abort();
+  }, []);
+  return (
+    <Loaded from={me}>
+      {(user) => <Loaded from={buildings}>{(all) => <Frame me={user} buildings={all} />}</Loaded>}
+    </Loaded>
+  );
+}
+
+function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
+  const [chosen, setChosen] = useState(() => {
+    draftsBelongTo(me.id);
+    return rememberedBuilding();
+  });
+  useLayoutEffect(() => setLocale(me.locale), [me.locale]);
+  const person = personOf(me, buildings, chosen, (id) => {
+    rememberBuilding(id);
+    setChosen(id);
+  });
+  return (
+    <PersonContext.Provider value={person}>
+      <div class="d-flex">
+        <aside class="side d-none d-lg-block bg-body border-end p-3">
+          <a class="visually-hidden-focusable" href="#content">
+            {t.skip}
+          </a>
+          <div class="mb-3">
+            <Place />
+          </div>
+          <WholeMenu label={t.menu} />
+        </aside>
+        <div class="beside">
+          <header class="d-lg-none bg-body border-bottom px-3 py-2">
+            <Place />
+          </header>
+          <main id="content" class="px-3 pt-3 px-lg-4 pt-lg-4">
+            <CurrentView />
+          </main>
+        </div>
+      </div>
+      <PhoneBar />
+    </PersonContext.Provider>
+  );
+}
+
+function Place(): VNode {
+  const { building, buildings, choose } = usePerson();
+  return (
+    <div class="d-flex align-items-center gap-2 fw-semibold">
+      <img class="rounded" src="/app/assets/icon.svg" alt="" width={32} height={32} />
+      {buildings.length < 2 ? (
+        (building?.name ?? "Residents")
+      ) : (
+        <select
+          class="form-select form-select-sm"
+          aria-label={t.building}
+          value={building?.id}
+          onChange={({ currentTarget }) => choose(currentTarget.value)}
+        >
+          {buildings.map(({ id, name }) => (
+            <option key={id} value={id}>
+              {name}
+            </option>
+          ))}
+        </select>
+      )}
+    </div>
+  );
+}
+
+function CurrentView(): VNode {
+  const { path } = useLocation();
+  const { building } = usePerson();
+  const found = match(VIEWS, path);
+  if (path === "/app/menu") return <MenuView />;
+  if (!found)
+    return (
+      <Page title={t.notFound}>
+        <a href="/app/">{t.toStart}</a>
+      </Page>
+    );
+  if (found.view.inBuilding && !building) return <NoBuilding />;
+  return <Lazy key={`${path} ${building?.id}`} {...found} />;
+}
+
+const NoBuilding = (): VNode => (
+  <Page title={t.welcome}>
+    <p>{t.noBuilding}</p>
+    <a class="btn btn-primary" href="/app/join">
+      {t.join}
+    </a>
+  </Page>
+);

@@ -1,0 +1,117 @@
+/** The browser's own controls, with a label. A field is required unless it is `optional`; `initial` is its first value. */
+import type { ComponentChildren, InputHTMLAttributes, VNode } from "preact";
+import { useId } from "preact/hooks";
+import { common } from "./words.ts";
+
+interface Labelled {
+  name: string;
+  label: string;
+  help?: string | undefined;
+  optional?: boolean;
+  initial?: string | undefined;
+}
+
+interface ControlProps {
+  id: string;
+  name: string;
+  required: boolean;
+  "aria-describedby": string | undefined;
+}
+
+function WithLabel({
+  of: { name, label, help, optional = false },
+  children,
+}: {
+  of: Labelled;
+  children: (control: ControlProps) => ComponentChildren;
+}): VNode {
+  const id = useId();
+  const helpId = help ? `${id}-help` : undefined;
+  return (
+    <div class="mb-3">
+      <label class="form-label" for={id}>
+        {label}
+        {optional && <span class="text-body-secondary"> ({common.optional})</span>}
+      </label>
+      {children({ id, name, required: !optional, "aria-describedby": helpId })}
+      {help && (
+        <div class="form-text" id={helpId}>
+          {help}
+        </div>
+      )}
+    </div>
+  );
+}
+
+type InputProps = Omit<InputHTMLAttributes<HTMLInputElement>, keyof Labelled | "role">;
+
+export function Field(props: Labelled & InputProps): VNode {
+  const { label: _l, help: _h, optional: _o, initial, ...input } = props;
+  return (
+    <WithLabel of={props}>
+      {(control) => (
+        <input class="form-control" defaultValue={initial} {...(input as object)} {...control} />
+      )}
+    </WithLabel>
+  );
+}
+
+export function TextArea(props: Labelled & { rows?: number; maxLength?: number }): VNode {
+  const { initial, rows = 4, maxLength } = props;
+  return (
+    <WithLabel of={props}>
+      {(control) => (
+        <textarea class="form-control" defaultValue={initial} rows={rows} maxLength={maxLength} {...control} />
+      )}
+    </WithLabel>
+  );
+}
+
+/** Pairs of value and text. */
+export type Choices = readonly (readonly [string, string])[];
+
+export function Select(
+  props: Labelled & { choices: Choices; onChange?: (value: string) => void },
+): VNode {
+  return (
+    <WithLabel of={props}>
+      {(control) => (
+        <select class="form-select" onChange={({ currentTarget }) => props.onChange?.(currentTarget.value)} {...control}>
+          {props.choices.map(([value, text]) => (
+            // As an attribute, so that the person's choice stays when the form is drawn again.
+            <option key={value} value={value} {...{ defaultSelected: value === props.initial }}>
+              {text}
+            </option>
+          ))}
+        </select>
+      )}
+    </WithLabel>
+  );
+}
+
+export function Check(props: {
+  name: string;
+  label: string;
+  value?: string;
+  type?: "checkbox" | "radio";
+  initial?: boolean | undefined;
+  onChange?: (isTicked: boolean) => void;
+}): VNode {
+  const id = useId();
+  return (
+    <div class="form-check mb-2">
+      <input
+        class="form-check-input"
+        id={id}
+        type={(props.type ?? "checkbox") as "checkbox"}
+        name={props.name}
+        value={props.value ?? "on"}
+        defaultChecked={props.initial}
+        onChange={({ currentTarget }) => props.onChange?.(currentTarget.checked)}
+      />
+      <label class="form-check-label" for={id}>
+        {props.label}
+      </label>
+    </div>
+  );
+}

@@ -1,0 +1,93 @@
+import type { ComponentChildren, VNode } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { useAction } from "../api/hooks.ts";
+import { type Kind, Spinner } from "./button.tsx";
+import { dropDraft, keepDraft, restoreDraft } from "./drafts.ts";
+import { type Explanations, Problem } from "./problem.tsx";
+
+/** What a form holds, by the names of its fields. */
+export interface Values {
+  /** Trimmed; empty if the field is missing. */
+  text(name: string): string;
+  /** undefined if it is empty. */
+  optional(name: string): string | undefined;
+  /** As typed, for passwords. */
+  exact(name: string): string;
+  /** The values of the ticked boxes of that name. */
+  all(name: string): string[];
+  has(name: string): boolean;
+  files(name: string): File[];
+}
+
+function valuesOf(data: FormData): Values {
+  const exact = (name: string): string => String(data.get(name) ?? "");
+  return {
+    exact,
+    text: (name) => exact(name).trim(),
+    optional: (name) => exact(name).trim() || undefined,
+    all: (name) => data.getAll(name).map(String),
+    has: (name) => data.has(name),
+    files: (name) => (data.getAll(name) as File[]).filter((file) => file.name),
+  };
+}
+
+export interface FormProps {
+  /** Keeps what is typed under this name until it is sent: `comment/${id}`. */
+  draft?: string;
+  /** The text of the button. */
+  submit: string;
+  kind?: Kind | undefined;
+  /** Everything that is shown is read again afterwards. */
+  onSubmit: (values: Values) => unknown;
+  /** After the success, when the view shows its result. */
+  onDone?: () => void;
+  /** Empties the form after its success. */
+  clears?: boolean;
+  explain?: Explanations | undefined;
+  /** Further buttons. */
+  beside?: ComponentChildren;
+  class?: string;
+  children?: ComponentChildren;
+}
+
+export function Form(props: FormProps): VNode {
+  const { draft } = props;
+  const { run, isBusy, error } = useAction();
+  const ref = useRef<HTMLFormElement>(null);
+  useLayoutEffect(() => {
+    if (draft && ref.current) restoreDraft(draft, ref.current);
+  }, [draft]);
+
+  async function submit(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    // A dialog's form can be inside another one.
+    event.stopPropagation();
+    const form = event.currentTarget as HTMLFormElement;
+    const values = valuesOf(new FormData(form, event.submitter));
+    const isDone = await run(async () => {
+      await props.onSubmit(values);
+      if (draft) dropDraft(draft);
+      if (props.clears) form.reset();
+    });
+    if (isDone) props.onDone?.();
+  }
+
+  return (
+    <form
+      ref={ref}
+      class={props.class}
+      onSubmit={submit}
+      onInput={({ currentTarget }) => draft && keepDraft(draft, currentTarget)}
+    >
+      {props.children}
+      <Problem error={error} explain={props.explain} />
+      <div class="d-flex flex-wrap gap-2">
+        <button type="submit" class={`btn btn-${props.kind ?? "primary"}`} aria-disabled={isBusy}>
+          {isBusy && <Spinner />}
+          {props.submit}
+        </button>
+        {props.beside}
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,74 @@
+import { words } from "../language/language.ts";
+
+/** Words that many views need. */
+export const common = words({
+  back: ["Back", "Zurück", "Назад"],
+  cancel: ["Cancel", "Abbrechen", "Скасувати"],
+  close: ["Close", "Schließen", "Закрити"],
+  save: ["Save", "Speichern", "Зберегти"],
+  saved: ["Saved.", "Gespeichert.", "Збережено."],
+  send: ["Send", "Senden", "Надіслати"],
+  edit: ["Edit", "Bearbeiten", "Редагувати"],
+  remove: ["Delete", "Löschen", "Видалити"],
+  all: ["All", "Alle", "Усі"],
+  optional: ["optional", "freiwillig", "необов’язково"],
+  loading: ["Loading …", "Wird geladen …", "Завантаження …"],
+  more: ["Show more", "Mehr anzeigen", "Показати більше"],
+  again: ["Try again", "Erneut versuchen", "Спробувати ще раз"],
+});
+
+/** By error code, otherwise by status. */
+export const refusals: Readonly<Record<string, string>> = words({
+  0: [
+    "No connection. What you have typed is kept; please try again.",
+    "Keine Verbindung. Ihre Eingaben bleiben erhalten; bitte versuchen Sie es erneut.",
+    "Немає з’єднання. Введене збережено; спробуйте ще раз.",
+  ],
+  400: [
+    "Please check your input.",
+    "Bitte prüfen Sie Ihre Eingaben.",
+    "Перевірте введені дані.",
+  ],
+  401: ["Please log in again.", "Bitte melden Sie sich erneut an.", "Увійдіть ще раз."],
+  403: [
+    "You may not do this.",
+    "Dazu sind Sie nicht berechtigt.",
+    "У вас немає на це прав.",
+  ],
+  404: [
+    "This does not exist, or you may not see it.",
+    "Das gibt es nicht, oder Sie dürfen es nicht sehen.",
+    "Цього не існує, або вам це недоступно.",
+  ],
+  409: [
+    "This is not possible now.",
+    "Das ist gerade nicht möglich.",
+    "Зараз це неможливо.",
+  ],
+  412: [
+    "Somebody has changed this meanwhile. Please check it and try again.",
+    "Jemand hat das inzwischen geändert. Bitte prüfen Sie es und versuchen Sie es erneut.",
+    "Хтось тим часом це змінив. Перевірте та спробуйте ще раз.",
+  ],
+  413: ["This is too large.", "Das ist zu groß.", "Це завелике."],
+  415: [
+    "This kind of file is not supported.",
+    "Diese Dateiart wird nicht unterstützt.",
+    "Цей тип файлу не підтримується.",
+  ],
+  422: [
+    "Please check your input.",
+    "Bitte prüfen Sie Ihre Eingaben.",
+    "Перевірте введені дані.",
+  ],
+  429: [
+    "Too many attempts. Please wait a moment.",
+    "Zu viele Versuche. Bitte warten Sie einen Moment.",
+    "Забагато спроб. Зачекайте трохи.",
+  ],
+  500: [
+    "Something went wrong on our side. Please try again.",
+    "Bei uns ist etwas schiefgegangen. Bitte versuchen Sie es erneut.",
+    "У нас сталася помилка. Спробуйте ще раз.",
+  ],
+});

@@ -1,0 +1,30 @@
+/** Keeps the portal's own files, so that it opens without a connection. Answers of the API are never stored. */
+declare const self: ServiceWorkerGlobalScope;
+
+const CACHE = "portal";
+const START = "/app/";
+
+self.addEventListener("install", () => void self.skipWaiting());
+
+self.addEventListener("fetch", (event) => {
+  const { request } = event;
+  const { origin, pathname } = new URL(request.url);
+  if (origin !== self.location.origin) return;
+  if (request.mode === "navigate") event.respondWith(fetchOrKept(request, START));
+  else if (pathname.startsWith("/app/assets/"))
+    event.respondWith(fetchOrKept(request, pathname));
+});
+
+async function fetchOrKept(request: Request, key: string): Promise<Response> {
+  const cache = await caches.open(CACHE);
+  const kept = await cache.match(key);
+  const response = await fetch(request).catch(() => undefined);
+  if (!response?.ok) return kept ?? response ?? Response.error();
+  // Another start page means another build, which needs none of the kept files.
+  if (key === START && kept && (await kept.text()) !== (await response.clone().text()))
+    await Promise.all((await cache.keys()).map((old) => cache.delete(old)));
+  await cache.put(key, response.clone());
+  return response;
+}
+
+export {};

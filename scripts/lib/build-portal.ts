@@ -1,0 +1,90 @@
+/** Bundles `portal/` into `portal/built/`, which the gateway serves. */
+import { createHash, randomUUID } from "node:crypto";
+import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { type OutputChunk, rolldown } from "rolldown";
+import sharp from "sharp";
+import { ROOT } from "./folders.ts";
+
+type Files = Map<string, string | Buffer>;
+
+const SOURCE = join(ROOT, "portal");
+const BUILT = join(SOURCE, "built");
+const ICON_SIZES = [192, 512];
+
+export async function buildPortal(): Promise<void> {
+  const [chunks, [worker], style] = await Promise.all([
+    bundle("main.tsx", "[name].[hash].js"),
+    bundle("worker/service-worker.ts", "[name].js"),
+    styleSheet(),
+  ]);
+  const files: Files = new Map();
+  for (const { fileName, code } of [...chunks, worker as OutputChunk])
+    files.set(fileName, code);
+  const hash = createHash("sha256").update(style).digest("hex").slice(0, 8);
+  files.set(`style.${hash}.css`, style);
+  for (const name of await readdir(join(SOURCE, "static")))
+    files.set(name, await readFile(join(SOURCE, "static", name)));
+  for (const size of ICON_SIZES)
+    files.set(
+      `icon-${size}.png`,
+      await sharp(files.get("icon.svg")).resize(size).png().toBuffer(),
+    );
+  const entry = chunks.find(({ isEntry }) => isEntry) as OutputChunk;
+  const tags = [
+    `<link rel="stylesheet" href="/app/assets/style.${hash}.css">`,
+    `<script type="module" src="/app/assets/${entry.fileName}"></script>`,
+    ...entry.imports.map((one) => `<link rel="modulepreload" href="/app/assets/${one}">`),
+  ];
+  const page = await readFile(join(SOURCE, "index.html"), "utf8");
+  // Last, so that a running gateway never serves a page whose files are missing.
+  files.set("index.html", page.replace("</head>", `${tags.join("\n")}</head>`));
+  await replaceFolder(files);
+}
+
+async function bundle(entry: string, names: string): Promise<OutputChunk[]> {
+  const made = await rolldown({
+    input: join(SOURCE, entry),
+    cwd: SOURCE,
+    platform: "browser",
+    tsconfig: join(SOURCE, "tsconfig.json"),
+    transform: { define: { "process.env.NODE_ENV": '"production"' } },
+    // TanStack Query marks its files for React's servers.
+    checks: { moduleLevelDirective: false, pluginTimings: false },
+  });
+  const { output } = await made.generate({
+    minify: true,
+    entryFileNames: names,
+    chunkFileNames: names,
+    hashCharacters: "hex",
+  });
+  await made.close();
+  return output.filter((one) => one.type === "chunk");
+}
+
+/** Bootstrap, our theme, and each feature's `style.css`. */
+async function styleSheet(): Promise<string> {
+  const own = (await readdir(SOURCE, { recursive: true }))
+    .filter((name) => name.endsWith("/style.css"))
+    .sort();
+  const sheets = [
+    fileURLToPath(import.meta.resolve("bootstrap/dist/css/bootstrap.min.css")),
+    ...["theme.css", ...own].map((name) => join(SOURCE, name)),
+  ];
+  const texts = await Promise.all(sheets.map((file) => readFile(file, "utf8")));
+  return texts.join("\n").replace("/*# sourceMappingURL=bootstrap.min.css.map */", "");
+}
+
+/** File by file, because a gateway or another build may use the folder meanwhile. */
+async function replaceFolder(files: Files): Promise<void> {
+  await mkdir(BUILT, { recursive: true });
+  for (const [name, content] of files) {
+    const draft = join(BUILT, `.${randomUUID()}`);
+    await writeFile(draft, content);
+    await rename(draft, join(BUILT, name));
+  }
+  for (const name of await readdir(BUILT))
+    if (!files.has(name) && !name.startsWith("."))
+      await rm(join(BUILT, name), { force: true });
+}

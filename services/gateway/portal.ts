@@ -1,0 +1,95 @@
+/** Serves the build of `portal/` at /app. */
+import { readFile } from "node:fs/promises";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { extname } from "node:path";
+import { NotFoundError } from "#backbone/basics";
+import type { Env } from "#shared/settings/env";
+import { HTML, sendBody, sendJson } from "./respond.ts";
+
+type Page = (req: IncomingMessage, res: ServerResponse) => void | Promise<void>;
+
+const BUILT = new URL("../../portal/built/", import.meta.url);
+const TYPES: Readonly<Record<string, string>> = {
+  ".js": "text/javascript; charset=utf-8",
+  ".css": "text/css; charset=utf-8",
+  ".svg": "image/svg+xml",
+  ".png": "image/png",
+  ".webmanifest": "application/manifest+json",
+};
+const FILE_NAME = /^\w[\w.-]{0,99}$/;
+const HASHED = /\.[0-9a-f]{8}\.\w+$/;
+/** Where links in earlier e-mails and on printed code sheets lead. Browsers keep the fragment with its token. */
+const MOVED = ["/verify-email", "/reset-password", "/confirm-email", "/join"];
+
+/** By path pattern; the more exact come first. */
+export function portalPages(env: Env): [string, Page][] {
+  const policy = policyOf(env);
+  const start: Page = async (req, res) => {
+    const page = await read("index.html");
+    if (!page) throw new NotFoundError("The portal's build (`npm run portal` makes it)");
+    res.setHeader("Content-Security-Policy", policy);
+    res.setHeader("Cache-Control", "no-cache");
+    sendBody(req, res, 200, HTML, page);
+  };
+  const asset: Page = async (req, res) => {
+    const name =
+      new URL(req.url ?? "/", "http://gateway").pathname.split("/").at(-1) ?? "";
+    const type = TYPES[extname(name)];
+    const content = type && FILE_NAME.test(name) ? await read(name) : undefined;
+    if (!type || !content) throw new NotFoundError("A file with that name");
+    res.setHeader("Content-Security-Policy", policy);
+    res.setHeader("Service-Worker-Allowed", "/app/");
+    res.setHeader(
+      "Cache-Control",
+      HASHED.test(name) ? "public, max-age=31536000, immutable" : "no-cache",
+    );
+    sendBody(req, res, 200, type, content);
+  };
+  return [
+    ["/", redirect("/app/")],
+    ...MOVED.map((path): [string, Page] => [path, redirect(`/app${path}`)]),
+    ["/app/demo.json", (req, res) => sendJson(req, res, 200, demoLogins(env))],
+    ["/app/assets/:name", asset],
+    ["/app", start],
+    ["/app/*view", start],
+  ];
+}
+
+const read = (name: string): Promise<Buffer | undefined> =>
+  readFile(new URL(name, BUILT)).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === "ENOENT") return undefined;
+    throw error;
+  });
+
+const redirect =
+  (to: string): Page =>
+  (_req, res) => {
+    res.writeHead(302, { Location: to, "Content-Length": 0 }).end();
+  };
+
+/** Nothing inline, and nothing from other hosts but what Stripe.js needs. */
+function policyOf({ STRIPE_SECRET_KEY }: Env): string {
+  const stripe = (...hosts: string[]): string =>
+    STRIPE_SECRET_KEY ? hosts.map((host) => ` https://${host}.stripe.com`).join("") : "";
+  return [
+    "default-src 'none'",
+    `script-src 'self'${stripe("js", "*.js")}`,
+    `connect-src 'self'${stripe("api")}`,
+    `frame-src 'self'${stripe("js", "*.js", "hooks")}`,
+    "style-src 'self'",
+    "img-src 'self' data: blob:",
+    "manifest-src 'self'",
+    "worker-src 'self'",
+    "base-uri 'none'",
+    "form-action 'self'",
+    "frame-ancestors 'none'",
+  ].join("; ");
+}
+
+function demoLogins({ NODE_ENV, DEMO_LOGINS }: Env): object[] {
+  if (NODE_ENV !== "development") return [];
+  return DEMO_LOGINS.map((login) => {
+    const [role, email, password] = login.split(":");
+    return { role, email, password };
+  });
+}

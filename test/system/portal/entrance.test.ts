@@ -1,0 +1,78 @@
+import { expect, it } from "@jest/globals";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
+import { look, setUpPortal } from "../../support/fixtures/portal.ts";
+
+const { rest, admin, manager, unitId, open, logIn } = await setUpPortal();
+
+describeInChromium("the portal's entrance", () => {
+  it("a printed code leads through registration and login into the building", async () => {
+    const { code } = (
+      await rest.ok(201, rest.as(manager).post(`/units/${unitId}/codes`, {}))
+    ).body;
+    const [email, password] = ["zoe@example.com", "a long password of Zoe"];
+    const page = await open(`/join#code=${code}`);
+    await page.getByRole("heading", { name: "Join your building" }).waitFor();
+    await look(page, "join");
+    await page.getByRole("button", { name: "Create an account" }).click();
+    await page.getByLabel("Your name").fill("Zoe");
+    await page.getByLabel("E-mail").fill(email);
+    await page.getByLabel("New password").fill("password1234");
+    await page.keyboard.press("Enter");
+    await page.getByRole("alert").getByText("too easy to guess").waitFor();
+    await look(page, "register");
+    await page.getByLabel("New password").fill(password);
+    await page.keyboard.press("Enter");
+    await page.getByText(`sent to ${email}`).waitFor();
+
+    await page.goto(
+      `${rest.url}/verify-email#token=${await rest.mailedToken(admin, email)}`,
+    );
+    await page.getByRole("button", { name: "Confirm" }).waitFor();
+    expect((await rest.post("/auth/login", { email, password })).status).toBe(403);
+    await page.getByRole("button", { name: "Confirm" }).click();
+    await page.getByRole("link", { name: "Continue" }).click();
+    await page.getByLabel("E-mail").fill(email);
+    await page.getByLabel("Password").fill(password);
+    await look(page, "login");
+    await page.getByRole("button", { name: "Log in" }).click();
+    await page.getByRole("button", { name: "Join your building" }).click();
+    await page.getByRole("banner").getByText("Lime").waitFor();
+  });
+
+  it("a login outlives a reload, is unreadable by scripts, and ends in all tabs", async () => {
+    const page = await logIn(manager, "/app/menu");
+    await page.reload();
+    await page.getByRole("heading", { name: "Menu" }).waitFor();
+    await look(page, "menu");
+    const [cookie] = await page.context().cookies();
+    expect(cookie).toMatchObject({ httpOnly: true, sameSite: "Strict" });
+    const readable = await page.evaluate(
+      "JSON.stringify([document.cookie, localStorage, sessionStorage])",
+    );
+    expect(readable).not.toContain(cookie.value);
+    expect(readable).not.toContain("eyJ");
+    const second = await page.context().newPage();
+    await second.goto(`${rest.url}/app/menu`);
+    await second.getByRole("button", { name: "Log out" }).click();
+    await page.getByRole("button", { name: "Log in" }).waitFor();
+    expect(await page.context().cookies()).toEqual([]);
+  });
+
+  it("speaks the browser's language, and another one at a click without losing text", async () => {
+    const page = await open("/", { locale: "de-AT" });
+    await page.getByLabel("E-Mail").fill("half@typed");
+    await page.getByRole("button", { name: "Українська" }).click();
+    await page.getByRole("heading", { name: "Увійти" }).waitFor();
+    expect(await page.getByLabel("Електронна пошта").inputValue()).toBe("half@typed");
+    expect(await page.locator("html").getAttribute("lang")).toBe("uk");
+  });
+
+  it("says what is wrong with a link", async () => {
+    const page = await open("/reset-password");
+    await page.getByRole("alert").getByText("This link is incomplete.").waitFor();
+    const refused = await open(`/reset-password#token=${"nobody-knows-it".repeat(3)}`);
+    await refused.getByLabel("New password").fill("another long password of Zoe");
+    await refused.keyboard.press("Enter");
+    await refused.getByRole("alert").getByText("no longer valid").waitFor();
+  });
+});
