@@ -1,5 +1,7 @@
 /** Dependencies of the service's parts. */
+
 import type { ServiceBroker } from "moleculer";
+import { homeUrl } from "#shared/settings/addresses";
 
 export interface BookingDeps {
   /** Address of this server, for links in calendars. */
@@ -13,5 +15,5 @@ declare module "#shared/contract" {
 }
 
 export const createDeps = ({ backbone: { env } }: ServiceBroker): BookingDeps => ({
-  home: (env.PUBLIC_URL || `http://127.0.0.1:${env.PORT}`).replace(/\/+$/, ""),
+  home: homeUrl(env),
 });

@@ -237,7 +237,7 @@ async function messageOf(
     house,
     urgency: TOPICS[topic].urgency,
     unsubscribeUrl,
-    data: { template: doc.template, subject: doc.subject ?? null },
+    data: { template: doc.template, subject: doc.subject ?? null, link: link ?? null },
     namedId: found?.quotedId ?? doc.namedId ?? null,
   };
 }

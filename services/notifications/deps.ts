@@ -1,8 +1,10 @@
 /** Dependencies of the service's parts, created once per broker. */
+
 import type { ServiceBroker } from "moleculer";
 import type { Backbone, PoolOptions } from "#backbone";
 import { type Clock, tableOf } from "#backbone/basics";
 import { RateGate } from "#backbone/support";
+import { appUrl, homeUrl } from "#shared/settings/addresses";
 import { BROADCAST_LANES } from "./broadcast.ts";
 import { OUTSIDE, type OutsideChannel } from "./channels/schemas.ts";
 import { type Senders, sendersOf } from "./channels/senders.ts";
@@ -75,7 +77,7 @@ export function createDeps({ backbone }: ServiceBroker): NotificationDeps {
     });
     return loading;
   };
-  const home = env.PUBLIC_URL || `http://127.0.0.1:${env.PORT}`;
+  const home = homeUrl(env);
   return {
     senders,
     gates: tableOf(OUTSIDE, gateOf),
@@ -85,7 +87,7 @@ export function createDeps({ backbone }: ServiceBroker): NotificationDeps {
     secret,
     unsubscribeUrl: async (userId, topic) =>
       `${home}/api/v1/notifications/unsubscribe?token=${unsubscribeToken(await secret(), userId, topic)}`,
-    links: linksOf(env.APP_URL, home),
+    links: linksOf(appUrl(env), home),
     pushKey: env.VAPID_PUBLIC_KEY,
     pushHosts: env.PUSH_HOSTS,
   };

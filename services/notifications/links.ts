@@ -1,4 +1,4 @@
-/** The targets of links in e-mails: the app if there is one, otherwise this server's own pages. */
+/** The targets of links in e-mails. */
 import type { Subject } from "./model.ts";
 
 const PATHS: Readonly<Record<string, string>> = {
@@ -29,32 +29,28 @@ export interface Links {
   join(token: string): string;
   /** Downloads the PDF from this server. */
   invoice(token: string): string;
-  /** undefined: there is no app to open it. */
+  /** undefined: it has no page. */
   subject(subject: Subject | null | undefined): string | undefined;
-  /** The app's first page, for whatever has no page of its own. undefined: there is no app. */
-  app: string | undefined;
+  /** The app's first page, for whatever has no page of its own. */
+  app: string;
 }
 
-/** @param app base address of the app; empty: none @param home base address of this server */
-export function linksOf(app: string, home: string): Links {
-  const known = [app, home]
-    .filter((one) => one !== "")
-    .map((one) => one.replace(/\/+$/, ""));
-  const [base = ""] = known;
+/** @param base address of the app @param home address of this server */
+export function linksOf(base: string, home: string): Links {
   const withToken = (path: string, token: string): string =>
     `${base}/${path}#token=${encodeURIComponent(token)}`;
   return {
-    bases: known.map((one) => `${one}/`),
-    app: app === "" ? undefined : `${base}/`,
+    bases: [`${base}/`, `${home}/`],
+    app: `${base}/`,
     verifyEmail: (token) => withToken("verify-email", token),
     resetPassword: (token) => withToken("reset-password", token),
     confirmEmail: (token) => withToken("confirm-email", token),
     join: (token) => withToken("join", token),
     invoice: (token) =>
-      `${home.replace(/\/+$/, "")}/api/v1/invoices/document?token=${encodeURIComponent(token)}`,
+      `${home}/api/v1/invoices/document?token=${encodeURIComponent(token)}`,
     subject: (subject) => {
       const path = subject ? PATHS[subject.type] : undefined;
-      return app !== "" && subject && path ? `${base}/${path}/${subject.id}` : undefined;
+      return subject && path ? `${base}/${path}/${subject.id}` : undefined;
     },
   };
 }

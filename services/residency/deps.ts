@@ -1,7 +1,8 @@
 import type { ServiceBroker } from "moleculer";
+import { appUrl } from "#shared/settings/addresses";
 
 export interface ResidencyDeps {
-  /** Beginning of links on printed sheets: the app, or this server's own pages. */
+  /** Beginning of links on printed sheets. */
   home: string;
 }
 
@@ -12,6 +13,5 @@ declare module "#shared/contract" {
 }
 
 export function createDeps({ backbone: { env } }: ServiceBroker): ResidencyDeps {
-  const home = env.APP_URL || env.PUBLIC_URL || `http://127.0.0.1:${env.PORT}`;
-  return { home: home.replace(/\/+$/, "") };
+  return { home: appUrl(env) };
 }

@@ -166,8 +166,8 @@ export const SETTINGS = {
     read: url("", ["https:", "http:"]),
     begins: true,
     help: [
-      "Address of the app, for links in e-mails: {APP_URL}/verify-email, /reset-password, /tickets/{id}, /posts/{id},",
-      "/bookings/{id}, ... Not set: the first two lead to this server's own pages, and there are no other links.",
+      "Address of another app than the portal, for links in e-mails: {APP_URL}/verify-email, /reset-password, /tickets/{id},",
+      "/posts/{id}, /bookings/{id}, ... Default: {PUBLIC_URL}/app.",
     ],
     example: "https://app.example.com",
   },

@@ -83,7 +83,7 @@ describe("the digest", () => {
       clock: backbone.clock,
       secret: async () => Buffer.alloc(32),
       unsubscribeUrl: async () => "https://example.com/end",
-      links: linksOf("", "https://example.com"),
+      links: linksOf("https://example.com/app", "https://example.com"),
       pushKey: "",
       pushHosts: [],
     };

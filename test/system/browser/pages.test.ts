@@ -5,6 +5,7 @@ import type { Locator } from "playwright-core";
 import { newId } from "#backbone/basics";
 import { ADMIN } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
+import { buildPortal } from "../../../scripts/lib/build-portal.ts";
 import {
   AXE,
   describeInChromium,
@@ -14,6 +15,7 @@ import {
   tabTo,
 } from "../../support/fixtures/pages.ts";
 
+await buildPortal();
 const { world, broker, rest, admin, browser, faults, open, logIn } = await setUpPages();
 
 describe("what a browser is given", () => {
@@ -29,8 +31,8 @@ describe("what a browser is given", () => {
   ])("%s names only files of this server, and nothing inline", async (path) => {
     const response = await fetch(`${rest.url}${path}`);
     const page = await response.text();
-    expect(response.headers.get("content-security-policy")).toContain(
-      "script-src 'self'; style-src 'self'",
+    expect(response.headers.get("content-security-policy")?.split("; ")).toEqual(
+      expect.arrayContaining(["script-src 'self'", "style-src 'self'"]),
     );
     const named = [...page.matchAll(/(?:src|href)="([^"]+)"/g)].map(
       ([, target]) => target as string,
@@ -78,35 +80,6 @@ describeInChromium("in Chromium", () => {
     expect(
       await events.evaluate<number>("document.documentElement.scrollWidth - innerWidth"),
     ).toBe(0);
-    expect(faults).toEqual([]);
-  });
-
-  it("the pages behind mailed links verify an address and set a password, at a click and not before", async () => {
-    const [email, password] = ["zoe@example.com", "a long password of Zoe"];
-    const login = () => rest.post("/auth/login", { email, password });
-    await rest.ok(
-      201,
-      rest.post("/auth/register", { email, password, displayName: "Zoe" }),
-    );
-    const verify = await open(
-      `/verify-email#token=${await rest.mailedToken(admin, email)}`,
-    );
-    expect((await login()).status).toBe(403);
-    await verify.getByRole("button", { name: "Verify" }).click();
-    await verify
-      .getByRole("status")
-      .filter({ hasText: "Your address is verified." })
-      .waitFor();
-    expect((await login()).status).toBe(200);
-    const broken = await open("/reset-password");
-    await broken
-      .getByRole("status")
-      .filter({ hasText: "This link is incomplete." })
-      .waitFor();
-    const refused = await open(`/reset-password#token=${"nobody-knows-it".repeat(3)}`);
-    await refused.getByLabel("New password").fill("another long password of Zoe");
-    await refused.getByRole("button", { name: "Set it" }).click();
-    await refused.getByRole("status").filter({ hasText: "reset token" }).waitFor();
     expect(faults).toEqual([]);
   });
 
