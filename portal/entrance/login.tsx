@@ -11,6 +11,7 @@ import { Field } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
 import { Card } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
+import { canUsePasskeys } from "./passkeys.ts";
 import { Door, Email } from "./parts.tsx";
 import { demoRoles, explain, t } from "./words.ts";
 
@@ -58,7 +59,7 @@ export default function Login(): VNode {
         onSubmit={logIn}
         explain={explain}
         beside={
-          "PublicKeyCredential" in window && (
+          canUsePasskeys() && (
             <ActionButton onClick={async () => enter(await withPasskey())} explain={explain}>
               <KeyRound aria-hidden="true" /> {t.passkey}
             </ActionButton>

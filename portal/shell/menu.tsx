@@ -6,6 +6,7 @@ import { api } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { endSession } from "../api/session.ts";
 import { features } from "../features.ts";
+import { stopPush } from "../settings/push.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Page } from "../ui/page.tsx";
 import type { MenuEntry } from "./feature.ts";
@@ -69,6 +70,8 @@ export function WholeMenu({ label }: { label: string }): VNode {
 }
 
 async function logOut(): Promise<void> {
+  // The next person at this device must not get these messages.
+  await stopPush().catch(() => {});
   await api.post("/auth/logout");
   sessionStorage.clear();
   history.replaceState(null, "", "/app/");

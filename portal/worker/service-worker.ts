@@ -1,4 +1,4 @@
-/** Keeps the portal's own files, so that it opens without a connection. Answers of the API are never stored. */
+/** Shows push messages, and keeps the portal's own files, so that it opens without a connection. Answers of the API are never stored. */
 declare const self: ServiceWorkerGlobalScope;
 
 const CACHE = "portal";
@@ -13,6 +13,23 @@ self.addEventListener("fetch", (event) => {
   if (request.mode === "navigate") event.respondWith(fetchOrKept(request, START));
   else if (pathname.startsWith("/app/assets/"))
     event.respondWith(fetchOrKept(request, pathname));
+});
+
+self.addEventListener("push", (event) => {
+  const { id, title, body, link } = event.data?.json() ?? {};
+  event.waitUntil(
+    self.registration.showNotification(title ?? "Residents", {
+      body,
+      tag: id,
+      icon: "/app/assets/icon-192.png",
+      data: link ?? START,
+    }),
+  );
+});
+
+self.addEventListener("notificationclick", (event) => {
+  event.notification.close();
+  event.waitUntil(self.clients.openWindow(event.notification.data));
 });
 
 async function fetchOrKept(request: Request, key: string): Promise<Response> {

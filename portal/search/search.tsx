@@ -1,0 +1,79 @@
+import { useQuery } from "@tanstack/preact-query";
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { api, type SearchHit } from "../api/api.ts";
+import { useList } from "../api/hooks.ts";
+import { useBuilding } from "../shell/person.ts";
+import { Field } from "../ui/fields.tsx";
+import { Form } from "../ui/form.tsx";
+import { Listed, Loaded } from "../ui/loaded.tsx";
+import { Badge, Card, Page, Row, Rows } from "../ui/page.tsx";
+import { kinds, t } from "./words.ts";
+
+const PLACES: Readonly<Record<SearchHit["type"], string>> = {
+  ticket: "tickets",
+  post: "posts",
+  resource: "rooms",
+  provider: "providers",
+  listing: "services",
+  document: "documents",
+};
+const hrefOf = ({ type, id }: { type: string; id: string }): string =>
+  `/app/${PLACES[type as SearchHit["type"]]}/${id}`;
+
+const isQuestion = (text: string): boolean => text.endsWith("?") || text.split(" ").length > 3;
+
+export default function Search(): VNode {
+  const { query, route } = useLocation();
+  const q = query.q ?? "";
+  const buildingId = useBuilding().id;
+  const hits = useList("/search", { query: { q, buildingId } }, { enabled: q !== "" });
+  return (
+    <Page title={t.title}>
+      <Card>
+        <Form submit={t.search} onSubmit={({ text }) => route(`/app/search?${new URLSearchParams({ q: text("q") })}`)}>
+          <Field name="q" label={t.words} help={t.example} initial={q} type="search" maxLength={200} />
+        </Form>
+      </Card>
+      {isQuestion(q) && <Answer question={q} buildingId={buildingId} />}
+      {q && (
+        <Listed from={hits} empty={t.nothing}>
+          {(all) => (
+            <Rows>
+              {all.map((hit) => (
+                <Row key={hit.id} href={hrefOf(hit)} title={hit.title} aside={<Badge>{kinds[hit.type]}</Badge>}>
+                  {hit.snippet}
+                </Row>
+              ))}
+            </Rows>
+          )}
+        </Listed>
+      )}
+    </Page>
+  );
+}
+
+function Answer(body: { question: string; buildingId: string }): VNode {
+  // Asked once, because an answer may cost money.
+  const asked = useQuery({
+    queryKey: ["answer", body],
+    queryFn: () => api.post("/ai/questions", { body }),
+    staleTime: "static",
+  });
+  return (
+    <Card title={t.answer}>
+      <Loaded from={asked}>
+        {({ found, answer, sources }) => (
+          <>
+            <p class="prose">{found ? answer : t.noAnswer}</p>
+            {sources.map((source) => (
+              <div key={source.id} class="small">
+                {t.source}: <a href={hrefOf(source)}>{source.title}</a>
+              </div>
+            ))}
+          </>
+        )}
+      </Loaded>
+    </Card>
+  );
+}

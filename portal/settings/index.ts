@@ -1,0 +1,14 @@
+import { Settings } from "lucide-preact";
+import { words } from "../language/language.ts";
+import type { Feature } from "../shell/feature.ts";
+
+const menu = words({ settings: ["Settings", "Einstellungen", "Налаштування"] });
+
+export const settings: Feature = {
+  views: [
+    { path: "/settings", load: () => import("./profile.tsx") },
+    { path: "/settings/notifications", load: () => import("./notifications.tsx") },
+    { path: "/settings/security", load: () => import("./security.tsx") },
+  ],
+  menu: [{ path: "/settings", icon: Settings, text: () => menu.settings, group: "me" }],
+};

@@ -1,0 +1,65 @@
+import type { VNode } from "preact";
+import { api, download } from "../api/api.ts";
+import { endSession } from "../api/session.ts";
+import { LANGUAGES, language } from "../language/language.ts";
+import { usePerson } from "../shell/person.ts";
+import { ActionButton } from "../ui/button.tsx";
+import { DialogButton } from "../ui/dialog.tsx";
+import { Field, Select } from "../ui/fields.tsx";
+import { Form, type Values } from "../ui/form.tsx";
+import { Card } from "../ui/page.tsx";
+import { InputError } from "../ui/problem.tsx";
+import { tell } from "../ui/toast.tsx";
+import { common } from "../ui/words.ts";
+import { SettingsPage } from "./frame.tsx";
+import { explain, t } from "./words.ts";
+
+export default function Profile(): VNode {
+  const { me } = usePerson();
+
+  function save({ text, optional }: Values): Promise<unknown> {
+    const chosen = text("language");
+    return api.patch("/users/me", {
+      body: {
+        displayName: text("displayName"),
+        phone: optional("phone")?.replace(/[\s()/-]/g, "") ?? null,
+        // Keeps a region such as de-AT.
+        locale: chosen === language() ? undefined : chosen,
+      },
+    });
+  }
+
+  async function erase({ text }: Values): Promise<void> {
+    if (text("email").toLowerCase() !== me.email) throw new InputError(t.otherAddress);
+    await api.delete("/users/me");
+    sessionStorage.clear();
+    endSession();
+    tell(t.deleted);
+  }
+
+  return (
+    <SettingsPage>
+      <Card>
+        <Form submit={common.save} onSubmit={save} onDone={() => tell(common.saved)}>
+          <Field name="displayName" label={t.name} initial={me.displayName} autocomplete="name" />
+          <Field name="phone" label={t.phone} help={t.phoneHelp} initial={me.phone ?? ""} type="tel" autocomplete="tel" optional />
+          <Select name="language" label={t.language} initial={language()} choices={Object.entries(LANGUAGES)} />
+        </Form>
+      </Card>
+      <Card title={t.homes}>
+        <a class="btn btn-secondary" href="/app/join">
+          {t.joinAnother}
+        </a>
+      </Card>
+      <Card title={t.yourData}>
+        <div class="d-flex flex-wrap gap-2">
+          <ActionButton onClick={() => download("my-data.json", "get", "/users/me/export")}>{t.exportData}</ActionButton>
+          <DialogButton title={t.deleteAccount} kind="danger" onSubmit={erase} explain={explain}>
+            <p>{t.deleteWarning}</p>
+            <Field name="email" label={t.typeAddress} type="email" autocomplete="off" />
+          </DialogButton>
+        </div>
+      </Card>
+    </SettingsPage>
+  );
+}

@@ -1,0 +1,57 @@
+import type { VNode } from "preact";
+import { api } from "../api/api.ts";
+import { endSession } from "../api/session.ts";
+import { NewPassword } from "../entrance/parts.tsx";
+import { canUsePasskeys } from "../entrance/passkeys.ts";
+import { usePerson } from "../shell/person.ts";
+import { DialogButton } from "../ui/dialog.tsx";
+import { Field } from "../ui/fields.tsx";
+import type { Values } from "../ui/form.tsx";
+import { Card } from "../ui/page.tsx";
+import { tell } from "../ui/toast.tsx";
+import { SettingsPage } from "./frame.tsx";
+import { Passkeys } from "./passkeys.tsx";
+import { CurrentPassword, Proof, proofOf } from "./proof.tsx";
+import { SecondFactor } from "./second-factor.tsx";
+import { explain, t } from "./words.ts";
+
+async function changePassword({ exact }: Values): Promise<void> {
+  const body = { currentPassword: exact("currentPassword"), newPassword: exact("password") };
+  await api.post("/auth/change-password", { body });
+  endSession();
+  tell(t.passwordChanged);
+}
+
+async function changeEmail(values: Values): Promise<void> {
+  await api.post("/users/me/email", { body: { email: values.text("email"), ...proofOf(values) } });
+  tell(t.twoLinks);
+}
+
+async function logOutEverywhere(): Promise<void> {
+  await api.post("/auth/logout-all");
+  endSession();
+}
+
+export default function Security(): VNode {
+  return (
+    <SettingsPage>
+      <Card title={t.login}>
+        <p>{usePerson().me.email}</p>
+        <div class="d-flex flex-wrap gap-2">
+          <DialogButton title={t.changePassword} onSubmit={changePassword} explain={explain}>
+            <CurrentPassword />
+            <NewPassword />
+          </DialogButton>
+          <DialogButton title={t.changeEmail} onSubmit={changeEmail} explain={explain}>
+            <p>{t.twoLinks}</p>
+            <Field name="email" label={t.newEmail} type="email" />
+            <Proof />
+          </DialogButton>
+          <DialogButton title={t.logOutEverywhere} onSubmit={logOutEverywhere} />
+        </div>
+      </Card>
+      <SecondFactor />
+      {canUsePasskeys() && <Passkeys />}
+    </SettingsPage>
+  );
+}

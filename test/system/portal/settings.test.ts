@@ -1,0 +1,136 @@
+import { readFileSync } from "node:fs";
+import { expect, it } from "@jest/globals";
+import { generate } from "otplib";
+import { PNG } from "../../../proof/world/product.ts";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
+import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
+
+const { rest, admin, manager, unitId, open, logIn } = await setUpPortal();
+
+async function newResident(name) {
+  const person = await rest.newPerson(admin, name);
+  await rest.moveIn(person, manager, unitId);
+  return person;
+}
+const press = (page, name) =>
+  page.getByRole("button", { name, exact: true }).last().click();
+
+describeInChromium("documents, search and settings", () => {
+  it("a manager adds a document; a resident finds it, gets an answer and downloads it", async () => {
+    const office = await logIn(manager, "/app/documents", { viewport: DESK });
+    await office.getByText("There are no documents yet.").waitFor();
+    await press(office, "Add a document");
+    await office
+      .getByLabel("File")
+      .setInputFiles({ name: "plan.png", mimeType: "image/png", buffer: PNG });
+    await office.getByLabel("Title").fill("Waste calendar");
+    await office
+      .getByLabel("Description")
+      .fill("The bins are collected on Tuesday mornings.");
+    await look(office, "document-new");
+    await press(office, "Add a document");
+    await office.getByRole("link", { name: "Waste calendar" }).waitFor();
+    await look(office, "documents");
+
+    const page = await logIn(await newResident("Ann"), "/app/search");
+    await page.getByLabel("A word or a question").fill("When are the bins collected?");
+    await page.keyboard.press("Enter");
+    await page.getByText("Source:").waitFor();
+    await look(page, "search");
+    await page.getByRole("link", { name: "Waste calendar" }).first().click();
+    await page.getByRole("heading", { name: "Waste calendar" }).waitFor();
+    await look(page, "document");
+    const [saved] = await Promise.all([
+      page.waitForEvent("download"),
+      press(page, "Download"),
+    ]);
+    expect(saved.suggestedFilename()).toBe("plan.png");
+    expect(await page.getByRole("button", { name: "Delete" }).count()).toBe(0);
+  });
+
+  it("a resident sets notifications and language, exports the account and deletes it", async () => {
+    const bob = await newResident("Bob");
+    const page = await logIn(bob, "/app/settings/notifications");
+    await page.getByLabel("Bookings: Mail").uncheck();
+    await page.getByLabel("Quiet from").fill("22:00");
+    await page.getByLabel("Quiet until").fill("07:00");
+    await look(page, "settings-notifications");
+    await press(page, "Save");
+    await page.getByText("Saved.").waitFor();
+    expect((await rest.as(bob).get("/notifications/preferences")).body).toMatchObject({
+      types: { bookings: { email: false, in_app: true } },
+      quietHours: { from: "22:00", to: "07:00" },
+    });
+
+    await page.getByRole("link", { name: "Profile" }).click();
+    await page.getByLabel("Phone").fill("+49 171 392-0012");
+    await page.getByLabel("Language").selectOption("de");
+    await press(page, "Save");
+    await page.getByRole("heading", { name: "Einstellungen" }).waitFor();
+    await look(page, "settings-de");
+    const [saved] = await Promise.all([
+      page.waitForEvent("download"),
+      press(page, "Meine Daten herunterladen"),
+    ]);
+    expect(JSON.parse(readFileSync(await saved.path(), "utf8")).account).toMatchObject({
+      locale: "de",
+      phone: "+491713920012",
+    });
+
+    await press(page, "Mein Konto löschen");
+    await page.getByLabel("Zur Bestätigung").fill(bob.email);
+    await page.keyboard.press("Enter");
+    await page.getByRole("heading", { name: "Anmelden" }).waitFor();
+    expect((await rest.as(bob).get("/users/me")).status).toBe(401);
+  });
+
+  it("a second factor is set up, and the login then asks for it", async () => {
+    const cleo = await newResident("Cleo");
+    const page = await logIn(cleo, "/app/settings/security");
+    await press(page, "Set it up");
+    await page.getByLabel("Current password").fill(cleo.password);
+    await page.keyboard.press("Enter");
+    const secret = await page.locator("p.font-monospace").textContent();
+    await look(page, "settings-second-factor");
+    await page.getByLabel("Code from your app").fill(await generate({ secret }));
+    await press(page, "Turn it on");
+    const [recovery] = (await page.locator(".alert .font-monospace").textContent()).split(
+      "\n",
+    );
+    await look(page, "settings-security");
+
+    const other = await open("/app/settings");
+    await other.getByLabel("E-mail").fill(cleo.email);
+    await other.getByLabel("Password").fill(cleo.password);
+    await other.keyboard.press("Enter");
+    await other.getByLabel("Code").fill(recovery);
+    await other.keyboard.press("Enter");
+    await other.getByRole("heading", { name: "Settings" }).waitFor();
+  });
+
+  it("opens without a connection once it was loaded, and shows a push message", async () => {
+    const page = await logIn(manager, "/app/settings", {
+      serviceWorkers: "allow",
+      permissions: ["notifications"],
+    });
+    await page.evaluate("navigator.serviceWorker.ready.then(() => {})");
+    await page.reload();
+    await page.getByLabel("Your name").waitFor();
+
+    const [worker] = page.context().serviceWorkers();
+    await worker.evaluate(`
+      self.registration.showNotification = async (title, { body, data }) => { self.shown = { title, body, data }; };
+      const event = new PushEvent("push", { data: JSON.stringify({ title: "Lift", body: "Works again", link: "/app/tickets/1" }) });
+      event.waitUntil = () => {};
+      self.dispatchEvent(event);`);
+    expect(await worker.evaluate("self.shown")).toEqual({
+      title: "Lift",
+      body: "Works again",
+      data: "/app/tickets/1",
+    });
+
+    await page.context().setOffline(true);
+    await page.reload();
+    await page.getByRole("alert").getByText("No connection.").waitFor();
+  });
+});
