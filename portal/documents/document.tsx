@@ -19,7 +19,10 @@ export default function OneDocument({ id }: { id: string }): VNode {
   // The link to the file lasts some minutes only, so a new one is asked for.
   async function save(): Promise<void> {
     const { file } = await api.get("/documents/{id}", { path: { id } });
-    Object.assign(document.createElement("a"), { href: file.url, download: file.name }).click();
+    Object.assign(document.createElement("a"), {
+      href: file.url,
+      download: file.name,
+    }).click();
   }
   return (
     <Page title={found.data?.title ?? t.documents} back="/app/documents">
@@ -27,7 +30,14 @@ export default function OneDocument({ id }: { id: string }): VNode {
         {(one) => (
           <Card>
             {one.description && <p class="prose">{one.description}</p>}
-            <Facts of={[[t.kind, kinds[one.kind]], [t.audience, audiences[one.audience]], [t.changed, day(one.updatedAt)], [t.file, one.file.name]]} />
+            <Facts
+              of={[
+                [t.kind, kinds[one.kind]],
+                [t.audience, audiences[one.audience]],
+                [t.changed, day(one.updatedAt)],
+                [t.file, one.file.name],
+              ]}
+            />
             <div class="d-flex flex-wrap gap-2 mt-3">
               <ActionButton kind="primary" onClick={save}>
                 <Download aria-hidden="true" /> {t.download}
@@ -53,11 +63,24 @@ function Changes({ of }: { of: BuildingDocument }): VNode {
       <DialogButton
         title={common.edit}
         submit={common.save}
-        onSubmit={(values) => api.patch("/documents/{id}", { path, body: { ...aboutOf(values), description: values.optional("description") ?? null } })}
+        onSubmit={(values) =>
+          api.patch("/documents/{id}", {
+            path,
+            body: {
+              ...aboutOf(values),
+              description: values.optional("description") ?? null,
+            },
+          })
+        }
       >
         <AboutFields of={of} />
       </DialogButton>
-      <DialogButton title={t.replace} onSubmit={({ files }) => api.post("/documents/{id}/revisions", { path, file: files("file")[0] as File })}>
+      <DialogButton
+        title={t.replace}
+        onSubmit={({ files }) =>
+          api.post("/documents/{id}/revisions", { path, file: files("file")[0] as File })
+        }
+      >
         <FileField />
       </DialogButton>
       <DialogButton title={common.remove} kind="danger" onSubmit={remove}>

@@ -14,7 +14,11 @@ export default function Documents(): VNode {
   const path = { id: useBuilding().id };
   function add(values: Values): Promise<unknown> {
     const file = values.files("file")[0] as File;
-    const query = { ...aboutOf(values), description: values.optional("description"), name: file.name };
+    const query = {
+      ...aboutOf(values),
+      description: values.optional("description"),
+      name: file.name,
+    };
     return api.post("/buildings/{id}/documents", { path, query, file });
   }
   const adding = usePerson().isManager && (
@@ -29,7 +33,12 @@ export default function Documents(): VNode {
         {(all) => (
           <Rows>
             {all.map(({ id, title, kind, audience, updatedAt }) => (
-              <Row key={id} href={`/app/documents/${id}`} title={title} aside={audience !== "residents" && <Badge>{audiences[audience]}</Badge>}>
+              <Row
+                key={id}
+                href={`/app/documents/${id}`}
+                title={title}
+                aside={audience !== "residents" && <Badge>{audiences[audience]}</Badge>}
+              >
                 {kinds[kind]} · {day(updatedAt)}
               </Row>
             ))}

@@ -15,7 +15,9 @@ export default function ForgotPassword(): VNode {
         <Form
           submit={t.sendLink}
           explain={explain}
-          onSubmit={({ text }) => api.post("/auth/forgot-password", { body: { email: text("email") } })}
+          onSubmit={({ text }) =>
+            api.post("/auth/forgot-password", { body: { email: text("email") } })
+          }
           onDone={() => setSent(true)}
         >
           <Email />

@@ -43,10 +43,13 @@ function Accept(props: { token: string; invitation: Invitation }): VNode {
 
   async function accept({ text, exact }: Values): Promise<void> {
     const password = exact("password");
-    const account = hasAccount ? {} : { displayName: text("displayName"), password, ...here() };
+    const account = hasAccount
+      ? {}
+      : { displayName: text("displayName"), password, ...here() };
     // If only the login below has failed, the invitation is used up.
     const done =
-      accepted ?? (await api.post("/auth/accept-invitation", { body: { token, ...account } }));
+      accepted ??
+      (await api.post("/auth/accept-invitation", { body: { token, ...account } }));
     setAccepted(done);
     if (hasAccount) return;
     beginSession(await api.post("/auth/login", { body: { email, password } }));
@@ -57,8 +60,18 @@ function Accept(props: { token: string; invitation: Invitation }): VNode {
   if (accepted && hasAccount) return <Done text={t.joined(buildingName)} />;
   return (
     <Form submit={t.accept} onSubmit={accept} explain={explain}>
-      <p>{unitName === null ? t.invitedToWork(buildingName) : t.invitedToLive(unitName, buildingName)}</p>
-      <Field name="email" label={t.email} initial={email} readOnly autocomplete="username" />
+      <p>
+        {unitName === null
+          ? t.invitedToWork(buildingName)
+          : t.invitedToLive(unitName, buildingName)}
+      </p>
+      <Field
+        name="email"
+        label={t.email}
+        initial={email}
+        readOnly
+        autocomplete="username"
+      />
       {!hasAccount && <Name initial={invitation.name ?? undefined} />}
       {!hasAccount && <NewPassword />}
     </Form>
@@ -98,7 +111,14 @@ function ByCode(): VNode {
           )
         }
       >
-        <Field name="code" label={t.code} help={t.codeHelp} initial={initial} autocomplete="off" autocapitalize="characters" />
+        <Field
+          name="code"
+          label={t.code}
+          help={t.codeHelp}
+          initial={initial}
+          autocomplete="off"
+          autocapitalize="characters"
+        />
       </Form>
     </Door>
   );

@@ -11,8 +11,8 @@ import { Field } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
 import { Card } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
-import { canUsePasskeys } from "./passkeys.ts";
 import { Door, Email } from "./parts.tsx";
+import { canUsePasskeys } from "./passkeys.ts";
 import { demoRoles, explain, t } from "./words.ts";
 
 /** A code that waits for its owner to register and log in. */
@@ -37,7 +37,8 @@ export default function Login(): VNode {
     try {
       enter(await api.post("/auth/login", { body }));
     } catch (error) {
-      if (!(error instanceof ApiError && error.code === "SECOND_FACTOR_NEEDED")) throw error;
+      if (!(error instanceof ApiError && error.code === "SECOND_FACTOR_NEEDED"))
+        throw error;
       setNeedsCode(true);
     }
   }
@@ -60,16 +61,29 @@ export default function Login(): VNode {
         explain={explain}
         beside={
           canUsePasskeys() && (
-            <ActionButton onClick={async () => enter(await withPasskey())} explain={explain}>
+            <ActionButton
+              onClick={async () => enter(await withPasskey())}
+              explain={explain}
+            >
               <KeyRound aria-hidden="true" /> {t.passkey}
             </ActionButton>
           )
         }
       >
         <Email />
-        <Field name="password" label={t.password} type="password" autocomplete="current-password" />
+        <Field
+          name="password"
+          label={t.password}
+          type="password"
+          autocomplete="current-password"
+        />
         {needsCode && (
-          <Field name="code" label={t.secondFactor} help={t.secondFactorHelp} autocomplete="one-time-code" />
+          <Field
+            name="code"
+            label={t.secondFactor}
+            help={t.secondFactorHelp}
+            autocomplete="one-time-code"
+          />
         )}
         <p>
           <a href="/app/forgot-password">{t.forgot}</a>
@@ -84,8 +98,8 @@ async function withPasskey(): Promise<Tokens> {
     import("@simplewebauthn/browser"),
     api.post("/auth/passkey/options"),
   ]);
-  const credential = await startAuthentication({ optionsJSON: options as never }).catch(() =>
-    Promise.reject(new InputError(t.noPasskey)),
+  const credential = await startAuthentication({ optionsJSON: options as never }).catch(
+    () => Promise.reject(new InputError(t.noPasskey)),
   );
   return api.post("/auth/passkey/login", { body: { credential: credential as never } });
 }
@@ -107,7 +121,11 @@ function Demo({ enter }: { enter: (tokens: Tokens) => void }): VNode | null {
     <Card title={t.demo}>
       <div class="d-flex flex-wrap gap-2">
         {data.map(({ role, ...body }) => (
-          <ActionButton key={role} explain={explain} onClick={async () => enter(await api.post("/auth/login", { body }))}>
+          <ActionButton
+            key={role}
+            explain={explain}
+            onClick={async () => enter(await api.post("/auth/login", { body }))}
+          >
             {demoRoles[role] ?? role}
           </ActionButton>
         ))}

@@ -17,7 +17,11 @@ export function MailedLink({ title, submit, use, children }: Props): VNode {
   const [told, setTold] = useState("");
   const token = fromLink("token");
   const form = token ? (
-    <Form submit={submit} explain={explain} onSubmit={async (values) => setTold(await use(token, values))}>
+    <Form
+      submit={submit}
+      explain={explain}
+      onSubmit={async (values) => setTold(await use(token, values))}
+    >
       {children}
     </Form>
   ) : (

@@ -60,7 +60,15 @@ export const Email = (): VNode => (
 );
 
 export const NewPassword = (): VNode => (
-  <Field name="password" label={t.newPassword} help={t.passwordHelp} type="password" autocomplete="new-password" minLength={12} maxLength={128} />
+  <Field
+    name="password"
+    label={t.newPassword}
+    help={t.passwordHelp}
+    type="password"
+    autocomplete="new-password"
+    minLength={12}
+    maxLength={128}
+  />
 );
 
 export const Name = ({ initial }: { initial?: string | undefined }): VNode => (

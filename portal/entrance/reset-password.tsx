@@ -6,7 +6,9 @@ import { NewPassword } from "./parts.tsx";
 import { t } from "./words.ts";
 
 async function reset(token: string, { exact }: Values): Promise<string> {
-  await api.post("/auth/reset-password", { body: { token, password: exact("password") } });
+  await api.post("/auth/reset-password", {
+    body: { token, password: exact("password") },
+  });
   return t.passwordSet;
 }
 

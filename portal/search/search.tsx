@@ -21,7 +21,8 @@ const PLACES: Readonly<Record<SearchHit["type"], string>> = {
 const hrefOf = ({ type, id }: { type: string; id: string }): string =>
   `/app/${PLACES[type as SearchHit["type"]]}/${id}`;
 
-const isQuestion = (text: string): boolean => text.endsWith("?") || text.split(" ").length > 3;
+const isQuestion = (text: string): boolean =>
+  text.endsWith("?") || text.split(" ").length > 3;
 
 export default function Search(): VNode {
   const { query, route } = useLocation();
@@ -31,8 +32,20 @@ export default function Search(): VNode {
   return (
     <Page title={t.title}>
       <Card>
-        <Form submit={t.search} onSubmit={({ text }) => route(`/app/search?${new URLSearchParams({ q: text("q") })}`)}>
-          <Field name="q" label={t.words} help={t.example} initial={q} type="search" maxLength={200} />
+        <Form
+          submit={t.search}
+          onSubmit={({ text }) =>
+            route(`/app/search?${new URLSearchParams({ q: text("q") })}`)
+          }
+        >
+          <Field
+            name="q"
+            label={t.words}
+            help={t.example}
+            initial={q}
+            type="search"
+            maxLength={200}
+          />
         </Form>
       </Card>
       {isQuestion(q) && <Answer question={q} buildingId={buildingId} />}
@@ -41,8 +54,13 @@ export default function Search(): VNode {
           {(all) => (
             <Rows>
               {all.map((hit) => (
-                <Row key={hit.id} href={hrefOf(hit)} title={hit.title} aside={<Badge>{kinds[hit.type]}</Badge>}>
-                  {hit.snippet}
+                <Row
+                  key={hit.id}
+                  href={hrefOf(hit)}
+                  title={hit.title}
+                  aside={<Badge>{kinds[hit.type]}</Badge>}
+                >
+                  <Snippet html={hit.snippet} />
                 </Row>
               ))}
             </Rows>
@@ -50,6 +68,18 @@ export default function Search(): VNode {
         </Listed>
       )}
     </Page>
+  );
+}
+
+/** The API marks the found words in escaped text. Only that text is taken over. */
+function Snippet({ html }: { html: string }): VNode {
+  const { childNodes } = new DOMParser().parseFromString(html, "text/html").body;
+  return (
+    <>
+      {[...childNodes].map(({ nodeName, textContent }, index) =>
+        nodeName === "MARK" ? <strong key={index}>{textContent}</strong> : textContent,
+      )}
+    </>
   );
 }
 

@@ -4,7 +4,14 @@ import { t } from "./words.ts";
 
 export const SettingsPage = ({ children }: { children: ComponentChildren }): VNode => (
   <Page title={t.settings}>
-    <Tabs label={t.settings} of={[["/app/settings", t.profile], ["/app/settings/notifications", t.notifications], ["/app/settings/security", t.security]]} />
+    <Tabs
+      label={t.settings}
+      of={[
+        ["/app/settings", t.profile],
+        ["/app/settings/notifications", t.notifications],
+        ["/app/settings/security", t.security],
+      ]}
+    />
     {children}
   </Page>
 );

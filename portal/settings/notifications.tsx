@@ -22,7 +22,9 @@ export default function Notifications(): VNode {
   return (
     <SettingsPage>
       <ThisDevice />
-      <Loaded from={useApi("/notifications/preferences")}>{(now) => <Preferences now={now} />}</Loaded>
+      <Loaded from={useApi("/notifications/preferences")}>
+        {(now) => <Preferences now={now} />}
+      </Loaded>
     </SettingsPage>
   );
 }
@@ -39,7 +41,10 @@ function ThisDevice(): VNode | null {
   return (
     <Card title={t.thisDevice}>
       {canPush() ? (
-        <ActionButton kind={isOn ? "secondary" : "primary"} onClick={isOn ? stopPush : start}>
+        <ActionButton
+          kind={isOn ? "secondary" : "primary"}
+          onClick={isOn ? stopPush : start}
+        >
           {isOn ? t.pushOff : t.pushOn}
         </ActionButton>
       ) : (
@@ -52,15 +57,22 @@ function ThisDevice(): VNode | null {
 function Preferences({ now }: { now: NotificationPreferences }): VNode {
   const { isManager } = usePerson();
   const shown = TOPICS.filter((topic) => isManager || topic !== "moderation");
-  const ways = (["in_app", "email", "push", "sms"] as const).filter((way) => way !== "sms" || now.addresses.sms);
+  const ways = (["in_app", "email", "push", "sms"] as const).filter(
+    (way) => way !== "sms" || now.addresses.sms,
+  );
 
   function save({ has, optional }: Values): Promise<unknown> {
     const types = structuredClone(now.types);
-    for (const topic of shown) for (const way of ways) types[topic][way] = has(`${topic}.${way}`);
+    for (const topic of shown)
+      for (const way of ways) types[topic][way] = has(`${topic}.${way}`);
     const [from, to] = [optional("from"), optional("to")];
     if (!from !== !to) throw new InputError(t.bothTimes);
     return api.put("/notifications/preferences", {
-      body: { types, quietHours: from && to ? { from, to } : null, digestAt: now.digestAt },
+      body: {
+        types,
+        quietHours: from && to ? { from, to } : null,
+        digestAt: now.digestAt,
+      },
     });
   }
 
@@ -84,7 +96,13 @@ function Preferences({ now }: { now: NotificationPreferences }): VNode {
                 <th class="fw-normal">{topics[topic]}</th>
                 {ways.map((way) => (
                   <td key={way} class="text-center px-1">
-                    <input class="form-check-input fs-4" type="checkbox" name={`${topic}.${way}`} aria-label={`${topics[topic]}: ${channels[way]}`} defaultChecked={now.types[topic][way]} />
+                    <input
+                      class="form-check-input fs-4"
+                      type="checkbox"
+                      name={`${topic}.${way}`}
+                      aria-label={`${topics[topic]}: ${channels[way]}`}
+                      defaultChecked={now.types[topic][way]}
+                    />
                   </td>
                 ))}
               </tr>
@@ -92,8 +110,20 @@ function Preferences({ now }: { now: NotificationPreferences }): VNode {
           </tbody>
         </table>
         <div class="row row-cols-1 row-cols-sm-2">
-          <Field name="from" label={t.quietFrom} type="time" initial={now.quietHours?.from} optional />
-          <Field name="to" label={t.quietTo} type="time" initial={now.quietHours?.to} optional />
+          <Field
+            name="from"
+            label={t.quietFrom}
+            type="time"
+            initial={now.quietHours?.from}
+            optional
+          />
+          <Field
+            name="to"
+            label={t.quietTo}
+            type="time"
+            initial={now.quietHours?.to}
+            optional
+          />
         </div>
         <p class="small text-body-secondary">{t.emergencies}</p>
       </Form>

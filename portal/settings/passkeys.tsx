@@ -14,11 +14,15 @@ import { Proof, proofOf } from "./proof.tsx";
 import { explain, t } from "./words.ts";
 
 async function add(values: Values): Promise<void> {
-  const { options } = await api.post("/users/me/passkeys/options", { body: proofOf(values) });
-  const credential = await startRegistration({ optionsJSON: options as never }).catch(() =>
-    Promise.reject(new InputError(t.noPasskey)),
+  const { options } = await api.post("/users/me/passkeys/options", {
+    body: proofOf(values),
+  });
+  const credential = await startRegistration({ optionsJSON: options as never }).catch(
+    () => Promise.reject(new InputError(t.noPasskey)),
   );
-  await api.post("/users/me/passkeys", { body: { name: values.text("name"), credential: credential as never } });
+  await api.post("/users/me/passkeys", {
+    body: { name: values.text("name"), credential: credential as never },
+  });
 }
 
 export function Passkeys(): VNode {
@@ -33,7 +37,13 @@ export function Passkeys(): VNode {
                 key={id}
                 title={name}
                 aside={
-                  <DialogButton title={common.remove} kind="danger" onSubmit={() => api.delete("/users/me/passkeys/{id}", { path: { id } })}>
+                  <DialogButton
+                    title={common.remove}
+                    kind="danger"
+                    onSubmit={() =>
+                      api.delete("/users/me/passkeys/{id}", { path: { id } })
+                    }
+                  >
                     <p>{name}</p>
                   </DialogButton>
                 }

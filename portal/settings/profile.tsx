@@ -41,9 +41,27 @@ export default function Profile(): VNode {
     <SettingsPage>
       <Card>
         <Form submit={common.save} onSubmit={save} onDone={() => tell(common.saved)}>
-          <Field name="displayName" label={t.name} initial={me.displayName} autocomplete="name" />
-          <Field name="phone" label={t.phone} help={t.phoneHelp} initial={me.phone ?? ""} type="tel" autocomplete="tel" optional />
-          <Select name="language" label={t.language} initial={language()} choices={Object.entries(LANGUAGES)} />
+          <Field
+            name="displayName"
+            label={t.name}
+            initial={me.displayName}
+            autocomplete="name"
+          />
+          <Field
+            name="phone"
+            label={t.phone}
+            help={t.phoneHelp}
+            initial={me.phone ?? ""}
+            type="tel"
+            autocomplete="tel"
+            optional
+          />
+          <Select
+            name="language"
+            label={t.language}
+            initial={language()}
+            choices={Object.entries(LANGUAGES)}
+          />
         </Form>
       </Card>
       <Card title={t.homes}>
@@ -53,8 +71,17 @@ export default function Profile(): VNode {
       </Card>
       <Card title={t.yourData}>
         <div class="d-flex flex-wrap gap-2">
-          <ActionButton onClick={() => download("my-data.json", "get", "/users/me/export")}>{t.exportData}</ActionButton>
-          <DialogButton title={t.deleteAccount} kind="danger" onSubmit={erase} explain={explain}>
+          <ActionButton
+            onClick={() => download("my-data.json", "get", "/users/me/export")}
+          >
+            {t.exportData}
+          </ActionButton>
+          <DialogButton
+            title={t.deleteAccount}
+            kind="danger"
+            onSubmit={erase}
+            explain={explain}
+          >
             <p>{t.deleteWarning}</p>
             <Field name="email" label={t.typeAddress} type="email" autocomplete="off" />
           </DialogButton>

@@ -6,7 +6,12 @@ import type { Values } from "../ui/form.tsx";
 import { t } from "./words.ts";
 
 export const CurrentPassword = (): VNode => (
-  <Field name="currentPassword" label={t.currentPassword} type="password" autocomplete="current-password" />
+  <Field
+    name="currentPassword"
+    label={t.currentPassword}
+    type="password"
+    autocomplete="current-password"
+  />
 );
 
 export function Proof(): VNode {
@@ -19,7 +24,10 @@ export function Proof(): VNode {
   );
 }
 
-export const proofOf = ({ exact, optional }: Values): { currentPassword: string; code: string | undefined } => ({
+export const proofOf = ({
+  exact,
+  optional,
+}: Values): { currentPassword: string; code: string | undefined } => ({
   currentPassword: exact("currentPassword"),
   code: optional("code"),
 });

@@ -33,10 +33,21 @@ export function SecondFactor(): VNode {
     return (
       <Card title={t.secondFactor}>
         <p>{t.scan}</p>
-        <img class="mb-2" width={200} height={200} alt={t.qrCode} src={`data:image/svg+xml,${encodeURIComponent(renderSVG(begun.uri, { border: 3 }))}`} />
+        <img
+          class="mb-2"
+          width={200}
+          height={200}
+          alt={t.qrCode}
+          src={`data:image/svg+xml,${encodeURIComponent(renderSVG(begun.uri, { border: 3 }))}`}
+        />
         <p class="font-monospace user-select-all">{begun.secret}</p>
         <Form submit={t.turnOn} onSubmit={confirm} explain={explain}>
-          <Field name="code" label={t.code} inputMode="numeric" autocomplete="one-time-code" />
+          <Field
+            name="code"
+            label={t.code}
+            inputMode="numeric"
+            autocomplete="one-time-code"
+          />
         </Form>
       </Card>
     );
@@ -52,7 +63,11 @@ export function SecondFactor(): VNode {
         {({ enabled }) => (
           <>
             <p>{enabled ? t.secondIsOn : t.secondIsOff}</p>
-            <DialogButton title={enabled ? t.turnOff : t.setUp} onSubmit={enabled ? disable : begin} explain={explain}>
+            <DialogButton
+              title={enabled ? t.turnOff : t.setUp}
+              onSubmit={enabled ? disable : begin}
+              explain={explain}
+            >
               <Proof />
             </DialogButton>
           </>

@@ -16,14 +16,19 @@ import { SecondFactor } from "./second-factor.tsx";
 import { explain, t } from "./words.ts";
 
 async function changePassword({ exact }: Values): Promise<void> {
-  const body = { currentPassword: exact("currentPassword"), newPassword: exact("password") };
+  const body = {
+    currentPassword: exact("currentPassword"),
+    newPassword: exact("password"),
+  };
   await api.post("/auth/change-password", { body });
   endSession();
   tell(t.passwordChanged);
 }
 
 async function changeEmail(values: Values): Promise<void> {
-  await api.post("/users/me/email", { body: { email: values.text("email"), ...proofOf(values) } });
+  await api.post("/users/me/email", {
+    body: { email: values.text("email"), ...proofOf(values) },
+  });
   tell(t.twoLinks);
 }
 
@@ -38,7 +43,11 @@ export default function Security(): VNode {
       <Card title={t.login}>
         <p>{usePerson().me.email}</p>
         <div class="d-flex flex-wrap gap-2">
-          <DialogButton title={t.changePassword} onSubmit={changePassword} explain={explain}>
+          <DialogButton
+            title={t.changePassword}
+            onSubmit={changePassword}
+            explain={explain}
+          >
             <CurrentPassword />
             <NewPassword />
           </DialogButton>

@@ -47,7 +47,13 @@ function Current(): VNode {
   const found = open ?? { view: LOGIN, params: {} };
   return (
     <main class="entrance mx-auto px-3 pt-5">
-      <img class="rounded mb-3" src="/app/assets/icon.svg" alt="" width={48} height={48} />
+      <img
+        class="rounded mb-3"
+        src="/app/assets/icon.svg"
+        alt=""
+        width={48}
+        height={48}
+      />
       <Lazy key={`${found.view.path} ${language()}`} {...found} />
     </main>
   );

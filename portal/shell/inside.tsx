@@ -13,7 +13,13 @@ import { Page } from "../ui/page.tsx";
 import { Lazy } from "./lazy.tsx";
 import { match } from "./match.ts";
 import { MenuView, PhoneBar, WholeMenu } from "./menu.tsx";
-import { PersonContext, personOf, rememberBuilding, rememberedBuilding, usePerson } from "./person.ts";
+import {
+  PersonContext,
+  personOf,
+  rememberBuilding,
+  rememberedBuilding,
+  usePerson,
+} from "./person.ts";
 import { t } from "./words.ts";
 
 const VIEWS = features.flatMap(({ views }) => views);
@@ -35,7 +41,9 @@ export function Inside(): VNode {
   }, []);
   return (
     <Loaded from={me}>
-      {(user) => <Loaded from={buildings}>{(all) => <Frame me={user} buildings={all} />}</Loaded>}
+      {(user) => (
+        <Loaded from={buildings}>{(all) => <Frame me={user} buildings={all} />}</Loaded>
+      )}
     </Loaded>
   );
 }

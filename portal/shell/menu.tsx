@@ -19,14 +19,18 @@ const TABS = 4;
 
 function useEntries(): MenuEntry[] {
   const person = usePerson();
-  return features.flatMap(({ menu = [] }) => menu).filter(({ isFor }) => isFor?.(person) ?? true);
+  return features
+    .flatMap(({ menu = [] }) => menu)
+    .filter(({ isFor }) => isFor?.(person) ?? true);
 }
 
 function Entry({ of, among }: { of: MenuEntry; among: readonly MenuEntry[] }): VNode {
   const here = `${useLocation().path}/`;
   const unread = useApi("/unread").data;
   const [current] = among
-    .filter(({ path }) => (path === "/" ? here === "/app/" : here.startsWith(`/app${path}/`)))
+    .filter(({ path }) =>
+      path === "/" ? here === "/app/" : here.startsWith(`/app${path}/`),
+    )
     .sort((a, b) => b.path.length - a.path.length);
   const waiting = (of.unread && unread?.[of.unread]) ?? 0;
   return (
@@ -54,7 +58,9 @@ export function WholeMenu({ label }: { label: string }): VNode {
     <nav class="menu nav nav-pills flex-column flex-nowrap" aria-label={label}>
       {groups.map((name, index) => (
         <>
-          {index > 0 && <div class="small text-body-secondary px-3 mt-3 mb-1">{t[name]}</div>}
+          {index > 0 && (
+            <div class="small text-body-secondary px-3 mt-3 mb-1">{t[name]}</div>
+          )}
           {entries
             .filter(({ group }) => group === name)
             .map((entry) => (
@@ -81,9 +87,15 @@ async function logOut(): Promise<void> {
 
 export function PhoneBar(): VNode {
   const wanted = useEntries().filter(({ tab }) => tab !== undefined);
-  const tabs = [...wanted.sort((a, b) => Number(a.tab) - Number(b.tab)).slice(0, TABS), MORE];
+  const tabs = [
+    ...wanted.sort((a, b) => Number(a.tab) - Number(b.tab)).slice(0, TABS),
+    MORE,
+  ];
   return (
-    <nav class="tabs nav nav-pills flex-nowrap fixed-bottom bg-body border-top d-lg-none" aria-label={t.home}>
+    <nav
+      class="tabs nav nav-pills flex-nowrap fixed-bottom bg-body border-top d-lg-none"
+      aria-label={t.home}
+    >
       {tabs.map((entry) => (
         <Entry key={entry.path} of={entry} among={tabs} />
       ))}

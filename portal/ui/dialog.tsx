@@ -21,7 +21,12 @@ export function Dialog(props: {
     };
   }, []);
   return (
-    <dialog ref={ref} class="card shadow text-start" aria-labelledby={id} onClose={props.onClose}>
+    <dialog
+      ref={ref}
+      class="card shadow text-start"
+      aria-labelledby={id}
+      onClose={props.onClose}
+    >
       <div class="card-body">
         <h2 class="h5 mb-3" id={id}>
           {props.title}
@@ -42,12 +47,21 @@ interface Props extends Omit<FormProps, "submit"> {
 }
 
 /** A button that asks before it acts: for a confirmation, a reason, or a few fields. */
-export function DialogButton({ title, opener = "secondary", class: more = "", ...form }: Props): VNode {
+export function DialogButton({
+  title,
+  opener = "secondary",
+  class: more = "",
+  ...form
+}: Props): VNode {
   const [isOpen, setOpen] = useState(false);
   const close = (): void => setOpen(false);
   return (
     <>
-      <button type="button" class={`btn btn-${opener} ${more}`} onClick={() => setOpen(true)}>
+      <button
+        type="button"
+        class={`btn btn-${opener} ${more}`}
+        onClick={() => setOpen(true)}
+      >
         {title}
       </button>
       {isOpen && (

@@ -50,7 +50,12 @@ export function Field(props: Labelled & InputProps): VNode {
   return (
     <WithLabel of={props}>
       {(control) => (
-        <input class="form-control" defaultValue={initial} {...(input as object)} {...control} />
+        <input
+          class="form-control"
+          defaultValue={initial}
+          {...(input as object)}
+          {...control}
+        />
       )}
     </WithLabel>
   );
@@ -61,7 +66,13 @@ export function TextArea(props: Labelled & { rows?: number; maxLength?: number }
   return (
     <WithLabel of={props}>
       {(control) => (
-        <textarea class="form-control" defaultValue={initial} rows={rows} maxLength={maxLength} {...control} />
+        <textarea
+          class="form-control"
+          defaultValue={initial}
+          rows={rows}
+          maxLength={maxLength}
+          {...control}
+        />
       )}
     </WithLabel>
   );
@@ -76,10 +87,18 @@ export function Select(
   return (
     <WithLabel of={props}>
       {(control) => (
-        <select class="form-select" onChange={({ currentTarget }) => props.onChange?.(currentTarget.value)} {...control}>
+        <select
+          class="form-select"
+          onChange={({ currentTarget }) => props.onChange?.(currentTarget.value)}
+          {...control}
+        >
           {props.choices.map(([value, text]) => (
             // As an attribute, so that the person's choice stays when the form is drawn again.
-            <option key={value} value={value} {...{ defaultSelected: value === props.initial }}>
+            <option
+              key={value}
+              value={value}
+              {...{ defaultSelected: value === props.initial }}
+            >
               {text}
             </option>
           ))}

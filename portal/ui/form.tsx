@@ -82,7 +82,11 @@ export function Form(props: FormProps): VNode {
       {props.children}
       <Problem error={error} explain={props.explain} />
       <div class="d-flex flex-wrap gap-2">
-        <button type="submit" class={`btn btn-${props.kind ?? "primary"}`} aria-disabled={isBusy}>
+        <button
+          type="submit"
+          class={`btn btn-${props.kind ?? "primary"}`}
+          aria-disabled={isBusy}
+        >
           {isBusy && <Spinner />}
           {props.submit}
         </button>

@@ -52,7 +52,11 @@ export function Listed<T>({
         <>
           {items.length === 0 && !from.more ? <Empty>{empty}</Empty> : children(items)}
           {from.more && (
-            <button type="button" class="btn btn-secondary w-100 mb-3" onClick={() => from.more?.()}>
+            <button
+              type="button"
+              class="btn btn-secondary w-100 mb-3"
+              onClick={() => from.more?.()}
+            >
               {common.more}
             </button>
           )}

@@ -66,10 +66,18 @@ export function Row(props: {
 }): VNode {
   const { title, href, aside, children } = props;
   return (
-    <li class={`list-group-item d-flex flex-wrap align-items-center column-gap-3 row-gap-1 py-3 ${href ? "list-group-item-action" : ""}`}>
+    <li
+      class={`list-group-item d-flex flex-wrap align-items-center column-gap-3 row-gap-1 py-3 ${href ? "list-group-item-action" : ""}`}
+    >
       <div class="row-text">
         <div class="fw-semibold">
-          {href ? <a class="stretched-link text-reset text-decoration-none" href={href}>{title}</a> : title}
+          {href ? (
+            <a class="stretched-link text-reset text-decoration-none" href={href}>
+              {title}
+            </a>
+          ) : (
+            title
+          )}
         </div>
         {children && <div class="small text-body-secondary">{children}</div>}
       </div>
@@ -80,13 +88,24 @@ export function Row(props: {
 
 export type Tone = "success" | "warning" | "danger" | "info" | "secondary";
 
-export const Badge = (props: { tone?: Tone | undefined; children: ComponentChildren }): VNode => {
+export const Badge = (props: {
+  tone?: Tone | undefined;
+  children: ComponentChildren;
+}): VNode => {
   const { tone = "secondary", children } = props;
-  return <span class={`badge rounded-pill bg-${tone}-subtle text-${tone}-emphasis`}>{children}</span>;
+  return (
+    <span class={`badge rounded-pill bg-${tone}-subtle text-${tone}-emphasis`}>
+      {children}
+    </span>
+  );
 };
 
 /** Pairs of name and value; those without a value are left out. */
-export const Facts = ({ of }: { of: readonly (readonly [string, ComponentChildren])[] }): VNode => (
+export const Facts = ({
+  of,
+}: {
+  of: readonly (readonly [string, ComponentChildren])[];
+}): VNode => (
   <dl class="facts mb-0">
     {of
       .filter(([, value]) => value || value === 0)
@@ -100,7 +119,13 @@ export const Facts = ({ of }: { of: readonly (readonly [string, ComponentChildre
 );
 
 /** Links between the parts of a view, as pairs of address and text. The longest address that fits is the current one. */
-export function Tabs({ label, of }: { label: string; of: readonly (readonly [string, string])[] }): VNode {
+export function Tabs({
+  label,
+  of,
+}: {
+  label: string;
+  of: readonly (readonly [string, string])[];
+}): VNode {
   const { url } = useLocation();
   const [current] = of
     .map(([href]) => href)
@@ -109,7 +134,12 @@ export function Tabs({ label, of }: { label: string; of: readonly (readonly [str
   return (
     <nav class="nav nav-pills mb-3" aria-label={label}>
       {of.map(([href, text]) => (
-        <a key={href} href={href} class={`nav-link ${href === current ? "active" : ""}`} aria-current={href === current ? "page" : undefined}>
+        <a
+          key={href}
+          href={href}
+          class={`nav-link ${href === current ? "active" : ""}`}
+          aria-current={href === current ? "page" : undefined}
+        >
           {text}
         </a>
       ))}

@@ -36,6 +36,7 @@ describeInChromium("documents, search and settings", () => {
     await page.getByLabel("A word or a question").fill("When are the bins collected?");
     await page.keyboard.press("Enter");
     await page.getByText("Source:").waitFor();
+    await page.getByRole("listitem").locator("strong", { hasText: "bins" }).waitFor();
     await look(page, "search");
     await page.getByRole("link", { name: "Waste calendar" }).first().click();
     await page.getByRole("heading", { name: "Waste calendar" }).waitFor();

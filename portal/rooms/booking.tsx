@@ -1,0 +1,154 @@
+import type { VNode } from "preact";
+import { api, type Booking, download } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
+import { money, time } from "../language/format.ts";
+import { manages, usePerson } from "../shell/person.ts";
+import { ActionButton, Spinner } from "../ui/button.tsx";
+import { DialogButton } from "../ui/dialog.tsx";
+import { TextArea } from "../ui/fields.tsx";
+import { Loaded } from "../ui/loaded.tsx";
+import { Card, Facts, Page } from "../ui/page.tsx";
+import { Status, span, useTimeZone } from "./parts.tsx";
+import { explain, t } from "./words.ts";
+
+const OPEN: readonly Booking["status"][] = [
+  "pending_payment",
+  "pending_approval",
+  "confirmed",
+];
+
+export default function OneBooking({ id }: { id: string }): VNode {
+  const found = useApi("/bookings/{id}", { path: { id } });
+  const timeZone = useTimeZone(found.data?.buildingId);
+  const { me } = usePerson();
+  return (
+    <Page title={found.data?.resourceName ?? t.bookings} back="/app/bookings">
+      <Loaded from={found}>
+        {(one) => (
+          <Card>
+            <Facts
+              of={[
+                [t.status, <Status key="status" of={one} />],
+                [t.when, span(one, timeZone)],
+                [
+                  t.who,
+                  one.userId !== me.id &&
+                    [one.userName, one.unitName].filter(Boolean).join(", "),
+                ],
+                [t.price, one.amount > 0 && money(one.amount, one.currency)],
+                [
+                  t.refund,
+                  one.refundAmount ? money(one.refundAmount, one.currency) : null,
+                ],
+                [t.reason, one.reason],
+              ]}
+            />
+            {one.status === "pending_payment" && one.holdExpiresAt && (
+              <p class="alert alert-warning mt-3 mb-0">
+                {t.heldUntil(time(one.holdExpiresAt, timeZone))}
+              </p>
+            )}
+            {OPEN.includes(one.status) && <Steps of={one} />}
+          </Card>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+function Steps({ of }: { of: Booking }): VNode {
+  const { me } = usePerson();
+  const path = { id: of.id };
+  const isOwn = of.userId === me.id;
+  const decides = of.status === "pending_approval" && manages(me, of.buildingId);
+  return (
+    <div class="d-flex flex-wrap gap-2 mt-3">
+      {isOwn && of.status === "pending_payment" && <Pay bookingId={of.id} />}
+      {isOwn && of.status === "confirmed" && of.checkInOpensAt && (
+        <ActionButton
+          kind="primary"
+          explain={explain}
+          onClick={() => api.post("/bookings/{id}/check-in", { path })}
+        >
+          {t.checkIn}
+        </ActionButton>
+      )}
+      {of.status === "confirmed" && (
+        <ActionButton
+          onClick={() => download("booking.ics", "get", "/bookings/{id}.ics", { path })}
+        >
+          {t.toCalendar}
+        </ActionButton>
+      )}
+      {decides ? (
+        <>
+          <ActionButton
+            kind="primary"
+            onClick={() => api.post("/bookings/{id}/approve", { path })}
+          >
+            {t.approve}
+          </ActionButton>
+          <DialogButton
+            title={t.reject}
+            kind="danger"
+            onSubmit={({ text }) =>
+              api.post("/bookings/{id}/reject", {
+                path,
+                body: { reason: text("reason") },
+              })
+            }
+          >
+            <TextArea name="reason" label={t.reason} rows={2} />
+          </DialogButton>
+        </>
+      ) : (
+        <DialogButton
+          title={t.cancel}
+          kind="danger"
+          explain={explain}
+          onSubmit={({ optional }) =>
+            api.post("/bookings/{id}/cancel", {
+              path,
+              body: { reason: optional("reason") },
+            })
+          }
+        >
+          {of.amount > 0 && of.status !== "pending_payment" && (
+            <Refund bookingId={of.id} />
+          )}
+          {!isOwn && <TextArea name="reason" label={t.reason} rows={2} />}
+        </DialogButton>
+      )}
+    </div>
+  );
+}
+
+/** Billing creates the payment a moment after the booking. */
+function Pay({ bookingId }: { bookingId: string }): VNode {
+  const payment = useApi(
+    "/payments",
+    { query: { subjectId: bookingId } },
+    { pollWhile: ({ items }) => items.length === 0 },
+  ).data?.items[0];
+  return payment ? (
+    <a class="btn btn-primary" href={`/app/payments/${payment.id}`}>
+      {t.pay}
+    </a>
+  ) : (
+    <button type="button" class="btn btn-primary" disabled>
+      <Spinner /> {t.pay}
+    </button>
+  );
+}
+
+const Refund = ({ bookingId }: { bookingId: string }): VNode => (
+  <Loaded
+    from={useApi("/bookings/{id}/cancellation-preview", { path: { id: bookingId } })}
+  >
+    {({ refundAmount, currency }) => (
+      <p>
+        {refundAmount > 0 ? t.refunded(money(refundAmount, currency)) : t.notRefunded}
+      </p>
+    )}
+  </Loaded>
+);

@@ -1,0 +1,67 @@
+/** Opening hours: rows of weekdays with their times. A row without days is left out. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { Resource } from "../api/api.ts";
+import { locale } from "../language/language.ts";
+import { Check, Field } from "../ui/fields.tsx";
+import type { Values } from "../ui/form.tsx";
+import { t } from "./words.ts";
+
+type Hours = Resource["openingHours"];
+
+const WEEKDAYS = [1, 2, 3, 4, 5, 6, 7];
+const MOST_ROWS = 21;
+/** 1 January 2024 was a Monday. */
+const nameOf = (day: number): string =>
+  new Date(2024, 0, day).toLocaleDateString(locale(), { weekday: "short" });
+
+export function HoursFields({
+  initial = [{ days: WEEKDAYS, from: "08:00", to: "22:00" }],
+}: {
+  initial?: Hours | undefined;
+}): VNode {
+  const [rows, setRows] = useState(initial);
+  return (
+    <div class="mb-3">
+      {rows.map(({ days, from, to }, row) => (
+        <fieldset key={row}>
+          <legend class="h6">{t.openingHours}</legend>
+          <div class="d-flex flex-wrap column-gap-3">
+            {WEEKDAYS.map((day) => (
+              <Check
+                key={day}
+                name={`days${row}`}
+                value={String(day)}
+                label={nameOf(day)}
+                initial={days.includes(day)}
+              />
+            ))}
+          </div>
+          <div class="row row-cols-2">
+            <Field name={`from${row}`} label={t.from} type="time" initial={from} />
+            <Field
+              name={`to${row}`}
+              label={t.to}
+              type="time"
+              initial={to === "24:00" ? "00:00" : to}
+            />
+          </div>
+        </fieldset>
+      ))}
+      <button
+        type="button"
+        class="btn btn-sm btn-secondary"
+        onClick={() => setRows([...rows, { days: [], from: "08:00", to: "22:00" }])}
+      >
+        {t.otherHours}
+      </button>
+    </div>
+  );
+}
+
+export const hoursOf = ({ all, text }: Values): Hours =>
+  Array.from({ length: MOST_ROWS }, (_, row) => ({
+    days: all(`days${row}`).map(Number),
+    from: text(`from${row}`),
+    to: text(`to${row}`).replace("00:00", "24:00"),
+  })).filter(({ days }) => days.length > 0);

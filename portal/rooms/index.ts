@@ -1,0 +1,28 @@
+import { CalendarDays } from "lucide-preact";
+import { words } from "../language/language.ts";
+import type { Feature } from "../shell/feature.ts";
+
+const menu = words({ rooms: ["Rooms", "Räume", "Приміщення"] });
+
+export const rooms: Feature = {
+  views: [
+    { path: "/rooms", load: () => import("./rooms.tsx"), inBuilding: true },
+    { path: "/rooms/new", load: () => import("./set-up.tsx"), inBuilding: true },
+    { path: "/rooms/:id", load: () => import("./room.tsx") },
+    { path: "/rooms/:id/edit", load: () => import("./set-up.tsx"), inBuilding: true },
+    { path: "/bookings", load: () => import("./bookings.tsx"), inBuilding: true },
+    { path: "/bookings/:id", load: () => import("./booking.tsx") },
+    { path: "/booking-series/:id", load: () => import("./series.tsx") },
+    { path: "/waiting/:id", load: () => import("./waiting.tsx") },
+  ],
+  menu: [
+    {
+      path: "/rooms",
+      icon: CalendarDays,
+      text: () => menu.rooms,
+      group: "home",
+      tab: 6,
+      isFor: ({ isResident, isStaff }) => isResident || isStaff,
+    },
+  ],
+};

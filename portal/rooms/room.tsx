@@ -1,0 +1,35 @@
+import type { VNode } from "preact";
+import { useApi } from "../api/hooks.ts";
+import { manages, usePerson } from "../shell/person.ts";
+import { Loaded } from "../ui/loaded.tsx";
+import { Page } from "../ui/page.tsx";
+import { common } from "../ui/words.ts";
+import { Calendar } from "./calendar.tsx";
+import { priceOf } from "./parts.tsx";
+import { t } from "./words.ts";
+
+export default function Room({ id }: { id: string }): VNode {
+  const found = useApi("/resources/{id}", { path: { id } });
+  const { me } = usePerson();
+  const editing = found.data && manages(me, found.data.buildingId) && (
+    <a class="btn btn-secondary" href={`/app/rooms/${id}/edit`}>
+      {common.edit}
+    </a>
+  );
+  return (
+    <Page title={found.data?.name ?? t.rooms} back="/app/rooms" actions={editing}>
+      <Loaded from={found}>
+        {(room) => (
+          <>
+            {room.description && <p class="prose mb-1">{room.description}</p>}
+            <p class="text-body-secondary">
+              {priceOf(room)}
+              {room.needsApproval && ` · ${t.needsApproval}`}
+            </p>
+            <Calendar room={room} />
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

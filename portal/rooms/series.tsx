@@ -1,0 +1,30 @@
+import type { VNode } from "preact";
+import { api } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
+import { manages, usePerson } from "../shell/person.ts";
+import { ActionButton } from "../ui/button.tsx";
+import { Loaded } from "../ui/loaded.tsx";
+import { Page } from "../ui/page.tsx";
+import { BookingRows } from "./parts.tsx";
+import { t } from "./words.ts";
+
+export default function Series({ id }: { id: string }): VNode {
+  const found = useApi("/booking-series/{id}", { path: { id } });
+  const { me } = usePerson();
+  const decides = found.data?.bookings.some(
+    ({ status, buildingId }) => status === "pending_approval" && manages(me, buildingId),
+  );
+  const approving = decides && (
+    <ActionButton
+      kind="primary"
+      onClick={() => api.post("/booking-series/{id}/approve", { path: { id } })}
+    >
+      {t.approveAll}
+    </ActionButton>
+  );
+  return (
+    <Page title={t.series} back="/app/bookings" actions={approving}>
+      <Loaded from={found}>{({ bookings }) => <BookingRows of={bookings} />}</Loaded>
+    </Page>
+  );
+}

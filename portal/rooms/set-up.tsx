@@ -1,0 +1,164 @@
+/** A manager adds or changes a room. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { api, type Resource } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
+import { ApiError } from "../api/problem.ts";
+import { majorUnits, minorUnits } from "../language/format.ts";
+import { useBuilding } from "../shell/person.ts";
+import { Check, Field, Select, TextArea } from "../ui/fields.tsx";
+import { Form, type Values } from "../ui/form.tsx";
+import { Loaded } from "../ui/loaded.tsx";
+import { Card, Page } from "../ui/page.tsx";
+import { common } from "../ui/words.ts";
+import { HoursFields, hoursOf } from "./hours.tsx";
+import { explain, per, t } from "./words.ts";
+
+export default function SetUp({ id }: { id?: string }): VNode {
+  const billing = useApi(
+    "/buildings/{id}/billing",
+    { path: { id: useBuilding().id } },
+    { enabled: !id },
+  );
+  const found = useApi(
+    "/resources/{id}",
+    { path: { id: id ?? "" } },
+    { enabled: Boolean(id) },
+  );
+  return (
+    <Page
+      title={id ? (found.data?.name ?? t.rooms) : t.addRoom}
+      back={`/app/rooms/${id ?? ""}`}
+    >
+      {id ? (
+        <Loaded from={found}>
+          {(room) => <RoomForm room={room} currency={room.currency} />}
+        </Loaded>
+      ) : (
+        <Loaded from={billing}>
+          {({ currency }) => <RoomForm currency={currency ?? "EUR"} />}
+        </Loaded>
+      )}
+    </Page>
+  );
+}
+
+function RoomForm({ room, currency }: { room?: Resource; currency: string }): VNode {
+  const { route } = useLocation();
+  const building = useBuilding();
+  const [isAffecting, setAffecting] = useState(false);
+
+  async function save(values: Values): Promise<void> {
+    const { text, optional, has } = values;
+    const rules = {
+      name: text("name"),
+      description: text("description"),
+      unit: text("unit") as Resource["unit"],
+      price: minorUnits(text("price"), currency),
+      capacity: Number(text("capacity")),
+      quotaPerWeek: Number(text("quota")) || null,
+      needsApproval: has("needsApproval"),
+      openingHours: hoursOf(values),
+    };
+    const { id } = await (room
+      ? api.patch("/resources/{id}", {
+          path: { id: room.id },
+          body: {
+            ...rules,
+            status: has("closed") ? "inactive" : "active",
+            affected: optional("affected") as "keep" | "cancel" | undefined,
+            reason: optional("reason"),
+          },
+        })
+      : api.post("/buildings/{id}/resources", {
+          path: { id: building.id },
+          body: { ...rules, kind: "room", currency },
+        })
+    ).catch((error: unknown) => {
+      if (error instanceof ApiError && error.code === "BOOKINGS_AFFECTED")
+        setAffecting(true);
+      throw error;
+    });
+    route(`/app/rooms/${id}`, true);
+  }
+
+  return (
+    <Card>
+      <Form
+        draft={`room/${room?.id}`}
+        submit={common.save}
+        onSubmit={save}
+        explain={explain}
+      >
+        <Field name="name" label={t.name} initial={room?.name} />
+        <TextArea
+          name="description"
+          label={t.description}
+          initial={room?.description}
+          rows={2}
+          optional
+        />
+        <div class="row row-cols-1 row-cols-sm-2">
+          <Field
+            name="price"
+            label={`${t.price} (${currency})`}
+            type="number"
+            min={0}
+            step="any"
+            initial={majorUnits(room?.price ?? 0, currency)}
+          />
+          <Select
+            name="unit"
+            label={t.unit}
+            initial={room?.unit}
+            choices={Object.entries(per)}
+          />
+          <Field
+            name="capacity"
+            label={t.capacity}
+            type="number"
+            min={1}
+            initial={String(room?.capacity ?? 1)}
+          />
+          <Field
+            name="quota"
+            label={t.quota}
+            type="number"
+            min={1}
+            initial={String(room?.quotaPerWeek ?? "")}
+            optional
+          />
+        </div>
+        <HoursFields initial={room?.openingHours} />
+        <div class="mb-3">
+          <Check
+            name="needsApproval"
+            label={t.needsApproval}
+            initial={room?.needsApproval}
+          />
+          {room && (
+            <Check
+              name="closed"
+              label={t.closedForNow}
+              initial={room.status === "inactive"}
+            />
+          )}
+        </div>
+        {isAffecting && (
+          <>
+            <Select
+              name="affected"
+              label={t.affected}
+              choices={[
+                ["keep", t.keepThem],
+                ["cancel", t.cancelThem],
+              ]}
+            />
+            <TextArea name="reason" label={t.reason} rows={2} optional />
+          </>
+        )}
+      </Form>
+    </Card>
+  );
+}
