@@ -1,0 +1,84 @@
+import { describe, expect, it } from "@jest/globals";
+import { ADMIN } from "../../proof/world/product.ts";
+import { openProduct } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { rest } = await setUp((defer) =>
+  openProduct(defer, { DEMO_LOGINS: ["manager:mara@example.com:secret"] }),
+);
+
+const IN_COOKIE = { "refresh-token-in": "cookie" };
+const post = (path, body, headers) =>
+  fetch(`${rest.url}/api/v1${path}`, {
+    method: "POST",
+    headers: { "content-type": "application/json", ...headers },
+    body: JSON.stringify(body),
+  });
+const cookieOf = ({ headers }) => headers.get("set-cookie").split(";")[0];
+
+describe("the refresh token in a cookie", () => {
+  it("is in no answer, is replaced at each use, and ends with the logout", async () => {
+    const login = await post("/auth/login", ADMIN, {
+      ...IN_COOKIE,
+      origin: "https://example.com",
+    });
+    expect(login.headers.get("set-cookie")).toMatch(
+      /; Path=\/api\/v1\/auth\/refresh; HttpOnly; Secure; SameSite=Strict$/,
+    );
+    expect((await login.json()).refreshToken).toBe("");
+
+    const renewed = await post(
+      "/auth/refresh",
+      { refreshToken: "" },
+      { ...IN_COOKIE, cookie: cookieOf(login) },
+    );
+    const { accessToken, refreshToken } = await renewed.json();
+    expect([renewed.status, refreshToken]).toEqual([200, ""]);
+    expect(cookieOf(renewed)).not.toBe(cookieOf(login));
+
+    const logout = await post(
+      "/auth/logout",
+      {},
+      { ...IN_COOKIE, authorization: `Bearer ${accessToken}` },
+    );
+    expect(logout.headers.get("set-cookie")).toContain("=; Max-Age=0");
+    const late = await post(
+      "/auth/refresh",
+      { refreshToken: "" },
+      { ...IN_COOKIE, cookie: cookieOf(renewed) },
+    );
+    expect(late.status).toBe(401);
+  });
+
+  it("counts only with the header, so no request can turn it into a readable token", async () => {
+    const cookie = cookieOf(await post("/auth/login", ADMIN, IN_COOKIE));
+    expect((await post("/auth/refresh", { refreshToken: "" }, { cookie })).status).toBe(
+      422,
+    );
+    expect((await post("/auth/refresh", { refreshToken: "" }, IN_COOKIE)).status).toBe(
+      401,
+    );
+    expect((await post("/auth/login", ADMIN)).headers.get("set-cookie")).toBeNull();
+  });
+});
+
+describe("the portal's addresses", () => {
+  it.each(["/", "/join", "/verify-email", "/reset-password", "/confirm-email"])(
+    "%s leads to it",
+    async (path) => {
+      const { status, headers } = await fetch(rest.url + path, { redirect: "manual" });
+      expect([status, headers.get("location")]).toEqual([302, `/app${path}`]);
+    },
+  );
+
+  it.each(["..%2f..%2fpackage.json", "..%2fworker%2fx.js", "index.html", "none.js"])(
+    "the asset %s is not served",
+    async (name) => {
+      expect((await fetch(`${rest.url}/app/assets/${name}`)).status).toBe(404);
+    },
+  );
+
+  it("offers demo accounts in development only", async () => {
+    expect(await (await fetch(`${rest.url}/app/demo.json`)).json()).toEqual([]);
+  });
+});
