@@ -1,4 +1,4 @@
-/** An HTML page with all events, rendered on the server without scripts. */
+/** An HTML page with all events, rendered on the server. Only its search needs a script. */
 
 import { namesOf } from "#backbone/basics";
 import { type CatalogueEvent, catalogue, envelopeSchema } from "#backbone/contracts";
@@ -8,6 +8,7 @@ import { exampleOf } from "./example.ts";
 
 export function eventsPage(contracts: readonly Contract[]): string {
   const events = catalogue(contracts);
+  const owners = [...new Set(events.map(({ owner }) => owner))].sort();
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -24,35 +25,37 @@ export function eventsPage(contracts: readonly Contract[]): string {
 <p>Every fact goes through the topic exchange <code>app.events</code>; the routing key is the event type. It arrives at least once.
 The document behind this page: <a href="/api/v1/asyncapi.json">AsyncAPI</a>, or one service's share:
 ${contracts.map(({ service }) => `<a href="/api/v1/asyncapi.json?service=${encodeURIComponent(service)}">${escapeHtml(service)}</a>`).join(", ")}.</p>
-<table>
-<thead><tr><th scope="col">Event</th><th scope="col">Version</th><th scope="col">Published by</th><th scope="col">Consumed by</th></tr></thead>
-<tbody>
-${events.map(row).join("\n")}
-</tbody>
-</table>
-${events.map(section).join("\n")}
+<label class="find" hidden>Search by event, service or field <input type="search"></label>
+<nav aria-label="Services">${owners.map((owner) => `<a href="#of-${escapeHtml(owner)}">${escapeHtml(owner)}</a>`).join(" ")}</nav>
+${owners.map((owner) => group(owner, events)).join("\n")}
+<p role="status"></p>
 </main>
+<script src="/docs/assets/events.js"></script>
 </body>
 </html>
 `;
 }
 
-const link = (type: string): string =>
-  `<a href="#${escapeHtml(type)}"><code>${escapeHtml(type)}</code></a>`;
 const listed = (names: readonly string[]): string =>
   names.length > 0 ? names.map(escapeHtml).join(", ") : "nobody";
 
-const row = ({ type, def, owner, consumers }: CatalogueEvent): string =>
-  `<tr><td>${link(type)}</td><td>${def.current}</td><td>${escapeHtml(owner)}</td><td>${listed(consumers)}</td></tr>`;
+const group = (owner: string, events: readonly CatalogueEvent[]): string =>
+  `<section id="of-${escapeHtml(owner)}">
+<h2>${escapeHtml(owner)}</h2>
+${events
+  .filter((event) => event.owner === owner)
+  .map(entry)
+  .join("\n")}
+</section>`;
 
-function section(event: CatalogueEvent): string {
+function entry(event: CatalogueEvent): string {
   const { type, owner, consumers, def } = event;
   const versions = namesOf(def.versions).reverse();
-  return `<section id="${escapeHtml(type)}">
-<h2><code>${escapeHtml(type)}</code></h2>
+  return `<details class="event" id="${escapeHtml(type)}">
+<summary><code>${escapeHtml(type)}</code> ${def.current}</summary>
 <p>Published by ${escapeHtml(owner)}. Consumed by ${listed(consumers)}.</p>
 ${versions.map((version) => versionBlock(event, version)).join("\n")}
-</section>`;
+</details>`;
 }
 
 function versionBlock({ type, def }: CatalogueEvent, version: Version): string {

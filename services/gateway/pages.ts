@@ -59,6 +59,7 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
     [`${API_PREFIX}/asyncapi.json`, asyncApiPage(registry, env.AMQP_URL)],
     ["/docs", asset(HTML, "docs.html")],
     ["/docs/assets/docs.js", asset(SCRIPT, "docs.js")],
+    ["/docs/assets/events.js", asset(SCRIPT, "events.js")],
     ["/docs/assets/pages.css", asset(CSS, "pages.css")],
     ["/docs/assets/swagger-ui.css", swagger(CSS, "swagger-ui.css")],
     ["/docs/assets/swagger-ui-bundle.js", swagger(SCRIPT, "swagger-ui-bundle.js")],

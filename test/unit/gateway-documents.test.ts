@@ -290,13 +290,15 @@ describe("the AsyncAPI document", () => {
 });
 
 describe("the events page", () => {
-  it("shows owner, consumers, versions, schema and an example, escaped and without a script", () => {
+  it("shows owner, consumers, versions, schema and an example, escaped and without an inline script", () => {
     const page = eventsPage([publisher, reader]);
     expect(page).toContain("Published by tickets. Consumed by search.");
     expect(page).toContain("v2, current");
     expect(page).toContain("v1, older, still accepted");
     expect(page).toContain("&quot;eventType&quot;: &quot;ticket.created&quot;");
     expect(page).toContain("&lt;script&gt;alert(1)");
-    expect(page).not.toMatch(/<script|style=|\son\w+=/);
+    expect(page).not.toMatch(
+      /<script(?! src="\/docs\/assets\/events.js")|style=|\son\w+=/,
+    );
   });
 });

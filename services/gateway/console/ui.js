@@ -169,14 +169,16 @@ export const gaps = (services) =>
  * A form with filters for the list below it. The filters become part of the URL.
  * @param {string} route
  * @param {Record<string, string>} query
- * @param {[name: string, label: string, choices?: string[]][]} fields
+ * @param {[name: string, label: string, choices?: string[] | "day"][]} fields a day is sent as its first moment in UTC
  */
 export function filter(route, query, fields) {
+  const isDay = (/** @type {string} */ name) =>
+    fields.some((field) => field[0] === name && field[2] === "day");
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const data = new FormData(/** @type {HTMLFormElement} */ (event.target));
     const given = [...data].flatMap(([name, value]) =>
-      value === "" ? [] : [[name, String(value)]],
+      value === "" ? [] : [[name, isDay(name) ? `${value}T00:00:00Z` : String(value)]],
     );
     location.hash = `${route}?${new URLSearchParams(given)}`;
   };
@@ -184,12 +186,12 @@ export function filter(route, query, fields) {
     ${fields.map(
       ([name, label, choices]) => html`<label>${label}
         ${
-          choices
+          Array.isArray(choices)
             ? html`<select name=${name}>
                 <option value="">any</option>
                 ${choices.map((choice) => html`<option value=${choice} ?selected=${query[name] === choice}>${choice}</option>`)}
               </select>`
-            : html`<input name=${name} .value=${query[name] ?? ""} autocomplete="off">`
+            : html`<input name=${name} type=${choices ? "date" : "text"} .value=${query[name]?.slice(0, choices && 10) ?? ""} autocomplete="off">`
         }</label>`,
     )}
     <button>Show</button>

@@ -68,19 +68,31 @@ describe("what a browser is given", () => {
 describeInChromium("in Chromium", () => {
   it("the references list routes and events", async () => {
     const docs = await open("/docs");
-    // Swagger UI draws what is in sight only.
-    await docs.setViewportSize({ width: 1280, height: 20_000 });
-    await docs
-      .getByText("/tickets/{id}/transitions")
-      .first()
-      .waitFor({ timeout: 90_000 });
+    await docs.locator(".opblock-tag").first().waitFor({ timeout: 90_000 });
+    expect(await docs.evaluate<number>("document.body.scrollHeight")).toBeLessThan(4_000);
+    await docs.getByLabel("Search by path or purpose").fill("post ticket transitions");
+    await docs.getByText("/tickets/{id}/transitions").first().waitFor();
+    expect(await docs.locator(".opblock").count()).toBe(2);
     const events = await open("/docs/events");
     await events.setViewportSize({ width: 390, height: 844 });
-    await events.getByText("ticket.status_changed").first().waitFor();
+    await events.getByLabel("Search by event").fill("ticket.status_changed");
+    await events.getByText("ticket.status_changed").first().click();
+    await events.getByText("Published by tickets").locator("visible=true").waitFor();
+    expect(await events.locator(".event:visible").count()).toBe(1);
     expect(
       await events.evaluate<number>("document.documentElement.scrollWidth - innerWidth"),
     ).toBe(0);
     expect(faults).toEqual([]);
+  });
+
+  it("the console's event list is filtered by days", async () => {
+    const page = await logIn(ADMIN.email, ADMIN.password);
+    await page.getByRole("link", { name: "Events", exact: true }).click();
+    await page.getByRole("link", { name: "user." }).first().waitFor();
+    await page.getByLabel("Before (UTC)").fill("2020-01-01");
+    await page.getByRole("button", { name: "Show" }).click();
+    await page.getByText("None matches.").waitFor();
+    expect(await page.getByLabel("Before (UTC)").inputValue()).toBe("2020-01-01");
   });
 
   it("the console lets no one in but administrators and observers", async () => {

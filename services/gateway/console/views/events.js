@@ -35,6 +35,8 @@ export async function events({ query }) {
       ["eventType", "Type"],
       ["aggregateId", "About (id)"],
       ["correlationId", "Request (id)"],
+      ["from", "From (UTC)", "day"],
+      ["to", "Before (UTC)", "day"],
     ])}
     ${eventTable(items)} ${older(ROUTE, query, nextCursor)}`;
 }
