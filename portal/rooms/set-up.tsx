@@ -53,7 +53,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
     const { text, optional, has } = values;
     const rules = {
       name: text("name"),
-      description: text("description"),
+      description: optional("description"),
       unit: text("unit") as Resource["unit"],
       price: minorUnits(text("price"), currency),
       capacity: Number(text("capacity")),

@@ -72,7 +72,7 @@ export function Row(props: {
       <div class="row-text">
         <div class="fw-semibold">
           {href ? (
-            <a class="stretched-link text-reset text-decoration-none" href={href}>
+            <a class="stretched-link text-body text-decoration-none" href={href}>
               {title}
             </a>
           ) : (
