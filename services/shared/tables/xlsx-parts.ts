@@ -1,6 +1,6 @@
 /** Unpacks and scans the XML parts of a workbook, within limits. */
 import sax from "sax";
-import yauzl, { type Entry } from "yauzl";
+import { openZip } from "../files/zip.ts";
 import { TooMuchWorkError } from "../workers/errors.ts";
 import { TABLE_LIMITS } from "./limits.ts";
 
@@ -16,24 +16,26 @@ export interface Scanner {
 /** @returns false if the workbook has no such part */
 export type Scan = (path: string, scanner: Scanner) => Promise<boolean>;
 
+/** All that an archive without ZIP64 can have. */
+const MAX_PARTS = 65_535;
+
 const local = (name: string): string => name.slice(name.indexOf(":") + 1);
 
 export async function partsOf(bytes: Buffer): Promise<Scan> {
-  const zip = await yauzl.fromBufferPromise(bytes);
-  const entries = new Map<string, Entry>();
-  for await (const entry of zip.eachEntry())
-    entries.set(entry.fileName.toLowerCase(), entry);
-  let unpacked = 0;
+  const files = await openZip(bytes, {
+    maxFiles: MAX_PARTS,
+    maxBytes: TABLE_LIMITS.maxUnpacked,
+    tooMany: () => new TooMuchWorkError(`${MAX_PARTS} parts`),
+    tooLarge: () =>
+      new TooMuchWorkError(`${TABLE_LIMITS.maxUnpacked / 1e6} MB when unpacked`),
+  });
+  const parts = new Map(files.map((file) => [file.name.toLowerCase(), file]));
   return async (path, scanner) => {
-    const entry = entries.get(path.toLowerCase());
-    if (!entry) return false;
-    // yauzl ends a stream that is longer than its entry says.
-    unpacked += entry.uncompressedSize;
-    if (unpacked > TABLE_LIMITS.maxUnpacked)
-      throw new TooMuchWorkError(`${TABLE_LIMITS.maxUnpacked / 1e6} MB when unpacked`);
+    const part = parts.get(path.toLowerCase());
+    if (!part) return false;
     const parser = parserOf(scanner);
     const decoder = new TextDecoder("utf-8", { fatal: true });
-    for await (const piece of await zip.openReadStreamPromise(entry))
+    for await (const piece of part.read())
       parser.write(decoder.decode(piece, { stream: true }));
     parser.close();
     return true;
