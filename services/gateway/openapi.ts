@@ -69,6 +69,10 @@ function operation(route: Route, components: Components): JsonObject {
     requestBody: requestBody(route, components),
     responses: {
       [route.status]: success(route, components),
+      ...(route.status === 201 &&
+        route.inQuery.includes("dryRun") && {
+          200: success({ ...route, status: 200 }, components),
+        }),
       ...(sendsParts(route) && {
         206: {
           ...success(route, components),

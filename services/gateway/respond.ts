@@ -60,6 +60,9 @@ export function sendResult(
     }
   }
   if (route.status === 201) {
+    // A dry run has created nothing.
+    if ((result as { dryRun?: unknown } | undefined)?.dryRun === true)
+      return sendJson(req, res, 200, result);
     const location = locationOf(route, result, params);
     if (location) res.setHeader("Location", location);
   }

@@ -14,6 +14,7 @@ import {
   resource,
 } from "#shared/fields";
 import { FileName, Sha256 } from "#shared/files/file-links";
+import { tableOptions, tableResult } from "#shared/tables/schemas";
 import { Day } from "../invoicing/schemas.ts";
 import { Amount, Currency } from "../payments/schemas.ts";
 import { transferStates } from "./states.ts";
@@ -67,6 +68,23 @@ export const StatementSchema = Type.Object({
     description: "The number of outgoing payments, which are not stored.",
   }),
   reading: Type.Optional(ReadingSchema),
+  table: tableResult.table,
+  leftOut: Type.Optional(tableResult.leftOut),
+  leftOutCount: Type.Optional(tableResult.leftOutCount),
+  dryRun: Type.Optional(described(Type.Boolean(), "true: nothing was stored.")),
+  preview: Type.Optional(
+    Type.Array(
+      Type.Object({
+        day: Day,
+        amount: Amount,
+        currency: Currency,
+        name: nullable(Type.String()),
+        iban: nullable(Type.String()),
+        text: Type.String(),
+      }),
+      { description: "In a dry run: the first 20 payments that would be booked." },
+    ),
+  ),
 });
 export const TransferSchema = Type.Object({
   ...resource,
@@ -93,15 +111,26 @@ export const statementSchemas = {
   BankTransfer: TransferSchema,
 };
 
+const importOptions = {
+  dryRun: Type.Optional(
+    described(Type.Boolean(), "Answer what would be imported, and store nothing."),
+  ),
+  ...tableOptions,
+  columns: Type.Optional({
+    ...tableOptions.columns,
+    examples: ["day:Gebucht am,amount:C,ignore:Notiz"],
+  }),
+};
+
 export const statementActions = {
   importStatement: action({
     summary:
-      "Import a statement of the building's bank account (CAMT.052, .053, .054 or MT940, also as a ZIP archive): the file is the body, or the one file of a form. The same payment is booked once, however often it comes",
+      "Import a statement of the building's bank account (CAMT.052, .053, .054 or MT940, also as a ZIP archive; or the bank's export as CSV or .xlsx): the file is the body, or the one file of a form. The same payment is booked once, however often it comes",
     access: "manager",
-    params: { id: Id, name: FileName, sha256: Sha256 },
+    params: { id: Id, name: FileName, sha256: Sha256, ...importOptions },
     result: StatementSchema,
     rest: creation("/buildings/{id}/statements", "/statements/{id}", {
-      query: ["name"],
+      query: ["name", ...Object.keys(importOptions)],
       perMinute: 10,
       upload: { maxBytes: 20 * 1024 * 1024 },
     }),

@@ -2,7 +2,7 @@
 import { lazy } from "#shared/flow/lazy";
 import { currencyFault, exponentOf } from "#shared/formats/currency";
 
-export type Message = "camt.052" | "camt.053" | "camt.054" | "mt940";
+export type Message = "camt.052" | "camt.053" | "camt.054" | "mt940" | "csv";
 
 /** Who has paid or was paid, and what for. */
 export interface Details {

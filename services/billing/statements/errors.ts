@@ -1,7 +1,7 @@
 import { at, conflict, excerpt, invalid, tooLarge } from "#backbone/basics";
 
 /** A fault may quote the file. */
-const MAX_FAULT = 500;
+const MAX_FAULT = 650;
 export const MAX_FILE_NAME = 100;
 
 /** `line` is the one-based line number in the file. */
@@ -32,7 +32,7 @@ export const OtherAccountError = invalid(
 export const OtherFormError = conflict(
   "STATEMENT_OTHER_FORM",
   (day: string) =>
-    `What came on ${day} was imported from a file of the other form (CAMT, MT940), and would be booked twice. Go on with that form, or export the days after it. Nothing was imported.`,
+    `What came on ${day} was imported from a file of another form (CAMT, MT940, or a table with other columns), and would be booked twice. Go on with that form, or export the days after it. Nothing was imported.`,
 );
 export const OtherCurrencyError = invalid(
   "CURRENCY_MISMATCH",

@@ -14,6 +14,7 @@ import { withHolds } from "./holds.ts";
 import { type StatementDoc, type TransferDoc, transfersOf } from "./model.ts";
 import { entriesOnce, type Keyed } from "./overlap.ts";
 import { readStatements } from "./read.ts";
+import type { ExportRead, ExportSetting } from "./table/read-export.ts";
 import { withoutTwins } from "./twins.ts";
 
 /** More than fit into the largest CAMT.053 file. */
@@ -41,6 +42,7 @@ const MOST_DETAILED_FIRST: readonly Message[] = [
   "camt.053",
   "camt.052",
   "mt940",
+  "csv",
 ];
 
 async function entriesOf(statements: readonly Statement[]): Promise<Keyed[]> {
@@ -62,10 +64,16 @@ export async function transfersInFile(
   file: Buffer,
   own: string,
   about: Parameters<typeof transfersOf>[2],
+  forTables: Omit<ExportSetting, "own" | "now"> = {},
 ): Promise<
-  { transfers: Packed<TransferDoc> } & Required<Pick<StatementDoc, "debits" | "reading">>
+  { transfers: Packed<TransferDoc> } & Partial<ExportRead> &
+    Required<Pick<StatementDoc, "debits" | "reading">>
 > {
-  const { form, statements, otherFiles } = await readStatements(file);
+  const { form, statements, otherFiles, table } = await readStatements(file, {
+    ...forTables,
+    own,
+    now: about.createdAt,
+  });
   const { ours = [], others = [] } = Object.groupBy(statements, ({ account }) =>
     isAccountOf(account, own) ? "ours" : "others",
   );
@@ -90,6 +98,7 @@ export async function transfersInFile(
   const checked = ours.map(addsUp).filter((result) => result !== null);
   return {
     transfers: await pack(transfersOf(withHolds(credits, reversals), form, about)),
+    ...table,
     debits: debits.length,
     reading: {
       pending: pending.length,

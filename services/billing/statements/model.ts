@@ -13,8 +13,9 @@ import type { Hold } from "./holds.ts";
 import type { Keyed } from "./overlap.ts";
 import type { Form } from "./read.ts";
 import type { transferStates } from "./states.ts";
+import type { ExportRead } from "./table/read-export.ts";
 
-export interface StatementDoc extends ResourceDoc {
+export interface StatementDoc extends ResourceDoc, Partial<ExportRead> {
   buildingId: string;
   /** The file's checksum, hex. */
   sha256: string;

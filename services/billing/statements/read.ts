@@ -1,20 +1,23 @@
 /** Detects the format of a statement file, or of the files in a ZIP archive, and parses it. */
-import { filesIn, isArchive } from "./archive.ts";
+import { filesIn, isArchive, isWorkbook } from "./archive.ts";
 import { CAMT_MESSAGE, parseCamt } from "./camt.ts";
 import type { Statement } from "./credit.ts";
 import { failIn } from "./errors.ts";
 import { parseMt940 } from "./mt940.ts";
+import { type ExportRead, type ExportSetting, readExport } from "./table/read-export.ts";
 
-export type Form = "camt" | "mt940";
+/** `csv`: a bank's export as a table, also in a workbook. */
+export type Form = "camt" | "mt940" | "csv";
 
 export interface Read {
   form: Form;
   statements: Statement[];
   /** The names of an archive's files that are no statements. */
   otherFiles: string[];
+  table?: ExportRead;
 }
 
-const FORMATS = "Ask the bank for CAMT.052, CAMT.053, CAMT.054 or MT940.";
+const FORMATS = "Ask the bank for CAMT or MT940, or send a CSV file unpacked.";
 /** Bytes. An envelope or a comment may come first. */
 const HEAD = 4_000;
 
@@ -32,11 +35,14 @@ const parse = (form: Form, bytes: Buffer, file?: string): Statement[] =>
     : parseCamt(decodeXml(bytes, file), file);
 
 /** @throws StatementInvalidError, StatementTooLargeError */
-export async function readStatements(bytes: Buffer): Promise<Read> {
-  if (isArchive(bytes)) return readArchive(bytes);
-  const form =
-    formOf(bytes) ?? failIn(undefined, 1, `It is neither XML nor MT940. ${FORMATS}`);
-  return { form, statements: parse(form, bytes), otherFiles: [] };
+export async function readStatements(
+  bytes: Buffer,
+  setting: ExportSetting = { own: "", now: new Date() },
+): Promise<Read> {
+  if (isArchive(bytes) && !(await isWorkbook(bytes))) return readArchive(bytes);
+  const form = isArchive(bytes) ? undefined : formOf(bytes);
+  if (form) return { form, statements: parse(form, bytes), otherFiles: [] };
+  return { form: "csv", otherFiles: [], ...(await readExport(bytes, setting)) };
 }
 
 async function readArchive(archive: Buffer): Promise<Read> {

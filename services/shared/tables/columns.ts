@@ -28,6 +28,8 @@ export interface ColumnDef {
   fits?(text: string): boolean;
   /** A table may have several, such as `Telefon 1` and `Telefon 2`. The first with a value counts. */
   several?: true;
+  /** With `several`, for text: all of them count, separated by spaces. */
+  joined?: true;
   /** It is not looked for if the table has one of these columns. */
   unless?: readonly string[];
   /** If it is missing and the table has that column twice, it is the first of the two. */

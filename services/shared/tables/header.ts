@@ -17,6 +17,7 @@ export interface Header extends Line {
 /** `unit:Objekt` as a pair. */
 type Mapping = readonly (readonly [name: string, column: string])[];
 const IGNORE = "ignore";
+export const IGNORED = "it is ignored on request";
 const MAPPING = "/columns";
 const MAX_HEADING = 100;
 
@@ -217,7 +218,7 @@ export class HeaderFinder {
         continue;
       }
       taken.add(at);
-      if (name === IGNORE) reasons.set(at, "it is ignored on request");
+      if (name === IGNORE) reasons.set(at, IGNORED);
       else places.set(name, [...(places.get(name) ?? []), at]);
     }
     return taken;

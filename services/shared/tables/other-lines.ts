@@ -15,6 +15,8 @@ const NOTE =
 /** After an empty line, a lone text of this many words is a remark. */
 const SENTENCE = 5;
 
+export const REPEATED_HEADER = "repeats the header";
+
 const labelOf = (cell: Cell | undefined): string => fold(cell?.text.slice(0, 100) ?? "");
 const isNumber = ({ text }: Cell): boolean =>
   writtenOf(text) !== undefined && !/\p{L}{5}/u.test(text);
@@ -64,7 +66,7 @@ export function otherLines(
     if (read.every((at) => cells[at] === undefined))
       return "has nothing in the columns that are read";
     if (read.every((at) => cells[at]?.text === header.cells[at]?.text))
-      return "repeats the header";
+      return REPEATED_HEADER;
     if (isSum(line)) return "is a sum";
     return isRemark(line, lines[index - 1] ?? header) ? "is a remark" : undefined;
   };

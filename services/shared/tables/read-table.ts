@@ -41,6 +41,8 @@ export interface Table<C extends Columns> {
   report: TableReport;
   /** Sheets, lines and cells. */
   leftOut: LeftOut[];
+  /** The whole file, for what stands above the header or in columns that are not read. */
+  lines: Line[];
 }
 
 /** @throws InvalidInputError if the file as a whole is wrong or ambiguous, MalformedBodyError, TooMuchWorkError */
@@ -80,7 +82,8 @@ export async function readTable<C extends Columns>(
   const report = reportOf(opened, data, options.country);
   const phoneOf = await phoneReader(options.country);
   const setting = { ...options, now, currency, delimiter, phoneOf };
-  return { rows: rowsOf(data, header, columns, setting, leftOut), report, leftOut };
+  const rows = rowsOf(data, header, columns, setting, leftOut);
+  return { rows, report, leftOut, lines };
 }
 
 function rowsOf<C extends Columns>(
@@ -100,24 +103,32 @@ function rowsOf<C extends Columns>(
     const row: Row<Columns> = { line, values: {} };
     for (const { name, at, read } of readers) {
       const cell = cells[at];
-      const reason = cell && !isNothing(cell) && put(row, name, read(cell));
+      const reason =
+        cell && !isNothing(cell) && put(row, name, read(cell), columns[name]?.joined);
       if (reason) leftOut.push({ path: `line ${line}, column ${letterOf(at)}`, reason });
     }
     return row as Row<C>;
   });
 }
 
+export const secondValue = (name: string): string => `is a second value for ${name}`;
+
 /** @returns why the cell is left out, if it is */
 function put(
   row: Row<Columns>,
   name: string,
   found: Read<string | number>,
+  isJoined = false,
 ): string | undefined {
   if ("leftOut" in found) return found.leftOut;
+  if (isJoined && name in row.values && "value" in found) {
+    row.values[name] = `${row.values[name]} ${found.value}`;
+    return undefined;
+  }
   if (name in row.values || row.faults?.[name])
     return "value" in found && found.value === row.values[name]
       ? undefined
-      : `is a second value for ${name}`;
+      : secondValue(name);
   if ("value" in found) row.values[name] = found.value;
   else row.faults = { ...row.faults, [name]: found.fault };
   return undefined;

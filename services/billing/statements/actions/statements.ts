@@ -17,11 +17,13 @@ import { inWorker } from "#shared/workers/pool";
 import { knownSettings } from "../../invoicing/house.ts";
 import { checkManages } from "../../invoicing/repository.ts";
 import { StatementSchema } from "../contract.ts";
-import { IbanMissingError, OtherFormError } from "../errors.ts";
+import { IbanMissingError } from "../errors.ts";
 import type { transfersInFile } from "../import-file.ts";
 import { matchJob } from "../match-job.ts";
 import type { StatementDoc, TransferDoc } from "../model.ts";
+import { checkForm } from "../other-form.ts";
 import { STATEMENTS, statements, TRANSFERS } from "../repository.ts";
+import { rememberedFor } from "../table/remembered.ts";
 import { withoutTwins } from "../twins.ts";
 
 const viewStatement = viewOf(StatementSchema);
@@ -29,6 +31,21 @@ const readFile = inWorker<typeof transfersInFile>(
   new URL("../import-file.ts", import.meta.url),
   "transfersInFile",
 );
+
+const MAX_PREVIEWED = 20;
+const previewOf = (fresh: readonly TransferDoc[]) => ({
+  dryRun: true,
+  preview: fresh
+    .slice(0, MAX_PREVIEWED)
+    .map(({ day, amount, currency, name, iban, text }) => ({
+      day,
+      amount,
+      currency,
+      name,
+      iban,
+      text,
+    })),
+});
 
 /** The transfers that were not imported from an earlier file. */
 async function freshOf(
@@ -78,38 +95,35 @@ async function withoutImportedTwins(
   return kept;
 }
 
-/** @throws OtherFormError */
-async function checkForm(
-  tx: Tx<"billing">,
-  buildingId: string,
-  fresh: readonly TransferDoc[],
-): Promise<void> {
-  const isMt940 = fresh[0]?.form === "mt940";
-  const days = [...new Set(fresh.map(({ day }) => day))];
-  const other = await tx.collection<TransferDoc>(TRANSFERS).findOne({
-    buildingId,
-    day: { $in: days },
-    form: isMt940 ? { $ne: "mt940" } : "mt940",
-  });
-  if (other) throw new OtherFormError(other.day);
-}
-
 export const importStatement = implement("billing.importStatement", async (context) => {
   const { params, actor, store, call, now, upload } = context;
-  const { id: buildingId, name, sha256 } = params;
+  const { id: buildingId, name, sha256, dryRun, ...options } = params;
   checkManages(actor, buildingId);
   if (!upload || !sha256) throw new MalformedUploadError();
-  const own = (await knownSettings({ db: store.db, call, now }, buildingId)).iban;
+  const { iban: own, currency } = await knownSettings(
+    { db: store.db, call, now },
+    buildingId,
+  );
   if (!own) throw new IbanMissingError();
   const about = { _id: newId(), buildingId, createdAt: now };
-  const { transfers, ...read } = await readFile(await buffer(upload), own, about);
+  const forTables = {
+    currency,
+    options,
+    remembered: await rememberedFor(store.db, buildingId),
+  };
+  const { transfers, ...read } = await readFile(
+    await buffer(upload),
+    own,
+    about,
+    forTables,
+  );
   const all = await unpack(transfers);
   const write = async (tx: Tx<"billing">) => {
     const collection = tx.collection<StatementDoc>(STATEMENTS);
     const same = await collection.findOne({ buildingId, sha256 });
-    if (same) return viewStatement({ ...same, fresh: 0 });
+    if (same) return viewStatement({ ...same, fresh: 0, ...(dryRun && previewOf([])) });
     const unknown = await freshOf(tx, buildingId, all);
-    await checkForm(tx, buildingId, unknown);
+    await checkForm(tx, buildingId, unknown, read.layout);
     const fresh = await withoutImportedTwins(tx, unknown, all);
     const counts = { transfers: all.length, fresh: fresh.length, ...read };
     const statement: StatementDoc = {
@@ -120,6 +134,7 @@ export const importStatement = implement("billing.importStatement", async (conte
       version: 1,
       updatedAt: now,
     };
+    if (dryRun) return viewStatement({ ...statement, ...previewOf(fresh) });
     await collection.insertOne(statement);
     for await (const some of inPieces(fresh))
       await tx.collection<TransferDoc>(TRANSFERS).insertMany(some);

@@ -1,0 +1,156 @@
+/** Reads a bank's export, as CSV or .xlsx, into statements. */
+import { InvalidInputError } from "#backbone/basics";
+import { MalformedBodyError } from "#shared/tables/errors";
+import { TABLE_LIMITS } from "#shared/tables/limits";
+import { readTable } from "#shared/tables/read-table";
+import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
+import { CurrencyMissingError } from "../../invoicing/errors.ts";
+import { isIban, plainIban } from "../../invoicing/iban.ts";
+import type { Statement } from "../credit.ts";
+import { balancesOf, checkOneExport, checkRivals, checkSigns } from "./checks.ts";
+import { EXPORT } from "./columns.ts";
+import { columnOf, type Export, fail, movementsOf } from "./rows.ts";
+
+/** What a manager has said about tables with these headings. */
+export interface Mapping {
+  headings: string;
+  options: TableOptions;
+}
+
+export interface ExportSetting {
+  /** The building's IBAN. */
+  own: string;
+  now: Date;
+  currency?: string | null;
+  options?: TableOptions;
+  remembered?: Mapping | undefined;
+}
+
+export interface ExportRead {
+  table: TableReport;
+  leftOut: LeftOut[];
+  leftOutCount: number;
+  /** The columns that a payment's key is made of. Keys of different layouts can't be compared. */
+  layout: string;
+  mapping?: Mapping;
+}
+
+const IN_KEY = ["day", "name", "payer", "payee", "iban", "text"];
+
+const headingsOf = ({ columns }: TableReport): string =>
+  columns
+    .filter(({ heading }) => heading !== "")
+    .map(({ column, heading }) => `${column}:${heading}`)
+    .join();
+
+const layoutOf = ({ columns }: TableReport): string =>
+  columns
+    .filter(({ readAs }) => IN_KEY.includes(readAs ?? ""))
+    .map(({ readAs, heading, column }) => `${readAs}:${heading.toLowerCase() || column}`)
+    .sort()
+    .join();
+
+const isRefusal = (error: unknown): error is Error =>
+  error instanceof InvalidInputError || error instanceof MalformedBodyError;
+
+/** @returns the table, and the options with which it was read */
+async function open(
+  bytes: Buffer,
+  { own, now, currency, options = {}, remembered }: ExportSetting,
+): Promise<[Export, TableOptions]> {
+  const read = async (used: TableOptions): Promise<[Export, TableOptions]> => [
+    await readTable(
+      bytes,
+      // Without a currency, this only finds out whether the file is a table.
+      { columns: EXPORT, required: ["day"], now, currency: currency ?? "EUR" },
+      { country: own.slice(0, 2), ...used },
+    ),
+    used,
+  ];
+  const attempt = (used: TableOptions) =>
+    read(used).catch((error: unknown) =>
+      isRefusal(error) ? undefined : Promise.reject(error),
+    );
+  if (!remembered) return read(options);
+  // A mapping without headings would fit any file.
+  const plain = remembered.headings === "" ? await attempt(options) : undefined;
+  if (plain) return plain;
+  const asBefore = await attempt({ ...remembered.options, ...options });
+  return asBefore && headingsOf(asBefore[0].report) === remembered.headings
+    ? asBefore
+    : read(options);
+}
+
+function checkAmounts(table: Export): void {
+  const [amount, credit, debit] = (["amount", "credit", "debit"] as const).map((name) =>
+    columnOf(table, name),
+  );
+  if (!amount && !(credit && debit))
+    fail(
+      Math.max(1, table.report.headerLine),
+      "The table must have a column of amounts, or one of credits and one of debits. Name them like this: columns=amount:C, or columns=credit:C,debit:D.",
+    );
+}
+
+/** The IBAN that stands above the header. A file that names none is taken to be the building's. */
+function accountAbove({ lines, report }: Export, own: string): string {
+  const ibans = lines
+    .filter(({ line }) => line < report.headerLine)
+    .flatMap(({ cells }) => cells.flatMap((cell) => cell?.text.slice(0, 200) ?? []))
+    .flatMap((text) => [text, ...text.split(/[\s/]/)])
+    .filter(isIban)
+    .map(plainIban);
+  return ibans.includes(own) ? own : (ibans[0] ?? own);
+}
+
+/** @throws StatementInvalidError, CurrencyMissingError, TooMuchWorkError */
+export async function readExport(
+  bytes: Buffer,
+  setting: ExportSetting,
+): Promise<{ statements: Statement[]; table: ExportRead }> {
+  const { own, currency } = setting;
+  const [table, { sheet: _, ...options }] = await open(bytes, setting).catch(
+    (error: unknown) => {
+      if (!isRefusal(error)) throw error;
+      const [, line = 1] = /[Ll]ine (\d+)/.exec(error.message) ?? [];
+      return fail(
+        Number(line),
+        `It is not CAMT.052, CAMT.053, CAMT.054 or MT940. As a table: ${error.message}`,
+      );
+    },
+  );
+  checkAmounts(table);
+  checkRivals(table);
+  if (!currency) throw new CurrencyMissingError();
+  const movements = movementsOf(table, own, currency);
+  checkSigns(table, movements);
+  const above = accountAbove(table, own);
+  const byAccount = Map.groupBy(
+    movements,
+    ({ account }) => account?.replace(/^'/, "") ?? above,
+  );
+  if (byAccount.size === 0) byAccount.set(above, []);
+  const statements = [...byAccount].map(([account, some]): Statement => {
+    checkOneExport(table, some);
+    return {
+      message: "csv",
+      account,
+      entries: some.flatMap(({ entries }) => entries),
+      balances: balancesOf(some),
+      continues: false,
+    };
+  });
+  const { report, leftOut } = table;
+  return {
+    statements,
+    table: {
+      table: report,
+      leftOut: leftOut.slice(0, TABLE_LIMITS.maxTold),
+      leftOutCount: leftOut.length,
+      layout: layoutOf(report),
+      ...(Object.keys(options).length > 0 && {
+        mapping: { headings: headingsOf(report), options },
+      }),
+    },
+  };
+}

@@ -1,0 +1,191 @@
+/** Banks' exports as CSV and .xlsx: their layouts, what is asked, and what is remembered. */
+import { describe, expect, it } from "@jest/globals";
+import { unpack } from "#shared/workers/packed";
+import { transfersInFile } from "../../services/billing/statements/import-file.ts";
+import { readStatements } from "../../services/billing/statements/read.ts";
+import type { ExportSetting } from "../../services/billing/statements/table/read-export.ts";
+import { type BankExport, EXPORTS } from "../support/bank-exports.ts";
+import { ANN } from "../support/bank-files.ts";
+import { IBAN } from "../support/camt.ts";
+import { workbook } from "../support/xlsx.ts";
+
+const now = new Date("2026-04-01");
+type File = string[] | Buffer;
+const bytesOf = (file: File): Buffer =>
+  Array.isArray(file) ? Buffer.from(file.join("\r\n")) : file;
+
+async function read(file: File, setting: Partial<ExportSetting> = {}) {
+  const all = { own: IBAN, now, currency: "EUR", ...setting };
+  const { statements, table } = await readStatements(bytesOf(file), all);
+  const entries = statements.flatMap((statement) => statement.entries);
+  return { ...table, entries, amounts: entries.map(({ amount }) => amount) };
+}
+async function imported(file: File, own = IBAN, currency = "EUR") {
+  const about = { _id: "s", buildingId: "b", createdAt: now };
+  const { transfers, ...rest } = await transfersInFile(bytesOf(file), own, about, {
+    currency,
+  });
+  return { ...rest, transfers: await unpack(transfers) };
+}
+const keysOf = async (file: File): Promise<string[]> =>
+  (await imported(file)).transfers.map(({ key }) => key);
+const columns = (text: string) => ({ options: { columns: text } });
+
+describe("the export of a bank", () => {
+  it.each(Object.entries<BankExport>(EXPORTS))(
+    "is read as it is: %s",
+    async (_, bank) => {
+      const { own, currency, lines, payer, pending = 0, balanced = null } = bank;
+      const booked = (await read(lines, { own, currency })).entries
+        .filter((entry) => !entry.pending)
+        .sort((a, b) => b.amount - a.amount);
+      const text = expect.stringContaining("Fee 3");
+      expect(booked).toMatchObject([
+        { day: "2026-03-02", amount: 125_050, currency, text, reversal: false, ...payer },
+        { day: "2026-03-03", amount: -8_000, currency, reversal: false },
+      ]);
+      expect((await imported(lines, own, currency)).reading).toMatchObject({
+        pending,
+        balanced,
+      });
+    },
+  );
+
+  it("has the same payments in Windows-1252 and as a workbook", async () => {
+    const head = ["Buchungstag", "Name", "IBAN", "Verwendungszweck", "Betrag"];
+    const csv = [head.join(";"), `02.03.2026;Müller;${ANN};Fee  3;1.250,50`];
+    const sheet = workbook({
+      rows: [head, [[46_083, "dd.mm.yyyy"], "Müller", ANN, "Fee 3", 1250.5]],
+    });
+    const keys = await keysOf(csv);
+    expect(keys).toHaveLength(1);
+    expect(await keysOf(Buffer.from(csv.join("\n"), "latin1"))).toEqual(keys);
+    expect(await keysOf(sheet)).toEqual(keys);
+  });
+
+  it("has equal rows as two payments, under the same keys in a longer export", async () => {
+    const [head, row] = ["Datum;Text;Betrag", "02.03.2026;Fee;5,00"];
+    const keys = await keysOf([head, row, row]);
+    expect(new Set(keys).size).toBe(2);
+    expect((await keysOf([head, "03.03.2026;Fee;5,00", row, row])).slice(1)).toEqual(
+      keys,
+    );
+  });
+
+  it("has a fee as a debit of its own, and marks what comes back", async () => {
+    const { entries } = await read([
+      "Datum;Buchungstext;Verwendungszweck;Betrag;Fee",
+      "02.03.2026;Gutschrift;Retoure der Schlüssel;5,00;0,20",
+      "03.03.2026;Rücklastschrift;Fee;-9,00;",
+    ]);
+    expect(entries.map(({ amount, reversal }) => [amount, reversal])).toEqual([
+      [500, false],
+      [-20, false],
+      [-900, true],
+    ]);
+  });
+
+  it("says which rows are no payments, and that rows are missing", async () => {
+    const { leftOut, reading } = await imported([
+      "Date,Description,Amount,Balance,Status",
+      "2026-03-01,Opening balance,100.00,100.00,",
+      "2026-03-02,Fee,5.00,105.00,completed",
+      "2026-03-02,Fee,6.00,,declined",
+      "2026-03-04,Fee,7.00,150.00,completed",
+    ]);
+    expect(leftOut).toEqual([
+      { path: "line 2", reason: "is a balance" },
+      { path: "line 4", reason: "was not carried out" },
+    ]);
+    expect(reading.balanced).toBe(false);
+  });
+
+  it.each(["Sparkasse", "DKB", "ING Germany", "Postbank"] as const)(
+    "is refused for another account: %s",
+    async (bank) => {
+      await expect(imported(EXPORTS[bank].lines, ANN)).rejects.toMatchObject({
+        code: "STATEMENT_OTHER_ACCOUNT",
+      });
+    },
+  );
+});
+
+describe("what an export leaves open", () => {
+  const unsigned = ["Datum;Betrag;Art", "02.03.2026;5,00;H", "03.03.2026;7,00;S"];
+
+  it.each<[string, string[], RegExp]>([
+    ["a direction in an unknown column", unsigned, /Line 3.*columns=direction:C/],
+    [
+      "signs against the balances",
+      ["Datum;Betrag;Saldo", "2.3.26;5,00;15,00", "3.3.26;7,00;8,00"],
+      /Line 3.*against the sign/,
+    ],
+    ["an unknown direction", ["Datum;Betrag;S/H", "2.3.26;5,00;X"], /Line 2.*direction/],
+    [
+      "a credit with a minus",
+      ["Datum;Betrag;S/H", "2.3.26;-5,00;H"],
+      /agree with the sign/,
+    ],
+    [
+      "debits of both signs",
+      ["Datum;Soll;Haben", "2.3.26;5,00;", "3.3.26;-5,00;"],
+      /with and without a minus/,
+    ],
+    ["a credit and a debit", ["Datum;Soll;Haben", "2.3.26;5,00;6,00"], /both/],
+    ["no amounts", ["Datum;Haben", "2.3.26;5,00"], /columns=amount:C/],
+    ["two days", ["Date,Transaction date,Amount", "2.3.26,3.3.26,5"], /columns=day:A/],
+    [
+      "two amounts",
+      ["Datum;Betrag;Betrag (USD)", "2.3.26;5,00;6,00"],
+      /columns=amount:B/,
+    ],
+    ["day or month", ["Date,Amount", "02/03/2026,5.00"], /Line 2.*dateOrder/],
+    ["decimals or thousands", ["Date,Amount", "2026-03-02,1.250"], /Line 2.*decimalMark/],
+    [
+      "no day",
+      ["Datum;Text;Betrag", "2.3.26;A;5,00", ";B;6,00"],
+      /Line 3.*day is missing/,
+    ],
+    ["an unknown status", ["Datum;Betrag;Status", "2.3.26;5,00;neu"], /columns=ignore:C/],
+    [
+      "a currency with other decimals",
+      ["Datum;Betrag;Währung", "2.3.26;5;JPY"],
+      /in JPY/,
+    ],
+    [
+      "two exports in one file",
+      ["Datum;Betrag", "2.3.26;5,00", "Datum;Betrag", "2.3.26;5,00"],
+      /Line 4.*repeated header/,
+    ],
+  ])("is asked: %s", async (_, lines, question) => {
+    await expect(read(lines)).rejects.toMatchObject({
+      code: "STATEMENT_INVALID",
+      message: expect.stringMatching(question),
+    });
+  });
+
+  it("is read as the manager answers", async () => {
+    expect((await read(unsigned, columns("direction:C"))).amounts).toEqual([500, -700]);
+    expect((await read(unsigned, columns("ignore:C"))).amounts).toEqual([500, 700]);
+  });
+
+  it("is remembered for the same headings only", async () => {
+    const { mapping: remembered } = await read(unsigned, columns("direction:C"));
+    expect(await read(unsigned, { remembered })).toMatchObject({
+      amounts: [500, -700],
+      mapping: remembered,
+    });
+    const other = await read(["Datum;Betrag;Text", "02.03.2026;5,00;S"], { remembered });
+    expect([other.amounts, other.mapping]).toEqual([[500], undefined]);
+  });
+
+  it("is remembered for a file without headings, but not applied to one that has them", async () => {
+    const bare = ["02.03.2026;Fee;5,00"];
+    const options = { headerLine: 0, columns: "day:A,text:B,amount:C" };
+    const { mapping: remembered } = await read(bare, { options });
+    expect((await read(bare, { remembered })).amounts).toEqual([500]);
+    expect(
+      (await read(["Datum;Betrag;Saldo", "2.3.26;6,00;9,00"], { remembered })).amounts,
+    ).toEqual([600]);
+  });
+});
