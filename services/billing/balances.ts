@@ -8,7 +8,10 @@ import { WITHOUT_DEADLINE } from "#backbone/support";
 import { groupOf, type Line } from "./accounts.ts";
 
 export const BALANCES = "balances";
-const SLOTS = 16;
+export const SLOTS = 16;
+
+export const slotOf = (entryId: string): number =>
+  Number.parseInt(entryId.slice(-4), 16) % SLOTS;
 
 export interface BalanceDoc {
   /** `{building}/{account}/{currency}/{day}/{slot}` */
@@ -17,7 +20,7 @@ export interface BalanceDoc {
   /** Per-person accounts are grouped as `receivable` and `payable`. */
   account: string;
   currency: string;
-  /** `YYYY-MM-DD` in UTC, or `ALWAYS` for the all-time balance. */
+  /** The day of the journal, or `ALWAYS` for the all-time balance. */
   day: string;
   amount: number;
 }
@@ -30,6 +33,7 @@ export const dayOf = (at: Date): string => at.toISOString().slice(0, 10);
 export interface Posted {
   entry: { buildingId: string; currency: string };
   entryId: string;
+  day: string;
   lines: readonly Line[];
 }
 
@@ -38,13 +42,12 @@ export async function addToBalances(
   tx: Tx<"billing">,
   posted: readonly Posted[],
 ): Promise<void> {
-  const days = [ALWAYS, dayOf(tx.now)];
   const sums = new Map<string, BalanceDoc>();
-  for (const { entry, entryId, lines } of posted) {
+  for (const { entry, entryId, day: bookedOn, lines } of posted) {
     const { buildingId, currency } = entry;
-    const slot = Number.parseInt(entryId.slice(-4), 16) % SLOTS;
+    const slot = slotOf(entryId);
     for (const line of lines)
-      for (const day of days) {
+      for (const day of [ALWAYS, bookedOn]) {
         const account = groupOf(line.account);
         const _id = `${buildingId}/${account}/${currency}/${day}/${slot}`;
         const sum = sums.get(_id) ?? {

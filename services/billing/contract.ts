@@ -1,4 +1,3 @@
-/** Billing's contract, put together from its parts: payments, invoicing, payouts. */
 import Type from "typebox";
 import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
 import { exportPerson } from "#shared/fields";
@@ -28,9 +27,8 @@ import {
   payoutSchemas,
   payoutStateMachines,
 } from "./payouts/contract.ts";
+import { periodActions, periodSchemas } from "./periods/contract.ts";
 
-export const billing = defineContract({
-  service: "billing",
   summary: "Payments for bookings, jobs and house fees, their refunds, and the ledger.",
   settings,
   metrics,
@@ -39,7 +37,7 @@ export const billing = defineContract({
       "What costs money is paid, invoiced and kept in the books, as the law wants it.",
     data: ["who has sent money to a building's bank account"],
     afterDeletion:
-      "Sums in the books. Issued invoices, payouts and bank transfers with name, address and bank account, which nothing leads to from the account any more. Drafts and the days of fees, without the person.",
+      "Sums in the books, with the name, flat and text of their invoice or bank transfer. Issued invoices, payouts and bank transfers with name, address and bank account, which nothing leads to from the account any more. Drafts and the days of fees, without the person.",
     sentTo: [
       {
         who: "Stripe",
@@ -60,7 +58,13 @@ export const billing = defineContract({
     ...opsConsumes,
     "user.deleted",
   ],
-  schemas: { ...paymentSchemas, ...invoicingSchemas, ...bookSchemas, ...payoutSchemas },
+  schemas: {
+    ...paymentSchemas,
+    ...invoicingSchemas,
+    ...bookSchemas,
+    ...periodSchemas,
+    ...payoutSchemas,
+  },
   states: {
     ...paymentStateMachines,
     ...invoicingStateMachines,
@@ -72,6 +76,7 @@ export const billing = defineContract({
     ...opsActions,
     ...invoicingActions,
     ...bookActions,
+    ...periodActions,
     ...payoutActions,
     exportPerson: exportPerson({
       payments: Type.Array(PaymentSchema),
@@ -83,6 +88,4 @@ export const billing = defineContract({
 });
 
 declare module "#shared/contract" {
-  interface EventTypes extends EventsOf<typeof billing> {}
-  interface ActionTypes extends ActionsOf<typeof billing> {}
 }

@@ -1,13 +1,17 @@
 /**
  * The ledger: double entry, append-only. Every entry adds up to zero in its one currency; a cause is posted once, by a
- * unique index over (cause, account); balances are kept beside it in the same transaction.
+ * unique index over (cause, account); balances are kept beside it in the same transaction. Everything that the
+ * journal shows of an entry is stored with it, so that it never changes.
  */
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { Account, Line } from "./accounts.ts";
-import { addToBalances, ensureBalanceIndexes } from "./balances.ts";
+import { addToBalances, ensureBalanceIndexes, slotOf } from "./balances.ts";
+import { type Caption, captionsOf, ensureCaptionIndexes } from "./books/captions.ts";
 import type { Subject } from "./payments/model.ts";
+import { type Dated, dated } from "./periods/calendar.ts";
+import { holdCalendar } from "./periods/repository.ts";
 
 export const POSTINGS = "postings";
 
@@ -17,7 +21,8 @@ export interface About {
   id: string;
 }
 
-export interface PostingDoc {
+/** What an earlier release has stored lacks day and caption until `completePostings` has run. */
+export interface PostingDoc extends Partial<Dated>, Partial<Caption> {
   _id: string;
   entryId: string;
   account: Account;
@@ -25,7 +30,10 @@ export interface PostingDoc {
   amount: number;
   currency: string;
   buildingId: string;
+  /** When it was posted. */
   at: Date;
+  /** The day of its daily balance, if that is not `day`: earlier releases counted by UTC. */
+  countedOn?: string;
   /** The idempotency key, which names the business event: `payment.succeeded/{id}`. */
   cause: string;
   subject: About;
@@ -41,6 +49,8 @@ export interface Entry {
   buildingId: string;
   /** When the money moved, if not now: a day (`2026-12-01`) in the building's time zone, or an instant. */
   movedOn?: string | Date;
+  /** Replaces what the ledger finds by the cause, the subject and the payer's account. */
+  caption?: Partial<Caption>;
 }
 
 export const debit = (account: Account, amount: number): Line => ({ account, amount });
@@ -73,12 +83,10 @@ export function balanced({ cause, lines }: Pick<Entry, "cause" | "lines">): Line
 }
 
 /** @returns false when the cause was posted before: nothing is written then */
-export const postEntry = async (tx: Tx<"billing">, entry: Entry): Promise<boolean> =>
   (await postEntries(tx, [entry])) === 1;
 
 /** Posts any number of entries in as many round trips as one. @returns how many were new */
 export async function postEntries(
-  tx: Tx<"billing">,
   entries: readonly Entry[],
 ): Promise<number> {
   const whole = entries.map((entry) => ({
@@ -97,19 +105,34 @@ export async function postEntries(
   );
   if (fresh.length === 0) return 0;
   const correlationId = tx.cause.correlationId ?? null;
-  await postings.insertMany(
-    fresh.flatMap(({ entry: { lines: _, ...about }, entryId, lines }) =>
-      lines.map((line) => ({
-        _id: newId(),
-        entryId,
-        at: tx.now,
-        ...about,
-        ...line,
-        correlationId,
-      })),
-    ),
-  );
-  await addToBalances(tx, fresh);
+  for (const [buildingId, some] of Map.groupBy(fresh, ({ entry }) => entry.buildingId)) {
+    const calendar = await holdCalendar(tx, buildingId, slotOf(some[0]?.entryId ?? ""));
+    const captionOf = await captionsOf(
+      tx,
+      buildingId,
+      some.map(({ entry }) => entry),
+    );
+    const posted = some.map((one) => ({
+      ...one,
+      ...dated(one.entry.movedOn ?? tx.now, calendar),
+    }));
+    await postings.insertMany(
+      posted.flatMap(({ entry, lines, ...stamp }) => {
+        const { cause, subject, currency } = entry;
+        const about = { cause, subject, currency, buildingId, correlationId };
+        const caption = captionOf(entry);
+        return lines.map((line) => ({
+          _id: newId(),
+          at: tx.now,
+          ...stamp,
+          ...about,
+          ...caption,
+          ...line,
+        }));
+      }),
+    );
+    await addToBalances(tx, posted);
+  }
   return fresh.length;
 }
 
@@ -120,8 +143,9 @@ export async function ensureLedgerIndexes(db: Db): Promise<void> {
       { key: { account: 1, currency: 1, _id: 1 } },
       { key: { "subject.id": 1, _id: 1 } },
       // The journal of a building.
-      { key: { buildingId: 1, at: 1 } },
+      { key: { buildingId: 1, day: 1, at: 1, _id: 1 } },
     ]),
+    ensureCaptionIndexes(db),
     ensureBalanceIndexes(db),
   ]);
 }

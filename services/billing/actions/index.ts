@@ -4,5 +4,6 @@ export * from "../invoicing/actions/index.ts";
 export * from "../ops/actions/index.ts";
 export * from "../payments/actions/index.ts";
 export * from "../payouts/actions/index.ts";
+export * from "../periods/actions/index.ts";
 export * from "../statements/actions/index.ts";
 export * from "./export-person.ts";

@@ -64,7 +64,9 @@ export const bookActions = {
     access: "manager",
     params: {
       id: Id,
-      date: Type.Optional(Type.String({ format: "date", description: "UTC." })),
+      date: Type.Optional(
+        Type.String({ format: "date", description: "A day of the journal." }),
+      ),
     },
     result: Type.Object({ lines: Type.Array(AccountBalanceSchema) }),
     rest: { method: "GET", path: "/buildings/{id}/balances" },

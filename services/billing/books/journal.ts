@@ -1,31 +1,32 @@
 /** The journal export for accountants: one row per account of an entry. Pure. */
-import { DateTime } from "luxon";
 import { decimal } from "#shared/money";
-import { groupOf } from "../accounts.ts";
 import type { PostingDoc } from "../ledger.ts";
 
 export const MAX_LINES = 50_000;
 
-/** An invoice that an entry is about. */
-export interface Document {
-  number: string;
-  name: string;
+export function journalRow(
+  posting: PostingDoc,
+  accountNumbers: Readonly<Record<string, string>>,
+) {
+  const { day, movedOn, cause, amount, currency, subject } = posting;
+  // Without the id of the person or building. Only tax accounts have a rate.
+  const [account = "", , rate] = posting.account.split(":");
+  return {
+    day,
+    document: posting.document,
+    name: posting.name,
+    /** `invoice.issued`, `payment.succeeded` */
+    what: cause.split("/", 1)[0] ?? "",
+    account,
+    debit: amount > 0 ? decimal({ amount, currency }) : "",
+    credit: amount < 0 ? decimal({ amount: -amount, currency }) : "",
+    currency,
+    entry: posting.entryId,
+    flat: posting.flat,
+    text: posting.text,
+    accountNumber: accountNumbers[`${account}:${rate}`] ?? accountNumbers[account] ?? "",
+    movedOn: movedOn ?? day,
+    late: movedOn === undefined ? "" : "yes",
+    subject: `${subject.type}/${subject.id}`,
+  };
 }
-
-export const journalRow = (
-  { at, cause, account, amount, currency, entryId }: PostingDoc,
-  document: Document | undefined,
-  timeZone: string,
-) => ({
-  day: DateTime.fromJSDate(at, { zone: timeZone }).toISODate(),
-  document: document?.number ?? "",
-  name: document?.name ?? "",
-  /** `invoice.issued`, `payment.succeeded` */
-  what: cause.split("/", 1)[0] ?? "",
-  // The account type, without the id of the person or building.
-  account: groupOf(account).split(":", 1)[0] ?? "",
-  debit: amount > 0 ? decimal({ amount, currency }) : "",
-  credit: amount < 0 ? decimal({ amount: -amount, currency }) : "",
-  currency,
-  entry: entryId,
-});

@@ -90,6 +90,7 @@ export function entryOfReceipt(receipt: ReceiptDoc, invoice: InvoiceDoc): Entry 
     subject: invoice.subject,
     currency,
     buildingId,
+    ...(status === "booked" && { movedOn: receipt.day }),
   };
 }
 

@@ -166,6 +166,14 @@ export const InvoiceSchema = Type.Object({
 
 export const Reason = text(300);
 
+export const AccountNumbersSchema = Type.Record(Type.String(), line(20), {
+  maxProperties: 50,
+  propertyNames: { pattern: "^[a-z_]{1,30}(:[0-9]{1,5})?$" },
+  description:
+    "The firm's own account numbers, by the journal's column `account`. `tax:1900` is tax at 19 %; `tax` is any other rate.",
+  examples: [{ receivable: "1200", bank: "1800", revenue: "4000", "tax:1900": "3806" }],
+});
+
 /** The billing settings of a building. */
 const fields = {
   ownerName: nullable(line(200)),
@@ -207,6 +215,7 @@ const fields = {
       "The fee for the first reminder, the second and so on, in minor units; each is an invoice of its own. Empty: reminders are free. Some countries forbid a fee for the first one.",
     examples: [[0, 250]],
   }),
+  accountNumbers: AccountNumbersSchema,
 };
 
 export const SettingsSchema = Type.Object({

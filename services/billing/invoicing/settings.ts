@@ -36,6 +36,8 @@ export interface SettingsDoc extends ResourceDoc {
   reminderDays: number[];
   /** The fees for the first reminder, the second, and so on. Absent: no fees. */
   reminderFees?: number[];
+  /** The firm's own numbers for the accounts of the journal. */
+  accountNumbers?: Record<string, string>;
 }
 
 /** `_id` is the building's id. */
@@ -123,5 +125,11 @@ export const residentOf = (
 
 export const viewSettings = ({ house: _, ...doc }: SettingsDoc) => {
   const { _id: buildingId, version: __, createdAt: ___, updatedAt: ____, ...rest } = doc;
-  return { ...viewResource(doc), buildingId, reminderFees: [], ...rest };
+  return {
+    ...viewResource(doc),
+    buildingId,
+    reminderFees: [],
+    accountNumbers: {},
+    ...rest,
+  };
 };

@@ -72,7 +72,8 @@ export async function addedUp(
   only: { buildingId?: string } = {},
   options: { session?: ClientSession } = {},
 ): Promise<{ postings: number; balances: Map<string, DayBalance> }> {
-  const day = { $dateToString: { date: "$at", format: "%Y-%m-%d" } };
+  const inUtc = { $dateToString: { date: "$at", format: "%Y-%m-%d" } };
+  const day = { $ifNull: ["$countedOn", "$day", inUtc] };
   const sums = db.collection<PostingDoc>(POSTINGS).aggregate<{
     _id: Pick<PostingDoc, "buildingId" | "account" | "currency"> & { day: string };
     balance: number;

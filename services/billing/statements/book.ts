@@ -19,11 +19,13 @@ const entry = (
 };
 
 /** Posts an incoming transfer as unallocated. */
-export const entryOfArrival = (transfer: TransferDoc): Entry =>
-  entry(transfer, "arrived", [
+export const entryOfArrival = (transfer: TransferDoc): Entry => ({
+  ...entry(transfer, "arrived", [
     debit(bank(transfer.buildingId), transfer.amount),
     credit(unallocated(transfer.buildingId), transfer.amount),
-  ]);
+  ]),
+  movedOn: transfer.day,
+});
 
 /** Posts a match to an invoice, or its reversal. The transfer's version distinguishes repeated decisions. */
 export function entryOfDecision(transfer: TransferDoc, invoice: InvoiceDoc): Entry {

@@ -74,6 +74,10 @@ const received = async (house: House) =>
       .post(`/invoices/${(await issued(house)).id}/receipts`, RECEIPT)
   ).body;
 const RECEIPT = { way: "cash", day: "2026-01-31", amount: 1 };
+let closedDays = 0;
+/** Each closing needs a later day than the one before. */
+const nextOldDay = (): string =>
+  new Date(Date.UTC(2001, 0, ++closedDays)).toISOString().slice(0, 10);
 const JANUARY = { from: "2026-01-01", to: "2026-01-31" };
 
 export const invoiceRows: Record<string, Row> = {
@@ -160,6 +164,11 @@ export const invoiceRows: Record<string, Row> = {
   },
   "billing.listDebtors": { gets: MANAGER, asks: building },
   "billing.buildingBalances": { gets: MANAGER, asks: building },
+  "billing.closePeriod": {
+    gets: MANAGER,
+    asks: (house) => ({ ...building(house), until: nextOldDay() }),
+  },
+  "billing.listPeriods": { gets: MANAGER, asks: building },
   "billing.exportJournal": {
     gets: MANAGER,
     asks: (house) => ({ ...building(house), ...JANUARY }),

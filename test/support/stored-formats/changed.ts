@@ -43,6 +43,12 @@ export const CHANGED: readonly Changed[] = [
     reason: "A cursor is tied to the name of its database, which each run chooses anew.",
   },
   {
+    route: /^\/buildings\/\{id\}\/journal\.csv$/,
+    field: /^rows\[\]\.document$/,
+    was: /-CN-/,
+    reason: "A credit note gave its number to all entries about its invoice.",
+  },
+  {
     route: /^\/earnings\.pdf$/,
     field: /^sha256$/,
     reason: "The file is made at each request, and no two have the same bytes.",

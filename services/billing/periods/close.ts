@@ -1,0 +1,40 @@
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import { findSettings } from "../invoicing/repository.ts";
+import type { TransferDoc } from "../statements/model.ts";
+import { TRANSFERS } from "../statements/repository.ts";
+import { dayAfter, dayIn } from "./calendar.ts";
+import { PeriodClosedError, PeriodNotOverError, PeriodUnbookedError } from "./errors.ts";
+import { PERIODS, type PeriodDoc, savePeriod } from "./repository.ts";
+
+/** Closes all open days up to `until`. @throws PeriodNotOverError, PeriodClosedError, PeriodUnbookedError */
+export async function closeUntil(
+  tx: Tx<"billing">,
+  buildingId: string,
+  until: string,
+): Promise<PeriodDoc> {
+  const { house, accountNumbers = {} } = await findSettings(tx, buildingId);
+  const today = dayIn(tx.now, house.timeZone);
+  if (until >= today) throw new PeriodNotOverError(today);
+  const last = await tx
+    .collection<PeriodDoc>(PERIODS)
+    .findOne({ buildingId }, { sort: { until: -1 } });
+  if (last && until <= last.until) throw new PeriodClosedError(last.until);
+  // A manager who uploads the month's statement and closes at once expects it in that month.
+  const unbooked = await tx
+    .collection<TransferDoc>(TRANSFERS)
+    .findOne({ buildingId, status: "new", day: { $lte: until } });
+  if (unbooked) throw new PeriodUnbookedError();
+  const period: PeriodDoc = {
+    _id: newId(),
+    buildingId,
+    from: last && dayAfter(last.until),
+    until,
+    accountNumbers,
+    version: 1,
+    createdAt: tx.now,
+    updatedAt: tx.now,
+  };
+  await savePeriod(tx, period);
+  return period;
+}

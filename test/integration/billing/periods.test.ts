@@ -1,0 +1,131 @@
+import { describe, expect, it } from "@jest/globals";
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import { inTransaction } from "#backbone/operations";
+import { createRegistry } from "#shared/domain/registry";
+import { createWorld } from "../../../proof/world/cluster.ts";
+import { bank, revenue } from "../../../services/billing/accounts.ts";
+import { completePostings } from "../../../services/billing/books/complete-postings.ts";
+import { settingsOf } from "../../../services/billing/invoicing/repository.ts";
+import { newSettings } from "../../../services/billing/invoicing/settings.ts";
+import {
+  credit,
+  debit,
+  type Entry,
+  ensureLedgerIndexes,
+  POSTINGS,
+  type PostingDoc,
+  postEntry,
+} from "../../../services/billing/ledger.ts";
+import { correctBalances } from "../../../services/billing/ops/trial-balance.ts";
+import { closeUntil } from "../../../services/billing/periods/close.ts";
+import { ensurePeriodIndexes } from "../../../services/billing/periods/repository.ts";
+import { TRANSFERS } from "../../../services/billing/statements/repository.ts";
+import { contracts } from "../../../services/contracts.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const { client, db } = await setUp(async (defer) => {
+  const { client, env, dispose } = await createWorld();
+  defer(dispose);
+  const db = client.db(`${env.DB_PREFIX}_billing`);
+  await ensureLedgerIndexes(db);
+  await ensurePeriodIndexes(db);
+  return { client, db };
+});
+/** Half past midnight on 1 April in Berlin. */
+const now = new Date("2026-03-31T22:30:00Z");
+const registry = createRegistry(contracts);
+const transact = <R>(work: (tx: Tx<"billing">) => Promise<R>) =>
+  inTransaction({ client, db, service: "billing", registry, now, cause: {} }, work);
+const postings = db.collection<PostingDoc>(POSTINGS);
+
+async function newBuilding(): Promise<string> {
+  const house = { name: "Lime", address: "1 Lime Street", timeZone: "Europe/Berlin" };
+  return (await settingsOf(db).insertOne(newSettings(newId(), house, now))).insertedId;
+}
+const entryOf = (buildingId: string, more: Partial<Entry> = {}): Entry => ({
+  cause: `test/${newId()}`,
+  lines: [debit(bank(buildingId), 5), credit(revenue(buildingId), 5)],
+  subject: { type: "booking", id: newId() },
+  currency: "EUR",
+  buildingId,
+  ...more,
+});
+const close = (buildingId: string) =>
+  transact((tx) => closeUntil(tx, buildingId, "2026-03-31"));
+
+describe("an entry", () => {
+  it("has the day of its building, and the caption that it brings", async () => {
+    const buildingId = await newBuilding();
+    await transact((tx) =>
+      postEntry(tx, entryOf(buildingId, { caption: { name: "Ann" } })),
+    );
+    expect(await postings.findOne({ buildingId })).toMatchObject({
+      day: "2026-04-01",
+      name: "Ann",
+      document: "",
+    });
+    expect((await transact((tx) => correctBalances(tx, buildingId))).corrected).toEqual(
+      [],
+    );
+  });
+
+  it("is late if its period is closed while its transaction runs", async () => {
+    const buildingId = await newBuilding();
+    let closing: Promise<unknown> | undefined;
+    await transact(async (tx) => {
+      // The first read fixes the transaction's snapshot.
+      await tx.collection(POSTINGS).findOne({});
+      closing ??= close(buildingId);
+      await closing;
+      await postEntry(tx, entryOf(buildingId, { movedOn: "2026-03-15" }));
+    });
+    const late = { day: "2026-04-01", movedOn: "2026-03-15" };
+    expect(await postings.find({ buildingId }).toArray()).toMatchObject([late, late]);
+  });
+
+  it("of an earlier release gets its day once, and stays in its daily balance", async () => {
+    const buildingId = await newBuilding();
+    await transact((tx) => postEntry(tx, entryOf(buildingId, { movedOn: "2026-03-31" })));
+    await postings.updateMany(
+      { buildingId },
+      { $unset: { day: "", document: "", name: "", flat: "", text: "" } },
+    );
+    await completePostings(db, { info() {} });
+    await settingsOf(db).updateOne(
+      { _id: buildingId },
+      { $set: { "house.timeZone": "UTC" } },
+    );
+    await completePostings(db, { info() {} });
+    expect(await postings.findOne({ buildingId })).toMatchObject({
+      day: "2026-04-01",
+      name: "",
+    });
+    expect((await transact((tx) => correctBalances(tx, buildingId))).corrected).toEqual(
+      [],
+    );
+  });
+});
+
+describe("closing a period", () => {
+  it("happens once when several managers ask at the same time", async () => {
+    const buildingId = await newBuilding();
+    const results = await Promise.all(
+      [1, 2, 3].map(() =>
+        close(buildingId).then(
+          () => "closed",
+          ({ code }) => code,
+        ),
+      ),
+    );
+    expect(results.sort()).toEqual(["PERIOD_CLOSED", "PERIOD_CLOSED", "closed"]);
+  });
+
+  it("waits for a statement that is still being booked", async () => {
+    const buildingId = await newBuilding();
+    await db
+      .collection(TRANSFERS)
+      .insertOne({ buildingId, status: "new", day: "2026-03-31" });
+    await expect(close(buildingId)).rejects.toMatchObject({ code: "PERIOD_UNBOOKED" });
+  });
+});
