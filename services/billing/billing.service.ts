@@ -1,7 +1,9 @@
 import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
+import { bills } from "./bills/parts.ts";
 import { completePostings } from "./books/complete-postings.ts";
 import { books } from "./books/parts.ts";
+import { billing } from "./contract.ts";
 import { createDeps } from "./deps.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { invoicing } from "./invoicing/parts.ts";
@@ -15,19 +17,22 @@ import { ensurePeriodIndexes } from "./periods/repository.ts";
 
 const parts = [payments, invoicing, books, payouts] as const;
 
+export default domain(billing, {
   reads: PAYMENTS,
   indexes: async (db) => {
     await Promise.all([
       ensureLedgerIndexes(db),
       ensurePeriodIndexes(db),
+      bills.indexes(db),
       ...parts.map(({ indexes }) => indexes(db)),
     ]);
   },
   prepare: async ({ database }, _logger, deps) =>
+    sampleBilling(database("billing"), deps),
   migrations: [completePostings],
   deps: createDeps,
   pools: () => payments.pools,
-  jobs: [...payments.jobs, ...invoicing.jobs, ...payouts.jobs],
+  jobs: [...payments.jobs, ...invoicing.jobs, ...payouts.jobs, ...bills.jobs],
   actions,
   handlers: {
     ...onUserDeleted,

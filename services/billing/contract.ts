@@ -1,6 +1,8 @@
+/** Billing's contract, put together from its parts: payments, invoicing, payouts. */
 import Type from "typebox";
 import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
 import { exportPerson } from "#shared/fields";
+import { billActions, billSchemas, billStateMachines } from "./bills/contract.ts";
 import { bookActions, bookSchemas, bookStateMachines } from "./books/contract.ts";
 import { metrics } from "./contract-metrics.ts";
 import { settings } from "./contract-settings.ts";
@@ -29,6 +31,8 @@ import {
 } from "./payouts/contract.ts";
 import { periodActions, periodSchemas } from "./periods/contract.ts";
 
+export const billing = defineContract({
+  service: "billing",
   summary: "Payments for bookings, jobs and house fees, their refunds, and the ledger.",
   settings,
   metrics,
@@ -63,12 +67,14 @@ import { periodActions, periodSchemas } from "./periods/contract.ts";
     ...invoicingSchemas,
     ...bookSchemas,
     ...periodSchemas,
+    ...billSchemas,
     ...payoutSchemas,
   },
   states: {
     ...paymentStateMachines,
     ...invoicingStateMachines,
     ...bookStateMachines,
+    ...billStateMachines,
     ...payoutStateMachines,
   },
   actions: {
@@ -77,6 +83,7 @@ import { periodActions, periodSchemas } from "./periods/contract.ts";
     ...invoicingActions,
     ...bookActions,
     ...periodActions,
+    ...billActions,
     ...payoutActions,
     exportPerson: exportPerson({
       payments: Type.Array(PaymentSchema),
@@ -88,4 +95,6 @@ import { periodActions, periodSchemas } from "./periods/contract.ts";
 });
 
 declare module "#shared/contract" {
+  interface EventTypes extends EventsOf<typeof billing> {}
+  interface ActionTypes extends ActionsOf<typeof billing> {}
 }

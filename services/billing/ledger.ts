@@ -8,6 +8,7 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { Account, Line } from "./accounts.ts";
 import { addToBalances, ensureBalanceIndexes, slotOf } from "./balances.ts";
+import { isBankDebit, pairJob } from "./bills/debits.ts";
 import { type Caption, captionsOf, ensureCaptionIndexes } from "./books/captions.ts";
 import type { Subject } from "./payments/model.ts";
 import { type Dated, dated } from "./periods/calendar.ts";
@@ -83,10 +84,12 @@ export function balanced({ cause, lines }: Pick<Entry, "cause" | "lines">): Line
 }
 
 /** @returns false when the cause was posted before: nothing is written then */
+export const postEntry = async (tx: Tx<"billing">, entry: Entry): Promise<boolean> =>
   (await postEntries(tx, [entry])) === 1;
 
 /** Posts any number of entries in as many round trips as one. @returns how many were new */
 export async function postEntries(
+  tx: Tx<"billing">,
   entries: readonly Entry[],
 ): Promise<number> {
   const whole = entries.map((entry) => ({
@@ -132,6 +135,8 @@ export async function postEntries(
       }),
     );
     await addToBalances(tx, posted);
+    const spent = posted.find(({ lines }) => isBankDebit(buildingId, lines));
+    if (spent) await tx.schedule(pairJob(buildingId, spent.entryId));
   }
   return fresh.length;
 }

@@ -95,14 +95,14 @@ function bookingStep({
 }
 
 function jobStep(
-  { from, to, reason, endsAt, refundAmount }: PayloadOf<"job.status_changed">,
+  { from, to, reason, endsAt, refundAmount, onAccount }: PayloadOf<"job.status_changed">,
   at: Date,
 ): Chapter {
   const told = `Job ${to.replaceAll("_", " ")}${why(reason)}`;
   if (to === "cancelled") {
     // The quote is open again, and its own event says what it waits for.
     if (from === "payment_pending") return undone(told);
-    return undone(told, refundAmount ? refund(at) : null);
+    return undone(told, refundAmount && !onAccount ? refund(at) : null);
   }
   return ok(told, WAITS_OF_JOB[to]?.(endsAt, at) ?? null);
 }
@@ -142,8 +142,11 @@ const CHAPTERS = {
     }),
   "quote.countered": () =>
     ok("Counter-offer", { for: "another offer", by: "provider", until: null }),
-  "quote.accepted": ({ offerVersion, payBefore }) =>
-    ok(`Offer ${offerVersion} accepted`, { ...PAYMENT, until: payBefore }),
+  "quote.accepted": ({ offerVersion, payBefore, onAccount }) =>
+    ok(
+      `Offer ${offerVersion} accepted`,
+      onAccount ? undefined : { ...PAYMENT, until: payBefore },
+    ),
   "quote.status_changed": quoteStep,
   "job.status_changed": jobStep,
   "job.refused": ({ reason }, at) =>

@@ -1,3 +1,4 @@
+export * from "../bills/actions/index.ts";
 export * from "../books/actions/index.ts";
 export * from "../fees/actions/index.ts";
 export * from "../invoicing/actions/index.ts";

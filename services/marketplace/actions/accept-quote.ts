@@ -1,8 +1,11 @@
 import { newId } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { inTurn } from "../contest.ts";
-import { setJobTimer } from "../jobs/change.ts";
+import { setJobTimer, stepJob } from "../jobs/change.ts";
 import { claimHours } from "../jobs/claims.ts";
+import { bookOnAccount } from "../jobs/decisions.ts";
+import { OnAccountError } from "../jobs/errors.ts";
 import { type JobDoc, newJob } from "../jobs/model.ts";
 import { checkProvider } from "../providers/check.ts";
 import { readQuote } from "../quotes/act.ts";
@@ -24,12 +27,17 @@ export const acceptQuote = implement("marketplace.acceptQuote", async (context) 
     await checkProvider(tx, before);
     const { quote, offer, span } = accept(before, params, jobId, tx.now);
     const job = newJob(jobId, quote, offer, span, tx.now);
+    if (params.onAccount && !isManagerOf(actor, job.buildingId))
+      throw new OnAccountError();
+    const booked = params.onAccount ? bookOnAccount(job, tx.now) : undefined;
+    const after = { ...quote, booked: booked !== undefined };
     await claimHours(tx, job);
     await tx.collection<JobDoc>(JOBS).insertOne(job);
-    await saveQuote(tx, quote);
+    await saveQuote(tx, after);
     await closeRivals(tx, quote, actor.userId);
-    publishAccepted(tx, quote, job);
-    await setJobTimer(tx, job);
-    return viewQuote(quote, actor);
+    publishAccepted(tx, after, booked ?? job);
+    if (booked) await stepJob(tx, job, booked, actor.userId);
+    else await setJobTimer(tx, job);
+    return viewQuote(after, actor);
   });
 });

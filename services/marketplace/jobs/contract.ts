@@ -61,6 +61,12 @@ export const jobEvents = {
         Type.Integer({ description: "Minor units. Set once the job is cancelled." }),
       ),
       paymentId: nullable(Id),
+      onAccount: Type.Optional(
+        Type.Boolean({
+          description:
+            "The building has ordered it without a payment, so there is no `job.booked`. `refundAmount` is the part that it does not owe.",
+        }),
+      ),
       actorId: Actor,
       version: Version,
     },

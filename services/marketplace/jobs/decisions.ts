@@ -24,6 +24,10 @@ import { partOf, refundAt } from "./policy.ts";
 export const book = (job: JobDoc, paymentId: string, now: Date): JobDoc =>
   step(job, "booked", { paymentId, payBefore: null }, now);
 
+/** The building orders it, and pays the provider's invoice afterwards. It takes no commission from itself. */
+export const bookOnAccount = (job: JobDoc, now: Date): JobDoc =>
+  step(job, "booked", { onAccount: true, commission: 0, payBefore: null }, now);
+
 export interface Cancellation {
   refundPercent: number;
   refundAmount: number;

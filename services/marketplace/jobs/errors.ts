@@ -1,4 +1,4 @@
-import { at, conflict, invalid } from "#backbone/basics";
+import { at, conflict, forbidden, invalid } from "#backbone/basics";
 import { legalText, type StateOf } from "#shared/states";
 import { jobStates } from "../states.ts";
 
@@ -27,4 +27,8 @@ export const DisputeTooLateError = conflict(
   "DISPUTE_TOO_LATE",
   (until: string) =>
     `A completed job could be disputed until ${until}. The provider has been paid since.`,
+);
+export const OnAccountError = forbidden(
+  "ON_ACCOUNT_MANAGERS_ONLY",
+  "Only a manager of the building can order a job on its account.",
 );

@@ -37,6 +37,7 @@ export function publishJobStep(
     ...money,
     refundAmount,
     paymentId,
+    ...(after.onAccount && { onAccount: true }),
     version,
     ...(after.status === "delivered" && {
       acceptBy: later(after.stepAt, ACCEPT_DAYS * DAY_MS).toISOString(),

@@ -40,6 +40,8 @@ export interface JobDoc extends ResourceDoc, Span {
   /** The customer's bank disputes the payment. */
   chargeback: "opened" | "won" | "lost" | null;
   paymentId: string | null;
+  /** The building has ordered it, and there is no payment. */
+  onAccount?: true;
   payBefore: Date | null;
   /** Time of the last change of status. */
   stepAt: Date;
@@ -200,12 +202,13 @@ export function dueOf(job: JobDoc): Due | undefined {
 }
 
 /** The job was booked at some point, so both sides can see each other's contact details. */
-export const isOn = ({ status, paymentId }: JobDoc): boolean =>
-  status !== "payment_pending" && paymentId !== null;
+export const isOn = ({ status, paymentId, onAccount }: JobDoc): boolean =>
+  status !== "payment_pending" && (paymentId !== null || onAccount === true);
 
 export const viewJob = viewOf(
   JobSchema,
   (doc: JobDoc, contact: Contact | null = null) => ({
+    onAccount: doc.onAccount === true,
     nextStepAt: dueOf(doc)?.at.toISOString() ?? null,
     proposal: doc.proposal
       ? {

@@ -55,6 +55,10 @@ export const JobSchema = Type.Object({
     ),
   ),
   paymentId: nullable(described(Id, "The payment for the job.")),
+  onAccount: Type.Boolean({
+    description:
+      "The building has ordered it without a payment. `refundAmount` is then the part that it does not owe.",
+  }),
   payBefore: nullable(described(Time, "The hours are reserved until then.")),
   nextStepAt: nullable(
     described(Time, "The next step happens automatically at this time."),

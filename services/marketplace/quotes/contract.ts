@@ -66,6 +66,12 @@ export const quoteEvents = {
     offerVersion: Type.Integer(),
     ...price,
     payBefore: described(Time, "The hours are reserved until then."),
+    onAccount: Type.Optional(
+      described(
+        Type.Boolean(),
+        "The job is booked at once, and no payment is asked for.",
+      ),
+    ),
     version: Version,
   }),
   /** Published for changes that have no specific event. */
@@ -155,6 +161,12 @@ export const quoteActions = {
       offerVersion: OfferVersion,
       from: Type.Optional(
         described(Time, "Start of the work, if the offer leaves a choice."),
+      ),
+      onAccount: Type.Optional(
+        described(
+          Type.Boolean(),
+          "For managers: the building orders the job. It is booked at once, without a payment and without commission.",
+        ),
       ),
     },
     result: QuoteSchema,

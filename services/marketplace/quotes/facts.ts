@@ -62,6 +62,7 @@ export function publishAccepted(tx: MarketTx, quote: QuoteDoc, job: JobDoc): voi
     currency,
     ...span,
     payBefore: (payBefore ?? from).toISOString(),
+    ...(job.onAccount && { onAccount: true }),
   };
   tx.publish(
     "quote.accepted",

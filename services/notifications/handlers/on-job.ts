@@ -22,9 +22,10 @@ function toBothSides(
   time: WorkTime,
 ): AddressedNotice[] {
   const { jobId, customerId, providerUserId, actorId, to: status, reason } = payload;
-  const { from, amount, currency, refundAmount, acceptBy } = payload;
-  const back = status === "cancelled" ? (refundAmount ?? 0) : 0;
-  const isInvoiced = status === "completed" || (status === "cancelled" && back < amount);
+  const { from, amount, currency, refundAmount, acceptBy, onAccount } = payload;
+  const back = status === "cancelled" && !onAccount ? (refundAmount ?? 0) : 0;
+  const isInvoiced =
+    !onAccount && (status === "completed" || (status === "cancelled" && back < amount));
   const variables = { ...time, status, reason };
   const notice = { template: "job_status_changed", subject: about(jobId) } as const;
   return [
@@ -95,7 +96,8 @@ export const onJob = {
       to: status,
       reason,
     } = event.payload;
-    if (status === "booked" || from === "payment_pending") return;
+    const { onAccount, amount, currency } = event.payload;
+    if (!onAccount && (status === "booked" || from === "payment_pending")) return;
     const time = await workOf(
       tx,
       event.payload,
@@ -103,6 +105,12 @@ export const onJob = {
       event.payload.endsAt,
     );
     const subject = about(jobId);
+    if (status === "booked") {
+      const variables = { ...time, price: { amount, currency }, onAccount: true };
+      const to = [customerId, providerUserId];
+      await notify(tx, event, { to, template: "job_booked", variables, subject });
+      return;
+    }
     await notify(tx, event, ...toBothSides(event, time));
     if (status !== "disputed") return;
     const managers = (await managersOf(tx, buildingId)).filter(

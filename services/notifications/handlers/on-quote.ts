@@ -55,6 +55,8 @@ export const onQuote = {
     });
   },
   "quote.accepted": async (event, tx) => {
+    // The provider is told of the booking instead.
+    if (event.payload.onAccount) return;
     const {
       quoteId,
       providerUserId,

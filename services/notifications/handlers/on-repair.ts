@@ -71,7 +71,8 @@ const tellAdministrators: Handle<Step> = async (event, tx, call) => {
 };
 
 const tellStep: Handle<Step> = async (event, tx, call) => {
-  const { from, to } = event.payload;
+  const { from, to, onAccount } = event.payload;
+  if (to === "booked" && onAccount) await tellVisit("visit_booked")(event, tx, call);
   if (to === "disputed") await tellAdministrators(event, tx, call);
   if (to === "cancelled" && from === "booked")
     await tellVisit("visit_cancelled")(event, tx, call);

@@ -4,6 +4,7 @@ import { newId } from "#backbone/basics";
 import { WINDOWS, workTime } from "../../../proof/world/market.ts";
 import type { House } from "../../../proof/world/matrix.ts";
 import { type Body, type Person, PNG } from "../../../proof/world/product.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
 import { ADMIN, building, MANAGER, SELF } from "./row.ts";
 
 interface Firm {
@@ -72,6 +73,34 @@ const offered = async (house: House) => {
   await house.rest.ok(200, house.rest.as(person).post(`/quotes/${id}/offers`, offer));
   return { id };
 };
+/** managerA orders it for the building. */
+async function orderedOnAccount(house: House) {
+  const { rest, buildingId } = house;
+  const [manager, { listingId, person }] = [
+    house.as("managerA"),
+    await firmOf(house, "firm"),
+  ];
+  const asked = manager.post("/quotes", { listingId, buildingId, description: "Six." });
+  const { id } = (await rest.ok(201, asked)).body;
+  const offer = {
+    lines: [{ text: "Work", amount: 100 }],
+    ...workTime(new Date(), 24 * ++days),
+  };
+  await rest.ok(200, rest.as(person).post(`/quotes/${id}/offers`, offer));
+  const order = manager.post(`/quotes/${id}/accept`, {
+    offerVersion: 1,
+    onAccount: true,
+  });
+  const { jobId } = (await rest.ok(200, order)).body;
+  await waitFor(
+    async () =>
+      (await manager.get(`/buildings/${buildingId}/job-bills`)).body.items.some(
+        (bill: Body) => bill.id === jobId,
+      ),
+    { message: "the bill of the job" },
+  );
+  return { id: jobId };
+}
 /** The job is not paid yet. */
 const job = async (house: House) => {
   const { id } = await offered(house);
@@ -251,6 +280,12 @@ export const marketRows = {
   "billing.exportEarnings": { gets: SELF },
   "billing.printEarnings": { gets: SELF },
   "billing.createPayoutRun": { gets: MANAGER.replaceAll("ok", "409"), asks: building },
+  "billing.listJobBills": { gets: MANAGER, asks: building },
+  // Nothing is owed for it yet.
+  "billing.settleJobBill": {
+    gets: MANAGER.replaceAll("ok", "409"),
+    asks: orderedOnAccount,
+  },
   "billing.listPayoutRuns": { gets: MANAGER, asks: building },
   "billing.getPayoutRun": NO_RUN,
   "billing.getPayoutRunXml": NO_RUN,

@@ -1,5 +1,6 @@
 /** A customer's payment goes to the provider, less commission, when the job is done; otherwise it is refunded. */
 import type { HandlersOf, Tx } from "#backbone";
+import { followBill } from "../../bills/follow.ts";
 import { invoiceJob } from "../../invoicing/from-payment.ts";
 import { holdOf, type PaymentDoc } from "../../payments/model.ts";
 import { refundAsPromised } from "../../payments/refund.ts";
@@ -31,6 +32,7 @@ export const onJob = {
   "job.booked": ({ payload }, tx) =>
     follow(tx, { ...payload, from: "payment_pending", to: "booked", refundAmount: null }),
   "job.status_changed": async ({ payload }, tx) => {
+    if (payload.onAccount) return followBill(tx, payload);
     await follow(tx, payload);
     const { jobId, quoteId, from, to, paymentId, refundAmount } = payload;
     if (to !== "cancelled") return;

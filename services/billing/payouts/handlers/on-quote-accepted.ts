@@ -5,6 +5,7 @@ import { ask, askLater } from "../ask.ts";
 export const onQuoteAccepted = {
   /** Requests a payment that expires with the hold on the provider's time slot. */
   "quote.accepted": async ({ payload }, tx) => {
+    if (payload.onAccount) return;
     const { quoteId, customerId, buildingId, amount, currency, payBefore } = payload;
     if (customerId === null || (await whoHasLeft(tx, [customerId])).has(customerId))
       return;

@@ -69,6 +69,8 @@ export const de: MailWords = {
     makeOffer: "Bitte machen Sie ein Angebot, oder lehnen Sie die Anfrage ab.",
     offerEnds: (time) => `Das Angebot gilt bis zum ${time} Uhr.`,
     customerPaysBy: (time) => `Für die Zahlung ist bis zum ${time} Uhr Zeit.`,
+    jobOnAccount:
+      "Der Auftrag ist gebucht. Das Haus bezahlt die Rechnung des Dienstleisters nach der Arbeit.",
     jobIsPaid:
       "Der Auftrag ist bezahlt und gebucht. Passt der Termin nicht mehr, schlagen Sie einen anderen vor.",
     acceptBy: (time) =>

@@ -61,6 +61,8 @@ export const en: MailWords = {
     makeOffer: "Please make an offer, or decline the request.",
     offerEnds: (time) => `The offer is valid until ${time}.`,
     customerPaysBy: (time) => `Your customer has until ${time} to pay.`,
+    jobOnAccount:
+      "The job is booked. The building pays the provider's invoice after the work.",
     jobIsPaid:
       "The job is paid and booked. If the time no longer suits you, propose another.",
     acceptBy: (time) => `Without an answer by ${time}, the work counts as accepted.`,

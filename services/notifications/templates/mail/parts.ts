@@ -203,9 +203,9 @@ export const PARTS: {
     },
     rest: [sentences(text.body, payBy && say.customerPaysBy(at(payBy, zone)))],
   }),
-  job_booked: ({ price, ...work }, { say, when, sum }) => ({
+  job_booked: ({ price, onAccount, ...work }, { say, when, sum }) => ({
     facts: { time: when(work), price: price && sum(price) },
-    rest: [say.jobIsPaid],
+    rest: [onAccount ? say.jobOnAccount : say.jobIsPaid],
   }),
   job_moved: (work, { when }) => ({ facts: { time: when(work) }, rest: [] }),
   job_status_changed: ({ reason, refund, acceptBy, ...work }, w) => ({

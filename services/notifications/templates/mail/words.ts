@@ -62,6 +62,7 @@ export interface MailWords {
     readonly offerEnds: (time: string) => string;
     readonly customerPaysBy: (time: string) => string;
     readonly jobIsPaid: string;
+    readonly jobOnAccount: string;
     readonly acceptBy: (time: string) => string;
     readonly decideCase: string;
   };

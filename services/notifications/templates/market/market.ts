@@ -14,7 +14,7 @@ export interface MarketVariables {
   quote_countered: { title: string; price: Money | null };
   quote_accepted: { title: string; price?: Money; work?: WorkTime; payBy?: string };
   quote_status_changed: { title: string; status: string; reason: string | null };
-  job_booked: WorkTime & { price?: Money };
+  job_booked: WorkTime & { price?: Money; onAccount?: boolean };
   job_move_proposed: WorkTime;
   job_moved: WorkTime;
   job_status_changed: WorkTime & {

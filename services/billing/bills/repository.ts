@@ -1,0 +1,23 @@
+import type { Db } from "mongodb";
+import type { Tx } from "#backbone";
+import type { BillDoc } from "./model.ts";
+
+export const BILLS = "job_bills";
+export const jobBills = (db: Db) => db.collection<BillDoc>(BILLS);
+
+export async function ensureBillIndexes(db: Db): Promise<void> {
+  await jobBills(db).createIndexes([
+    { key: { buildingId: 1, _id: -1 } },
+    { key: { buildingId: 1, status: 1, _id: -1 } },
+    { key: { providerUserId: 1 } },
+    { key: { paidBy: 1 }, unique: true, sparse: true },
+  ]);
+}
+
+export const saveBill = (tx: Tx<"billing">, { _id, ...fields }: BillDoc) =>
+  tx.collection<BillDoc>(BILLS).updateOne({ _id }, { $set: fields }, { upsert: true });
+
+export const forgetInBills = (tx: Tx<"billing">, userId: string) =>
+  tx
+    .collection<BillDoc>(BILLS)
+    .updateMany({ providerUserId: userId }, { $set: { providerUserId: null } });

@@ -1,0 +1,192 @@
+/** A manager orders the building's own repair: no card, no commission, and its cost counts once. */
+import { describe, expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import { inTransaction } from "#backbone/operations";
+import { createRegistry } from "#shared/domain/registry";
+import { line } from "../../proof/world/market.ts";
+import type { Body, Person } from "../../proof/world/product.ts";
+import { bank, outgoing } from "../../services/billing/accounts.ts";
+import { credit, debit, postEntry } from "../../services/billing/ledger.ts";
+import { TRANSFERS } from "../../services/billing/statements/repository.ts";
+import { contracts } from "../../services/contracts.ts";
+import { BOB } from "../support/bank-files.ts";
+import { code, HOUR, setUpMarketplace } from "../support/fixtures/marketplace.ts";
+
+const {
+  clock,
+  world,
+  rest,
+  market,
+  admin,
+  buildingId,
+  manager,
+  olga,
+  pat,
+  listing,
+  time,
+  wait,
+} = await setUpMarketplace();
+const building = `/buildings/${buildingId}`;
+const read = async (path: string, person = manager): Promise<Body> => {
+  await clock.advance(0);
+  return market.ok(200, rest.as(person).get(path));
+};
+
+async function offered(customer: Person, amount: number, more: object = {}) {
+  const { id } = await market.ok(
+    201,
+    market.request(customer, listing, { buildingId, ...more }),
+  );
+  await market.ok(
+    200,
+    rest.as(pat).post(`/quotes/${id}/offers`, { lines: line(amount), ...time() }),
+  );
+  return rest
+    .as(customer)
+    .post(`/quotes/${id}/accept`, { offerVersion: 1, onAccount: true });
+}
+const order = async (amount: number, more?: object): Promise<string> =>
+  (await market.ok(200, offered(manager, amount, more))).jobId;
+async function complete(jobId: string): Promise<void> {
+  await market.ok(200, market.step(pat, jobId, "delivered"));
+  await market.ok(200, market.step(manager, jobId, "completed"));
+}
+const billOf = async (jobId: string): Promise<Body> =>
+  (await read(`${building}/job-bills`)).items.find(({ id }: Body) => id === jobId);
+
+async function balances(): Promise<Record<string, number>> {
+  const { lines } = await read(`${building}/balances`);
+  return Object.fromEntries(
+    lines.map(({ account, balance }: Body) => [account.split(":")[0], balance]),
+  );
+}
+/** @returns a function that tells which balances have moved since, and by how much */
+async function watch() {
+  const before = await balances();
+  return async () =>
+    Object.fromEntries(
+      Object.entries(await balances())
+        .map(([account, balance]) => [account, balance - (before[account] ?? 0)])
+        .filter(([, moved]) => moved !== 0),
+    );
+}
+
+/** Books a debit of the building's bank account. */
+function spend(amount: number, text: string, iban: string | null = null) {
+  const { client, env } = world;
+  const db = client.db(`${env.DB_PREFIX}_billing`);
+  const registry = createRegistry(contracts);
+  const id = newId();
+  return inTransaction<"billing", boolean>(
+    { client, db, service: "billing", registry, now: clock(), cause: {} },
+    async (tx) => {
+      await tx
+        .collection<{ _id: string; key: string; text: string; iban: string | null }>(
+          TRANSFERS,
+        )
+        .insertOne({ _id: id, key: id, text, iban });
+      return postEntry(tx, {
+        cause: `transfer.arrived/${id}`,
+        lines: [debit(outgoing(buildingId), amount), credit(bank(buildingId), amount)],
+        subject: { type: "transfer", id },
+        currency: "EUR",
+        buildingId,
+      });
+    },
+  );
+}
+
+describe("a job on account", () => {
+  it("is booked at once and for good, without payment or commission, and everybody is told", async () => {
+    const { id: unitId } = (await read(`${building}/units`)).items[0];
+    const asked = {
+      unitId,
+      category: "plumbing",
+      title: "A tap",
+      description: "It drips.",
+    };
+    const ticket = await market.ok(201, rest.as(olga).post("/tickets", asked));
+    const jobId = await order(40_000, { ticketId: ticket.id });
+    await wait(HOUR);
+    const job = await read(`/jobs/${jobId}`);
+    expect(job).toMatchObject({
+      status: "booked",
+      onAccount: true,
+      commission: 0,
+      paymentId: null,
+      payBefore: null,
+      contact: { name: expect.any(String) },
+    });
+    expect((await read(`/payments?subjectId=${job.quoteId}`)).items).toEqual([]);
+    expect((await read(`/tickets/${ticket.id}`)).status).toBe("in_progress");
+    const told = async (person: Person): Promise<string[]> =>
+      (await read("/notifications?limit=100", person)).items.map(
+        ({ template }: Body) => template,
+      );
+    expect(await told(olga)).toContain("visit_booked");
+    expect(await told(pat)).toContain("job_booked");
+    expect(await told(pat)).not.toContain("quote_accepted");
+
+    await market.ok(200, market.step(pat, jobId, "cancelled", "I am ill."));
+    expect(await billOf(jobId)).toMatchObject({ status: "void", amount: 0 });
+    expect(await balances()).toEqual({});
+    const [cancelled] = (await read("/notifications")).items.filter(
+      ({ subject }: Body) => subject?.id === jobId,
+    );
+    expect(cancelled.template).toBe("job_status_changed");
+    expect(cancelled.body).not.toContain("400");
+  });
+
+  it("is for managers only", async () => {
+    expect(await code(offered(olga, 100))).toBe("403 ON_ACCOUNT_MANAGERS_ONLY");
+  });
+
+  it("is settled by hand only once the statements can contain its payment", async () => {
+    const moved = await watch();
+    const jobId = await order(9_000);
+    await complete(jobId);
+    await spend(4_000, "First part");
+    await clock.advance(0);
+    const settle = () => rest.as(manager).post(`/job-bills/${jobId}/settle`);
+    expect(await code(settle())).toBe("409 BILL_NOT_DEBITED");
+    await spend(5_000, "Second part");
+    expect((await market.ok(200, settle())).status).toBe("paid");
+    expect(await code(settle())).toBe("409 BILL_NOT_OPEN");
+    expect(await moved()).toEqual({ outgoing: 9_000, bank: -9_000 });
+  });
+
+  it("costs outgoing money when it is done, and no more when the bank shows its payment", async () => {
+    const moved = await watch();
+    const jobId = await order(40_000);
+    await complete(jobId);
+    expect(await moved()).toEqual({ outgoing: 40_000, payable: -40_000 });
+    await spend(40_000, "Insurance");
+    const { status, reference } = await billOf(jobId);
+    expect(status).toBe("open");
+    await spend(40_000, `Invoice 17, ${reference.toLowerCase()}`);
+    expect(await moved()).toEqual({ outgoing: 80_000, bank: -80_000 });
+    expect((await billOf(jobId)).status).toBe("paid");
+  });
+
+  it("is settled by a payment in advance to the provider's account, which pays one job only", async () => {
+    await market.ok(
+      200,
+      rest.as(pat).call("PUT", "/payout-account", { holder: "Pat", iban: BOB }),
+    );
+    const moved = await watch();
+    const jobs = [await order(7_000), await order(7_000)];
+    await spend(7_000, "Advance", BOB);
+    for (const jobId of jobs) await complete(jobId);
+    expect(await moved()).toEqual({ outgoing: 14_000, payable: -7_000, bank: -7_000 });
+  });
+
+  it("costs nothing after a dispute that the building wins", async () => {
+    const moved = await watch();
+    const jobId = await order(3_000);
+    await complete(jobId);
+    await market.ok(200, market.step(manager, jobId, "disputed", "It still drips."));
+    expect(await moved()).toEqual({ outgoing: 3_000, payable: -3_000 });
+    await market.ok(200, market.step(admin, jobId, "cancelled", "Not repaired."));
+    expect(await moved()).toEqual({});
+  });
+});
