@@ -6,7 +6,14 @@ import { publishStayUpdated } from "./facts.ts";
 import { legalSteps, type Relation, type ResidencyDoc } from "./model.ts";
 import { showResidency } from "./places.ts";
 import { saveResidency, zoneOf } from "./repository.ts";
-import { checkStay, hasBegun, isOver, type Stay, verifiedSince } from "./stay.ts";
+import {
+  checkOrder,
+  checkStay,
+  hasBegun,
+  isOver,
+  type Stay,
+  verifiedSince,
+} from "./stay.ts";
 import { planStay } from "./timers.ts";
 
 type Caller = Parameters<typeof decidable>[2] & {
@@ -15,6 +22,19 @@ type Caller = Parameters<typeof decidable>[2] & {
 
 export interface StayChange extends Partial<Stay> {
   relation?: Relation;
+}
+
+/** Ends a residency whose last day is not in the future, and keeps that day: fees are charged by it. @throws StayEmptyError */
+export function leaveOn(
+  tx: Tx<"residency">,
+  old: ResidencyDoc,
+  on: string,
+  actorId: string,
+): Promise<ResidencyDoc> {
+  // Somebody who has not moved in has no last day.
+  if (old.status !== "verified") return leaveNow(tx, old, "ended", { actorId });
+  checkOrder({ from: old.from ?? null, to: on });
+  return leaveNow(tx, { ...old, to: on }, "ended", { actorId });
 }
 
 /** Sets the last day. If it has passed, the residency ends immediately. */
@@ -27,7 +47,7 @@ export const endLater = (caller: Caller, id: string, on: string) =>
     const actorId = caller.actor.userId;
     const stay = { from: old.from ?? null, to: on };
     const next = isOver(stay, await zoneOf(tx, old), tx.now)
-      ? await leaveNow(tx, old, "ended", { actorId })
+      ? await leaveOn(tx, old, on, actorId)
       : await changeStay(tx, old, { to: on }, actorId);
     return showResidency(tx, next);
   });
@@ -40,8 +60,31 @@ export const updateStay = (
 ) =>
   caller.store.inTransaction(async (tx) => {
     const old = await decidable(tx, id, caller, right);
-    return showResidency(tx, await changeStay(tx, old, changes, caller.actor.userId));
+    const change = HAS_LEFT.includes(old.status) ? correctLastDay : changeStay;
+    return showResidency(tx, await change(tx, old, changes, caller.actor.userId));
   });
+
+const HAS_LEFT: readonly ResidencyDoc["status"][] = ["ended", "revoked"];
+
+/**
+ * After a move-out, only its day can change, to one that has passed.
+ * @throws IllegalResidencyStepError, StayEmptyError
+ */
+async function correctLastDay(
+  tx: Tx<"residency">,
+  old: ResidencyDoc,
+  { to = null, ...others }: StayChange,
+): Promise<ResidencyDoc> {
+  const stay = { from: old.from ?? null, to };
+  if (Object.keys(others).length > 0 || !isOver(stay, await zoneOf(tx, old), tx.now))
+    throw new IllegalResidencyStepError(old.status, old.status, []);
+  checkOrder(stay);
+  // `actorId` and `updatedAt` stay: they tell who has sent the person away, and which codes are older than that.
+  const next: ResidencyDoc = { ...old, to, version: old.version + 1 };
+  await saveResidency(tx, next, old);
+  publishStayUpdated(tx, next);
+  return next;
+}
 
 /** @throws IllegalResidencyStepError if it has ended, StayEmptyError, StayOverError, StayBegunError */
 export async function changeStay(

@@ -137,7 +137,7 @@ export const residency = defineContract({
       rest: creation("/units/{id}/residents", "/residencies/{id}"),
     }),
     moveResident: action({
-      summary: "Move a resident to another unit of the building, now or on a later day",
+      summary: "Move a resident to another unit of the building, now or on a given day",
       access: "manager",
       params: { id: Id, unitId: Id, on: Type.Optional(Day("Day of the move.")) },
       result: ResidencySchema,

@@ -28,10 +28,14 @@ export const hasBegun = ({ from }: Stay, timeZone: string, now: Date): boolean =
 export const isOver = ({ to }: Stay, timeZone: string, now: Date): boolean =>
   to !== null && endOf(to, timeZone) <= now;
 
+/** @throws StayEmptyError */
+export function checkOrder({ from, to }: Stay): void {
+  if (from !== null && to !== null && to < from) throw new StayEmptyError();
+}
+
 /** @throws StayEmptyError, StayOverError */
 export function checkStay(stay: Stay, timeZone: string, now: Date): void {
-  const { from, to } = stay;
-  if (from !== null && to !== null && to < from) throw new StayEmptyError();
+  checkOrder(stay);
   if (isOver(stay, timeZone, now)) throw new StayOverError();
 }
 

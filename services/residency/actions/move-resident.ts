@@ -1,7 +1,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { admit } from "../admit.ts";
-import { changeStay } from "../change-stay.ts";
+import { changeStay, leaveOn } from "../change-stay.ts";
 import { askedFor } from "../claims.ts";
 import { decidable, leaveNow, unitOf } from "../decide.ts";
 import {
@@ -31,11 +31,12 @@ export const moveResident = implement(
       if (there.old && there.old.status !== "pending") throw new AlreadyClaimedError();
       const actorId = actor.userId;
       const isNow = hasBegun({ from: on, to: null }, await zoneOf(tx, old), tx.now);
-      const stay = { from: isNow ? null : on, to: isNow ? (old.to ?? null) : null };
+      const stay = { from: on, to: isNow ? (old.to ?? null) : null };
       const by = { method: "review", actorId, relation, stay } as const;
       const next = await admit(tx, { unit, ...there, ...by });
       await copyContacts(tx, old, next);
-      if (isNow) await leaveNow(tx, old, "ended", { actorId });
+      if (on === null) await leaveNow(tx, old, "ended", { actorId });
+      else if (isNow) await leaveOn(tx, old, on, actorId);
       else await changeStay(tx, old, { to: on }, actorId);
       return showResidency(tx, next);
     }),

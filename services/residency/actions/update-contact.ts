@@ -11,12 +11,12 @@ import { ContactEmptyError } from "../errors.ts";
 import { publishListUpdated } from "../facts.ts";
 import { offerJob } from "../offers.ts";
 import { placesOf } from "../places.ts";
-import { CONTACTS, contacts, findBuilding, findManagedContact } from "../repository.ts";
-import { checkStay } from "../stay.ts";
+import { CONTACTS, contacts, findManagedContact } from "../repository.ts";
+import { checkOrder } from "../stay.ts";
 
 export const updateContact = implement(
   "residency.updateContact",
-  async ({ params, actor, store, now }) => {
+  async ({ params, actor, store }) => {
     const { id, ...changes } = params;
     if (changes.phone) await checkPhone(changes.phone);
     const { buildingId, ...known } = await findManagedContact(
@@ -24,9 +24,9 @@ export const updateContact = implement(
       id,
       actor,
     );
-    const { timeZone } = await findBuilding(store.db, buildingId);
+    // The last day may have passed: a move-out is often reported late.
     if ("from" in changes || "to" in changes)
-      checkStay(stayOf({ ...known, ...changes }), timeZone, now);
+      checkOrder(stayOf({ ...known, ...changes }));
     return store.inTransaction(async (tx) => {
       const list = tx.collection<ContactDoc>(CONTACTS);
       const old = await findManagedContact(list, id, actor);
