@@ -1,7 +1,7 @@
 /** Prints codes, one page per unit, for the letter boxes. */
 import { DateTime } from "luxon";
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
-import { requirePackage } from "#shared/flow/lazy";
+import { drawQr } from "#shared/documents/qr";
 import { typedCode } from "#shared/formats/typed-code";
 import { SHEET_WORDS, type SheetLanguage } from "./sheet-words.ts";
 
@@ -58,7 +58,7 @@ function drawPage(
   pdf.font("bold").fontSize(22).text(unitName).moveDown(0.5);
   pdf.font("regular").fontSize(13).text(words.intro).moveDown(1.5);
   const { x, y } = pdf;
-  drawQr(pdf, linkOf(sheet.home, code), x, y);
+  drawQr(pdf, linkOf(sheet.home, code), x, y, QR_SIZE);
   pdf.x = x;
   pdf.y = y + QR_SIZE + 24;
   pdf
@@ -72,19 +72,4 @@ function drawPage(
     .text(words.until(until.toLocaleString(DateTime.DATE_FULL)))
     .moveDown(0.5);
   pdf.text(words.keep);
-}
-
-/** Drawn as vector areas, so it is sharp at every size. Adjacent squares of a row are merged. */
-function drawQr(pdf: Pdf, text: string, left: number, top: number): void {
-  const QRCode = requirePackage<typeof import("qrcode")>("qrcode");
-  const { modules } = QRCode.create(text, { errorCorrectionLevel: "M" });
-  const unit = QR_SIZE / modules.size;
-  for (let row = 0; row < modules.size; row++)
-    for (let column = 0; column < modules.size; column++) {
-      const from = column;
-      while (column < modules.size && modules.get(row, column)) column++;
-      if (column > from)
-        pdf.rect(left + from * unit, top + row * unit, (column - from) * unit, unit);
-    }
-  pdf.fill("black");
 }

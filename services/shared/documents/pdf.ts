@@ -10,6 +10,8 @@ export interface PdfOptions {
   language: string;
   /** Points. Default: 56 (2 cm). */
   margin?: number;
+  /** Keeps pages until `flushPages`, so that their numbers can be added. */
+  bufferPages?: boolean;
 }
 
 /** pdfkit needs 30 MB of memory, and is therefore loaded on demand. */
@@ -20,11 +22,12 @@ export async function newPaper(options: PDFKit.PDFDocumentOptions): Promise<Pape
 
 /** Draws an A4 document and returns its bytes. `draw` must add the first page. Fonts: `regular` and `bold`. */
 export async function drawPdf(
-  { title, language, margin = 56 }: PdfOptions,
+  { title, language, margin = 56, bufferPages = false }: PdfOptions,
   draw: (pdf: Pdf) => void | Promise<void>,
 ): Promise<Buffer> {
   const pdf = await newPaper({
     margin,
+    bufferPages,
     autoFirstPage: false,
     lang: language,
     info: { Title: title },

@@ -1,9 +1,12 @@
 /** An issued invoice on A4. The same invoice gives the same bytes. */
 import { DateTime } from "luxon";
-import { newPaper } from "#shared/documents/pdf";
+import { drawPdf, newPaper, type Pdf } from "#shared/documents/pdf";
+import { drawQr } from "#shared/documents/qr";
 import { sumText } from "#shared/money";
+import { type Packed, unpack } from "#shared/workers/packed";
 import { type InvoiceDoc, restOf } from "../model.ts";
 import { groupedReference } from "../reference.ts";
+import { epcOf } from "./epc.ts";
 import { numberText, percentText } from "./figures.ts";
 import { WORDS, type Words } from "./words.ts";
 
@@ -14,15 +17,20 @@ const GREY = "#555555";
 const RULE = "#bbbbbb";
 /** Widths of the five columns: text, quantity, price, tax, amount. */
 const WIDTHS = ["*", 55, 85, 45, 95];
+/** 32 mm. */
+const QR_SIZE = 90;
+/** A scanner needs four empty squares around the code. */
+const QR_GAP = 12;
 
 export interface Letter {
-  invoice: InvoiceDoc;
+  /** `previousBalance`: what the payer owed before it, in minor units; negative for credit. */
+  invoice: InvoiceDoc & { previousBalance?: number | null };
   /** The building's: which day an issue is, is told by its clock. */
   timeZone: string;
 }
 
 interface Sheet extends Letter {
-  doc: PDFKit.PDFDocument;
+  doc: Pdf;
   words: Words;
   sum: (amount: number) => string;
   day: (at: Date | string) => string;
@@ -30,13 +38,10 @@ interface Sheet extends Letter {
 
 /** @param letter its invoice has been issued */
 export async function renderPdf(letter: Letter): Promise<Buffer> {
-  const { invoice, timeZone } = letter;
-  const words = WORDS[invoice.language];
-  const { locale } = words;
-  const title = `${invoice.kind === "invoice" ? words.invoice : words.creditNote} ${invoice.number}`;
+  const { invoice } = letter;
   const at = invoice.issuedAt ?? invoice.createdAt;
   const info = {
-    Title: title,
+    Title: titleOf(invoice),
     Author: invoice.seller.name,
     CreationDate: at,
     ModDate: at,
@@ -44,11 +49,41 @@ export async function renderPdf(letter: Letter): Promise<Buffer> {
   const doc = await newPaper({
     margin: MARGIN,
     bufferPages: true,
-    lang: locale,
+    lang: WORDS[invoice.language].locale,
     displayTitle: true,
     info,
   });
   const done = bytesOf(doc);
+  draw(doc, letter);
+  doc.end();
+  return done;
+}
+
+/** Issued invoices in one document, each from a new page. They ask for what is still to be paid. */
+export async function renderLetters(
+  packed: Packed<InvoiceDoc>,
+  timeZone: string,
+  title: string,
+): Promise<Buffer> {
+  const invoices = await unpack(packed);
+  const { locale: language } = WORDS[invoices[0]?.language ?? "en"];
+  return drawPdf({ title, language, margin: MARGIN, bufferPages: true }, (doc) => {
+    for (const invoice of invoices) {
+      doc.addPage();
+      draw(doc, { invoice, timeZone });
+      doc.flushPages();
+    }
+  });
+}
+
+const titleOf = ({ kind, language, number }: InvoiceDoc): string =>
+  `${WORDS[language][kind === "invoice" ? "invoice" : "creditNote"]} ${number}`;
+
+/** Begins on the current page, which must be the only buffered one. */
+function draw(doc: Pdf, letter: Letter): void {
+  const { invoice, timeZone } = letter;
+  const words = WORDS[invoice.language];
+  const { locale } = words;
   const day = (time: Date | string): string =>
     (typeof time === "string"
       ? DateTime.fromISO(time)
@@ -59,13 +94,13 @@ export async function renderPdf(letter: Letter): Promise<Buffer> {
   const sum = (amount: number): string =>
     sumText(locale, { amount, currency: invoice.currency }, "code");
   const sheet: Sheet = { ...letter, doc, words, sum, day };
-  head(sheet, title);
+  head(sheet, titleOf(invoice));
   lines(sheet);
   totals(sheet);
   closing(sheet);
+  previousBalance(sheet);
+  paymentCode(sheet);
   pageNumbers(sheet);
-  doc.end();
-  return done;
 }
 
 function bytesOf(doc: PDFKit.PDFDocument): Promise<Buffer> {
@@ -164,15 +199,38 @@ function closing({ doc, invoice, words, sum, day }: Sheet): void {
     doc.text(words.paid(sum(paid)));
     return;
   }
+  if (paid > 0) doc.text(words.settled(sum(paid)));
   if (dueAt) doc.text(words.transfer(sum(rest), day(dueAt)));
   if (seller.iban) doc.text(`${words.iban}: ${groupedReference(seller.iban)}`);
   if (reference) doc.text(`${words.reference}: ${groupedReference(reference)}`);
 }
 
+/** It is no part of the invoice's total, nor of the transfer that is asked for. */
+function previousBalance({ doc, invoice, words, sum }: Sheet): void {
+  const { previousBalance: balance, kind } = invoice;
+  if (typeof balance !== "number" || kind !== "invoice") return;
+  doc.moveDown(0.6);
+  if (balance < 0) doc.text(words.previousCredit(sum(-balance)));
+  else
+    doc.text(
+      `${words.previousBalance(sum(balance))}${balance > 0 ? ` ${words.notIncluded}` : ""}`,
+    );
+}
+
+function paymentCode({ doc, invoice, words }: Sheet): void {
+  const content = epcOf(invoice);
+  if (!content) return;
+  if (doc.y + QR_GAP + QR_SIZE > doc.page.maxY()) doc.addPage();
+  const top = doc.y + QR_GAP;
+  drawQr(doc, content, MARGIN, top, QR_SIZE);
+  doc.fontSize(SMALL).fillColor(GREY);
+  doc.text(words.scan, MARGIN + QR_SIZE + QR_GAP, top, { width: 160 }).fillColor("black");
+}
+
 function pageNumbers({ doc, words }: Sheet): void {
-  const { count } = doc.bufferedPageRange();
+  const { start, count } = doc.bufferedPageRange();
   for (let page = 0; page < count && count > 1; page++) {
-    doc.switchToPage(page);
+    doc.switchToPage(start + page);
     // Below the margin, where a text would begin a new page.
     doc.page.margins.bottom = 0;
     doc.fontSize(SMALL).text(words.page(page + 1, count), MARGIN, doc.page.height - 36, {

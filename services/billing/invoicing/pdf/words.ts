@@ -23,6 +23,15 @@ export interface Words {
   total: string;
   paid: (amount: string) => string;
   transfer: (amount: string, due: string) => string;
+  /** The part that is paid already. */
+  settled: (amount: string) => string;
+  previousBalance: (amount: string) => string;
+  notIncluded: string;
+  previousCredit: (amount: string) => string;
+  /** Beside the QR code. */
+  scan: string;
+  /** The line text of a credit note for a fee that went to the wrong payer. */
+  otherDays: (fee: string) => string;
   iban: string;
   reference: string;
   page: (page: number, pages: number) => string;
@@ -63,6 +72,12 @@ export const WORDS: Readonly<Record<Language, Words>> = {
     transfer: (amount, due) => `Please pay ${amount} by ${due}, and name the reference.`,
     iban: "IBAN",
     reference: "Reference",
+    settled: (amount) => `Already paid: ${amount}.`,
+    previousBalance: (amount) => `Previous balance: ${amount}.`,
+    notIncluded: "It is still open, and is not included in this invoice.",
+    previousCredit: (amount) => `Previous balance: ${amount} in your favour.`,
+    scan: "Scan this code with your banking app to fill in the transfer.",
+    otherDays: (fee) => `Cancelled, because the payer or the days have changed: ${fee}`,
     refund: "Refund",
     formerResident: "Former resident",
     formerProvider: "Former provider",
@@ -101,6 +116,13 @@ export const WORDS: Readonly<Record<Language, Words>> = {
       `Bitte überweisen Sie ${amount} bis ${due} und geben Sie die Referenz an.`,
     iban: "IBAN",
     reference: "Referenz",
+    settled: (amount) => `Bereits bezahlt: ${amount}.`,
+    previousBalance: (amount) => `Bisheriger Saldo: ${amount}.`,
+    notIncluded: "Er ist noch offen und in dieser Rechnung nicht enthalten.",
+    previousCredit: (amount) => `Bisheriger Saldo: ${amount} zu Ihren Gunsten.`,
+    scan: "Scannen Sie diesen Code mit Ihrer Banking-App, um die Überweisung auszufüllen.",
+    otherDays: (fee) =>
+      `Storniert, weil sich Zahler oder Zeitraum geändert haben: ${fee}`,
     refund: "Erstattung",
     formerResident: "Ehemalige Bewohnerin oder ehemaliger Bewohner",
     formerProvider: "Ehemaliger Anbieter",
@@ -140,6 +162,12 @@ export const WORDS: Readonly<Record<Language, Words>> = {
       `Сплатіть, будь ласка, ${amount} до ${due} і вкажіть референс.`,
     iban: "IBAN",
     reference: "Референс",
+    settled: (amount) => `Уже сплачено: ${amount}.`,
+    previousBalance: (amount) => `Попереднє сальдо: ${amount}.`,
+    notIncluded: "Цю суму ще не сплачено, і до цього рахунку вона не входить.",
+    previousCredit: (amount) => `Попереднє сальдо: ${amount} на вашу користь.`,
+    scan: "Відскануйте цей код у банківському застосунку, щоб заповнити переказ.",
+    otherDays: (fee) => `Скасовано через зміну платника або періоду: ${fee}`,
     refund: "Повернення коштів",
     formerResident: "Колишній мешканець",
     formerProvider: "Колишній виконавець",

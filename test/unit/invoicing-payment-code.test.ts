@@ -1,0 +1,118 @@
+/** What an invoice tells its payer's banking app, and what it says about earlier invoices. */
+import { inflateSync } from "node:zlib";
+import { describe, expect, it } from "@jest/globals";
+import { extractText } from "unpdf";
+import { requirePackage } from "#shared/flow/lazy";
+import { pack } from "#shared/workers/packed";
+import { issued, line, NOW } from "../../proof/world/invoice.ts";
+import { type InvoiceDoc, receive } from "../../services/billing/invoicing/model.ts";
+import {
+  type Letter,
+  renderLetters,
+  renderPdf,
+} from "../../services/billing/invoicing/pdf/render.ts";
+
+const jsQR = requirePackage<typeof import("jsqr").default>("jsqr");
+const timeZone = "Europe/Berlin";
+const PIXELS_PER_POINT = 2;
+const [WIDTH, HEIGHT] = [200 * PIXELS_PER_POINT, 842 * PIXELS_PER_POINT];
+
+/** Paints the rectangles at the left of the pages, as a camera would see them, and scans the picture. */
+async function scan(invoice: InvoiceDoc): Promise<string[] | undefined> {
+  const pdf = (await renderPdf({ invoice, timeZone })).toString("latin1");
+  const picture = new Uint8ClampedArray(WIDTH * HEIGHT * 4).fill(255);
+  const drawn = pdf
+    .split("\nstream\n")
+    .slice(1)
+    .flatMap((stream) =>
+      inflateSync(Buffer.from(stream, "latin1")).toString("latin1").split("\n"),
+    );
+  // A rectangle that clips a cell of a table is followed by `W n`.
+  for (const rectangle of drawn.filter(
+    (one, at) => one.endsWith(" re") && drawn[at + 1] !== "W n",
+  )) {
+    const [x = 0, y = 0, width = 0, height = 0] = rectangle
+      .split(" ")
+      .map((one) => Number(one) * PIXELS_PER_POINT);
+    for (let row = Math.round(y); row < Math.round(y + height); row++)
+      picture.fill(
+        0,
+        (row * WIDTH + Math.round(x)) * 4,
+        (row * WIDTH + Math.round(x + width)) * 4,
+      );
+  }
+  return jsQR(picture, WIDTH, HEIGHT)?.data.split("\n");
+}
+const pagesOf = async (pdf: Buffer): Promise<string[]> =>
+  (await extractText(new Uint8Array(pdf))).text.map((page) =>
+    page.replaceAll(/\s/g, " "),
+  );
+
+describe("the QR code of an invoice", () => {
+  const invoice = issued([line(12_345)]);
+
+  it("is a SEPA transfer of what is left to pay, with the reference", async () => {
+    expect(await scan(receive(invoice, 2_340, NOW))).toEqual([
+      "BCD",
+      "002",
+      "1",
+      "SCT",
+      "",
+      invoice.seller.name,
+      "DE89370400440532013000",
+      "EUR100.05",
+      "",
+      invoice.reference,
+    ]);
+  });
+
+  it.each(["Ґ", "🏠"])(
+    "stays within the standard's limits for a long name of %s",
+    async (letter) => {
+      const seller = { ...invoice.seller, name: letter.repeat(100) };
+      const fields = (await scan({ ...invoice, seller })) ?? [];
+      const name = [...(fields[5] ?? "")];
+      expect(new Set(name)).toEqual(new Set([letter]));
+      expect(name.length).toBeLessThanOrEqual(70);
+      expect(Buffer.byteLength(fields.join("\n"))).toBeLessThanOrEqual(331);
+    },
+  );
+
+  it("is left out where no SEPA transfer is due", async () => {
+    const toAccount = (iban: string | null) => ({
+      ...invoice,
+      seller: { ...invoice.seller, iban },
+    });
+    for (const other of [
+      receive(invoice, 12_345, NOW),
+      { ...invoice, currency: "CHF" },
+      toAccount(null),
+      toAccount("UA213223130000026007233566001"),
+    ])
+      expect(await scan(other)).toBeUndefined();
+  });
+});
+
+it("prints the previous balance beside the invoice's own sum", async () => {
+  const textOf = async (more: Partial<Letter["invoice"]>) => {
+    const invoice = { ...issued([line(10_000)], { language: "en" }), ...more };
+    return (await pagesOf(await renderPdf({ invoice, timeZone }))).join();
+  };
+  const inDebt = await textOf({ previousBalance: 25_000 });
+  expect(inDebt).toContain("Previous balance: EUR 250.00. It is still open");
+  expect(inDebt).toContain("Please pay EUR 100.00");
+  expect(await textOf({ previousBalance: -500 })).toContain("EUR 5.00 in your favour");
+  expect(await textOf({})).not.toContain("Previous balance");
+});
+
+it("prints several invoices in one document as each is printed alone", async () => {
+  const invoices = [1, 40, 2].map((count) =>
+    issued(Array.from({ length: count }, () => line(100))),
+  );
+  const alone = await Promise.all(
+    invoices.map(async (invoice) => pagesOf(await renderPdf({ invoice, timeZone }))),
+  );
+  expect(
+    await pagesOf(await renderLetters(await pack(invoices), timeZone, "Run")),
+  ).toEqual(alone.flat());
+});
