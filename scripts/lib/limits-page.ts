@@ -8,6 +8,7 @@ import { LARGE_PIXELS, MAX_PIXELS, MAX_SECONDS } from "#shared/files/pictures";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { POOL_LIMITS } from "#shared/workers/pool";
 import { MAX_LINES } from "../../services/billing/books/journal.ts";
+import { MAX_CHARGES } from "../../services/billing/charges/schemas.ts";
 import * as earnings from "../../services/billing/payouts/model.ts";
 import {
   MAX_ARCHIVE_FILES,
@@ -72,6 +73,7 @@ export function limitsPage(contracts: readonly Contract[]): string {
       `${TABLE_LIMITS.maxColumns} columns; as .xlsx, ${size(TABLE_LIMITS.maxUnpacked)} unpacked and ${count(TABLE_LIMITS.maxCells)} cells`,
       "422 `TOO_MUCH_WORK`",
     ],
+    ["Spreadsheet of charges", `${count(MAX_CHARGES)} rows`, "422 `TOO_MUCH_WORK`"],
     ["Bank statement", `${count(MAX_TRANSFERS)} incoming payments`, STATEMENT],
     [
       "ZIP archive of bank statements",

@@ -107,6 +107,7 @@ export const notifications = defineContract({
     "invoice.overdue",
     "charge_plan.charged",
     "charge_plan.blocked",
+    "charge_run.outdated",
     "message.sent",
     "provider_document.expiring",
     "quote.requested",

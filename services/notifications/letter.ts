@@ -1,4 +1,5 @@
 /** An e-mail to an address that does not belong to a person in the directory. The address exists only in the job. */
+import type { House } from "./channels/channel.ts";
 import type { DeliverTools } from "./deliver.ts";
 import { htmlOf } from "./html.ts";
 import { SEND_DEADLINE_MS, within } from "./send-to-addresses.ts";
@@ -12,11 +13,13 @@ export interface Letter {
   title: string;
   body: string;
   locale: string;
+  /** The building in whose name it is sent. */
+  house?: House | null;
 }
 
 export function sendLetter(
   { deps: { senders, links } }: Pick<DeliverTools, "deps">,
-  { id, template, email, title, body, locale }: Letter,
+  { id, template, email, title, body, locale, house = null }: Letter,
   { attempts, dueAt }: { attempts: number; dueAt: Date },
 ): Promise<void> {
   const sending = senders.email.send({
@@ -25,8 +28,8 @@ export function sendLetter(
     address: { to: email },
     subject: title,
     text: body,
-    html: htmlOf(title, body, locale, links.bases),
-    house: null,
+    html: htmlOf(title, body, locale, links.bases, house),
+    house,
     urgency: "normal",
     unsubscribeUrl: null,
     data: { template, subject: null },

@@ -10,6 +10,7 @@ import type { Details } from "./templates/mail/details.ts";
 import type { Template } from "./templates/templates.ts";
 
 type Tools = JobTools<"notifications">;
+type About = Pick<NotificationDoc, "template" | "subject" | "variables" | "houseId">;
 
 export interface Found {
   details: Details;
@@ -24,7 +25,7 @@ const DESCRIBED: readonly Template[] = [
   "ticket_assigned",
 ];
 
-export async function detailsOf(tools: Tools, doc: NotificationDoc): Promise<Found> {
+export async function detailsOf(tools: Tools, doc: About): Promise<Found> {
   const [building, found] = await Promise.all([
     doc.houseId === undefined ? null : tools.deps.read.building(doc.houseId),
     aboutSubject(tools, doc),
@@ -41,7 +42,7 @@ const ifAvailable = <T>({ logger }: Tools, answer: Promise<T>): Promise<T | unde
     return undefined;
   });
 
-async function aboutSubject(tools: Tools, doc: NotificationDoc): Promise<Found> {
+async function aboutSubject(tools: Tools, doc: About): Promise<Found> {
   const { subject, variables = {} } = doc;
   if (subject?.type === "ticket") return aboutTicket(tools, doc, subject.id);
   const { paidFor } = variables as { paidFor?: Subject };
@@ -61,7 +62,7 @@ async function aboutSubject(tools: Tools, doc: NotificationDoc): Promise<Found> 
 
 async function aboutTicket(
   tools: Tools,
-  { template, variables = {} }: NotificationDoc,
+  { template, variables = {} }: About,
   id: string,
 ): Promise<Found> {
   const { commentId } = variables as { commentId?: string };

@@ -34,6 +34,7 @@ import { onUser } from "./handlers/on-user.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { hideAgain } from "./hidden.ts";
 import { mailInvitation } from "./invitation-mail.ts";
+import { mailInvoice } from "./invoice-mail.ts";
 import { lowerRoleIds } from "./lower-role-ids.ts";
 import { sampleFailures } from "./metrics.ts";
 import { notifying } from "./notifying.ts";
@@ -54,6 +55,7 @@ export default domain(notifications, {
     listContacts,
     mailContact,
     mailInvitation,
+    mailInvoice,
     mailNewAddress,
     forget,
     hideAgain,

@@ -2,6 +2,7 @@
 import {
   type EventHandler,
   type IncomingEvent,
+  type NewJob,
   onTogether,
   SLOW,
   type Tx,
@@ -10,12 +11,12 @@ import { tableOf } from "#backbone/basics";
 import type { EventName } from "#shared/contract";
 import { type AddressedNotice, type Announcement, notifyAll } from "./notify.ts";
 
-/** A rule returns the notices of an event. It may read through `tx`, but must not write. */
+/** A rule returns the notices of an event, or the job that writes to somebody without an account. It may read through `tx`, but must not write. */
 export type Rules<K extends EventName = EventName> = {
   readonly [E in K]: (
     event: IncomingEvent<E>,
     tx: Tx<"notifications">,
-  ) => Promise<AddressedNotice[]>;
+  ) => Promise<AddressedNotice[] | NewJob>;
 };
 
 /** One handler serves all rules, so that the payment, the booking and the invoice of a purchase share their writes. */
@@ -24,8 +25,11 @@ export function notifying<K extends EventName>(
 ): Record<K, EventHandler<K, "notifications">> {
   const handler = onTogether<K, "notifications">(async (arrivals) => {
     const announcements: Announcement[] = [];
-    for (const { event, tx } of arrivals)
-      announcements.push({ tx, event, notices: await rules[event.eventType](event, tx) });
+    for (const { event, tx } of arrivals) {
+      const result = await rules[event.eventType](event, tx);
+      if (Array.isArray(result)) announcements.push({ tx, event, notices: result });
+      else await tx.schedule(result);
+    }
     await notifyAll(announcements);
   }, SLOW);
   return tableOf(Object.keys(rules) as K[], () => handler);

@@ -14,6 +14,14 @@ const OccupantSchema = Type.Object({
       description: "For people without an account: the name on the contact list.",
     }),
   ),
+  knownAs: Type.Optional(
+    Type.Array(Type.String(), {
+      description: "For people with an account: their names on the list and in it.",
+    }),
+  ),
+  isListed: Type.Optional(
+    Type.Boolean({ description: "The account belongs to an entry of the contact list." }),
+  ),
   relation: RelationSchema,
   from: nullable(Type.String({ description: "First day, if known." })),
   to: nullable(Type.String({ description: "Last day, if known." })),
@@ -49,6 +57,16 @@ export const internalActions = {
         Type.Object({ id: Id, name: Type.String(), share: nullable(Type.Integer()) }),
       ),
       people: Type.Array(OccupantSchema),
+    }),
+  }),
+  listedAddresses: action({
+    summary: "List the e-mail addresses on the contact list of some units, for billing",
+    access: "internal",
+    params: { buildingId: Id, unitIds: Type.Array(Id, { maxItems: 10_000 }) },
+    result: Type.Object({
+      people: Type.Array(
+        Type.Object({ unitId: Id, name: Type.String(), email: Type.String() }),
+      ),
     }),
   }),
   forgetAddress: action({

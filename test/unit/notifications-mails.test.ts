@@ -103,3 +103,15 @@ it("what somebody wrote is set apart in HTML, without markup or links", () => {
   expect(html).toMatch(/<blockquote[^>]*>&lt;b&gt;It drips/);
   expect(html).not.toContain("<a ");
 });
+
+it("an invoice that is partly settled asks for the rest only", () => {
+  const { invoice } = sampleDetails("invoice_issued");
+  const variables = {
+    ...SAMPLES.invoice_issued,
+    total: { amount: 25_000, currency: "EUR" },
+  };
+  const details = invoice && { invoice: { ...invoice, rest: 20_000 } };
+  const { body } = render("invoice_issued", "email", variables, "en", "UTC", details);
+  expect(body).toMatch(/50\.00 of it is already settled/);
+  expect(body).toMatch(/Amount: \D*200\.00/);
+});

@@ -5,7 +5,6 @@
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import type { Asking } from "../invoicing/house.ts";
-import type { InvoiceDoc } from "../invoicing/model.ts";
 import { SETTINGS } from "../invoicing/repository.ts";
 import type { SettingsDoc } from "../invoicing/settings.ts";
 import {
@@ -62,14 +61,16 @@ function chargeFrom(
 }
 
 type Outcome =
-  | { charging: Charging; drafts: InvoiceDoc[] }
+  | { charging: Charging }
   /** The code of the error that blocks charging. */
   | { problem: string };
 
 async function prepare(asking: Asking, plan: PlanDoc, period: string): Promise<Outcome> {
   try {
     const charging = await charge(asking, plan, period);
-    return { charging, drafts: draftsOf(charging, asking.now) };
+    // An invoice that can't be drafted blocks the plan too.
+    draftsOf(charging, charging.charges, asking.now);
+    return { charging };
   } catch (error) {
     // A 5xx error, such as an unavailable service, is rethrown so that the job retries.
     if (isAppError(error) && error.status < 500) return { problem: error.code };
@@ -101,7 +102,7 @@ async function settle(tx: Tx<"billing">, data: Data, outcome: Outcome): Promise<
     .findOne({ _id: buildingId });
   // The building's time zone may have been corrected since.
   const timeZone = settings?.house.timeZone ?? data.timeZone;
-  const next = dayAfter(spanOf(interval, period)?.to ?? "");
+  const next = nextBegin(interval, spanOf(interval, period)?.to ?? "");
   const aggregate = { aggregateId: planId, aggregateVersion: plan.version };
   if ("problem" in outcome) {
     if (!isTold)
@@ -110,8 +111,8 @@ async function settle(tx: Tx<"billing">, data: Data, outcome: Outcome): Promise<
     if (tomorrow >= next) return chargeFrom(tx, plan, timeZone, next);
     return tx.reschedule(jobOf({ ...data, timeZone, isTold: true }, tomorrow));
   }
-  const { charging, drafts } = outcome;
-  const { run, added } = await writeRun(tx, charging, drafts);
+  const { charging } = outcome;
+  const { run, added } = await writeRun(tx, charging);
   if (automatic === "issue") await beginIssuing(tx, run);
   const charged = {
     ...about,
@@ -120,7 +121,7 @@ async function settle(tx: Tx<"billing">, data: Data, outcome: Outcome): Promise<
     total: added.reduce((sum, { total }) => sum + total, 0),
     currency: charging.currency,
     isIssued: automatic === "issue",
-    open: charging.open.length,
+    open: run.open.length,
   };
   tx.publish("charge_plan.charged", charged, aggregate);
   await chargeFrom(tx, plan, timeZone, next);

@@ -1,5 +1,7 @@
 /** Dates (`2026-01-31`) and periods (`2026-01`, `2026-Q1`, `2026`) in a building's calendar, as strings. Pure. */
 import { DateTime } from "luxon";
+import { DAY_MS } from "#backbone/basics";
+import { shareOf } from "../money.ts";
 
 export type Interval = "month" | "quarter" | "year";
 
@@ -56,11 +58,43 @@ export function common(one: Span, other: Span): Span | undefined {
   return from > to ? undefined : { from, to };
 }
 
-export const daysOf = ({ from, to }: Span): number =>
-  Math.round(dayOf(to).diff(dayOf(from), "days").days) + 1;
+/** The days of a span that none of the others has, in their order. */
+export const without = (span: Span, others: readonly Span[]): Span[] =>
+  others.reduce(
+    (rest, other) =>
+      rest.flatMap((one) =>
+        common(one, other)
+          ? [
+              ...(one.from < other.from
+                ? [{ from: one.from, to: dayBefore(other.from) }]
+                : []),
+              ...(one.to > other.to ? [{ from: dayAfter(other.to), to: one.to }] : []),
+            ]
+          : [one],
+      ),
+    [span],
+  );
 
-export const dayAfter = (day: string): string => isoDay(dayOf(day).plus({ days: 1 }));
-export const dayBefore = (day: string): string => isoDay(dayOf(day).minus({ days: 1 }));
+// Without Luxon, which is too slow for every invoice of a large building.
+export const daysOf = ({ from, to }: Span): number =>
+  (Date.parse(to) - Date.parse(from)) / DAY_MS + 1;
+
+const shifted = (day: string, days: number): string =>
+  new Date(Date.parse(day) + days * DAY_MS)
+    .toISOString()
+    .slice(0, -"T00:00:00.000Z".length);
+export const dayAfter = (day: string): string => shifted(day, 1);
+export const dayBefore = (day: string): string => shifted(day, -1);
+
+/**
+ * The part of an amount for `whole` that falls on `days`. It is the difference of two running totals, so the parts add
+ * up exactly, however and whenever the days are divided.
+ */
+export function prorated(amount: number, whole: Span, days: Span): number {
+  const upTo = (count: number): number => shareOf(amount, count, daysOf(whole));
+  const last = daysOf({ from: whole.from, to: days.to });
+  return upTo(last) - upTo(last - daysOf(days));
+}
 
 /** The date of a timestamp in the building's time zone. */
 export const localDay = (time: string, timeZone: string): string =>
@@ -73,3 +107,6 @@ export const morningOf = (day: string, timeZone: string): Date =>
 /** The end of the given day of the period's first month, in the building's time zone. */
 export const dueOn = ({ from }: Span, day: number, timeZone: string): Date =>
   DateTime.fromISO(from, { zone: timeZone }).set({ day }).endOf("day").toJSDate();
+
+export const endOfDay = (day: string, timeZone: string): Date =>
+  DateTime.fromISO(day, { zone: timeZone }).endOf("day").toJSDate();

@@ -1,9 +1,9 @@
-/** Computes a plan's charges for a period, and loads the data for their invoices. */
+/** Loads what a plan's charges and their invoices depend on. */
 import { CurrencyMissingError } from "../invoicing/errors.ts";
 import { type Asking, knownSettings } from "../invoicing/house.ts";
 import { chargesOf, type PlanDoc } from "./plan.ts";
 import { type Charging, namesOf } from "./run.ts";
-import { factsOf } from "./units.ts";
+import { occupancyOf } from "./units.ts";
 
 /** @throws CurrencyMissingError, NotFoundError */
 export async function settingsFor(asking: Asking, buildingId: string) {
@@ -12,16 +12,32 @@ export async function settingsFor(asking: Asking, buildingId: string) {
   return { settings, currency: settings.currency };
 }
 
+/** The building's settings and who lives in it. @throws CurrencyMissingError, NotFoundError */
+export async function houseFor(asking: Asking, buildingId: string) {
+  const { settings, currency } = await settingsFor(asking, buildingId);
+  const { timeZone } = settings.house;
+  const occupancy = await occupancyOf(asking.call, asking.db, buildingId, timeZone);
+  return { settings, currency, occupancy };
+}
+
 /** @throws CurrencyMissingError, and whatever `chargesOf` throws */
 export async function charge(
   asking: Asking,
   plan: PlanDoc,
   period: string,
 ): Promise<Charging> {
-  const { call, db } = asking;
-  const { settings, currency } = await settingsFor(asking, plan.buildingId);
-  const units = await factsOf(call, db, plan, settings.house.timeZone);
-  const charges = chargesOf(plan, period, units);
-  const names = await namesOf(call, charges.charges);
-  return { ...charges, plan, period, settings, currency, names };
+  const { settings, currency, occupancy } = await houseFor(asking, plan.buildingId);
+  const units = occupancy.unitsFor(plan.payer);
+  const { charges } = chargesOf(plan, period, units);
+  const names = await namesOf(asking.call, charges);
+  return {
+    plan,
+    period,
+    settings,
+    currency,
+    names,
+    units,
+    charges,
+    knownAs: occupancy.knownAs,
+  };
 }

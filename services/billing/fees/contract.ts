@@ -2,9 +2,12 @@
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
-import { byId, command, creation, Id } from "#shared/fields";
+import { byId, command, creation, Id, nullable } from "#shared/fields";
+import { chargeActions } from "../charges/contract.ts";
+import { InvoiceSchema, LanguageSchema } from "../invoicing/schemas.ts";
 import { Amount, Currency } from "../payments/schemas.ts";
 import {
+  correctionFields,
   FeeUnitInputSchema,
   FeeUnitSchema,
   Period,
@@ -30,7 +33,7 @@ const ofPlan = {
   buildingId: Id,
   period: Type.String({ description: "2027-01, 2027-Q1 or 2027." }),
 };
-/** Only automatic charging publishes these: a manager who charges manually already knows the result. */
+/** Only what happens by itself is published: a manager who charges manually already knows the result. */
 export const feeEvents = {
   "charge_plan.charged": event({
     ...ofPlan,
@@ -45,6 +48,13 @@ export const feeEvents = {
       description: "The number of units with days for which no payer is known.",
     }),
   }),
+  "charge_run.outdated": event({
+    buildingId: Id,
+    invoices: Type.Integer({
+      description:
+        "The number of invoices and drafts with days that are not their payer's.",
+    }),
+  }),
   "charge_plan.blocked": event({
     ...ofPlan,
     code: Type.String({
@@ -53,10 +63,18 @@ export const feeEvents = {
   }),
 };
 
+/** After these, a fee may have gone to the wrong payer. */
+export const feeConsumes = [
+  "resident.unverified",
+  "residency.updated",
+  "contact_list.updated",
+] as const;
+
 const forPeriod = { id: Id, period: Period };
 const ofBuilding = { id: Id, ...pagingParams };
 
 export const feeActions = {
+  ...chargeActions,
   createPlan: action({
     summary: "Plan what the units of a building owe every month, quarter or year",
     access: "manager",
@@ -120,6 +138,59 @@ export const feeActions = {
     params: byId,
     result: RunSchema,
     rest: command("/charge-runs/{id}/issue"),
+  }),
+  printRun: action({
+    summary:
+      "One PDF with the issued invoices of a run whose payers have neither a login nor an e-mail address",
+    access: "manager",
+    params: byId,
+    result: Type.Unknown(),
+    rest: {
+      method: "GET",
+      path: "/charge-runs/{id}/letters.pdf",
+      download: true,
+      perMinute: 10,
+    },
+  }),
+  listFeeCorrections: action({
+    summary:
+      "Fees that were charged for days that are not their payer's, and who owes them instead; nothing is written",
+    access: "manager",
+    params: { id: Id, unitId: Type.Optional(Id) },
+    result: Type.Object(correctionFields),
+    rest: { method: "GET", path: "/buildings/{id}/fee-corrections" },
+  }),
+  correctFees: action({
+    summary:
+      "Credit the fees that went to the wrong payer and charge the right ones: all, those of a unit, or the named invoices",
+    access: "manager",
+    params: {
+      id: Id,
+      unitId: Type.Optional(Id),
+      invoiceIds: Type.Optional(Type.Array(Id, { minItems: 1, maxItems: 1_000 })),
+    },
+    result: Type.Object({
+      ...correctionFields,
+      invoices: Type.Array(InvoiceSchema, {
+        description: "The credit notes, and the new invoices and drafts.",
+      }),
+    }),
+    rest: { method: "POST", path: "/buildings/{id}/fee-corrections", perMinute: 20 },
+  }),
+  invoiceAddressee: action({
+    summary:
+      "Where the invoice of a payer without a login is mailed to; null if no address is known",
+    access: "internal",
+    params: byId,
+    result: Type.Object({
+      addressee: nullable(
+        Type.Object({
+          email: Type.String(),
+          name: Type.String(),
+          language: LanguageSchema,
+        }),
+      ),
+    }),
   }),
   putFeeUnits: action({
     summary:

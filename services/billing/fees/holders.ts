@@ -17,38 +17,83 @@ export interface Holder {
 /** An occupant as returned by the residency service. */
 export type Occupant = ResultOf<"residency.occupancy">["people"][number];
 
+type Relation = Occupant["relation"];
+
+/** The earlier of the planned last day and the day on which the residency was ended. */
+function lastDay({ to, until }: Occupant, timeZone: string): string | null {
+  const ended = until === null ? null : localDay(until, timeZone);
+  return to !== null && (ended === null || to < ended) ? to : ended;
+}
+
 /**
- * Determines who pays for which days. Of joint owners, only the first is charged. People without an account are
- * considered only if nobody has one. The first holder is assumed to predate this system, unless a start date is known.
- * Owners follow each other without a gap, since a unit always has an owner; a tenant pays from their own start date.
+ * Somebody who has joined with a code, and of whom no first day is known, is taken for the household that the list had
+ * then, unless that has a last day, or begins after theirs.
+ */
+const standsIn = (joined: Occupant, listed: Occupant): boolean =>
+  joined.userId !== null &&
+  !joined.isListed &&
+  joined.from === null &&
+  listed.userId === null &&
+  listed.to === null &&
+  listed.since <= joined.since &&
+  [joined.since, joined.to].every((day) => day === null || (listed.from ?? "") < day);
+
+/**
+ * Determines who pays for which days. Of joint owners, only the first is charged. The first holder is assumed to predate
+ * this system, unless a start date is known. Owners follow each other without a gap, since a unit always has an owner; a
+ * tenant pays from their own start date.
  */
 export function holdersOf(
   people: readonly Occupant[],
-  payer: "owner" | "tenant",
+  payer: Relation,
   timeZone: string,
 ): Holder[] {
   const all = people.filter(({ relation }) => relation === payer);
-  const withAccount = all.filter(({ userId }) => userId !== null);
-  const began = ({ from, since }: Occupant): string => from ?? localDay(since, timeZone);
-  const inOrder = (withAccount.length > 0 ? withAccount : all).toSorted(
-    (a, b) => began(a).localeCompare(began(b)) || a.since.localeCompare(b.since),
-  );
+  const inOrder = all
+    .filter((one) => !all.some((other) => standsIn(other, one)))
+    .map((one) => {
+      const to = lastDay(one, timeZone);
+      // Time zones are slow, and a single person needs no place in the order.
+      const added = one.from ?? (all.length > 1 ? localDay(one.since, timeZone) : "");
+      // A move-out that is recorded late may lie before the day on which the person was added.
+      return { one, to, began: to !== null && to < added ? to : added };
+    })
+    .toSorted(
+      (a, b) => a.began.localeCompare(b.began) || a.one.since.localeCompare(b.one.since),
+    );
   const holders: Holder[] = [];
-  for (const one of inOrder) {
+  for (const { one, to, began } of inOrder) {
     const last = holders.at(-1);
     // The previous holder has no end date, so they keep paying.
     if (last?.to === null) continue;
-    const to = one.to ?? (one.until === null ? null : localDay(one.until, timeZone));
     const next = last?.to ? dayAfter(last.to) : null;
-    const from = next === null ? one.from : firstDay(began(one), next, payer);
-    if (to !== null && from !== null && to < from) continue;
+    const from = next === null ? one.from : firstDay(began, next, payer);
+    if (to !== null && [from, one.from].some((day) => day !== null && to < day)) continue;
     holders.push({ payerId: one.userId, name: one.name, address: null, from, to });
   }
   return holders;
 }
 
+/** Joint owners or tenants who are not charged, because another one is. */
+export const jointWith = (
+  holders: readonly Holder[],
+  people: readonly Occupant[],
+  payer: Relation,
+  timeZone: string,
+): Holder[] =>
+  people
+    .filter(
+      ({ relation, userId, name }) =>
+        relation === payer &&
+        !holders.some((holder) => holder.payerId === userId && holder.name === name),
+    )
+    .map((one) => {
+      const { userId: payerId, name, from } = one;
+      return { payerId, name, address: null, from, to: lastDay(one, timeZone) };
+    });
+
 /** An owner follows without a gap; a tenant pays from their own first day. */
-const firstDay = (began: string, next: string, payer: "owner" | "tenant"): string =>
+const firstDay = (began: string, next: string, payer: Relation): string =>
   payer === "owner" || began < next ? next : began;
 
 /** Each holder's days within a span. Holders with none are omitted. */

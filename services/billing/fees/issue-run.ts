@@ -69,7 +69,11 @@ export const issueRun: JobKind<"billing", Data> = {
       const runs = tx.collection<RunDoc>(RUNS);
       const run = await runs.findOne({ _id: data.runId });
       if (run?.status !== "issuing") return;
-      if (!isDone) return tx.schedule(issueJob(run, data.part + 1));
+      // A repeated run may have added drafts since the last batch.
+      const late = await tx
+        .collection<InvoiceDoc>(INVOICES)
+        .findOne({ runId: run._id, status: "draft" }, { projection: { _id: 1 } });
+      if (!isDone || late) return tx.schedule(issueJob(run, data.part + 1));
       const end = { status: "issued" as const, updatedAt: tx.now };
       await runs.updateOne({ _id: run._id }, { $set: end, $inc: { version: 1 } });
     };

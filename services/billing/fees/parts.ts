@@ -2,10 +2,12 @@
 
 import type { Db } from "mongodb";
 import { chargeByItself } from "./by-itself.ts";
+import { checkRuns, onOccupancy } from "./check-runs.ts";
 import { issueRun } from "./issue-run.ts";
 import { ensureFeeIndexes } from "./repository.ts";
 
 export const fees = {
-  jobs: [issueRun, chargeByItself],
+  handlers: onOccupancy,
+  jobs: [issueRun, chargeByItself, checkRuns],
   indexes: (db: Db): Promise<void> => ensureFeeIndexes(db),
 };

@@ -9,8 +9,10 @@ import {
   daysOf,
   EXAMPLES,
   type Interval,
+  prorated,
   type Span,
   spanOf,
+  without,
 } from "./calendar.ts";
 import {
   AreaMissingError,
@@ -52,6 +54,8 @@ export interface UnitFacts {
   /** Hundredths of a square metre. */
   area: number | null;
   holders: readonly Holder[];
+  /** Who owns or rents it together with the holders. */
+  joint?: readonly Holder[];
 }
 
 export interface Charge {
@@ -64,7 +68,10 @@ export interface Charge {
 
 export interface Charges {
   span: Span;
+  /** Everything that is owed. */
   charges: Charge[];
+  /** What of it no invoice covers yet. */
+  missing: Charge[];
   /** Units with days for which no payer is known. */
   open: { unitId: string; unitName: string; days: number }[];
 }
@@ -88,6 +95,21 @@ export const newPlan = (
   updatedAt: now,
 });
 
+/** A draft or an invoice of a run that is neither discarded nor fully credited. */
+export interface Standing {
+  _id: string;
+  unitId: string;
+  period: Span;
+  number: string | null;
+  payerId: string | null;
+  buyer: { name: string };
+  total: number;
+}
+
+/** The days of a period on which the plan is in force. */
+export const windowOf = ({ from, to }: PlanDoc, span: Span): Span | undefined =>
+  common(span, { from, to: to ?? span.to });
+
 /** Hundredths in a square metre. */
 const SQUARE_METRE = 100;
 
@@ -108,13 +130,14 @@ function sharesOf(units: readonly UnitFacts[]): number[] {
 function fullAmounts({ basis, amount }: PlanDoc, units: readonly UnitFacts[]): number[] {
   if (basis === "unit") return units.map(() => amount);
   if (basis === "share") return split(amount, sharesOf(units));
-  const without = units.find(({ area }) => area === null);
-  if (without) throw new AreaMissingError(without.name);
+  const unmeasured = units.find(({ area }) => area === null);
+  if (unmeasured) throw new AreaMissingError(unmeasured.name);
   return units.map(({ area }) => shareOf(amount, area ?? 0, SQUARE_METRE));
 }
 
 /**
- * Computes what everybody owes for a period, prorated by day. A unit's parts always add up to its total.
+ * Computes what everybody owes for a period, prorated by day, and what of it is still to be invoiced. A unit's parts
+ * always add up to its total. Previews and runs both use it.
  * @throws PeriodUnknownError, PlanNotDueError, PlanWithoutUnitsError, SharesNotWholeError, ShareMissingError,
  * AreaMissingError
  */
@@ -122,29 +145,31 @@ export function chargesOf(
   plan: PlanDoc,
   period: string,
   units: readonly UnitFacts[],
+  standing: readonly Standing[] = [],
 ): Charges {
   const span = spanOf(plan.interval, period);
   if (!span) throw new PeriodUnknownError(plan.interval, EXAMPLES[plan.interval]);
-  const window = common(span, { from: plan.from, to: plan.to ?? span.to });
+  const window = windowOf(plan, span);
   if (!window) throw new PlanNotDueError(plan.from, plan.to);
   if (units.length === 0) throw new PlanWithoutUnitsError();
-  const [days, all] = [daysOf(window), daysOf(span)];
   const full = fullAmounts(plan, units);
-  const result: Charges = { span: window, charges: [], open: [] };
+  const coveredIn = Map.groupBy(standing, ({ unitId }) => unitId);
+  const result: Charges = { span: window, charges: [], missing: [], open: [] };
   units.forEach(({ unitId, name: unitName, holders }, index) => {
-    const owed = shareOf(full[index] ?? 0, days, all);
-    const parts = within(holders, window).map((part) => ({
-      ...part,
-      count: daysOf(part.days),
-    }));
-    const missing = days - parts.reduce((sum, { count }) => sum + count, 0);
-    const amounts = split(owed, [...parts.map(({ count }) => count), missing]);
-    if (missing > 0) result.open.push({ unitId, unitName, days: missing });
-    parts.forEach(({ holder, days: own }, at) => {
-      const amount = amounts[at] ?? 0;
-      if (amount > 0)
-        result.charges.push({ unitId, unitName, holder, days: own, amount });
-    });
+    const taken = (coveredIn.get(unitId) ?? []).map(({ period: days }) => days);
+    const chargeOf = (holder: Holder, days: Span): Charge[] => {
+      const amount = prorated(full[index] ?? 0, span, days);
+      return amount > 0 ? [{ unitId, unitName, holder, days, amount }] : [];
+    };
+    let open = daysOf(window);
+    for (const { holder, days } of within(holders, window)) {
+      open -= daysOf(days);
+      result.charges.push(...chargeOf(holder, days));
+      result.missing.push(
+        ...without(days, taken).flatMap((some) => chargeOf(holder, some)),
+      );
+    }
+    if (open > 0) result.open.push({ unitId, unitName, days: open });
   });
   return result;
 }

@@ -3,7 +3,8 @@ import type { Static } from "typebox";
 import { NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
-import type { Charges, PlanDoc } from "./plan.ts";
+import type { InvoiceDoc } from "../invoicing/model.ts";
+import type { Charges, PlanDoc, Standing } from "./plan.ts";
 import type { FeeUnitSchema, RunStatusSchema } from "./schemas.ts";
 
 export const PLANS = "charge_plans";
@@ -21,6 +22,36 @@ export interface RunDoc extends ResourceDoc {
   period: string;
   status: Static<typeof RunStatusSchema>;
   open: Charges["open"];
+  /** It holds the charges of a spreadsheet. There is no plan, and `planId` is its own id. */
+  imported?: true;
+  /** The wrong invoices of which the managers have been told. */
+  told?: string[];
+}
+
+/** Inside or outside a transaction. */
+export interface Finder<D> {
+  find(filter: object, options?: object): { toArray(): Promise<D[]> };
+}
+
+export async function standingIn(
+  invoices: Finder<InvoiceDoc>,
+  run: Pick<RunDoc, "_id"> | null,
+): Promise<Standing[]> {
+  if (!run) return [];
+  const projection = {
+    unitId: 1,
+    period: 1,
+    number: 1,
+    payerId: 1,
+    "buyer.name": 1,
+    total: 1,
+  };
+  const found = await invoices
+    .find({ runId: run._id, status: { $ne: "void" } }, { projection, sort: { _id: 1 } })
+    .toArray();
+  return found.flatMap(({ unitId, period, ...rest }) =>
+    unitId && period ? { ...rest, unitId, period } : [],
+  );
 }
 
 export const plans = (db: Db) => db.collection<PlanDoc>(PLANS);

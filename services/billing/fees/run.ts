@@ -1,4 +1,5 @@
 /** A run charges a plan for one period. It creates drafts for a manager to review, then issues them in batches. */
+import { isDeepStrictEqual } from "node:util";
 import pLimit from "p-limit";
 import type { Call, Tx } from "#backbone";
 import { newId } from "#backbone/basics";
@@ -7,16 +8,17 @@ import { WORDS } from "../invoicing/pdf/words.ts";
 import { INVOICES } from "../invoicing/repository.ts";
 import { residentOf, type SettingsDoc, sellerOf } from "../invoicing/settings.ts";
 import { WHOLE } from "../invoicing/tax.ts";
-import { dueOn } from "./calendar.ts";
-import type { Charge, Charges, PlanDoc } from "./plan.ts";
-import { RUNS, type RunDoc } from "./repository.ts";
+import { dueOn, type Span } from "./calendar.ts";
+import { type Charge, chargesOf, type PlanDoc, type UnitFacts } from "./plan.ts";
+import { RUNS, type RunDoc, standingIn } from "./repository.ts";
+import type { Occupancy } from "./units.ts";
 
 const QUESTIONS_AT_A_TIME = 16;
 
 /** Looks up the payers' display names, keyed by user id. */
 export async function namesOf(
   call: Call,
-  charges: readonly Charge[],
+  charges: readonly Pick<Charge, "holder">[],
 ): Promise<Map<string, string>> {
   const ids = new Set(
     charges.flatMap(({ holder: { payerId, name } }) =>
@@ -29,22 +31,36 @@ export async function namesOf(
   return new Map(await Promise.all([...ids].map((userId) => limit(ask, userId))));
 }
 
-/** A plan's charges for one period, with the data for their invoices. */
-export interface Charging extends Charges {
-  plan: PlanDoc;
-  period: string;
+/** What the invoices of a building need besides their charges. */
+export interface Billing {
   settings: SettingsDoc;
   currency: string;
   names: ReadonlyMap<string, string>;
 }
 
-/** The idempotency key that prevents a charge from being invoiced twice. */
-const sourceOf = ({ plan, period }: Charging, { unitId, days }: Charge): string =>
-  `fee/${plan._id}/${period}/${unitId}/${days.from}`;
+/** A plan's charges for one period, with the data for their invoices. */
+export interface Charging extends Billing {
+  plan: PlanDoc;
+  period: string;
+  units: readonly UnitFacts[];
+  charges: readonly Charge[];
+  knownAs: Occupancy["knownAs"];
+}
 
-function draftOf(charging: Charging, charge: Charge, now: Date): InvoiceDoc {
-  const { plan, settings, currency, names } = charging;
-  const { unitId, unitName, holder, days, amount } = charge;
+/** What an invoice to the holder of a unit is about. */
+export interface Item
+  extends Omit<Charge, "days">,
+    Pick<PlanDoc, "taxRate" | "taxCategory"> {
+  text: string;
+  days: Span | null;
+  dueAt: Date;
+  source: string;
+}
+
+/** @throws AmountTooLargeError and other invoice validation errors */
+export function draftOf(billing: Billing, item: Item, now: Date): InvoiceDoc {
+  const { settings, currency, names } = billing;
+  const { unitId, unitName, holder, days, amount, taxRate, taxCategory } = item;
   const { payerId, address } = holder;
   const name =
     holder.name ?? (names.get(payerId ?? "") || WORDS[settings.language].formerResident);
@@ -57,34 +73,54 @@ function draftOf(charging: Charging, charge: Charge, now: Date): InvoiceDoc {
       account: payerId ?? unitId,
       unitId,
       currency,
-      source: sourceOf(charging, charge),
+      source: item.source,
       language: settings.language,
       paymentDays: settings.paymentDays,
       seller: sellerOf(settings),
       buyer: address === null ? buyer : { ...buyer, address },
       lines: [
         {
-          text: `${plan.name}, ${unitName}`,
+          text: `${item.text}, ${unitName}`,
           quantity: WHOLE,
           unitPrice: amount,
-          taxRate: plan.taxRate,
-          taxCategory: plan.taxCategory,
+          taxRate,
+          taxCategory,
         },
       ],
       period: days,
-      dueAt: dueOn(
-        days,
-        Math.max(plan.dueDay, Number(days.from.slice(8))),
-        settings.house.timeZone,
-      ),
+      dueAt: item.dueAt,
     },
     now,
   );
 }
 
-/** @throws AmountTooLargeError and other invoice validation errors, before anything is written */
-export const draftsOf = (charging: Charging, now: Date): InvoiceDoc[] =>
-  charging.charges.map((charge) => draftOf(charging, charge, now));
+/**
+ * @param version of the run after they are added. Days can be charged again after a discard or a credit note, so it is
+ * part of the idempotency key.
+ * @throws as `draftOf`
+ */
+export function draftsOf(
+  charging: Billing & Pick<Charging, "plan" | "period">,
+  charges: readonly Charge[],
+  now: Date,
+  version = 1,
+): InvoiceDoc[] {
+  const { plan, period, settings } = charging;
+  const { name: text, taxRate, taxCategory } = plan;
+  const dueDays = new Map<string, Date>();
+  return charges.map((charge) => {
+    const { unitId, days } = charge;
+    const day = Math.max(plan.dueDay, Number(days.from.slice(8)));
+    const dueAt = dueDays.get(days.from) ?? dueOn(days, day, settings.house.timeZone);
+    dueDays.set(days.from, dueAt);
+    const source = `fee/${plan._id}/${period}/${unitId}/${days.from}/${version}`;
+    return draftOf(
+      charging,
+      { ...charge, text, taxRate, taxCategory, dueAt, source },
+      now,
+    );
+  });
+}
 
 export interface Written {
   run: RunDoc;
@@ -92,37 +128,43 @@ export interface Written {
   added: InvoiceDoc[];
 }
 
-/** Writes the drafts of a run. Repeating it for the same plan and period only adds drafts for units not yet charged. */
-export async function writeRun(
-  tx: Tx<"billing">,
-  { plan, period, open }: Charging,
-  drafts: readonly InvoiceDoc[],
-): Promise<Written> {
+/** Drafts what is missing for a period. Two writers conflict on the run, so that no day is charged twice. */
+export async function writeRun(tx: Tx<"billing">, charging: Charging): Promise<Written> {
+  const { plan, period, units } = charging;
   const runs = tx.collection<RunDoc>(RUNS);
-  const stamp = { version: 1, createdAt: tx.now, updatedAt: tx.now };
-  const about = { planId: plan._id, buildingId: plan.buildingId, period };
-  const known = await runs.findOne({ planId: plan._id, period });
-  const run: RunDoc = known ?? {
-    _id: newId(),
-    ...about,
-    status: "draft",
-    open,
-    ...stamp,
-  };
   const invoices = tx.collection<InvoiceDoc>(INVOICES);
-  const there = await invoices
-    .find({ runId: run._id }, { projection: { unitId: 1 } })
-    .toArray();
-  const charged = new Set(there.map(({ unitId }) => unitId));
-  const added = drafts
-    .filter(({ unitId }) => !charged.has(unitId))
-    .map((draft) => ({ ...draft, runId: run._id }));
-  if (added.length > 0) await invoices.insertMany(added);
+  const known = await runs.findOne({ planId: plan._id, period });
+  const standing = await standingIn(invoices, known);
+  const { missing, open } = chargesOf(plan, period, units, standing);
+  if (known && missing.length === 0 && isDeepStrictEqual(known.open, open))
+    return { run: known, added: [] };
+  const about = { planId: plan._id, buildingId: plan.buildingId, period };
+  const run = known
+    ? await reviseRun(tx, { ...known, open }, missing.length > 0)
+    : newRun({ _id: newId(), ...about, open }, tx.now);
   if (!known) await runs.insertOne(run);
-  if (!known || added.length === 0) return { run, added };
-  const status = run.status === "issued" ? "draft" : run.status;
-  const after = { ...run, status, open, version: run.version + 1, updatedAt: tx.now };
+  const added = draftsOf(charging, missing, tx.now, run.version).map((draft) => ({
+    ...draft,
+    runId: run._id,
+  }));
+  if (added.length > 0) await invoices.insertMany(added);
+  return { run, added };
+}
+
+export const newRun = (
+  fields: Omit<RunDoc, "status" | "version" | "createdAt" | "updatedAt">,
+  now: Date,
+): RunDoc => ({ ...fields, status: "draft", version: 1, createdAt: now, updatedAt: now });
+
+/** Call it before invoices are added to a run. */
+export async function reviseRun(
+  tx: Tx<"billing">,
+  run: RunDoc,
+  getsDrafts: boolean,
+): Promise<RunDoc> {
+  const status = getsDrafts && run.status === "issued" ? "draft" : run.status;
+  const after = { ...run, status, version: run.version + 1, updatedAt: tx.now };
   const { _id, ...fields } = after;
-  await runs.updateOne({ _id }, { $set: fields });
-  return { run: after, added };
+  await tx.collection<RunDoc>(RUNS).updateOne({ _id }, { $set: fields });
+  return after;
 }

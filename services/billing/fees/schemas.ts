@@ -1,6 +1,15 @@
 /** API schemas for charge plans, units and runs. */
 import Type from "typebox";
-import { closed, described, Id, line, nullable, oneOf, resource } from "#shared/fields";
+import {
+  closed,
+  described,
+  Email,
+  Id,
+  line,
+  nullable,
+  oneOf,
+  resource,
+} from "#shared/fields";
 import { Day, TaxCategorySchema, TaxRate, taxCategory } from "../invoicing/schemas.ts";
 import { BASIS_POINTS, MAX_AMOUNT } from "../money.ts";
 import { Amount } from "../payments/schemas.ts";
@@ -72,6 +81,9 @@ const holderFields = {
   payerId: nullable(described(Id, "The payer's account; null: somebody without one.")),
   name: nullable(line(200)),
   address: nullable(line(300)),
+  email: nullable(
+    described(Email, "Where the invoices of somebody without an account go."),
+  ),
   from: nullable(
     Type.String({
       format: "date",
@@ -126,6 +138,7 @@ export const FeeUnitSchema = Type.Object({
         payerId: nullable(Id),
         name: nullable(Type.String()),
         address: nullable(Type.String()),
+        email: Type.Optional(nullable(Type.String())),
         from: nullable(Day),
         to: nullable(Day),
       }),
@@ -146,28 +159,49 @@ const OpenUnitSchema = Type.Object(
   { description: "A unit with days for which no payer is known." },
 );
 
+const ChargeSchema = Type.Object({
+  unitId: Id,
+  unitName: Type.String(),
+  payerId: nullable(Id),
+  name: nullable(Type.String()),
+  from: Day,
+  to: Day,
+  amount: Amount,
+});
+
 export const PreviewSchema = Type.Object({
   from: Day,
   to: Day,
   total: Amount,
-  charges: Type.Array(
-    Type.Object({
-      unitId: Id,
-      unitName: Type.String(),
-      payerId: nullable(Id),
-      name: nullable(Type.String()),
-      from: Day,
-      to: Day,
-      amount: Amount,
-    }),
-  ),
+  charges: Type.Array(ChargeSchema, { description: "Everything that is owed." }),
+  missing: Type.Array(ChargeSchema, {
+    description: "What no invoice or draft covers yet. A run drafts exactly these.",
+  }),
+  wrong: Type.Integer({
+    description:
+      "The number of invoices and drafts with days that are not their payer's; see `/buildings/{id}/fee-corrections`.",
+  }),
   open: Type.Array(OpenUnitSchema),
 });
+
+export const correctionFields = {
+  corrections: Type.Array(
+    Type.Object({
+      runId: Id,
+      invoiceId: Id,
+      number: nullable(Type.String({ description: "null: a draft." })),
+      charged: ChargeSchema,
+      recharges: Type.Array(ChargeSchema, { description: "What replaces it." }),
+    }),
+  ),
+  left: Type.Integer({ description: "How many more follow when these are corrected." }),
+};
 
 export const RunStatusSchema = oneOf("draft", "issuing", "issued");
 export const RunSchema = Type.Object({
   ...resource,
-  planId: Id,
+  planId: described(Id, "For imported charges, which have no plan: the run's own id."),
+  imported: Type.Boolean(),
   buildingId: Id,
   period: Type.String(),
   status: RunStatusSchema,

@@ -3,7 +3,13 @@ import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { byId, closed, command, creation, Id, nullable, Time } from "#shared/fields";
-import { feeActions, feeEvents, feeSchemas, feeStateMachines } from "../fees/contract.ts";
+import {
+  feeActions,
+  feeConsumes,
+  feeEvents,
+  feeSchemas,
+  feeStateMachines,
+} from "../fees/contract.ts";
 import { MAX_AMOUNT } from "../money.ts";
 import {
   Amount,
@@ -79,7 +85,11 @@ export const invoicingStateMachines = {
   ...feeStateMachines,
   ...statementStateMachines,
 };
-export const invoicingConsumes = ["building.created", "building.updated"] as const;
+export const invoicingConsumes = [
+  "building.created",
+  "building.updated",
+  ...feeConsumes,
+] as const;
 
 const buildingId = Type.Optional(Id);
 
@@ -212,6 +222,7 @@ export const invoicingActions = {
           payee: Type.String(),
           iban: nullable(Type.String()),
           reference: nullable(Type.String()),
+          rest: Type.Optional(Amount),
         }),
       ),
     }),

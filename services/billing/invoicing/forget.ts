@@ -32,7 +32,7 @@ async function forgetHolder(tx: Tx<"billing">, userId: string): Promise<void> {
     .collection<FeeUnitDoc>(FEE_UNITS)
     .updateMany(
       { "holders.payerId": userId },
-      { $set: nobody },
+      { $set: nobody, $unset: { "holders.$[gone].email": "" } },
       { arrayFilters: [{ "gone.payerId": userId }] },
     );
 }

@@ -14,6 +14,7 @@ import { ensureInvoiceIndexes } from "./repository.ts";
 export const invoicing = {
   handlers: {
     ...onBuilding,
+    ...fees.handlers,
   },
   jobs: [
     invoicePayment,

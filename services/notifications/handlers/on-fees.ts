@@ -1,4 +1,4 @@
-/** Notifies managers about automatic house fees. */
+/** Notifies managers about automatic house fees, and about fees that need correcting. */
 import type { HandlersOf } from "#backbone";
 import { managersOf } from "../directory.ts";
 import { notify } from "../notify.ts";
@@ -29,6 +29,15 @@ export const onFees = {
       to: await managersOf(tx, buildingId),
       template: "fees_blocked",
       variables: { plan: name, period, code },
+      subject: { type: "building", id: buildingId },
+    });
+  },
+  "charge_run.outdated": async (event, tx) => {
+    const { buildingId, invoices } = event.payload;
+    await notify(tx, event, {
+      to: await managersOf(tx, buildingId),
+      template: "fees_outdated",
+      variables: { invoices },
       subject: { type: "building", id: buildingId },
     });
   },

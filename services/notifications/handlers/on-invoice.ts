@@ -1,65 +1,44 @@
 import { findBuilding } from "../directory.ts";
+import { invoiceMailJob } from "../invoice-mail.ts";
 import type { Rules } from "../notifying.ts";
 
 export const onInvoice = {
-  "invoice.created": async (event, tx) => {
-    const {
-      invoiceId,
-      kind,
-      number,
-      payerId,
-      buildingId,
-      total: amount,
-      currency,
-      isPaid,
-      dueAt,
-    } = event.payload;
-    if (payerId === null) return [];
+  "invoice.created": async ({ eventId, payload }, tx) => {
+    const { invoiceId, kind, number, payerId, buildingId, currency, isPaid, dueAt } =
+      payload;
     const timeZone = (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
     const status = kind === "credit_note" ? kind : isPaid ? "paid" : "due";
+    const total = { amount: payload.total, currency };
+    const notice = {
+      template: "invoice_issued",
+      variables: { number, total, status, dueAt, timeZone, paidFor: payload.subject },
+    } as const;
+    if (payerId === null)
+      return invoiceMailJob({ eventId, invoiceId, buildingId, ...notice });
     return [
       {
         to: [payerId],
-        template: "invoice_issued",
-        variables: {
-          number,
-          total: { amount, currency },
-          status,
-          dueAt,
-          timeZone,
-          paidFor: event.payload.subject,
-        },
-        coveredBy: event.payload.isRefund === true && "refund_issued",
+        ...notice,
+        coveredBy: payload.isRefund === true && "refund_issued",
         subject: { type: "invoice", id: invoiceId },
       },
     ];
   },
-  "invoice.overdue": async (event, tx) => {
-    const {
-      invoiceId,
-      number,
-      payerId,
-      buildingId,
-      rest: amount,
-      currency,
-      dueAt,
-      fee = 0,
-    } = event.payload;
-    if (payerId === null) return [];
+  "invoice.overdue": async ({ eventId, payload }, tx) => {
+    const { invoiceId, number, payerId, buildingId, currency, dueAt, fee = 0 } = payload;
     const timeZone = (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
-    return [
-      {
-        to: [payerId],
-        template: "invoice_overdue",
-        variables: {
-          number,
-          rest: { amount, currency },
-          fee: fee > 0 ? { amount: fee, currency } : null,
-          dueAt,
-          timeZone,
-        },
-        subject: { type: "invoice", id: invoiceId },
+    const notice = {
+      template: "invoice_overdue",
+      variables: {
+        number,
+        rest: { amount: payload.rest, currency },
+        fee: fee > 0 ? { amount: fee, currency } : null,
+        dueAt,
+        timeZone,
       },
-    ];
+    } as const;
+    if (payerId === null)
+      return invoiceMailJob({ eventId, invoiceId, buildingId, ...notice });
+    return [{ to: [payerId], ...notice, subject: { type: "invoice", id: invoiceId } }];
   },
 } satisfies Partial<Rules>;

@@ -331,6 +331,10 @@ export const de: Catalogue = {
           `Einheiten mit Tagen, für die niemand bekannt ist, der zahlen könnte: ${open}.`,
       ),
     }),
+    fees_outdated: ({ invoices }) => ({
+      title: "Hausgeld muss korrigiert werden",
+      body: `Rechnungen mit Tagen, die nach einem Eigentümer- oder Mieterwechsel nicht zum Zahler gehören: ${invoices}.\n\nBitte tragen Sie ein, wer nachfolgt, und bestätigen Sie dann die Korrekturen. Die Rechnungen werden storniert und die Tage den richtigen Personen berechnet.`,
+    }),
     fees_blocked: ({ plan, period, code }) => ({
       title: `${plan} ${period} konnte nicht berechnet werden`,
       body: `${UNCHARGED(code)}\n\nEs wird jeden Morgen erneut versucht.`,

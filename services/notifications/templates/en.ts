@@ -319,6 +319,10 @@ export const en: Catalogue = {
         open > 0 && `Units with days that nobody could be charged for: ${open}.`,
       ),
     }),
+    fees_outdated: ({ invoices }) => ({
+      title: "House fees need correcting",
+      body: `Invoices with days that are not their payer's, after a change of owner or tenant: ${invoices}.\n\nPlease enter who follows, if anybody does, and then confirm the corrections. The invoices are credited, and the days are charged to those who owe them.`,
+    }),
     fees_blocked: ({ plan, period, code }) => ({
       title: `${plan} ${period} could not be charged`,
       body: `${UNCHARGED(code)}\n\nIt is tried again every morning.`,

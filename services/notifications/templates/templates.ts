@@ -159,6 +159,7 @@ export interface TemplateVariables
     /** Number of units with days for which no payer is known. */
     open: number;
   };
+  fees_outdated: { invoices: number };
   fees_blocked: { plan: string; period: string; code: string };
   booking_cancelled: Slot & { reason: string | null; refund: Money | null };
   payment_succeeded: { paid: Money; paidFor?: PaidFor };
@@ -235,6 +236,7 @@ export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   invoice_issued: { topic: "payments", channels: CHANNELS },
   invoice_overdue: { topic: "payments", channels: CHANNELS },
   fees_charged: { topic: "payments", channels: CHANNELS },
+  fees_outdated: { topic: "payments", channels: CHANNELS },
   fees_blocked: { topic: "payments", channels: CHANNELS },
   booking_cancelled: { topic: "bookings", channels: CHANNELS },
   payment_succeeded: { topic: "payments", channels: CHANNELS },

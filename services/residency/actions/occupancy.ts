@@ -1,49 +1,46 @@
 import { implement } from "#shared/domain/implement";
-import type { ResidencyStatus } from "../model.ts";
+import { accountsOf } from "../claimants.ts";
+import { occupantsOf } from "../occupants.ts";
 import { contacts, residencies, units } from "../repository.ts";
 
-const OVER: readonly ResidencyStatus[] = ["ended", "revoked"];
-const KNOWN: ResidencyStatus[] = ["verified", "upcoming", ...OVER];
-
-/** People with an account by their residencies, others by the contact list. */
 export const occupancy = implement(
   "residency.occupancy",
-  async ({ params: { buildingId }, store: { db } }) => {
+  async ({ params: { buildingId }, store: { db }, call }) => {
     const [found, residents, listed] = await Promise.all([
       units(db).find({ buildingId, retiredAt: null }).toArray(),
       residencies(db)
-        .find({ buildingId, status: { $in: KNOWN } })
+        .find({
+          buildingId,
+          $or: [
+            { status: { $in: ["verified", "upcoming", "revoked"] } },
+            // Without a method, it was a claim that its author has withdrawn.
+            { status: "ended", method: { $ne: null } },
+          ],
+        })
         .toArray(),
-      contacts(db).find({ buildingId, userId: null }).toArray(),
+      contacts(db).find({ buildingId }).toArray(),
     ]);
+    const accounts = await accountsOf(
+      call,
+      residents.map(({ userId }) => userId),
+    );
     return {
       units: found.map(({ _id: id, name, share = null }) => ({ id, name, share })),
-      people: [
-        ...residents.map((one) => ({
-          unitId: one.unitId,
-          userId: one.userId,
-          name: null,
-          relation: one.relation,
-          from: one.from ?? null,
-          to: one.to ?? null,
-          since: one.createdAt.toISOString(),
-          until: OVER.includes(one.status) ? one.updatedAt.toISOString() : null,
-        })),
-        ...listed.flatMap(({ unitId, name, relation, from = null, to = null, ...one }) =>
-          name && relation
-            ? {
-                unitId,
-                userId: null,
-                name,
-                relation,
-                from,
-                to,
-                since: one.createdAt.toISOString(),
-                until: null,
-              }
-            : [],
-        ),
-      ],
+      people: occupantsOf(residents, listed, accounts),
+    };
+  },
+);
+
+export const listedAddresses = implement(
+  "residency.listedAddresses",
+  async ({ params: { buildingId, unitIds }, store: { db } }) => {
+    const found = await contacts(db)
+      .find({ buildingId, unitId: { $in: unitIds } })
+      .toArray();
+    return {
+      people: found.flatMap(({ unitId, name, email }) =>
+        name && email ? { unitId, name, email } : [],
+      ),
     };
   },
 );

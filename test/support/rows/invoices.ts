@@ -48,6 +48,23 @@ const run = async (house: House) =>
       .as("managerA")
       .post(`/charge-plans/${(await plan(house)).id}/runs`, { period: "2026-01" })
   ).body;
+const billed = async (house: House) => {
+  await canBill(house);
+  return building(house);
+};
+/** An issued run whose payer has no login and no e-mail address. */
+const printable = async (house: House) => {
+  const manager = house.as("managerA");
+  await manager.call("PUT", `/buildings/${house.buildingId}/fee-units`, {
+    units: [{ unitId: house.unitId, holders: [{ name: "Olga" }] }],
+  });
+  const { id } = await run(house);
+  await manager.post(`/charge-runs/${id}/issue`);
+  await waitFor(async () => (await manager.get(`/charge-runs/${id}`)).body.issued > 0, {
+    message: "the run to be issued",
+  });
+  return { id };
+};
 /** A statement with one transfer of a stranger, which waits for a decision. */
 const imported = async (house: House) => {
   await canBill(house);
@@ -120,6 +137,17 @@ export const invoiceRows: Record<string, Row> = {
   "billing.listRuns": { gets: MANAGER, asks: building },
   "billing.getRun": { gets: MANAGER, asks: idOf(run) },
   "billing.issueRun": { gets: MANAGER, asks: idOf(run) },
+  "billing.printRun": { gets: MANAGER, asks: idOf(printable) },
+  "billing.listFeeCorrections": { gets: MANAGER, asks: billed },
+  "billing.correctFees": { gets: MANAGER, asks: billed },
+  "billing.importCharges": {
+    gets: MANAGER,
+    asks: async (house) => ({
+      ...(await billed(house)),
+      dryRun: true,
+      csv: "unit,text,amount,due\nA1,Key,1.00,2026-01-31",
+    }),
+  },
   "billing.putFeeUnits": {
     gets: MANAGER,
     asks: (house) => ({

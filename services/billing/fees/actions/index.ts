@@ -1,3 +1,5 @@
+export * from "./corrections.ts";
+export * from "./letters.ts";
 export * from "./plans.ts";
 export * from "./runs.ts";
 export * from "./units.ts";

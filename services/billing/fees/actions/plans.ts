@@ -2,11 +2,13 @@ import { checkVersion, NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { PeriodBackwardsError, TaxRateError } from "../../invoicing/errors.ts";
-import { checkManages, findSettings } from "../../invoicing/repository.ts";
+import { checkManages, findSettings, invoices } from "../../invoicing/repository.ts";
 import { chargeNext } from "../by-itself.ts";
 import { charge, settingsFor } from "../charge.ts";
-import { newPlan, type PlanDoc, viewPlan } from "../plan.ts";
-import { findPlan, PLANS, plans } from "../repository.ts";
+import { chargesOf, newPlan, type PlanDoc, viewPlan } from "../plan.ts";
+import { findPlan, PLANS, plans, runs, standingIn } from "../repository.ts";
+import { viewCharge } from "../views.ts";
+import { wrongAmong } from "../wrong.ts";
 
 export const createPlan = implement(
   "billing.createPlan",
@@ -64,20 +66,17 @@ export const previewPlan = implement(
   "billing.previewPlan",
   async ({ params, actor, store: { db }, call, now }) => {
     const plan = await findPlan(db, params.id, actor);
-    const { span, charges, open, names } = await charge(
-      { call, db, now },
-      plan,
-      params.period,
-    );
+    const { period } = params;
+    const { units, names, knownAs } = await charge({ call, db, now }, plan, period);
+    const run = await runs(db).findOne({ planId: plan._id, period });
+    const standing = await standingIn(invoices(db), run);
+    const { span, charges, missing, open } = chargesOf(plan, period, units, standing);
     return {
       ...span,
       total: charges.reduce((sum, { amount }) => sum + amount, 0),
-      charges: charges.map(
-        ({ unitId, unitName, holder: { payerId, name }, days, amount }) => {
-          const shown = name ?? names.get(payerId ?? "") ?? null;
-          return { unitId, unitName, payerId, name: shown, ...days, amount };
-        },
-      ),
+      charges: charges.map(viewCharge(names)),
+      missing: missing.map(viewCharge(names)),
+      wrong: wrongAmong(standing, units, span, knownAs).length,
       open,
     };
   },

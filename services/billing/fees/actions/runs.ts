@@ -7,7 +7,7 @@ import { checkManages, invoices } from "../../invoicing/repository.ts";
 import { charge } from "../charge.ts";
 import { beginIssuing } from "../issue-run.ts";
 import { findPlan, findRun, RUNS, type RunDoc, runs } from "../repository.ts";
-import { draftsOf, writeRun } from "../run.ts";
+import { writeRun } from "../run.ts";
 
 interface Count {
   _id: string;
@@ -30,7 +30,7 @@ async function viewRuns(db: Db, found: readonly RunDoc[]) {
   const byId = new Map(counts.map((count) => [count._id, count]));
   return found.map((run) => {
     const { drafts = 0, issued = 0 } = byId.get(run._id) ?? {};
-    const { planId, buildingId, period, status, open } = run;
+    const { planId, buildingId, period, status, open, imported = false } = run;
     return {
       ...viewResource(run),
       planId,
@@ -40,6 +40,7 @@ async function viewRuns(db: Db, found: readonly RunDoc[]) {
       drafts,
       issued,
       open,
+      imported,
     };
   });
 }
@@ -56,9 +57,8 @@ export const createRun = implement(
   async ({ params, actor, store, call, now }) => {
     const plan = await findPlan(store.db, params.id, actor);
     const charging = await charge({ call, db: store.db, now }, plan, params.period);
-    const drafts = draftsOf(charging, now);
     const group = `runs of ${plan._id}`;
-    const { run } = await store.inTransaction((tx) => writeRun(tx, charging, drafts), {
+    const { run } = await store.inTransaction((tx) => writeRun(tx, charging), {
       group,
     });
     return viewRun(store.db, run);

@@ -6,7 +6,7 @@ import { findPage } from "#shared/mongo/find-page";
 import { NotElectronicError } from "../errors.ts";
 import { openFile } from "../files.ts";
 import { linkToken, loadSecret, readLink } from "../link.ts";
-import type { InvoiceDoc, StoredFile } from "../model.ts";
+import { type InvoiceDoc, restOf, type StoredFile } from "../model.ts";
 import { findInvoice, invoices, readInvoice, visibleInvoices } from "../repository.ts";
 import { filtersOf } from "../search.ts";
 import { viewInvoice } from "../view.ts";
@@ -69,7 +69,8 @@ export const invoiceLink = implement(
     const { number, lines, period, seller, reference } = invoice;
     const purpose = excerpt(lines.map(({ text }) => text).join("; "), PURPOSE_LENGTH);
     const { name: payee, iban } = seller;
-    return { token, invoice: { number, purpose, period, payee, iban, reference } };
+    const rest = restOf(invoice);
+    return { token, invoice: { number, purpose, period, payee, iban, reference, rest } };
   },
 );
 

@@ -2,7 +2,6 @@ import type { Static } from "typebox";
 import type { Call } from "#backbone";
 import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { newCreditNote } from "../credit-note.ts";
 import {
   BuyerMissingError,
   CurrencyMissingError,
@@ -11,9 +10,9 @@ import {
 } from "../errors.ts";
 import { knownSettings } from "../house.ts";
 import { issueAll, issuingGroup } from "../issue.ts";
+import { issueCredit } from "../issue-credit.ts";
 import {
   checkReverseCharge,
-  credit,
   discard,
   type InvoiceDoc,
   type Line,
@@ -28,7 +27,6 @@ import {
   readInvoice,
   saveInvoice,
 } from "../repository.ts";
-import { saveSettled } from "../save-settled.ts";
 import type { LineInputSchema, PartyInputSchema } from "../schemas.ts";
 import { residentOf, type SettingsDoc, sellerOf } from "../settings.ts";
 import { WHOLE } from "../tax.ts";
@@ -138,16 +136,6 @@ export const creditInvoice = implement(
   async ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       const invoice = await findManaged(tx, { id: params.id, actor, ifMatch });
-      const { amount = Math.max(1, invoice.total - invoice.credited), reason } = params;
-      const after = credit(invoice, amount, tx.now);
-      const settings = await findSettings(tx, invoice.buildingId);
-      const note = newCreditNote(invoice, { id: newId(), amount, text: reason }, tx.now);
-      await saveSettled(tx, after);
-      const [issued] = await issueAll(tx, {
-        settings,
-        kind: "credit_note",
-        drafts: [note],
-      });
-      return viewInvoice(issued as InvoiceDoc);
+      return viewInvoice(await issueCredit(tx, invoice, params.reason, params.amount));
     }),
 );

@@ -58,6 +58,8 @@ export const de: MailWords = {
     invoiceIsDue: "Hier ist Ihre neue Rechnung.",
     transfer: (date) =>
       `Bitte überweisen Sie den Betrag bis zum ${date} und geben Sie den Verwendungszweck an.`,
+    partlySettled: (sum) =>
+      `${sum} davon sind bereits ausgeglichen; der Betrag unten ist der Rest.`,
     transferNow:
       "Bitte überweisen Sie den Betrag jetzt und geben Sie den Verwendungszweck an.",
     jobInvoiced: "Der Auftrag ist abgeschlossen.",

@@ -20,6 +20,8 @@ export interface Details {
     payee: string;
     iban: string | null;
     reference: string | null;
+    /** What is left to pay, in minor units. */
+    rest?: number;
     /** Of the PDF. */
     link: string;
   };

@@ -52,6 +52,8 @@ export const en: MailWords = {
     invoiceIsPaid: "Thank you for your payment. The invoice is for your records.",
     invoiceIsDue: "Here is your new invoice.",
     transfer: (date) => `Please transfer the amount by ${date}, and quote the reference.`,
+    partlySettled: (sum) =>
+      `${sum} of it is already settled; the amount below is the rest.`,
     transferNow: "Please transfer the amount now, and quote the reference.",
     jobInvoiced: "The job is completed.",
     jobCancelledWithFee:

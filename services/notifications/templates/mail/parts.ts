@@ -166,9 +166,15 @@ export const PARTS: {
     if (status === "credit_note")
       return { lead: w.text.body, facts: invoiceFacts(w), rest: [pdfOf(w)] };
     const bank = bankFacts(w);
+    const left = w.invoice?.rest ?? 0;
+    const amount = left > 0 ? left : total.amount;
+    const settled = { ...total, amount: total.amount - amount };
     return {
-      lead: w.say.invoiceIsDue,
-      facts: { ...invoiceFacts(w), amount: w.sum(total), ...bank },
+      lead: sentences(
+        w.say.invoiceIsDue,
+        settled.amount > 0 && w.say.partlySettled(w.sum(settled)),
+      ),
+      facts: { ...invoiceFacts(w), amount: w.sum({ ...total, amount }), ...bank },
       rest: [
         bank && dueAt ? w.say.transfer(w.on(dueAt, timeZone)) : w.text.body,
         pdfOf(w),

@@ -61,6 +61,7 @@ export const uk: MailWords = {
     invoiceIsDue: "Надсилаємо вам новий рахунок.",
     transfer: (date) =>
       `Перекажіть, будь ласка, цю суму до ${date} і вкажіть призначення платежу.`,
+    partlySettled: (sum) => `${sum} уже погашено; нижче вказано залишок.`,
     transferNow: "Перекажіть, будь ласка, цю суму зараз і вкажіть призначення платежу.",
     jobInvoiced: "Замовлення завершено.",
     jobCancelledWithFee:

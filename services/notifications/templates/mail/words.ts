@@ -53,6 +53,7 @@ export interface MailWords {
     readonly invoiceIsPaid: string;
     readonly invoiceIsDue: string;
     readonly transfer: (date: string) => string;
+    readonly partlySettled: (sum: string) => string;
     readonly transferNow: string;
     readonly jobInvoiced: string;
     readonly jobCancelledWithFee: string;
