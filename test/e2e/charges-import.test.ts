@@ -64,6 +64,11 @@ it("shows in a dry run what it then drafts, once, for the owner of the due day",
   const [again, first] = both.toSorted((a, b) => a.added - b.added);
   expect(first?.charges).toEqual(dry.charges);
   expect(again).toMatchObject({ runId: null, added: 0, unchanged: 3 });
+  const rows = [{ unit: "A1", text: "Schlüssel", amount: 1_500, due: "2090-04-15" }];
+  expect(await post(200, `${house.path}/charges/import`, { rows })).toMatchObject({
+    added: 0,
+    unchanged: 1,
+  });
   await issue(first?.runId);
   expect(await get(`/charge-runs/${first?.runId}`)).toMatchObject({
     imported: true,

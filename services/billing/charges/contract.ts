@@ -1,12 +1,13 @@
 /** The import of charges in billing's contract. */
 import Type from "typebox";
 import { action } from "#shared/contract";
-import { described, Id, nullable, oneOf } from "#shared/fields";
+import { closed, described, Id, line, nullable, oneOf } from "#shared/fields";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { tableBody, tableFile, tableOptions, tableResult } from "#shared/tables/schemas";
 import { Day, TaxRate, taxCategory } from "../invoicing/schemas.ts";
+import { MAX_AMOUNT } from "../money.ts";
 import { Amount } from "../payments/schemas.ts";
-import { MAX_FILE_BYTES } from "./schemas.ts";
+import { MAX_CHARGE_TEXT, MAX_FILE_BYTES } from "./schemas.ts";
 
 const flag = (description: string) => Type.Optional(Type.Boolean({ description }));
 
@@ -26,12 +27,31 @@ const options = {
   ...tableOptions,
 };
 
+const RowSchema = Type.Object(
+  {
+    unit: line(200),
+    text: line(MAX_CHARGE_TEXT),
+    amount: Type.Integer({
+      minimum: 1,
+      maximum: MAX_AMOUNT,
+      description: "In minor units, tax included.",
+    }),
+    due: Day,
+  },
+  closed,
+);
+
 export const chargeActions = {
   importCharges: action({
     summary:
-      "Draft invoices from a CSV or .xlsx file with the columns unit, text, amount and due. Rows that were imported before are not charged again",
+      "Draft invoices from JSON, CSV or .xlsx with the columns unit, text, amount and due. Rows that were imported before are not charged again",
     access: "manager",
-    params: { id: Id, ...options, ...tableFile(MAX_FILE_BYTES) },
+    params: {
+      id: Id,
+      ...options,
+      rows: Type.Optional(Type.Array(RowSchema, { minItems: 1, maxItems: 1_000 })),
+      ...tableFile(MAX_FILE_BYTES),
+    },
     result: Type.Object({
       dryRun: Type.Boolean(),
       runId: nullable(

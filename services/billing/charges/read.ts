@@ -48,6 +48,7 @@ const REQUIRED = ["unit", "text", "amount", "due"] as const;
 type Column = (typeof REQUIRED)[number];
 
 export interface SentCharges extends TableOptions {
+  rows?: readonly Row<typeof CHARGES>["values"][] | undefined;
   csv?: string | undefined;
   /** In base64. */
   file?: string | undefined;
@@ -78,27 +79,41 @@ export interface ReadCharges {
   rows: ChargeRow[];
   faults: FieldError[];
   leftOut: LeftOut[];
-  table: TableReport;
+  table?: TableReport;
+}
+
+async function rowsOf(
+  { rows, csv, file, ...options }: SentCharges,
+  { currency, timeZone, now }: House,
+): Promise<{ rows: Row<typeof CHARGES>[]; leftOut: LeftOut[]; report?: TableReport }> {
+  const content = file === undefined ? csv : Buffer.from(file, "base64");
+  if (content !== undefined)
+    return readTable(
+      content,
+      { columns: CHARGES, required: REQUIRED, now, currency },
+      { ...options, country: options.country ?? countryOfZone(timeZone) },
+    );
+  if (rows)
+    return {
+      rows: rows.map((values, index) => ({ line: index + 1, values })),
+      leftOut: [],
+    };
+  throw new InvalidInputError("Send rows as JSON, or a file as text/csv or .xlsx.", {
+    errors: [{ path: "/rows", message: "is required" }],
+  });
 }
 
 /** @throws InvalidInputError, MalformedBodyError, TooMuchWorkError */
-export async function readCharges(
-  { csv, file, ...options }: SentCharges,
-  { units, currency, timeZone, now }: House,
-): Promise<ReadCharges> {
-  const content = file === undefined ? csv : Buffer.from(file, "base64");
-  if (content === undefined)
-    throw new InvalidInputError("Send a file as text/csv or .xlsx.", {
-      errors: [{ path: "/csv", message: "is required" }],
-    });
-  const { rows, report, leftOut } = await readTable(
-    content,
-    { columns: CHARGES, required: REQUIRED, now, currency },
-    { ...options, country: options.country ?? countryOfZone(timeZone) },
-  );
+export async function readCharges(sent: SentCharges, house: House): Promise<ReadCharges> {
+  const { rows, report, leftOut } = await rowsOf(sent, house);
   if (rows.length > MAX_CHARGES) throw new TooMuchWorkError(`${MAX_CHARGES} charges`);
-  const byKey = Map.groupBy(units, ({ name }) => unitKey(name));
-  const read: ReadCharges = { rows: [], faults: [], leftOut, table: report };
+  const byKey = Map.groupBy(house.units, ({ name }) => unitKey(name));
+  const read: ReadCharges = {
+    rows: [],
+    faults: [],
+    leftOut,
+    ...(report && { table: report }),
+  };
   for (const row of rows) {
     const { line, values } = row;
     if (values.amount === 0) {

@@ -145,7 +145,7 @@ export const invoiceRows: Record<string, Row> = {
     asks: async (house) => ({
       ...(await billed(house)),
       dryRun: true,
-      csv: "unit,text,amount,due\nA1,Key,1.00,2026-01-31",
+      rows: [{ unit: "A1", text: "Key", amount: 100, due: "2026-01-31" }],
     }),
   },
   "billing.putFeeUnits": {

@@ -81,7 +81,7 @@ export const importCharges = implement(
             }),
           ),
           rejected: told(faults),
-          table,
+          ...(table && { table }),
           leftOut: told(leftOut),
           leftOutCount: leftOut.length,
         };
