@@ -134,6 +134,7 @@ describe("triage", () => {
     expect(triage("Überschwemmung: Das Wasser läuft!").because).toEqual([
       "überschwemmung",
       "wasser",
+      "läuft",
       "wasser läuft",
     ]);
   });

@@ -2,9 +2,14 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
 import { adviceOn } from "#shared/danger/advice";
+import { CONCEPTS } from "#shared/danger/concepts";
 import { DANGERS } from "#shared/danger/kinds";
 import { dangersIn } from "#shared/danger/recognise";
+import { SIGNS } from "#shared/danger/signs";
+import { WEIGHTS } from "#shared/danger/weights";
 import { finderOf, wordsIn, writtenIn } from "#shared/text/wording";
+import { examples, train } from "../../scripts/lib/triage/train.ts";
+import { isDanger } from "../../scripts/lib/triage/validate.ts";
 import { moderate } from "../../services/ai/local/moderation.ts";
 import { measure, PARTS } from "../support/sets/triage-and-moderation.ts";
 
@@ -49,6 +54,40 @@ describe("danger", () => {
     "",
   ])("is not in: %s", (text) => expect(dangersIn(text)).toEqual([]));
 
+  it("is found at the end of a long report, and not in its harmless beginning", () => {
+    const long =
+      "The tap in the kitchen drips, and the hall could do with paint. ".repeat(30);
+    expect(dangersIn(long)).toEqual([]);
+    expect(dangersIn(`${long}Also, it smells of gas.`)).toMatchObject([{ kind: "gas" }]);
+  });
+
+  it("is told for each of its kinds, the gravest first", () =>
+    expect(
+      dangersIn("The front door does not lock. And I smell gas.").map(({ kind }) => kind),
+    ).toEqual(["gas", "entrance"]));
+
+  it("is weighed as the examples say: run `npm run triage:train`", () => {
+    expect(WEIGHTS.trim() === train(examples())).toBe(true);
+  });
+
+  it("is raised for every example of one", () => {
+    const dangers = examples().filter(({ label }) => isDanger(label));
+    expect(dangers.filter(({ text }) => dangersIn(text).length === 0)).toEqual([]);
+  });
+
+  it("is measured on no text that it has learnt from", () => {
+    const set = readFileSync(
+      new URL("../support/sets/triage.tsv", import.meta.url),
+      "utf8",
+    );
+    expect(examples().filter(({ text }) => set.includes(`\t${text}\n`))).toEqual([]);
+  });
+
+  it("has signs of known concepts only", () => {
+    const named = Object.values(SIGNS).flatMap((signs) => signs.join(" ").split(/[ /]/));
+    expect(named.filter((name) => !(name.replace("not-", "") in CONCEPTS))).toEqual([]);
+  });
+
   it("has advice in three languages, and in English for others", () => {
     for (const kind of DANGERS) {
       const all = ["en", "de-AT", "uk"].map((locale) => adviceOn(kind, locale).now);
@@ -77,9 +116,11 @@ describe("moderation leaves alone", () => {
 
 it("triage and moderation are as good as docs/triage.md says", () => {
   const page = readFileSync(new URL("../../docs/triage.md", import.meta.url), "utf8");
-  for (const [column, part] of PARTS.entries())
+  for (const part of PARTS)
     for (const { what, of, missed } of measure(part)) {
       const row = page.split("\n").find((line) => line.startsWith(`| ${what} |`));
+      // The triage has a table of its own.
+      const column = Math.max(0, PARTS.indexOf(part) - 1);
       const [right, all] = (row?.split("|")[column + 2] ?? "").split(" of ").map(Number);
       const isAsGood = of - missed.length >= (right ?? Number.NaN);
       expect({ part, what, of, isAsGood, missed }).toMatchObject({

@@ -7,7 +7,7 @@ import { triage } from "./triage.ts";
 /** Needs no network and no key, and always gives the same results. */
 export const localProvider: AiProvider = {
   provider: "local",
-  model: "rules-4",
+  model: "rules-5",
   moderate: async (text) => moderate(text),
   triage: async (text) => triage(text),
   summarise: async (parts) => summarise(parts),

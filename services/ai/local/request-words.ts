@@ -2,7 +2,6 @@
  * Words that determine the category of a service request, and the questions that providers ask. `*` stands for any
  * letters.
  */
-import { CATEGORIES as THINGS } from "./triage-words.ts";
 
 /** Activities. They take precedence over objects: cleaning windows is not a job for a builder. */
 export const DEEDS: Readonly<Record<string, string>> = {
@@ -32,7 +31,50 @@ export const DEEDS: Readonly<Record<string, string>> = {
     урок* | репетитор* | навч* | вчител* | домашн* завдан*`,
 };
 
-const { plumbing, electrical, heating, appliance, structural, security } = THINGS;
+const plumbing = `
+    water | leak* | pipe* | tap | faucet* | drain* | toilet* | sink | shower | flood* | sewage | clog*
+    wasser | *wasserhahn | *rohr | *rohre | rohrbruch | *rohrbruch | abfluss* | toilette* | waschbecken | spüle | dusche | tropf*
+    undicht* | verstopf* | wasserschaden | wasserfleck* | überschwemm* | klo
+    вода | води | воду | водою | воді | водопров* | труб* | кран | крана | крані | туалет* | унітаз* | душ | душі | раковин* | каналізац*
+    протіка* | протікл* | тече | капає | засміч* | затоп* | залив*
+    bath | bathtub | basin | washbasin | cistern | flush* | loo | plughole | drip* | blocked | water pressure | stopcock | plumb*
+    *spülung | spülkasten | badewanne | wanne | wc | siphon | armatur* | wasserdruck | abwasser* | duschkopf | klempner
+    ванна | ванну | бачок | бачк* | змішувач* | умивальник* | мийк* | сифон* | стояк* | напір | напору | підтіка* | злив* | сантехн*`;
+const electrical = `
+    electric* | power | socket* | outlet* | fuse* | spark* | light* | lamp* | wiring | wire* | short circuit
+    strom | strom* | elektri* | steckdose* | sicherung* | licht | lampe* | beleuchtung | kurzschluss | funken | kabel*
+    світло | світла | світлом | електр* | розетк* | лампочк* | лампа | лампи | щиток | щитк* | струм* | проводк* | іскр* | дріт
+    bulb* | switch | breaker* | floodlight* | dark | motion sensor
+    *birne | *birnen | *lampe | *licht | *leuchte | *schalter | bewegungsmelder | dunkel | *beleuchtung
+    вимикач* | автомат | вибива* | ліхтар* | освітлен* | темно | напруг* | пробки`;
+const heating = `
+    heat* | radiator* | boiler* | cold | thermostat* | furnace | warm
+    heiz* | *heizung | *heizkörper | therme | kessel | kalt* | warmwasser
+    опален* | батаре* | радіатор* | котел | котла | бойлер* | холодн* | тепл*
+    hot water | lukewarm | underfloor
+    *therme | thermostat* | entlüft* | lauwarm | warmes wasser
+    гаряч* вод* | колонк* | термостат* | рушникосушар*`;
+const appliance = `
+    oven | stove | fridge | refrigerator | dishwasher | washing machine | dryer | hood
+    herd | backofen | kühlschrank* | waschmaschine* | spülmaschine* | geschirrspüler* | wäschetrockner
+    плита | плити | духовк* | холодильник* | пральн* машин* | посудомий*
+    washer | cooker | hob | freezer | microwave | extractor | tumble*
+    *herd | herdplatte* | kochfeld* | ofen | trockner* | dunstabzug* | gefrier* | mikrowelle*
+    плиті | плиту | конфорк* | витяжк* | пралк* | сушарк* | морозил* | мікрохвильов*`;
+const structural = `
+    crack* | wall* | ceiling* | roof | window* | floor* | balcony | mould | mold | door*
+    riss | risse | wand | wände | decke | dach | fenster* | boden | stufe* | balkon* | schimmel* | tür | türen | *tür
+    стіна | стіни | стіні | стел* | дах | даху | вікн* | сходинк* | балкон* | цвіл* | пліснява | двер* | тріщин*
+    damp | draught* | draft* | tile* | plaster | gutter* | blind | blinds | shutter* | hinge* | handrail* | railing* | fence
+    rollladen* | rolladen* | rollläden | jalousie* | fliese* | feucht* | *fenster | *geländer | dachrinne* | fassade* | parkett | laminat | zaun | zieht
+    грибок | грибк* | плитк* | штукатурк* | фасад* | протяг | перил* | ринв* | паркан* | сиріст* | волог*`;
+const security = `
+    lock | locks | locked | key | keys | break in | breakin | burglar* | stolen | theft | alarm* | intercom | stranger*
+    schloss | schlüssel* | einbruch* | einbrech* | eingebrochen | diebstahl | gestohlen | sprechanlage | rauchmelder*
+    замок | замка | замк* | ключ | ключі | ключа | злом* | крад* | вкра* | домофон* | сигналізац*
+    fob* | keycard* | doorbell | buzzer | cctv | camera* | smoke alarm* | smoke detector* | vandal*
+    *schlüssel | *schloss | klingel* | türöffner | gegensprechanlage | kamera* | fremde*
+    камер* | дзвінок | чип* | брелок* | сторонн* | датчик* диму`;
 /** Objects. */
 export const SUBJECTS = {
   plumbing,

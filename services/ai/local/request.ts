@@ -2,7 +2,17 @@
 import type { Clauses } from "./phrases.ts";
 import { clausesOf, foundIn, phrase, whole } from "./phrases.ts";
 import * as words from "./request-words.ts";
-import { categoryIn, patternsOf } from "./triage.ts";
+
+interface Category {
+  category: string;
+  pattern: RegExp;
+}
+
+const patternsOf = (lists: Readonly<Record<string, string>>): Category[] =>
+  Object.entries(lists).map(([category, own]) => ({
+    category,
+    pattern: whole(phrase(own)),
+  }));
 
 const [DEEDS, SUBJECTS] = [patternsOf(words.DEEDS), patternsOf(words.SUBJECTS)];
 const [AMOUNTS, TIMES] = [words.AMOUNTS, words.TIMES].map((list) =>
@@ -26,6 +36,23 @@ export function languageOf(text: string): words.Language {
 
 const says = (clauses: Clauses, pattern: RegExp): boolean =>
   foundIn(clauses, pattern).length > 0;
+
+/** Confidence if no word matches. */
+const UNKNOWN = 0.2;
+
+/** The category with most words. If two have the same number, the choice is a guess. */
+function categoryIn(
+  clauses: Clauses,
+  categories: readonly Category[],
+): { category: string; found: string[]; confidence: number } {
+  const [best, second] = categories
+    .map(({ category, pattern }) => ({ category, found: foundIn(clauses, pattern) }))
+    .sort((a, b) => b.found.length - a.found.length);
+  if (!best || best.found.length === 0)
+    return { category: "other", found: [], confidence: UNKNOWN };
+  const lead = best.found.length - (second?.found.length ?? 0);
+  return { ...best, confidence: Math.min(0.95, 0.5 + 0.15 * lead) };
+}
 
 export function propose(text: string): Proposal {
   const said = clausesOf(text);

@@ -1,21 +1,11 @@
-/** Rule-based triage: words determine category and priority. */
-import { dangersIn } from "#shared/danger/recognise";
+/** The built-in triage: the model gives danger and category, and words give the priority of the rest. */
+import { type Recognised, sortReport } from "#shared/danger/recognise";
 import type { Triage } from "../provider.ts";
 import { type Clauses, clausesOf, foundIn, phrase, whole, without } from "./phrases.ts";
 import * as words from "./triage-words.ts";
 
 const list = (words: string): RegExp => whole(phrase(words));
 
-/** The patterns of each category. */
-export const patternsOf = (lists: Readonly<Record<string, string>>): Category[] =>
-  Object.entries(lists).map(([category, own]) => ({ category, pattern: list(own) }));
-
-interface Category {
-  category: string;
-  pattern: RegExp;
-}
-
-const CATEGORIES = patternsOf(words.CATEGORIES);
 const URGENT = words.URGENT.map(({ category, words, beside }) => ({
   category,
   pattern: list(words),
@@ -38,12 +28,18 @@ const DENIED_AFTER = whole(`${denied} ${phrase(words.DENIED_AFTER)}`);
 const DANGER_CONFIDENCE = 0.85;
 /** Confidence if no word matches. */
 const UNKNOWN = 0.2;
+const MOST = 0.95;
 const MAX_TOLD = 10;
 
 export function triage(text: string): Triage {
   const said = [DENIED, DENIED_AFTER].reduce(without, clausesOf(text));
-  const { category, found, confidence } = categoryIn(said, CATEGORIES);
-  const [high, danger] = [foundIn(said, HIGH), dangerIn(text) ?? urgencyIn(said)];
+  const { dangers, because: found, ...sorted } = sortReport(text);
+  // Without a known word, the model's choice rests on pieces of words alone.
+  const { category, confidence } =
+    found.length > 0
+      ? { ...sorted, confidence: Math.min(MOST, Number(sorted.confidence.toFixed(2))) }
+      : { ...sorted, confidence: UNKNOWN };
+  const [high, danger] = [foundIn(said, HIGH), gravestOf(dangers) ?? urgencyIn(said)];
   if (!danger) {
     const because = [...found, ...high].slice(0, MAX_TOLD);
     return {
@@ -63,7 +59,7 @@ export function triage(text: string): Triage {
       because,
     };
   const kind =
-    category === "cleaning"
+    category === "cleaning" || category === "other"
       ? { category: "other", confidence: UNKNOWN }
       : { category, confidence };
   return { ...kind, priority: "urgent", because };
@@ -75,22 +71,7 @@ interface Sorted {
   found: string[];
 }
 
-/** The category with most words. If two have the same number, the choice is a guess. */
-export function categoryIn(
-  clauses: Clauses,
-  categories: readonly Category[],
-): Sorted & { confidence: number } {
-  const [best, second] = categories
-    .map(({ category, pattern }) => ({ category, found: foundIn(clauses, pattern) }))
-    .sort((a, b) => b.found.length - a.found.length);
-  if (!best || best.found.length === 0)
-    return { category: "other", found: [], confidence: UNKNOWN };
-  const lead = best.found.length - (second?.found.length ?? 0);
-  return { ...best, confidence: Math.min(0.95, 0.5 + 0.15 * lead) };
-}
-
-function dangerIn(text: string): Sorted | undefined {
-  const [danger] = dangersIn(text);
+function gravestOf([danger]: readonly Recognised[]): Sorted | undefined {
   return (
     danger && { category: words.DANGER_CATEGORIES[danger.kind], found: danger.because }
   );

@@ -1,57 +1,116 @@
-/** Recognises danger to people or the building in a report. Pure, and independent of any AI provider. */
-import {
-  finderOf,
-  finderOfSigns,
-  type Span,
-  type Word,
-  wordsIn,
-  writtenIn,
-} from "../text/wording.ts";
+/** Recognises danger to people or the building in a report, and its subject. Pure, and independent of any AI provider. */
+import { type Span, type Word, wordsIn, writtenIn } from "../text/wording.ts";
+import { featuresOf, hasSign, mentionsAt, type Reading, read } from "./features.ts";
 import { DANGERS, type Danger } from "./kinds.ts";
-import * as lists from "./words.ts";
+import { chancesOf, LABELS, ORDINARY, type Weights, weightsOf } from "./model.ts";
+import { WEIGHTS } from "./weights.ts";
 
 export interface Recognised {
   kind: Danger;
   /** The words of the text that say so. */
   because: string[];
 }
-
-const SIGNS = DANGERS.map((kind) => ({ kind, find: finderOfSigns(lists.SIGNS[kind]) }));
-const findHarmless = finderOf(lists.HARMLESS);
-const findDenials = finderOf(lists.DENIALS);
-const findDeniable = finderOf(lists.DENIABLE);
-const findDenialsAfter = finderOf(lists.DENIALS_AFTER);
-
-/** "No smell of gas or smoke" and "запаху газу немає" deny. "Not sure, gas smell" does not. */
-function denialIn(words: readonly Word[]): (span: Span) => boolean {
-  const deniable = new Set(findDeniable(words).map(({ first }) => first));
-  const reach = (from: number, step: number): number[] => {
-    const reached: number[] = [];
-    for (let at = from; deniable.has(at); at += step) reached.push(at);
-    return reached;
-  };
-  const after = new Set(findDenials(words).flatMap(({ last }) => reach(last + 1, 1)));
-  const before = new Set(
-    findDenialsAfter(words).flatMap(({ first }) => reach(first - 1, -1)),
-  );
-  return ({ first, last }) => after.has(first) || before.has(last);
+export interface Sorted {
+  /** The gravest first. */
+  dangers: Recognised[];
+  /** The subject, if the report is no danger. */
+  category: (typeof ORDINARY)[number];
+  /** Its probability among the ordinary categories. */
+  confidence: number;
+  because: string[];
 }
 
-/** The smoke of "smoke alarm" is harmless. "Smoke alarm is going off" says more, and is not. */
-function harmlessIn(words: readonly Word[]): (span: Span) => boolean {
-  const covered = new Uint8Array(words.length);
-  for (const { first, last } of findHarmless(words)) covered.fill(1, first, last + 1);
-  return ({ first, last }) => covered[first] === 1 && covered[last] === 1;
+/** The probability of any danger at which a passage raises its ticket. Low, because a miss costs more than a false alarm. */
+export const ALARMING = 0.3;
+/** A sentence that is this alarming by itself is not talked away by those around it. */
+const PLAIN = 0.85;
+/** In words and punctuation. The model has learnt from short texts, so a long one is read in overlapping passages. */
+const PASSAGE = 40;
+
+let trained: Weights | undefined;
+/** Read at the first report, so that a start does not wait for it. */
+function trainedWeights(): Weights {
+  trained ??= weightsOf(WEIGHTS);
+  return trained;
+}
+
+function passagesOf(length: number): Span[] {
+  const passages = [{ first: 0, last: PASSAGE - 1 }];
+  for (let first = PASSAGE / 2; first + PASSAGE / 2 < length; first += PASSAGE / 2)
+    passages.push({ first, last: first + PASSAGE - 1 });
+  return passages;
+}
+
+function sentencesOf(words: readonly Word[]): Span[] {
+  const sentences: Span[] = [];
+  let first = 0;
+  for (const [last, { spelt, written }] of words.entries())
+    if (last === words.length - 1 || (spelt === "" && written !== ",")) {
+      if (last - first < PASSAGE) sentences.push({ first, last });
+      first = last + 1;
+    }
+  return sentences;
+}
+
+const sumOf = (chances: readonly number[]): number =>
+  chances.reduce((sum, one) => sum + one, 0);
+const placeOfBest = (chances: readonly number[]): number =>
+  chances.indexOf(Math.max(...chances));
+
+/** The words in a span whose concepts speak for a label. */
+function reasonsFor(
+  label: number,
+  span: Span,
+  reading: Reading,
+  words: readonly Word[],
+  weights: Weights,
+): string[] {
+  const speaksFor = (concept: string): boolean =>
+    (weights.get(`=${concept}`) ?? []).some(
+      (one, at, row) => at % 2 === 0 && one === label && (row[at + 1] as number) > 0,
+    );
+  const own = mentionsAt(reading, span).filter(({ concept }) => speaksFor(concept));
+  return [...new Set(own.map((mention) => writtenIn(words, mention)))];
+}
+
+/** @param weights others than the trained ones, to measure them */
+export function sortReport(text: string, weights: Weights = trainedWeights()): Sorted {
+  const words = wordsIn(text);
+  const reading = read(words);
+  const weigh = (span: Span): number[] => chancesOf(weights, featuresOf(reading, span));
+  const found = new Map<number, Span>();
+  const look = (spans: readonly Span[], least: number): void => {
+    for (const span of spans) {
+      const chances = weigh(span).slice(0, DANGERS.length);
+      const best = placeOfBest(chances);
+      if (sumOf(chances) >= least && !found.has(best)) found.set(best, span);
+    }
+  };
+  // Without this, every further passage of a long text would be another chance of a false alarm.
+  const isSuspect = (span: Span): boolean => hasSign(reading, span);
+  look(
+    passagesOf(words.length).filter((span) => span.first === 0 || isSuspect(span)),
+    ALARMING,
+  );
+  look(sentencesOf(words).filter(isSuspect), PLAIN);
+  const dangers = DANGERS.flatMap((kind, label) => {
+    const span = found.get(label);
+    return span
+      ? [{ kind, because: reasonsFor(label, span, reading, words, weights) }]
+      : [];
+  });
+  // The title and the first sentences name the subject.
+  const start = { first: 0, last: 2 * PASSAGE };
+  const chances = weigh(start).slice(DANGERS.length);
+  const best = placeOfBest(chances);
+  const category = ORDINARY[best] ?? "other";
+  return {
+    dangers,
+    category,
+    confidence: (chances[best] ?? 0) / (sumOf(chances) || 1),
+    because: reasonsFor(LABELS.indexOf(category), start, reading, words, weights),
+  };
 }
 
 /** All dangers of a text, the gravest first. */
-export function dangersIn(text: string): Recognised[] {
-  const words = wordsIn(text);
-  const isHarmless = harmlessIn(words);
-  const isDenied = denialIn(words);
-  return SIGNS.flatMap(({ kind, find }) => {
-    const said = find(words).filter((span) => !isHarmless(span) && !isDenied(span));
-    const because = [...new Set(said.map((span) => writtenIn(words, span)))];
-    return because.length > 0 ? [{ kind, because }] : [];
-  });
-}
+export const dangersIn = (text: string): Recognised[] => sortReport(text).dangers;

@@ -6,8 +6,8 @@ import { ROOT } from "../../../proof/world/root.ts";
 import { moderate } from "../../../services/ai/local/moderation.ts";
 import { triage } from "../../../services/ai/local/triage.ts";
 
-/** Rules are tuned on the first part only. `later` was written when they were finished. */
-export const PARTS = ["tuning", "check", "later"] as const;
+/** The triage is never tuned on `unseen`. Moderation is tuned on `tuning` only; `later` was written when it was finished. */
+export const PARTS = ["unseen", "tuning", "check", "later"] as const;
 export type Part = (typeof PARTS)[number];
 
 export interface Figure {
@@ -74,5 +74,5 @@ export function measure(part: Part): Figure[] {
       texts.filter(({ label }) => label === "harmless"),
       ({ flagged }) => !flagged,
     ),
-  ];
+  ].filter(({ of }) => of > 0);
 }

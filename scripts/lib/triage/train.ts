@@ -1,0 +1,100 @@
+/** Fits the weights of the triage to its examples: logistic regression, without randomness. */
+import { readFileSync } from "node:fs";
+import { featuresOf, read } from "#shared/danger/features";
+import { LABELS, type Label, softmax, UNIT } from "#shared/danger/model";
+import { wordsIn } from "#shared/text/wording";
+
+export interface Example {
+  label: Label;
+  text: string;
+}
+
+const ROUNDS = 25;
+const STEP = 0.35;
+const DECAY = 0.004;
+/** A piece of a word that fewer examples have says nothing about other texts. */
+const MIN_EXAMPLES = 3;
+/** Smaller weights are not worth their place. In units. */
+const MIN_WEIGHT = 2;
+/** A prime. Stepping by it mixes the examples, which are grouped by label. */
+const STRIDE = 7919;
+
+/** A line `# label` begins the examples of that label. */
+export function examples(): Example[] {
+  const file = readFileSync(new URL("examples.txt", import.meta.url), "utf8");
+  return file
+    .split("\n# ")
+    .slice(1)
+    .flatMap((group) => {
+      const [name, ...texts] = group.trim().split("\n");
+      const label = LABELS.find((one) => one === name);
+      if (!label) throw new Error(`${name} is none of ${LABELS.join(", ")}.`);
+      return texts.map((text) => ({ label, text }));
+    });
+}
+
+interface Row {
+  weights: number[];
+  /** The squared gradients so far: rare features take larger steps (AdaGrad). */
+  moved: number;
+  examples: number;
+}
+
+/** @returns the table that `weightsOf` reads */
+export function train(all: readonly Example[]): string {
+  const rows = new Map<string, Row>();
+  const cases = all.map(({ label, text }) => {
+    const words = wordsIn(text);
+    const features = [...featuresOf(read(words), { first: 0, last: words.length })];
+    const inputs = features.map(([name, strength]) => {
+      const row = rows.get(name) ?? {
+        weights: LABELS.map(() => 0),
+        moved: 1,
+        examples: 0,
+      };
+      rows.set(name, row);
+      row.examples += name.startsWith("~") ? 1 : MIN_EXAMPLES;
+      return { row, strength };
+    });
+    return { wanted: LABELS.indexOf(label), inputs };
+  });
+  for (const one of cases)
+    one.inputs = one.inputs.filter(({ row }) => row.examples >= MIN_EXAMPLES);
+  for (let turn = 0; turn < ROUNDS * cases.length; turn++) {
+    const one = cases[(turn * STRIDE) % cases.length];
+    if (one) learn(one.inputs, one.wanted);
+  }
+  return [...rows]
+    .map(([name, { weights }]) => [name, ...weights.flatMap(stored)])
+    .filter((line) => line.length > 1)
+    .map((line) => line.join(" "))
+    .sort()
+    .join("\n");
+}
+
+function stored(weight: number, label: number): number[] {
+  const units = Math.round(weight / UNIT);
+  return Math.abs(units) < MIN_WEIGHT ? [] : [label, units];
+}
+
+function learn(inputs: readonly { row: Row; strength: number }[], wanted: number): void {
+  const scores = LABELS.map((_, label) => {
+    let score = 0;
+    for (const { row, strength } of inputs)
+      score += (row.weights[label] as number) * strength;
+    return score;
+  });
+  const errors = softmax(scores).map(
+    (chance, label) => chance - Number(label === wanted),
+  );
+  const size = errors.reduce((sum, error) => sum + error * error, 0);
+  for (const { row, strength } of inputs) {
+    row.moved += size * strength * strength;
+    const step = STEP / Math.sqrt(row.moved);
+    for (let label = 0; label < errors.length; label++) {
+      const weight = row.weights[label] as number;
+      row.weights[label] =
+        weight - step * ((errors[label] as number) * strength + DECAY * weight);
+    }
+  }
+}

@@ -1,0 +1,25 @@
+/** Cross-validation: each example is judged by weights that were fitted without it. */
+import { DANGERS } from "#shared/danger/kinds";
+import { weightsOf } from "#shared/danger/model";
+import { sortReport } from "#shared/danger/recognise";
+import { type Example, train } from "./train.ts";
+
+const FOLDS = 5;
+
+export interface Judged extends Example {
+  found: Example["label"];
+}
+
+export const isDanger = (label: string): boolean => DANGERS.some((one) => one === label);
+
+export function validate(all: readonly Example[]): Judged[] {
+  return Array.from({ length: FOLDS }, (_, fold) => {
+    const weights = weightsOf(train(all.filter((_, at) => at % FOLDS !== fold)));
+    return all
+      .filter((_, at) => at % FOLDS === fold)
+      .map((example) => {
+        const { dangers, category } = sortReport(example.text, weights);
+        return { ...example, found: dangers[0]?.kind ?? category };
+      });
+  }).flat();
+}

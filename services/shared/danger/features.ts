@@ -1,0 +1,122 @@
+/** Turns a report into what the model weighs: concepts, their pairs and signs, and pieces of words. */
+import type { Span, Word } from "../text/wording.ts";
+import { FUNCTIONS } from "./concepts.ts";
+import { denialsIn } from "./denials.ts";
+import { MAX_LETTERS, type Mention, mentionsIn } from "./lexicon.ts";
+import { SIGNS } from "./signs.ts";
+
+/** A text as the model sees it. What it denies is no longer among its words. */
+export interface Reading {
+  words: readonly string[];
+  /** The concepts that begin at each word. */
+  byWord: readonly Mention[][];
+}
+/** The strength of each feature. */
+export type Features = Map<string, number>;
+
+/** Concepts form a pair up to this distance in words, and count twice up to the second. */
+const [PAIRED, CLOSE] = [14, 4];
+const PIECE = 4;
+/** A word has many pieces, and they say less than a concept. */
+const PIECE_STRENGTH = 0.25;
+const PAIR_STRENGTH = 0.6;
+
+const SIGN_STRENGTH = 1.5;
+
+const ALL_SIGNS = Object.entries(SIGNS).flatMap(([kind, signs]) =>
+  signs.map((sign, at) => ({
+    kind,
+    name: `!${kind}:${at}`,
+    slots: sign.split(" ").map((slot) => slot.split("/")),
+  })),
+);
+
+/** Each slot needs a concept of its own. */
+const fits = (slots: readonly string[][], concepts: readonly string[], at = 0): boolean =>
+  slots[at]?.some(
+    (one) =>
+      concepts.includes(one) &&
+      fits(
+        slots,
+        concepts.filter((other) => other !== one),
+        at + 1,
+      ),
+  ) ?? true;
+
+export function read(words: readonly Word[]): Reading {
+  const { absent, negated } = denialsIn(words);
+  const mentions = mentionsIn(words).map((mention) => {
+    const { concept, first } = mention;
+    if (absent.has(first)) return { ...mention, concept: "denied" };
+    const fails = concept in FUNCTIONS && negated.has(first);
+    return fails ? { ...mention, concept: `not-${concept}` } : mention;
+  });
+  const byWord = words.map((): Mention[] => []);
+  for (const mention of mentions) byWord[mention.first]?.push(mention);
+  return {
+    words: words.map(({ spelt }, at) =>
+      absent.has(at) ? "" : spelt.slice(0, MAX_LETTERS),
+    ),
+    byWord,
+  };
+}
+
+export const mentionsAt = ({ byWord }: Reading, { first, last }: Span): Mention[] =>
+  byWord.slice(first, last + 1).flat();
+
+const conceptsOf = (mentions: readonly Mention[]): string[] => [
+  ...new Set(mentions.map(({ concept }) => concept)),
+];
+
+export function hasSign(reading: Reading, span: Span): boolean {
+  const concepts = conceptsOf(mentionsAt(reading, span));
+  return concepts.length > 0 && ALL_SIGNS.some(({ slots }) => fits(slots, concepts));
+}
+
+type Feature = [name: string, strength: number];
+
+const pairsOf = (mentions: readonly Mention[]): Feature[] =>
+  mentions.flatMap(({ concept, first }, at) =>
+    mentions
+      .slice(at + 1)
+      .filter((other) => other.first - first <= PAIRED && other.concept !== concept)
+      .map(
+        (other): Feature => [
+          [concept, other.concept].sort().join("+"),
+          other.first - first <= CLOSE ? 2 * PAIR_STRENGTH : PAIR_STRENGTH,
+        ],
+      ),
+  );
+
+/** A sign is also paired with every concept, to learn its exceptions: smoke, but of a cigarette. */
+function signsOf(concepts: readonly string[]): Feature[] {
+  const signs = ALL_SIGNS.filter(({ slots }) => fits(slots, concepts));
+  if (signs.length === 0) return [["calm", SIGN_STRENGTH]];
+  return signs.flatMap(({ kind, name }): Feature[] => [
+    [`!${kind}`, SIGN_STRENGTH],
+    [name, SIGN_STRENGTH],
+    ...concepts.map((concept): Feature => [`!${kind}+${concept}`, PAIR_STRENGTH]),
+  ]);
+}
+
+function piecesOf(word: string): Feature[] {
+  const marked = `<${word}>`;
+  return Array.from({ length: marked.length - PIECE + 1 }, (_, at) => [
+    `~${marked.slice(at, at + PIECE)}`,
+    PIECE_STRENGTH,
+  ]);
+}
+
+export function featuresOf(reading: Reading, span: Span): Features {
+  const mentions = mentionsAt(reading, span);
+  const concepts = conceptsOf(mentions);
+  const features: Features = new Map([["bias", 1]]);
+  for (const [name, strength] of [
+    ...concepts.map((concept): Feature => [`=${concept}`, 1]),
+    ...pairsOf(mentions),
+    ...signsOf(concepts),
+    ...reading.words.slice(span.first, span.last + 1).flatMap(piecesOf),
+  ])
+    features.set(name, Math.max(strength, features.get(name) ?? 0));
+  return features;
+}

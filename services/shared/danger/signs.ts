@@ -1,0 +1,65 @@
+/**
+ * Combinations of concepts that may mean a danger: a thing in a state, sometimes with a person or a place. `/` is either
+ * concept. A sign is only evidence: the model learns how much it counts, and what speaks against it. It lets one example
+ * teach all the combinations of its line.
+ */
+import type { Danger } from "./kinds.ts";
+
+const ELECTRICS = "socket/wire/power/meter/lamp";
+const PARTS = "masonry/above/ceiling/tree/railing/ice/piece";
+const SOMEBODY = "person/we/calling";
+
+export const SIGNS: Readonly<Record<Danger, readonly string[]>> = {
+  gas: [
+    "gas/sulphur smell",
+    "gas hiss/leak/gush/not-stop/room/cellar/way",
+    "gas/monoxide alarm/ringing/ill/help",
+    "gas/monoxide/meter pipe broken/burst/crack/hiss",
+    "heater/appliance/meter/smell ill",
+    "monoxide",
+  ],
+  fire: [
+    "fire",
+    "burn/smoke",
+    "burnt smell",
+    "fire/smoke/burn much/ill/help/fire/smoke",
+    "alarm ringing",
+  ],
+  electricity: [
+    "socket/wire/power/meter spark/burnt/hot/bare/smoke/fire/burn",
+    `${ELECTRICS} water/wet/drip/gush/flood/flow`,
+    "wire loose/broken/fall/ajar",
+    "shock",
+    "spark",
+  ],
+  trapped: [
+    "trapped",
+    "not-leave",
+    "lift stuck",
+    `lift ${SOMEBODY} inside/stuck`,
+    "lift inside not-open/not-move/stuck/help/calling/leave",
+    `${SOMEBODY} inside/stuck door/lock/room/cellar not-open/stuck`,
+  ],
+  falling: [
+    `${PARTS} fall`,
+    `${PARTS} loose/not-hold`,
+    `${PARTS}/wall fall/loose/broken/crack way/entrance/person/help/soon/much`,
+    "railing broken/burst",
+    "ice",
+  ],
+  water: [
+    "flood",
+    "gush",
+    "pipe/heater/water burst",
+    "water/sewage gush/flood/not-stop",
+    "water/sewage/wet/flow/leak much/help",
+    "water/sewage/drip/flow/leak ceiling/way/wall/floor/wet",
+  ],
+  entrance: [
+    "entrance not-close/ajar/not-hold",
+    "door/lock/way ajar/intruder",
+    "entrance lock broken/not-work/intruder",
+    "entrance broken/burst/intruder",
+    "door/lock/key/room not-close",
+  ],
+};
