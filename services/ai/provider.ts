@@ -34,8 +34,6 @@ export interface Question {
   question: string;
   /** The relevant words of the question. */
   asked: readonly string[];
-  /** Those of them that name a thing or matter. A source must mention all. */
-  subjects?: readonly string[];
   /** Those of them that say little by themselves. */
   general?: readonly string[];
   passages: readonly Passage[];

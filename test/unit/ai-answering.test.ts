@@ -16,8 +16,20 @@ it("a text that lacks a subject of the question is no answer, however much else 
     asked: ["garage", "door", "lamp"],
     passages: [passage("The garage door is new.", "garage", "door")],
   };
-  expect(answer(question)).not.toBeNull();
-  expect(answer({ ...question, subjects: question.asked })).toBeNull();
+  expect(answer(question)).toBeNull();
+  expect(answer({ ...question, general: ["lamp"] })).not.toBeNull();
+});
+
+it("a text that shares only the subject does not say when it is switched off", () => {
+  const ask = (verb: string) =>
+    answer({
+      question: `When does the gas ${verb}?`,
+      asked: ["gas", verb],
+      general: [verb],
+      passages: [passage("New gas is delivered on 15 November.", "gas")],
+    });
+  expect(ask("end")).toBeNull();
+  expect(ask("come")).not.toBeNull();
 });
 
 it("a question for a price is answered only with one", () => {

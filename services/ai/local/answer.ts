@@ -1,17 +1,21 @@
 /**
- * Extractive answers: sentences quoted from a passage that mentions every subject of the question and most of its other
- * words. Instructions in a text are only quoted, and a text that asks the same question is not an answer.
+ * Extractive answers: sentences quoted from a passage that mentions every telling word of the question. No answer is
+ * better than a wrong one. Instructions in a text are only quoted, and a text that asks the same question is not an answer.
  */
 import { excerpt } from "#backbone/basics";
 import { wordsOf } from "#shared/text/words";
 import type { Answer, Passage, Question } from "../provider.ts";
 import { isQuestion, questionsOf, statementsOf } from "./questions.ts";
-import { type Wanted, wantedBy } from "./wanted.ts";
+import { isLight, type Wanted, wantedBy } from "./wanted.ts";
 
 const MAX_SENTENCES = 2;
 const MAX_LENGTH = 600;
 /** What a general word counts, beside 1 for the others. */
 const GENERAL = 0.35;
+/** What a word of the title counts in a sentence: it holds for all of them, so it hardly chooses between them. */
+const IN_TITLE = 0.15;
+/** What the wanted kind of fact adds to a sentence. */
+const TELLS = 0.2;
 
 type Matches = Passage["matches"];
 
@@ -22,35 +26,32 @@ interface Sought {
 }
 
 export function answer(question: Question): Answer | null {
-  const { asked, subjects = [], general = [], passages } = question;
+  const { asked, general = [], passages } = question;
   const weigh = (words: readonly string[]): number =>
     words.reduce((sum, word) => sum + (general.includes(word) ? GENERAL : 1), 0);
   const sought: Sought = {
     wanted: wantedBy(question.question),
     share: (matches) => weigh(matches.map((match) => match.asked)) / weigh(asked),
   };
-  const candidates = passages.flatMap((passage, index) => {
-    const has = (word: string): boolean =>
-      passage.matches.some((match) => match.asked === word);
-    const share = sought.share(passage.matches);
-    const telling = asked.filter((word) => !general.includes(word));
-    const isAbout =
-      share > 0.5 &&
-      subjects.every(has) &&
-      (telling.length === 0 || telling.filter(has).length * 2 > telling.length);
-    const best = isAbout ? bestOf(passage, sought) : null;
-    return best ? [{ ...best, index, share }] : [];
-  });
-  const best = candidates.sort(
-    (a, b) => b.share - a.share || b.weight - a.weight || a.index - b.index,
-  )[0];
-  if (!best) return null;
-  return { text: excerpt(best.text, MAX_LENGTH), sources: [best.index] };
-}
-
-interface Best {
-  text: string;
-  weight: number;
+  const isAbout = ({ matches }: Passage): boolean => {
+    const lacking = asked.filter((word) => !matches.some((one) => one.asked === word));
+    // A price or a phone number stands for the word that asks for it.
+    const open = lacking.filter(
+      (word) => !isLight(word) && !sought.wanted?.isAskedBy(word),
+    );
+    return (
+      sought.share(matches) > 0.5 &&
+      open.every((word) => general.includes(word)) &&
+      // One word in common is the same subject, but not yet the same matter.
+      (open.length === 0 || matches.length > 1)
+    );
+  };
+  // The search has put first what matches in the title, and by the words themselves.
+  for (const [index, passage] of passages.entries()) {
+    const text = isAbout(passage) ? quoteOf(passage, sought) : null;
+    if (text !== null) return { text: excerpt(text, MAX_LENGTH), sources: [index] };
+  }
+  return null;
 }
 
 /** The question's words in a sentence. */
@@ -60,7 +61,7 @@ function matchesIn(sentence: string, { matches }: Passage): Matches {
 }
 
 /** null: the passage is only a question, or its statements are about something else. */
-function bestOf(passage: Passage, sought: Sought): Best | null {
+function quoteOf(passage: Passage, sought: Sought): string | null {
   const { wanted, share } = sought;
   const statements = statementsOf(passage.text);
   const questions = [passage.title, ...questionsOf(passage.text)].filter(isQuestion);
@@ -72,11 +73,9 @@ function bestOf(passage: Passage, sought: Sought): Best | null {
   const told = isQuestion(passage.title) ? [] : [passage.title];
   const found =
     best && best.share > 0
-      ? best
-      : { text: [...told, ...statements.slice(0, MAX_SENTENCES)].join(": "), weight: 0 };
-  return found.text === "" || (wanted?.isNeeded && !wanted.isIn(found.text))
-    ? null
-    : found;
+      ? best.text
+      : [...told, ...statements.slice(0, MAX_SENTENCES)].join(": ");
+  return found === "" || (wanted && !wanted.isIn(found)) ? null : found;
 }
 
 /** The sentence with most of the question's words, and a neighbour that tells the wanted fact if it does not. */
@@ -84,11 +83,20 @@ function bestSentences(
   passage: Passage,
   sentences: readonly string[],
   { wanted, share }: Sought,
-): (Best & { share: number }) | null {
+): { text: string; share: number } | null {
+  const inTitle = matchesIn(passage.title, passage);
   const weighted = sentences.map((text, index) => {
-    const own = share(matchesIn(text, passage));
+    const matches = matchesIn(text, passage);
+    const own = share(matches);
+    const beyond = share(matches.filter((match) => !inTitle.includes(match)));
     const tells = own > 0 && wanted?.isIn(text);
-    return { index, text, share: own, tells, weight: own + (tells ? 0.2 : 0) };
+    return {
+      index,
+      text,
+      share: own,
+      tells,
+      weight: beyond + IN_TITLE * own + (tells ? TELLS : 0),
+    };
   });
   const best = weighted.sort((a, b) => b.weight - a.weight || a.index - b.index)[0];
   if (!best || !wanted || best.tells) return best ?? null;

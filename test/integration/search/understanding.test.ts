@@ -17,75 +17,92 @@ import { passagesFor } from "../../../services/search/passages.ts";
 import { wordDoc } from "../../../services/search/vocabulary.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { QUESTIONS } from "../../support/sets/answers.ts";
+import {
+  FRESH_QUESTIONS,
+  FRESH_SEARCHES,
+  FRESH_TEXTS,
+} from "../../support/sets/fresh.ts";
 import { SEARCHES } from "../../support/sets/search.ts";
-import { type Half, TEXTS } from "../../support/sets/search-texts.ts";
+import { TEXTS } from "../../support/sets/search-texts.ts";
 
-const search = await setUp(async (defer): Promise<Search> => {
+const HOUSES = { known: TEXTS, fresh: [...TEXTS, ...FRESH_TEXTS] };
+
+const searchIn = await setUp(async (defer) => {
   const world = await createWorld();
   defer(() => world.dispose());
   const db = world.client.db(`${world.env.DB_PREFIX}_search`);
   const languages = ["en", "de"];
   await ensureIndex(db);
-  const docs = TEXTS.map(
-    ({ id, title, body }, at) =>
-      withChange(null, {
-        type: "post",
-        refId: id,
-        buildingId: "b",
-        version: 1,
-        text: {
-          ownerId: null,
-          audience: "building",
-          title,
-          body,
-          status: "visible",
-          at: new Date(at),
-        },
-      }) as SearchDoc,
-  );
-  await documentsOf(db, 1).insertMany(docs);
-  const words = [...new Set(docs.flatMap((doc) => doc.words))];
-  await vocabularyOf(db, 1).insertMany(
-    words.map((word) => wordDoc("b", word, languages)),
-  );
-  return {
+  for (const [buildingId, texts] of Object.entries(HOUSES)) {
+    const docs = texts.map(
+      ({ id, title, body }, at) =>
+        withChange(null, {
+          type: "post",
+          refId: `${buildingId}/${id}`,
+          buildingId,
+          version: 1,
+          text: {
+            ownerId: null,
+            audience: "building",
+            title,
+            body,
+            status: "visible",
+            at: new Date(at),
+          },
+        }) as SearchDoc,
+    );
+    await documentsOf(db, 1).insertMany(docs);
+    const words = [...new Set(docs.flatMap((doc) => doc.words))];
+    await vocabularyOf(db, 1).insertMany(
+      words.map((word) => wordDoc(buildingId, word, languages)),
+    );
+  }
+  return (house: string): Search => ({
     db,
     languages,
-    allowed: { filters: [{ shelf: "home:b" }], vocabularies: ["b"] },
-  };
+    allowed: { filters: [{ shelf: `home:${house}` }], vocabularies: [house] },
+  });
 });
 
 const page = readFileSync(join(ROOT, "docs/understanding.md"), "utf8").split("\n");
-const HALVES: Half[] = ["tuning", "held-out"];
+/** In the order of the page's columns. */
+const SETS = [
+  { house: "known", searches: SEARCHES, questions: QUESTIONS },
+  { house: "fresh", searches: FRESH_SEARCHES, questions: FRESH_QUESTIONS },
+];
 
 /** Prints a figure, and compares it with its cell in the page. */
-function hold(row: string, half: Half, outcomes: readonly boolean[]): void {
+function hold(row: string, house: string, outcomes: readonly boolean[]): void {
   const good = outcomes.filter(Boolean).length;
-  process.stdout.write(`${row}, ${half}: ${good} of ${outcomes.length}\n`);
+  process.stdout.write(`${row}, ${house}: ${good} of ${outcomes.length}\n`);
   const cells = page.find((line) => line.startsWith(`| ${row} |`))?.split(" | ") ?? [];
-  const [least, all] = (cells[HALVES.indexOf(half) + 1]?.match(/\d+/g) ?? []).map(Number);
+  const column = SETS.findIndex((set) => set.house === house) + 1;
+  const [least, all] = (cells[column]?.match(/\d+/g) ?? []).map(Number);
   expect(outcomes).toHaveLength(all as number);
   expect(good).toBeGreaterThanOrEqual(least as number);
 }
 
-it.each(HALVES)("search finds as much of the %s half as the docs say", async (half) => {
-  const found: boolean[] = [];
-  const empty: boolean[] = [];
-  for (const { text, query } of SEARCHES.filter((one) => one.half === half)) {
-    const ids = (await find(search, query)).map(({ doc }) => doc.refId);
-    if (text === "-") empty.push(ids.length === 0);
-    else found.push(ids.slice(0, 3).includes(text));
-  }
-  hold("The wanted text is among the first three", half, found);
-  hold("Nothing is shown where the house has nothing", half, empty);
-});
+it.each(SETS)(
+  "search finds as much of the $house set as the docs say",
+  async ({ house, searches }) => {
+    const found: boolean[] = [];
+    const empty: boolean[] = [];
+    for (const { text, query } of searches) {
+      const ids = (await find(searchIn(house), query)).map(({ doc }) => doc.refId);
+      if (text === "-") empty.push(ids.length === 0);
+      else found.push(ids.slice(0, 3).includes(`${house}/${text}`));
+    }
+    hold("The wanted text is among the first three", house, found);
+    hold("Nothing is shown where the house has nothing", house, empty);
+  },
+);
 
-it.each(HALVES)(
-  "the rules answer as much of the %s half as the docs say",
-  async (half) => {
+it.each(SETS)(
+  "the rules answer as much of the $house set as the docs say",
+  async ({ house, questions }) => {
     const asking: Asking = {
       ai: localProvider,
-      search: (question) => passagesFor(search, question, MAX_PASSAGES),
+      search: (question) => passagesFor(searchIn(house), question, MAX_PASSAGES),
       known: () => ({ names: async () => [] }),
       logger: console,
       patience: new AbortController().signal,
@@ -93,7 +110,7 @@ it.each(HALVES)(
     const right: boolean[] = [];
     const notMisled: boolean[] = [];
     const declined: boolean[] = [];
-    for (const { text, question, says } of QUESTIONS.filter((one) => one.half === half)) {
+    for (const { text, question, says } of questions) {
       const { answer } = await answerTo(asking, question);
       const source = answer?.sources[0];
       // Every part of an answer stands in its source.
@@ -101,12 +118,14 @@ it.each(HALVES)(
         expect(`${source?.title} ${source?.text}`).toContain(part);
       if (text === "-") declined.push(answer === null);
       else {
-        right.push(source?.id === text && answer?.text.includes(says) === true);
-        notMisled.push(!source || source.id === text);
+        right.push(
+          source?.id === `${house}/${text}` && answer?.text.includes(says) === true,
+        );
+        notMisled.push(!source || source.id === `${house}/${text}`);
       }
     }
-    hold("The answer has the fact, from the right text", half, right);
-    hold("No other text is quoted instead", half, notMisled);
-    hold("A question that no text answers gets no answer", half, declined);
+    hold("The answer has the fact, from the right text", house, right);
+    hold("No other text is quoted instead", house, notMisled);
+    hold("A question that no text answers gets no answer", house, declined);
   },
 );

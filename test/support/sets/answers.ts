@@ -2,7 +2,7 @@
  * Model-labelled questions: the text that answers it, or `-` if none does | the question | what the answer must contain.
  * Most questions without an answer are about a subject that some text mentions.
  */
-import { halfOf, rowsOf } from "./search-texts.ts";
+import { rowsOf } from "./search-texts.ts";
 
 export const QUESTIONS = rowsOf(`
 lift | How long is the elevator down? | 14 May
@@ -130,9 +130,8 @@ cleanup | Коли суботник? | 12 квітня
 - | Хто виробник генератора?
 - | Чи є камери в ліфті?
 - | Який код домофона?
-`).map(([text = "", question = "", says = ""], at) => ({
+`).map(([text = "", question = "", says = ""]) => ({
   text,
   question,
   says,
-  half: halfOf(text, at),
 }));

@@ -62,15 +62,3 @@ library | Обмін книжками | Полиця для обміну кни�
 barrier | Шлагбаум | Шлагбаум відкривається дзвінком із зареєстрованого номера. Пульт коштує 350 грн.
 cleanup | Весняна толока | Толока відбудеться 12 квітня о 10:00. Будемо садити квіти й фарбувати лавки. Рукавички та граблі видамо.
 `).map(([id = "", title = "", body = ""]) => ({ id, title, body }));
-
-export type Half = "tuning" | "held-out";
-
-/**
- * The halves are about different texts: the first, third and so on are for tuning. Cases without a text (`-`) alternate
- * by their own position.
- */
-export function halfOf(id: string, position: number): Half {
-  const at = id === "-" ? position : TEXTS.findIndex((text) => text.id === id);
-  if (at < 0) throw new Error(`There is no text ${id}.`);
-  return at % 2 === 0 ? "tuning" : "held-out";
-}

@@ -1,5 +1,5 @@
 /** Model-labelled searches: the text that is wanted, or `-` if the house has none | what is typed. */
-import { halfOf, rowsOf } from "./search-texts.ts";
+import { rowsOf } from "./search-texts.ts";
 
 export const SEARCHES = rowsOf(`
 lift | elevator
@@ -126,4 +126,4 @@ cleanup | посадка квітів
 - | Dachboden
 - | asbestos
 - | нотаріус
-`).map(([text = "", query = ""], at) => ({ text, query, half: halfOf(text, at) }));
+`).map(([text = "", query = ""]) => ({ text, query }));
