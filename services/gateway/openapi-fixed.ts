@@ -93,6 +93,11 @@ export const PROBLEM: JsonObject = {
       items: { type: "object" },
       description: "409: the conflicting items.",
     },
+    table: {
+      type: "object",
+      description:
+        "422 of an import: how the file was read, as in the answer of a dry run.",
+    },
   },
 };
 

@@ -23,6 +23,8 @@ export interface Problem {
   current?: number;
   /** 409: the conflicting items. */
   conflicts?: object[];
+  /** 422: how an uploaded table was read. */
+  table?: object;
 }
 
 export interface ProblemAnswer {
@@ -76,6 +78,7 @@ export function problemOf(
   if (isTexts(data.legal)) problem.legal = data.legal;
   if (typeof data.current === "number") problem.current = data.current;
   if (isObjects(data.conflicts)) problem.conflicts = data.conflicts;
+  if (data.table && typeof data.table === "object") problem.table = data.table;
   return { problem, headers: headersOf(status, data), unexpected: status === 500 };
 }
 

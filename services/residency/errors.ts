@@ -51,9 +51,9 @@ export const HoursEmptyError = invalid(
 /** @param faults the first of `total` errors */
 export const ContactsInvalidError = invalid(
   "CONTACTS_INVALID",
-  (_faults: FieldError[], total: number) =>
+  (_faults: FieldError[], total: number, _table?: object) =>
     `The contact list has ${total} errors, so nothing was imported. Use ?partial=true to import the valid rows.`,
-  (faults) => ({ errors: faults }),
+  (faults, _total, table) => ({ errors: faults, ...(table && { table }) }),
 );
 export const ProofMissingError = invalid(
   "CLAIM_EMPTY",

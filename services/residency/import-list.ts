@@ -76,7 +76,7 @@ export async function importList<R>(
     const house = await houseOf(tx, building, accounts);
     const plan = await planOf(list, house, { ...kind, now: tx.now, partial });
     if (plan.faults > 0 && !partial && !dryRun)
-      throw new ContactsInvalidError(plan.told.rejected, plan.faults);
+      throw new ContactsInvalidError(plan.told.rejected, plan.faults, plan.told.table);
     if (!dryRun) await write(tx, plan, buildingId, actor.userId);
     return answer({
       dryRun,

@@ -5,6 +5,7 @@ import { type Row, readTable } from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { nameKey } from "#shared/text/name-key";
 import { type Column, type PlacedRow, relationOf } from "./list-rows.ts";
+import { withoutSubheadings } from "./list-subheadings.ts";
 
 /** A column `Owner` may hold names, or ticks. */
 const isName = (text: string): boolean =>
@@ -115,7 +116,8 @@ export async function readList(
     { columns: HOUSE, required, now },
     options,
   );
-  return { rows: rows.flatMap((row) => placed(row, leftOut)), leftOut, table: report };
+  const flats = withoutSubheadings(rows, leftOut);
+  return { rows: flats.flatMap((row) => placed(row, leftOut)), leftOut, table: report };
 }
 
 /** A line that names an owner and a tenant yields two rows. */

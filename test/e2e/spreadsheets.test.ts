@@ -20,6 +20,24 @@ const items = async (path: string) =>
   (await manager.get(`${building}/${path}`)).body.items;
 
 describe("a manager's spreadsheet", () => {
+  it.each([
+    ["Objekt;Name\nZ1;Ann", "INVALID_INPUT", [null, "name"]],
+    ["Wohnung;Etage\nZ1;oben", "CONTACTS_INVALID", ["unit", "floor"]],
+    [
+      "Wohnung;Name\nHaus A\nZ1;Ann\nHaus B\nZ1;Bob",
+      "CONTACTS_INVALID",
+      ["unit", "name"],
+    ],
+  ])("that is refused is told with its columns: %j", async (file, code, names) => {
+    const csv = { "content-type": "text/csv" };
+    const { body } = await rest.ok(422, manager.post(`${building}/import`, file, csv));
+    const headings = file.split("\n")[0]?.split(";") ?? [];
+    expect(body).toMatchObject({
+      code,
+      table: { columns: names.map((readAs, at) => ({ heading: headings[at], readAs })) },
+    });
+  });
+
   it("is imported from a workbook, as its dry run has told", async () => {
     const file = workbook({
       rows: [

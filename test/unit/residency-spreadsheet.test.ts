@@ -131,3 +131,41 @@ describe("a house as a spreadsheet", () => {
     ]);
   });
 });
+
+describe("subheadings in the column of the units", () => {
+  const read = (lines: string) =>
+    readList(`Wohnung;Name\n${lines.replaceAll(" | ", "\n")}`, {
+      required: ["unit"],
+      now,
+    });
+  const unitsOf = async (lines: string) =>
+    (await read(lines)).rows.map(({ row }) => row.unit).join();
+
+  it.each([
+    ["Haus A | Erdgeschoss | 1;Ann | 2 | 1. OG | 3;Bob | Haus B | 4;Cem", "1,2,3,4"],
+    ["Ground floor | G1 | 2nd floor | 21", "G1,21"],
+    ["1-й під’їзд | 1;Оля | Під'їзд 2 | 2;Іван", "1,2"],
+    ["Gewerbe: | Laden;Ann", "Laden"],
+  ])("are left out: %s", async (lines, units) =>
+    expect(await unitsOf(lines)).toBe(units),
+  );
+
+  it.each([
+    "EG | 1. OG;Ann | DG | Laden;Bob",
+    "EG links | EG rechts | Laden;Bob",
+    "Haus 1 | Haus 2 | Haus 3",
+    "1;Ann | Keller | Garage",
+  ])("are not confused with vacant units: %s", async (lines) =>
+    expect((await read(lines)).rows).toHaveLength(lines.split(" | ").length),
+  );
+
+  it("are reported, and do not let two flats of one name become one", async () => {
+    const { rows, leftOut } = await read("Haus A | 1;Ann | 1;Al | Haus B | 1;Bob");
+    expect(leftOut.map(({ path }) => path)).toEqual(["line 2", "line 5"]);
+    expect(rows.map(({ faults }) => faults?.unit)).toEqual([
+      undefined,
+      undefined,
+      expect.stringContaining("another subheading"),
+    ]);
+  });
+});

@@ -56,8 +56,10 @@ export async function readTable<C extends Columns>(
   const { header, lines, leftOut, delimiter } = opened;
   const below = lines.filter(({ line }) => line > header.line);
   const missing = below.length === 0 ? required : finder.missingIn(header);
-  refuse(header.questions);
-  if (missing.length > 0) throw missingColumns(header, required, missing);
+  // With a refusal, so that a screen can offer the columns for a mapping.
+  const seen = (): TableReport => reportOf(opened, below, options.country);
+  refuse(header.questions, seen);
+  if (missing.length > 0) throw missingColumns(header, required, missing, seen());
   const keys = required.flatMap((name) => header.places.get(name) ?? []);
   const reasonOf = otherLines(header, keys, below);
   for (const { line } of lines)
@@ -78,6 +80,7 @@ export async function readTable<C extends Columns>(
           message:
             "has more cells than the first line; put text that contains the separator in quotes",
         })),
+      seen,
     );
   const report = reportOf(opened, data, options.country);
   const phoneOf = await phoneReader(options.country);
@@ -167,13 +170,14 @@ function reportOf(
   };
 }
 
-function refuse(faults: readonly FieldError[]): void {
+function refuse(faults: readonly FieldError[], seen: () => TableReport): void {
   const [first] = faults;
   if (first)
     throw new InvalidInputError(
       `${first.path.replace(/^line/, "Line")} ${first.message}.`,
       {
         errors: faults.slice(0, TABLE_LIMITS.maxTold),
+        table: seen(),
       },
     );
 }
@@ -182,6 +186,7 @@ function missingColumns(
   { line, cells }: Header,
   required: readonly string[],
   missing: readonly string[],
+  table: TableReport,
 ): AppError {
   const seen = excerpt(cells.flatMap((cell) => cell?.text ?? []).join(", "), 300);
   const hint =
@@ -194,6 +199,7 @@ function missingColumns(
         path: `line ${line}, column ${name}`,
         message: "is missing",
       })),
+      table,
     },
   );
 }
