@@ -42,6 +42,19 @@ async function told(person: Person, { id }: Body, template: string): Promise<Bod
 const counts = (people: Person[], ticket: Body, template: string): Promise<number[]> =>
   Promise.all(people.map(async (one) => (await told(one, ticket, template)).length));
 
+it("a German post about a thick wall stays visible to the neighbours", async () => {
+  const body = "Die Wand ist sehr dick, da braucht man eine Schlagbohrmaschine.";
+  const sent = { buildingId, title: "Bohrmaschine gesucht", body };
+  const { id } = (await rest.ok(201, rest.as(ann).post("/posts", sent))).body;
+  await rest.settled();
+  const path = `/ai/results?subjectType=post&subjectId=${id}`;
+  const { items } = (await rest.as(admin).get(path)).body;
+  expect(items.flatMap(({ moderation }: Body) => moderation ?? [])).toMatchObject([
+    { flagged: false },
+  ]);
+  expect((await rest.as(carl).get(`/posts/${id}`)).body.status).toBe("visible");
+});
+
 describe("a report of danger", () => {
   it("is urgent at once, and tells each reader in their language what to do", async () => {
     const ticket = await report(GAS, { priority: "low" });
