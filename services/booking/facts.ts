@@ -194,5 +194,5 @@ export function publishMoved(
     { ...head(after), userId: after.userId, ...spanOf(after), ...previous, actorId },
     aggregateOf(after),
   );
-  if (after.status !== before.status) publishStep(tx, before, after, actorId);
+  if (after.status !== before.status) publishStep(tx, before, after, actorId, true);
 }

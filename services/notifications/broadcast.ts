@@ -14,6 +14,7 @@ import { backOff } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
 import { CHANNELS } from "./channels/schemas.ts";
 import { belonging } from "./directory.ts";
+import { gatheredSince } from "./gather.ts";
 import { type NotificationDoc, notificationKey } from "./model.ts";
 import { type Notice, notify } from "./notify.ts";
 import { NOTIFICATIONS } from "./repository.ts";
@@ -37,10 +38,12 @@ export interface BroadcastData {
 
 export async function broadcast(
   tx: Tx<"notifications">,
-  { eventId }: { eventId: string },
+  event: { eventId: string },
   userIds: readonly string[],
   notice: Notice,
 ): Promise<void> {
+  const { eventId } = event;
+  const since = gatheredSince(event);
   const lane = `broadcast:${isEmergency(notice.template) ? "emergency" : "normal"}`;
   const portions = Array.from(
     { length: Math.ceil(userIds.length / PORTION) },
@@ -51,7 +54,7 @@ export async function broadcast(
       const data: BroadcastData = {
         eventId,
         userIds: [...portion],
-        news: { ...notice, toMany: true },
+        news: { ...notice, toMany: true, ...(since && { gatheredSince: since }) },
       };
       return { kind: BROADCAST, key: `${eventId}/${index}`, data, lane };
     }),

@@ -1,4 +1,4 @@
-/** The job that sends a person's low-priority notifications in one e-mail per day. */
+/** The job that sends several notifications in one e-mail: a day's low-priority ones, or those of one action. */
 import { createHash } from "node:crypto";
 import type { JobKind, NewJob, Settle } from "#backbone";
 import type { JobDoc } from "#backbone/operations";
@@ -6,6 +6,7 @@ import { codeOf } from "#backbone/support";
 import type { Message } from "./channels/channel.ts";
 import { DELIVER, type DeliverData, type DeliverTools, retryAfter } from "./deliver.ts";
 import { AddressDeadError, ThrottledError } from "./errors.ts";
+import { houseOf } from "./house.ts";
 import { htmlOf } from "./html.ts";
 import { detailsOf } from "./mail-details.ts";
 import type { NotificationDoc } from "./model.ts";
@@ -19,11 +20,14 @@ import { NOTIFICATIONS, notifications } from "./repository.ts";
 import { SEND_DEADLINE_MS, within } from "./send-to-addresses.ts";
 import { catalogueOf, render } from "./templates/render.ts";
 import { TEMPLATES } from "./templates/templates.ts";
+import { lines } from "./templates/words.ts";
 import { TOPICS, type Topic } from "./topics.ts";
 
 const DIGEST = "digest";
 /** Limit per e-mail. The app shows all of them. */
 const MAX_NEWS = 50;
+/** Up to this many e-mails of one action are joined with their whole texts. More become a list. */
+const MAX_WHOLE = 3;
 
 export interface DigestData {
   userId: string;
@@ -54,6 +58,9 @@ export const digest: JobKind<"notifications", DigestData> = {
       await recordOutcome(ids, { status: "failed", reason: codeOf(error) })(tx);
     },
 };
+
+const isLow = ({ template }: NotificationDoc): boolean =>
+  TOPICS[TEMPLATES[template].topic].urgency === "low";
 
 const waiting = ({ userId, digestAt }: DigestData) => ({
   userId,
@@ -111,10 +118,14 @@ async function attempt(
       docs.map((doc) => doc._id),
       { status: "dropped" },
     );
-  if (sent.length === 1 && TOPICS[TEMPLATES[first.template].topic].urgency !== "low")
+  if (sent.length === 1 && !isLow(first))
     return both(dropped, sendAlone(first, data.digestAt));
   const ids = sent.map((doc) => doc._id);
-  const { subject, text, unsubscribeUrl } = await digestOf(tools, person, sent);
+  const { subject, text, unsubscribeUrl, house, urgency } = await digestOf(
+    tools,
+    person,
+    sent,
+  );
   try {
     const message: Message = {
       notificationId: idOf(ids),
@@ -123,9 +134,9 @@ async function attempt(
       subject,
       text,
       unsubscribeUrl,
-      html: htmlOf(subject, text, person.locale, tools.deps.links.bases),
-      house: null,
-      urgency: "low",
+      html: htmlOf(subject, text, person.locale, tools.deps.links.bases, house),
+      house,
+      urgency,
       data: { template: DIGEST, subject: null },
       namedId: null,
       repeated: attempts > 1,
@@ -174,26 +185,48 @@ async function digestOf(
   { _id: userId, displayName, locale, timeZone }: PersonDoc,
   docs: readonly NotificationDoc[],
 ) {
+  const isWhole = docs.length <= MAX_WHOLE && !docs.some(isLow);
+  const [houseId, ...otherHouses] = new Set(docs.map((doc) => doc.houseId));
   const { unsubscribeUrl: urlOf, links } = tools.deps;
-  const { digest: words, unsubscribe, mail } = catalogueOf(locale);
+  const { digest: words, unsubscribe, mail, open } = catalogueOf(locale);
   const { title, intro } = words(docs.length);
   const notices = await Promise.all(
     docs.map(async (doc) => {
       const { template, variables, subject } = doc;
-      const one = render(template, "in_app", variables as never, locale, timeZone);
-      const { ticket } = (await detailsOf(tools, doc)).details;
+      const { details } = await detailsOf(tools, doc);
+      const channel = isWhole ? "email" : "in_app";
+      const one = render(
+        template,
+        channel,
+        variables as never,
+        locale,
+        timeZone,
+        details,
+      );
+      const link = links.subject(subject);
+      if (isWhole) return { ...one, body: lines(one.body, link && `${open}\n${link}`) };
+      const { ticket } = details;
       const about = [ticket?.title, ticket?.place].filter(Boolean).join(", ");
       const text = [one.title, about, one.body].filter(Boolean).join("\n");
-      const link = links.subject(subject);
-      return `* ${text.replaceAll("\n", "\n  ")}${link ? `\n${link}` : ""}`;
+      return {
+        ...one,
+        body: `* ${text.replaceAll("\n", "\n  ")}${link ? `\n${link}` : ""}`,
+      };
     }),
   );
   const topic: Topic = TEMPLATES[(docs[0] as NotificationDoc).template].topic;
   const unsubscribeUrl = await urlOf(userId, topic);
   const footer = `-- \n${unsubscribe(unsubscribeUrl)}`;
+  const bodies = notices.map(({ body }) => body);
+  const news = isWhole ? [bodies.join("\n\n* * *\n\n")] : [intro, ...bodies];
   return {
-    subject: title,
-    text: [mail.greeting(displayName), intro, ...notices, footer].join("\n\n"),
+    subject: isWhole ? [...new Set(notices.map((one) => one.title))].join(" · ") : title,
+    text: [mail.greeting(displayName), ...news, footer].join("\n\n"),
     unsubscribeUrl,
+    house:
+      isWhole && otherHouses.length === 0
+        ? await houseOf(tools.deps.read, houseId)
+        : null,
+    urgency: isWhole ? ("normal" as const) : ("low" as const),
   };
 }

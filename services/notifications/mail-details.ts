@@ -23,6 +23,7 @@ const DESCRIBED: readonly Template[] = [
   "ticket_created",
   "ticket_reported",
   "ticket_assigned",
+  "danger_alert",
 ];
 
 export async function detailsOf(tools: Tools, doc: About): Promise<Found> {

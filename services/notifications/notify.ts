@@ -5,6 +5,7 @@ import { newId } from "#backbone/basics";
 import { DELIVER, type DeliverData } from "./deliver.ts";
 import { digestJob } from "./digest.ts";
 import { publishSent } from "./facts.ts";
+import { gathered, gatheredSince } from "./gather.ts";
 import { hiddenOf } from "./hidden.ts";
 import { type NotificationDoc, notificationKey, type Subject } from "./model.ts";
 import type { PersonDoc } from "./people.ts";
@@ -37,6 +38,8 @@ interface NoticeOf<T extends Template> {
   toMany?: boolean;
   /** Events with the same id notify each person once. Default: that of the event. */
   batchId?: string;
+  /** For a notice that is written after its event has been handled: see `gatheredSince`. */
+  gatheredSince?: Date;
 }
 
 export type Notice<T extends Template = Template> = T extends Template
@@ -62,8 +65,6 @@ export type AddressedNotice = Notice & {
   coveredBy?: Template | false;
   /** The recipients for whom `coveredBy` holds. Default: all. */
   coveredFor?: readonly (string | null)[];
-  /** When an action changed many objects at once. Each reader gets one e-mail for all of them. */
-  bulkAt?: Date | undefined;
 };
 
 const peopleOf = ({ to, except }: AddressedNotice): string[] =>
@@ -118,10 +119,11 @@ function written(
   recipients: (userId: string) => Recipient,
   now: Date,
 ): { doc: NotificationDoc; job: NewJob | undefined }[] {
+  const since = notice.gatheredSince ?? gatheredSince(event);
   return peopleOf(notice).flatMap((userId) =>
     planFor(recipients(userId), notice.template, now).flatMap((plan) => {
       if (plan.channel === "email" && isCovered(notice, recipients(userId))) return [];
-      const planned = held(gathered(plan, notice.bulkAt, now), notice.notBefore);
+      const planned = held(gathered(plan, since, now), notice.notBefore);
       const doc = notificationOf(userId, planned, event, notice, now);
       return { doc, job: jobOf(doc, planned, notice) };
     }),
@@ -135,17 +137,6 @@ const isCovered = (
   !!coveredBy &&
   (coveredFor?.includes(userId) ?? true) &&
   wants(preferences, TEMPLATES[coveredBy].topic, "email");
-
-/** The time for the events of one action to arrive. Milliseconds. */
-const GATHER_MS = 30_000;
-
-/** E-mails with the same time go out as one digest. Those held by quiet hours share their end already. */
-function gathered(planned: Planned, bulkAt: Date | undefined, now: Date): Planned {
-  if (!bulkAt || planned.channel !== "email" || planned.digest) return planned;
-  const steps = Math.ceil(bulkAt.getTime() / GATHER_MS) + 1;
-  const dueAt = planned.dueAt > now ? planned.dueAt : new Date(steps * GATHER_MS);
-  return { ...planned, dueAt, digest: true };
-}
 
 const held = (planned: Planned, notBefore: Date | undefined): Planned =>
   notBefore && planned.dueAt < notBefore && !planned.digest

@@ -97,6 +97,9 @@ export const events = {
     ...head,
     reporterId,
     assigneeId: Id,
+    isDanger: Type.Optional(
+      Type.Boolean({ description: "It was assigned as it was reported as a danger." }),
+    ),
     isBulk,
     actorId: Type.String(),
     version,

@@ -71,10 +71,12 @@ export function publishAssigned(
   actorId: string,
   isBulk = false,
 ): void {
-  const { reporterId } = ticket;
+  const { reporterId, version, dangers } = ticket;
+  const isDanger = version === 1 && dangers !== undefined;
+  const marks = { ...(isBulk && { isBulk }), ...(isDanger && { isDanger }) };
   tx.publish(
     "ticket.assigned",
-    { ...head(ticket), reporterId, assigneeId, actorId, ...(isBulk && { isBulk }) },
+    { ...head(ticket), reporterId, assigneeId, actorId, ...marks },
     aggregateOf(ticket),
   );
 }

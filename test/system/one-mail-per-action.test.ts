@@ -2,10 +2,11 @@
 
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { testClock } from "../../proof/world/clock.ts";
-import { Market, workTime } from "../../proof/world/market.ts";
+import { line, Market, workTime } from "../../proof/world/market.ts";
 import { startTill } from "../../proof/world/paying.ts";
 import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { GATHER_MS } from "../../services/notifications/gather.ts";
 import { ALWAYS_OPEN } from "../support/bookable.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -44,7 +45,9 @@ const mailbox = async (email: string): Promise<Body[]> =>
 /** @returns the action's result, and each new e-mail as its subject and text */
 async function mailsOf<T>(action: () => Promise<T>) {
   const read = () => Promise.all([ann, manager, pat].map(({ email }) => mailbox(email)));
+  // The action begins early in a period of gathering, so that its events fall into the same.
   await rest.settled();
+  await clock.advance(GATHER_MS - (clock().getTime() % GATHER_MS) + 1);
   const known = new Set((await read()).flat().map(({ id }) => id));
   const result = await action();
   // E-mails about many objects wait for each other.
@@ -161,6 +164,24 @@ describe("a booking", () => {
     expectOne(toAnn, "You get back €3.00", "For: Sauna");
   });
 
+  it("that is moved with others by a corrected time zone is told with them", async () => {
+    const house = await rest.newBuilding(admin, "Elm");
+    await rest.moveIn(ann, house.manager, house.unitId);
+    const path = `/buildings/${house.buildingId}`;
+    for (const name of ["Loft", "Gym"]) {
+      const room = { name, kind: "room", unit: "hour", openingHours: ALWAYS_OPEN };
+      const made = await post(house.manager, `${path}/resources`, room);
+      await post(ann, "/bookings", slotOf(made));
+    }
+    const timeZone = "Asia/Tokyo";
+    const { toAnn } = await mailsOf(async () => {
+      const preview = `${path}/time-zone-preview?timeZone=${timeZone}`;
+      const { affected } = (await rest.as(house.manager).get(preview)).body;
+      await post(house.manager, `${path}/time-zone`, { timeZone, affected });
+    });
+    expectOne(toAnn, "Loft", "Gym");
+  });
+
   it("of a series is approved in one e-mail for all dates", async () => {
     const slot = slotOf(await newSauna({ needsApproval: true }));
     const { id } = await post(ann, "/booking-series", {
@@ -273,6 +294,22 @@ describe("a ticket", () => {
     );
   });
 
+  it("that is resolved with its incident is told in the same e-mail", async () => {
+    const { id: ticketId } = await report("No lift");
+    const sent = { title: "Lift stands still", text: "We know." };
+    const { id } = await post(manager, `/buildings/${buildingId}/incidents`, sent);
+    await post(manager, `/incidents/${id}/tickets`, { ticketIds: [ticketId] });
+    const { toAnn } = await mailsOf(() =>
+      post(manager, `/incidents/${id}/resolve`, { resolution: "A new motor." }),
+    );
+    expectOne(
+      toAnn,
+      "Resolved: Lift stands still",
+      "Problem: No lift",
+      "reopen the ticket",
+    );
+  });
+
   it("that a team gives to the manager at once is told to them once", async () => {
     const team = {
       name: "Quiet",
@@ -357,4 +394,69 @@ describe("a job of the marketplace", () => {
     });
     expectOne(toAnn, "was cancelled", "You get back €80.00");
   });
+
+  it("whose dispute is decided tells the reason and brings the invoice in one e-mail", async () => {
+    const job = await market.booked(ann, pat, listing, workTime(clock(), 500));
+    await market.ok(200, market.step(pat, job.id, "delivered"));
+    await market.ok(200, market.step(ann, job.id, "disputed", "Still dirty."));
+    const { toAnn } = await mailsOf(() =>
+      market.ok(200, market.step(manager, job.id, "completed", "They look clean.")),
+    );
+    expectOne(toAnn, "They look clean.", "invoices/document?token=");
+  });
+
+  it("that is cancelled says in the same e-mail that its ticket is open again", async () => {
+    const sent = { unitId, category: "other", title: "Skylight", description: "Dull." };
+    const { id: ticketId } = await post(manager, "/tickets", sent);
+    const quote = await market.ok(201, market.request(manager, listing, { ticketId }));
+    const offer = { lines: line(1_000), ...workTime(clock(), 600) };
+    await post(pat, `/quotes/${quote.id}/offers`, offer);
+    const { jobId } = await market.ok(200, market.accept(manager, quote));
+    await market.paid(manager, { quoteId: quote.id });
+    await market.becomes(manager, jobId, "booked");
+    const { toManager } = await mailsOf(() =>
+      market.ok(200, market.step(pat, jobId, "cancelled", "I am ill.")),
+    );
+    expectOne(toManager, "was cancelled", "Problem: Skylight");
+  });
+});
+
+it("a danger makes one e-mail for staff, with or without a team", async () => {
+  await post(admin, `/users/${pat.id}/roles`, { role: "staff", buildingId });
+  const sent = {
+    unitId,
+    category: "heating",
+    title: "Hall",
+    description: "I smell gas.",
+  };
+  const report = () => mailsOf(() => post(ann, "/tickets", sent));
+  const alone = await report();
+  await post(manager, `/buildings/${buildingId}/teams`, {
+    name: "Boilers",
+    categories: ["heating"],
+    members: [{ userId: pat.id }],
+    assigns: true,
+  });
+  const assigned = await report();
+  expect(assigned.result.assigneeId).toBe(pat.id);
+  for (const { toAnn, toManager, toPat } of [alone, assigned]) {
+    expectOne(toAnn, "urgent");
+    for (const mails of [toManager, toPat]) expectOne(mails, "> I smell gas.");
+  }
+});
+
+it("a reminder and the invoice for its fee come in one e-mail, with both references", async () => {
+  const rules = { reminderDays: [1], reminderFees: [250], paymentDays: 1 };
+  await rest.ok(200, rest.as(manager).patch(`/buildings/${buildingId}/billing`, rules));
+  const lines = [{ text: "Cellar", unitPrice: 900 }];
+  const { id } = await post(manager, "/invoices", { buildingId, payerId: pat.id, lines });
+  const { reference } = await post(manager, `/invoices/${id}/issue`);
+  await rest.settled();
+  await clock.advance(72 * HOUR + GATHER_MS - (clock().getTime() % GATHER_MS) + 1);
+  await clock.advance(2 * GATHER_MS);
+  await rest.renew(admin);
+  const mails = (await mailbox(pat.email)).map(({ text }) => text as string);
+  const told = mails.filter((text) => text.includes("€2.50"));
+  expectOne(told, "Fee for reminder 1", /Reference:.*Reference:/s);
+  expect(told[0]?.replaceAll(" ", "")).toContain(reference.replaceAll(" ", ""));
 });

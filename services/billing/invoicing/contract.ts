@@ -53,6 +53,9 @@ export const invoicingEvents = {
     isRefund: Type.Optional(
       Type.Boolean({ description: "A credit note that documents a refund." }),
     ),
+    isReminderFee: Type.Optional(
+      Type.Boolean({ description: "It charges the fee for a reminder." }),
+    ),
     issuedAt: Time,
     dueAt: nullable(Time),
   }),

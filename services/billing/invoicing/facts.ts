@@ -31,6 +31,7 @@ export function publishIssued(tx: Tx<"billing">, invoice: InvoiceDoc): void {
       currency,
       isPaid: invoice.status === "paid",
       ...(invoice.source?.startsWith("refund/") && { isRefund: true }),
+      ...(invoice.source?.startsWith("reminder/") && { isReminderFee: true }),
       issuedAt: issuedAt.toISOString(),
       dueAt: dueAt?.toISOString() ?? null,
     },

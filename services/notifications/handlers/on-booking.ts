@@ -117,7 +117,6 @@ export const onBooking = {
         template: "booking_status_changed",
         variables: { ...slot, status, reason, ...(refund && { refund }) },
         coveredBy: isPaid && "invoice_issued",
-        bulkAt: event.payload.isBulk ? event.timestamp : undefined,
         subject,
       },
     ];
@@ -158,7 +157,6 @@ export const onBooking = {
       {
         to: [userId],
         template: "booking_cancelled",
-        bulkAt: event.payload.isBulk ? event.timestamp : undefined,
         variables,
         subject: about(bookingId),
       },

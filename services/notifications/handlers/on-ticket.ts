@@ -87,9 +87,7 @@ export const onTicket = {
           to: [...managersOf(buildingId), ...watcherIds, ...caretakersOf(event.payload)],
           except: reporterId,
           template: "ticket_reported",
-          // The others may not be on duty, and then get no alert.
           coveredBy: isDanger && "danger_alert",
-          coveredFor: managersOf(buildingId),
           subject,
           namedId: reporterId,
           variables: { number, title, priority, name: nameOf(reporterId) },
@@ -110,10 +108,14 @@ export const onTicket = {
     } = event.payload;
     // It was assigned as it was reported, of which the reporter and the managers hear anyway.
     const isNew = event.payload.version === 1;
+    const covered = event.payload.isDanger
+      ? { coveredBy: "danger_alert" as const }
+      : {
+          coveredBy: "ticket_reported" as const,
+          coveredFor: isNew ? [reporterId, ...(await managersOf(tx, buildingId))] : [],
+        };
     await notify(tx, event, {
-      coveredBy: "ticket_reported",
-      coveredFor: isNew ? [reporterId, ...(await managersOf(tx, buildingId))] : [],
-      bulkAt: event.payload.isBulk ? event.timestamp : undefined,
+      ...covered,
       to: [assigneeId],
       except: actorId,
       template: "ticket_assigned",
@@ -128,7 +130,6 @@ export const onTicket = {
       to: await managersOf(tx, buildingId),
       except: actorId,
       template: "ticket_unassigned",
-      bulkAt: event.payload.isBulk ? event.timestamp : undefined,
       variables: { number, reason },
       subject: about(ticketId),
     });
@@ -173,7 +174,6 @@ export const onTicket = {
         follows === "merge"
           ? [reporterId, ...staff]
           : staff.filter((id) => id !== reporterId),
-      bulkAt: event.payload.isBulk ? event.timestamp : undefined,
       template: "ticket_status_changed",
       variables: { number, to, reason, resolution },
       to: [reporterId, ...staff],

@@ -108,6 +108,7 @@ export const PARTS: {
     },
     rest: [quoted(w.ticket?.quote), w.say.assignIt],
   }),
+  danger_alert: (_, { text, ticket }) => ({ rest: [text.body, quoted(ticket?.quote)] }),
   ticket_assigned: (_, w) => ({
     facts: forStaff(w),
     rest: [quoted(w.ticket?.quote), w.say.answerReporter],
