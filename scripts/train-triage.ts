@@ -22,6 +22,6 @@ if (process.argv.includes("--validate")) {
   tell("Other reports not raised", others, ({ found }) => !isDanger(found));
 } else
   writeFileSync(
-    new URL("../services/shared/danger/weights.ts", import.meta.url),
+    new URL(import.meta.resolve("#shared/danger/weights")),
     `/** Written by \`npm run triage:train\`. \`model.ts\` explains the numbers. */\nexport const WEIGHTS: string = \`\n${train(examples())}\n\`;\n`,
   );

@@ -48,6 +48,7 @@ describe("danger", () => {
     "The gas smell is gone, thanks",
     "No smoke or flames, only a dark lamp",
     "The boiler won't fire",
+    "The painters from Miller & Co have left their ladder",
     "The lift is stuck, nobody is inside",
     "Cigarette smoke comes from the balcony below",
     "Please don't close the front door so loudly",

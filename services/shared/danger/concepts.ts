@@ -9,7 +9,8 @@
 const THINGS = {
   gas: `gas. gassy propane butane methane lpg unlit gas_bottle gasflasch gasz gasschl gasg gasl gasr gash gasaus gasal gasm gasw *erdgas propan butan
     газ. газу газом газі газа. газов загазован пропан метан балон`,
-  monoxide: "monoxide co. carbon *monoxid *abgas чадн угар тяги. тяга.",
+  monoxide:
+    "monoxide co_alarm co_detector co_melder co_warner carbon *monoxid *abgas чадн угар тяги. тяга.",
   sulphur: "egg sulph sulfur eier ei. schwefel faulig яйц яєць сірк тухл",
   fire: `fire. fires. flame ablaze alight blaz inferno arson smould smold ignit explo torched *feuer *flamm brand_im brand_in brand_auf ein_brand einen_brand brandes brandst *kabelbrand *wohnungsbrand *kellerbrand *schwelbrand *zimmerbrand *stuhlbrand *kokel angezünd entzünd loder glimm glut. *fackel
     пожеж пожар палає палают спалах зайнявс зайнялас зайнялос займан загорі вогон вогн полум підпал тліє тліют вибух`,
