@@ -18,6 +18,7 @@ import { wants } from "./preferences.ts";
 import { keepQuiet } from "./quiet-hours.ts";
 import { NOTIFICATIONS, notifications } from "./repository.ts";
 import { SEND_DEADLINE_MS, within } from "./send-to-addresses.ts";
+import type { Details } from "./templates/mail/details.ts";
 import { catalogueOf, render } from "./templates/render.ts";
 import { TEMPLATES } from "./templates/templates.ts";
 import { lines } from "./templates/words.ts";
@@ -180,12 +181,21 @@ const sendAlone =
     });
   };
 
+/** The stored copy of a joined e-mail names no author, so it would outlast the account of whom it quotes. */
+function unquoted(details: Details): Details {
+  if (!details.ticket) return details;
+  const { quote: _, ...ticket } = details.ticket;
+  return { ...details, ticket };
+}
+
 async function digestOf(
   tools: DeliverTools,
   { _id: userId, displayName, locale, timeZone }: PersonDoc,
   docs: readonly NotificationDoc[],
 ) {
-  const isWhole = docs.length <= MAX_WHOLE && !docs.some(isLow);
+  // A list would lack the bank account and the reference.
+  const hasInvoice = docs.some(({ subject }) => subject?.type === "invoice");
+  const isWhole = (docs.length <= MAX_WHOLE || hasInvoice) && !docs.some(isLow);
   const [houseId, ...otherHouses] = new Set(docs.map((doc) => doc.houseId));
   const { unsubscribeUrl: urlOf, links } = tools.deps;
   const { digest: words, unsubscribe, mail, open } = catalogueOf(locale);
@@ -193,7 +203,7 @@ async function digestOf(
   const notices = await Promise.all(
     docs.map(async (doc) => {
       const { template, variables, subject } = doc;
-      const { details } = await detailsOf(tools, doc);
+      const details = unquoted((await detailsOf(tools, doc)).details);
       const channel = isWhole ? "email" : "in_app";
       const one = render(
         template,
@@ -219,8 +229,9 @@ async function digestOf(
   const footer = `-- \n${unsubscribe(unsubscribeUrl)}`;
   const bodies = notices.map(({ body }) => body);
   const news = isWhole ? [bodies.join("\n\n* * *\n\n")] : [intro, ...bodies];
+  const titles = [...new Set(notices.map((one) => one.title))].slice(0, MAX_WHOLE);
   return {
-    subject: isWhole ? [...new Set(notices.map((one) => one.title))].join(" · ") : title,
+    subject: isWhole ? titles.join(" · ") : title,
     text: [mail.greeting(displayName), ...news, footer].join("\n\n"),
     unsubscribeUrl,
     house:

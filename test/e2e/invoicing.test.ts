@@ -275,8 +275,10 @@ describe("invoices", () => {
       "the invoice to be overdue",
     );
     await clock.advance(3 * 24 * HOUR);
-    const isReminder = ({ subject }: Body) =>
-      subject.startsWith("Reminder") && subject.includes(number);
+    // The reminder waits for the invoice of its fee.
+    await clock.advance(61_000);
+    const isReminder = ({ subject, text }: Body) =>
+      subject.includes("Reminder") && text.includes(number);
     await becomes(
       ({ items }) =>
         items.some((one: Body) => isReminder(one) && one.text.includes("fee of €2.50")),
