@@ -9,7 +9,10 @@ const STYLE = `body{font:16px/1.5 system-ui,sans-serif;max-width:34rem;margin:3r
 h1{font-size:1.3rem}input,button{font:inherit;padding:.5rem .8rem;margin:.2rem .3rem .2rem 0}input{width:16rem}
 .sum{font-size:2rem;font-weight:600}.note{color:#5a6678;font-size:.9rem}table{font-size:.9rem;border-spacing:.8rem .1rem}`;
 
-const page = (title: string, body: string): string =>
+/** A page, or a redirection to `to`. */
+export type Shown = { status: number; html: string } | { to: string };
+
+export const page = (title: string, body: string): string =>
   `<!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">` +
   `<title>${escapeHtml(title)}</title><style>${STYLE}</style></head><body><h1>${escapeHtml(title)}</h1>${body}` +
   `<p class="note">This is the sandbox payment provider. No real money is moved.</p></body></html>`;
@@ -17,8 +20,11 @@ const page = (title: string, body: string): string =>
 const back = ({ returnUrl }: Payment): string =>
   returnUrl === null ? "" : `<p><a href="${escapeHtml(returnUrl)}">Back</a></p>`;
 
-const cards = (): string => {
-  const rows = Object.entries(CARDS).map(
+const cards = (withDebits = true): string => {
+  const offered = Object.entries(CARDS).filter(
+    ([, { isDebit }]) => withDebits || !isDebit,
+  );
+  const rows = offered.map(
     ([number, { says }]) => `<tr><td>${number}<td>${escapeHtml(says)}`,
   );
   return `<table>${rows.join("")}</table>`;
@@ -28,17 +34,18 @@ const cards = (): string => {
 export const homePage = (): string =>
   page(
     "Test payments",
-    `<p><code>POST /api/v1/payments/{id}/confirm</code> creates a payment page for each payment.</p>${cards()}`,
+    `<p><code>POST /api/v1/payments/{id}/confirm</code> creates a payment page for each payment.</p>
+<p>The <a href="/dashboard">dashboard</a> makes refunds, disputes and payouts.</p>${cards()}`,
   );
 
 export function payPage(payment: Payment, fault = payment.declined): string {
   return page(
     "Pay",
     `<p class="sum">${sumText("en", payment)}</p>${fault === null ? "" : `<p role="alert">${escapeHtml(fault)}</p>`}
-<form method="post"><label>Card number <input name="number" value="4242424242424242" inputmode="numeric" autocomplete="off"></label>
+<form method="post"><label>Card number${payment.canWait ? " or IBAN" : ""} <input name="number" value="4242424242424242" autocomplete="off"></label>
 <p><button name="do" value="pay">Pay</button><button name="do" value="decline">Decline</button>
 <button name="do" value="3ds">3-D Secure</button><button name="do" value="leave">Leave</button></p></form>
-${cards()}`,
+${cards(payment.canWait === true)}`,
   );
 }
 

@@ -1,5 +1,5 @@
 /**
- * A payment provider for development and tests: an HTTP server with an API, a payment page and signed webhooks, which
+ * A payment provider for development and tests: an HTTP server with an API, pages and signed webhooks, which
  * behaves like a real provider. It moves no money and is refused in production.
  */
 
@@ -8,9 +8,13 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import { isSame } from "#shared/access/signed";
-import { Book, type Payment, RefusedError } from "./book.ts";
-import { type Outcome, outcomeOf } from "./cards.ts";
-import { askPage, endPage, homePage, lostPage, payPage } from "./page.ts";
+import { answerApi, type Request } from "./api.ts";
+import { Book } from "./book.ts";
+import { checkOut } from "./checkout.ts";
+import { dashboard } from "./dashboard.ts";
+import { type Answer, Keys } from "./keys.ts";
+import { onboard } from "./onboarding.ts";
+import { homePage, type Shown } from "./page.ts";
 import { Webhooks } from "./webhooks.ts";
 
 export interface SandboxOptions {
@@ -25,7 +29,7 @@ export interface SandboxOptions {
   file?: string;
   /** Delay of late payments and disputes, in milliseconds. */
   lateMs?: number;
-  /** Clock for signing webhooks. */
+  /** Clock for its records, and for signing webhooks. */
   clock?: () => Date;
 }
 
@@ -37,7 +41,9 @@ export interface Sandbox {
   trouble: {
     status?: number;
     delayMs?: number;
+    /** With either of these, only requests with an idempotency key fail: after their work, or repeatedly for that key. */
     afterwards?: boolean;
+    isKept?: boolean;
     /** Requests wait for its end. */
     meanwhile?: () => Promise<unknown>;
   };
@@ -58,16 +64,21 @@ export async function startSandbox(options: SandboxOptions): Promise<Sandbox> {
     file,
     webhookUrl = "",
     lateMs = LATE_MS,
-    clock,
+    clock = () => new Date(),
   } = options;
   const webhooks = new Webhooks(secret, clock);
   webhooks.url = webhookUrl;
   const kept =
     file !== undefined && existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {};
-  const book = new Book((event) => {
-    keep();
-    webhooks.tell(event);
-  }, kept);
+  const book = new Book(
+    (event) => {
+      keep();
+      webhooks.tell(event);
+    },
+    kept,
+    clock,
+  );
+  const keys = new Keys(clock);
   const keep = (): void => {
     if (file === undefined) return;
     writeFileSync(`${file}.new`, JSON.stringify(book), { mode: 0o600 });
@@ -86,112 +97,48 @@ export async function startSandbox(options: SandboxOptions): Promise<Sandbox> {
   });
 
   async function answer(req: IncomingMessage, res: ServerResponse): Promise<void> {
-    const { place, id, verb } = pathOf(req);
+    const request = requestOf(req);
     const body = await bodyOf(req);
-    if (place === "pay")
-      return pay(req, res, book.byToken(id), new URLSearchParams(body));
-    if (place === "") return sendPage(res, 200, homePage());
+    const shown = await pageOf(
+      request,
+      req.method === "POST" ? new URLSearchParams(body) : undefined,
+    );
+    if (shown) return show(res, shown);
     if (!isAllowed(req, secret))
       return send(res, 401, { error: "The secret key is wrong." });
-    const { status, delayMs = 0, afterwards = false, meanwhile } = sandbox.trouble;
+    const { delayMs = 0, meanwhile, ...trouble } = sandbox.trouble;
     await meanwhile?.();
     if (delayMs > 0) await delay(delayMs, undefined, { ref: false });
-    if (status !== undefined && !afterwards)
-      return send(res, status, { error: "Trouble." });
-    const [code, value] = api(
-      req,
-      { place, id, verb },
-      body === "" ? {} : JSON.parse(body),
+    const known = keys.find(request.key);
+    if (known) res.setHeader("idempotent-replayed", "true");
+    send(
+      res,
+      ...(known ??
+        api({ ...request, sent: body === "" ? {} : JSON.parse(body) }, trouble)),
     );
+  }
+
+  function api(request: Request, trouble: Sandbox["trouble"]): Answer {
+    const { afterwards, isKept } = trouble;
+    const failure = failureOf(trouble, request);
+    const done = failure && !afterwards ? failure : answerApi(book, sandbox.url, request);
     keep();
-    send(res, status ?? code, value);
+    if (failure && isKept) keys.keep(request.key, failure);
+    // The book itself remembers the keys of new payments, also between two starts.
+    else if (done[0] === 201 && (request.place !== "payments" || request.id !== ""))
+      keys.keep(request.key, done);
+    return failure ?? done;
   }
 
-  function api(
-    { method, headers }: IncomingMessage,
-    { place, id, verb }: Path,
-    // biome-ignore lint/suspicious/noExplicitAny: any JSON from the customer
-    sent: any,
-  ): [number, object] {
-    const key = String(headers["idempotency-key"] ?? "");
-    if (place !== "payments") return [404, { error: "This does not exist." }];
-    if (id === "")
-      return method === "POST"
-        ? [201, view(book.create(sent, key))]
-        : [200, { items: book.all.map(view) }];
-    const payment = book.find(id);
-    if (!payment) return [404, { error: "This payment does not exist." }];
-    try {
-      return act(payment, verb, sent, key);
-    } catch (error) {
-      if (error instanceof RefusedError) return [409, { error: error.message }];
-      throw error;
-    }
-  }
-
-  function act(
-    payment: Payment,
-    verb: string,
-    sent: { amount: number; status: "won" | "lost" },
-    key: string,
-  ): [number, object] {
-    if (verb === "refunds") return [201, book.refund(payment, sent.amount, key)];
-    if (verb === "cancel") book.cancel(payment);
-    if (verb === "dispute") book.decide(payment, sent.status);
-    return [200, view(payment)];
-  }
-
-  /** Everybody with the link can pay while the payment is open. */
-  const view = ({ token, keepsRefunds: _, ...payment }: Payment) => ({
-    ...payment,
-    payUrl: payment.status === "requires_action" ? `${sandbox.url}/pay/${token}` : null,
-  });
-
-  async function pay(
-    req: IncomingMessage,
-    res: ServerResponse,
-    payment: Payment | undefined,
-    form: URLSearchParams,
-  ) {
-    if (!payment) return sendPage(res, 404, lostPage());
-    if (payment.status !== "requires_action") return sendPage(res, 410, endPage(payment));
-    if (req.method !== "POST") return sendPage(res, 200, payPage(payment));
-    return submit(res, payment, form);
-  }
-
-  async function submit(res: ServerResponse, payment: Payment, form: URLSearchParams) {
-    const wanted = form.get("do") ?? "pay";
-    if (wanted === "leave") return sendPage(res, 200, endPage(payment));
-    const card = cardOf(wanted, form);
-    if (!card)
-      return sendPage(
-        res,
-        422,
-        payPage(payment, "This is not a test card. Use one from the list."),
-      );
-    if (card.declined !== undefined) {
-      book.decline(payment, card.declined);
-      return sendPage(res, 402, payPage(payment));
-    }
-    if (wanted === "3ds" || card.asks) return sendPage(res, 200, askPage(payment));
-    await charge(payment, card);
-    return card.breaks
-      ? sendPage(res, 500, lostPage())
-      : sendPage(res, 200, endPage(payment));
-  }
-
-  /** Immediately or later, with webhooks as the card requires. */
-  async function charge(payment: Payment, card: Outcome): Promise<void> {
-    if (card.late) {
-      book.process(payment);
-      later(() => book.succeed(payment));
-      return;
-    }
-    const isToldFirst = webhooks.url !== "" && card.webhook === "before the answer";
-    const event = book.succeed(payment, card);
-    if (card.webhook === "twice" && event) webhooks.tell(event);
-    if (card.disputed) later(() => book.dispute(payment));
-    if (isToldFirst) await delay(300);
+  function pageOf(
+    { place, id, query }: Omit<Request, "sent">,
+    form: URLSearchParams | undefined,
+  ): Promise<Shown> | Shown | undefined {
+    if (place === "pay")
+      return checkOut({ book, webhooks, later }, id, form, query.get("return_url"));
+    if (place === "onboard") return onboard(book.accounts, id, form);
+    if (place === "dashboard") return dashboard(book, form);
+    return place === "" ? { status: 200, html: homePage() } : undefined;
   }
 
   async function close(): Promise<void> {
@@ -208,23 +155,31 @@ export async function startSandbox(options: SandboxOptions): Promise<Sandbox> {
   return sandbox;
 }
 
-interface Path {
-  place: string;
-  id: string;
-  verb: string;
+function failureOf(
+  { status, afterwards, isKept }: Sandbox["trouble"],
+  { key }: Request,
+): Answer | undefined {
+  const isSpared = status === undefined || ((afterwards || isKept) && key === "");
+  return isSpared ? undefined : [status, { error: "Trouble." }];
 }
 
-function pathOf({ url = "/" }: IncomingMessage): Path {
-  const [path = ""] = url.split("?", 1);
-  const [, place = "", id = "", verb = ""] = path.replace(/^\/v1/, "").split("/");
-  return { place, id, verb };
-}
-
-/** The result of submitting the page. undefined: the number is not a test card. */
-function cardOf(wanted: string, form: URLSearchParams): Outcome | undefined {
-  if (wanted === "allow") return { says: "" };
-  if (wanted === "decline") return { says: "", declined: "The cardholder has refused." };
-  return outcomeOf(form.get("number") ?? "");
+function requestOf({
+  url = "/",
+  method = "GET",
+  headers,
+}: IncomingMessage): Omit<Request, "sent"> {
+  const { pathname, searchParams: query } = new URL(url, "http://sandbox");
+  const [, place = "", id = "", verb = ""] = pathname.replace(/^\/v1/, "").split("/");
+  const key = String(headers["idempotency-key"] ?? "");
+  return {
+    method,
+    place,
+    id,
+    verb,
+    query,
+    key,
+    account: headers["sandbox-account"]?.toString(),
+  };
 }
 
 const isAllowed = ({ headers }: IncomingMessage, secret: string): boolean =>
@@ -245,11 +200,15 @@ function send(res: ServerResponse, status: number, value: object): void {
     .end(JSON.stringify(value));
 }
 
-function sendPage(res: ServerResponse, status: number, html: string): void {
+function show(res: ServerResponse, shown: Shown): void {
   const headers = {
     "content-type": "text/html; charset=utf-8",
     "referrer-policy": "no-referrer",
     "cache-control": "no-store",
   };
-  res.writeHead(status, headers).end(html);
+  if ("to" in shown)
+    res
+      .writeHead(303, { ...headers, location: URL.parse(shown.to)?.href ?? shown.to })
+      .end();
+  else res.writeHead(shown.status, headers).end(shown.html);
 }

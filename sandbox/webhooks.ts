@@ -1,6 +1,6 @@
 /** Sends events to the customer's server as signed webhooks, and repeats them until it responds with 2xx. */
 import { createHmac } from "node:crypto";
-import type { SandboxEvent } from "./book.ts";
+import type { SandboxEvent } from "./events.ts";
 
 const TIMEOUT_MS = 5_000;
 const FIRST_PAUSE_MS = 250;

@@ -16,6 +16,9 @@ export const CARD = {
   toldFirst: "4000000000006975",
   breaks: "4000000000000119",
   keepsRefunds: "4000000000005126",
+  debit: "DE89370400440532013000",
+  debitFails: "DE62370400440532013001",
+  debitBounces: "DE35370400440532013002",
 } as const;
 
 export interface Till {

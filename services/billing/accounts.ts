@@ -2,6 +2,8 @@
 export type Account =
   | `receivable:${string}`
   | `provider_clearing:${string}`
+  | `provider_other:${string}`
+  | "payouts_in_transit"
   | `bank:${string}`
   | `cash:${string}`
   | `revenue:${string}`
@@ -24,6 +26,10 @@ export const receivable = (payerId: string): Account => `receivable:${payerId}`;
 /** Funds held by a payment provider. */
 export const providerClearing = (provider: string): Account =>
   `provider_clearing:${provider}`;
+/** What has moved at a payment provider and belongs to none of our payments. */
+export const providerOther = (provider: string): Account => `provider_other:${provider}`;
+/** Paid out by a payment provider, and not on a bank statement yet. */
+export const payoutsInTransit: Account = "payouts_in_transit";
 export const bank = (buildingId: string): Account => `bank:${buildingId}`;
 /** Cash received by managers. */
 export const cash = (buildingId: string): Account => `cash:${buildingId}`;

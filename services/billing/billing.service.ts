@@ -3,6 +3,7 @@ import * as actions from "./actions/index.ts";
 import { bills } from "./bills/parts.ts";
 import { completePostings } from "./books/complete-postings.ts";
 import { books } from "./books/parts.ts";
+import { connect } from "./connect/parts.ts";
 import { billing } from "./contract.ts";
 import { createDeps } from "./deps.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
@@ -15,7 +16,7 @@ import { PAYMENTS } from "./payments/repository.ts";
 import { payouts } from "./payouts/parts.ts";
 import { ensurePeriodIndexes } from "./periods/repository.ts";
 
-const parts = [payments, invoicing, books, payouts] as const;
+const parts = [payments, connect, invoicing, books, payouts] as const;
 
 export default domain(billing, {
   reads: PAYMENTS,
@@ -32,7 +33,13 @@ export default domain(billing, {
   migrations: [completePostings],
   deps: createDeps,
   pools: () => payments.pools,
-  jobs: [...payments.jobs, ...invoicing.jobs, ...payouts.jobs, ...bills.jobs],
+  jobs: [
+    ...payments.jobs,
+    ...connect.jobs,
+    ...invoicing.jobs,
+    ...payouts.jobs,
+    ...bills.jobs,
+  ],
   actions,
   handlers: {
     ...onUserDeleted,

@@ -19,6 +19,11 @@ const table = {
     ),
     example: "whsec_...",
   },
+  STRIPE_PUBLISHABLE_KEY: {
+    read: pattern("", /^$|^pk_\w+$/, "a publishable key of Stripe: pk_..."),
+    help: "Passed on to browsers, which need it for Stripe's payment form.",
+    example: "pk_live_...",
+  },
   STRIPE_URL: {
     read: url("https://api.stripe.com", ["https:", "http:"]),
   },

@@ -1,9 +1,11 @@
 /** Billing's contract, put together from its parts: payments, invoicing, payouts. */
+
 import Type from "typebox";
 import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
 import { exportPerson } from "#shared/fields";
 import { billActions, billSchemas, billStateMachines } from "./bills/contract.ts";
 import { bookActions, bookSchemas, bookStateMachines } from "./books/contract.ts";
+import { connectActions, connectSchemas } from "./connect/contract.ts";
 import { metrics } from "./contract-metrics.ts";
 import { settings } from "./contract-settings.ts";
 import {
@@ -45,7 +47,7 @@ export const billing = defineContract({
     sentTo: [
       {
         who: "Stripe",
-        what: "sum, currency and number of a payment; the card is told there, never here",
+        what: "sum, currency and number of a payment; the card is told there, never here. For a connected account: the id of its building or user, and the sums transferred",
         setting: "STRIPE_SECRET_KEY",
       },
     ],
@@ -69,6 +71,7 @@ export const billing = defineContract({
     ...periodSchemas,
     ...billSchemas,
     ...payoutSchemas,
+    ...connectSchemas,
   },
   states: {
     ...paymentStateMachines,
@@ -85,6 +88,7 @@ export const billing = defineContract({
     ...periodActions,
     ...billActions,
     ...payoutActions,
+    ...connectActions,
     exportPerson: exportPerson({
       payments: Type.Array(PaymentSchema),
       refunds: Type.Array(RefundSchema),

@@ -19,6 +19,8 @@ export interface BillingDeps {
    * would take the `Idempotency-Key` and store its result as the answer.
    */
   storeWithoutKey: (cause: EventMeta) => Store<"billing">;
+  /** Where people return to from a provider's pages, unless their client names an address. */
+  homeUrl: string;
   clock: Clock;
   metrics: Metrics;
 }
@@ -46,6 +48,7 @@ export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): Billi
     providers.unshift(
       stripeProvider({
         secretKey: env.STRIPE_SECRET_KEY,
+        publishableKey: env.STRIPE_PUBLISHABLE_KEY,
         webhookSecrets: env.STRIPE_WEBHOOK_SECRETS,
         url: env.STRIPE_URL,
       }),
@@ -58,6 +61,7 @@ export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): Billi
     provider: () => known(providers[0]),
     providerOf: (name) => known(providers.find((one) => one.name === name)),
     storeWithoutKey: (cause) => backbone.store("billing", cause),
+    homeUrl: env.APP_URL || env.PUBLIC_URL || `http://127.0.0.1:${env.PORT}`,
     clock,
     metrics,
   };

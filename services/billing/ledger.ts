@@ -18,7 +18,7 @@ export const POSTINGS = "postings";
 
 /** The subject of an entry. It is the bank transfer itself until that is matched to an invoice. */
 export interface About {
-  type: Subject["type"] | "transfer";
+  type: Subject["type"] | "transfer" | "provider";
   id: string;
 }
 

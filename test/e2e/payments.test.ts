@@ -197,7 +197,7 @@ it("a provider that is down, or fails after the work is done, loses nothing and 
   ).toHaveLength(1);
 });
 
-it("a dispute takes the money back until it is decided; a lost one is a refund, and managers are told", async () => {
+it("a dispute takes the money back until it is decided; a lost one is owed again, and managers are told", async () => {
   const cases = await Promise.all(
     (["won", "lost"] as const).map(async (end) => ({
       end,
@@ -212,7 +212,10 @@ it("a dispute takes the money back until it is decided; a lost one is a refund, 
     const there = atProvider(id);
     if (there) till.sandbox.book.decide(there, end);
     const decided = await disputeBecomes(`/payments/${id}`, end);
-    expect(decided.refundedAmount).toBe(end === "lost" ? 1_200 : 0);
+    expect([decided.refundedAmount, decided.returnedAmount ?? 0]).toEqual([
+      0,
+      end === "lost" ? 1_200 : 0,
+    ]);
   }
   await house.isTold(house.manager, "A resident disputes a payment of €12.00");
 });

@@ -8,10 +8,11 @@ import {
   isOver,
   lookAgainAt,
   MAX_DECLINES,
+  MAX_LOOKS,
   nextLook,
   observe,
 } from "../../services/billing/payments/decisions.ts";
-import { stepsOf } from "../../services/billing/payments/dispute.ts";
+import { divided, stepsOf } from "../../services/billing/payments/dispute.ts";
 import { newPayment, type PaymentDoc } from "../../services/billing/payments/model.ts";
 import type { Seen } from "../../services/billing/payments/provider.ts";
 import { newRefund, restOf } from "../../services/billing/payments/refund.ts";
@@ -145,6 +146,23 @@ describe("a payment", () => {
   });
 });
 
+describe("polling", () => {
+  const [open, day] = [{ ...begun, expiresAt: null }, 24 * 60];
+
+  it("is daily after the first day, and ends", () => {
+    const onItsWay: PaymentDoc = { ...open, status: "processing" };
+    expect(lookAgainAt(onItsWay, { fee: null }, 27, now)).toEqual(later(day));
+    for (const payment of [onItsWay, { ...paid, dispute: "opened" as const }])
+      expect(lookAgainAt(payment, { fee: 12 }, MAX_LOOKS, now)).toBeUndefined();
+  });
+
+  it("gives up a payment without a deadline after two weeks, unless it is on its way", () => {
+    expect(endOf(open, seen("requires_action"), later(14 * day - 1))).toBeUndefined();
+    expect(endOf(open, seen("requires_action"), later(14 * day))).toBe("cancelled");
+    expect(endOf(open, seen("processing"), later(14 * day))).toBeUndefined();
+  });
+});
+
 describe("a refund", () => {
   it("takes what is left at most, of what was paid", () => {
     const ask = (payment: PaymentDoc, amount?: number) =>
@@ -168,15 +186,28 @@ describe("a refund", () => {
 });
 
 describe("a dispute", () => {
-  it("goes through the states that were missed, once, and not back", () => {
+  it("goes through the states that were missed, once, and follows a revised decision", () => {
     expect(stepsOf(null, "lost")).toEqual(["opened", "lost"]);
     expect(stepsOf("opened", "won")).toEqual(["won"]);
-    for (const [from, to] of [
-      ["opened", "opened"],
-      ["lost", "opened"],
-      ["won", "lost"],
-    ] as const)
-      expect(stepsOf(from, to)).toEqual([]);
+    expect(stepsOf("opened", "opened")).toEqual([]);
+    expect(stepsOf("lost", "won")).toEqual(["won"]);
+    expect(stepsOf("won", "opened")).toEqual(["opened"]);
+  });
+});
+
+describe("what a bank keeps", () => {
+  it("is divided without loss, and the payer never owes more than was not refunded", () => {
+    const sum = fc.integer({ min: 0, max: 1_200 });
+    fc.assert(
+      fc.property(sum, sum, (refundedAmount, kept) => {
+        const chargeback = { kind: "chargeback" as const, offset: 0, writtenOff: 0 };
+        const after = divided({ ...paid, refundedAmount, chargeback }, kept);
+        expect((after.returnedAmount ?? 0) + after.chargeback.writtenOff).toBe(kept);
+        expect(restOf(after)).toBe(Math.max(0, 1_200 - refundedAmount - kept));
+        expect(divided(after, kept)).toEqual(after);
+        expect(divided(after, 0)).toMatchObject({ returnedAmount: 0, chargeback });
+      }),
+    );
   });
 });
 

@@ -163,6 +163,8 @@ const CHAPTERS = {
     ),
   "payment.disputed": ({ status }) =>
     failed(`The payer's bank disputes the payment: ${status}`),
+  "payment.returned": (back) => failed(`Taken back by the payer's bank: ${sum(back)}`),
+  "payment.reinstated": (paid) => ok(`Given back by the payer's bank: ${sum(paid)}`),
   "refund.issued": (back) => undone(`Paid back: ${sum(back)}`, null),
   "intervention.made": ({ step, reason }) =>
     ok(`By an operator: ${step.replaceAll("_", " ")}${why(reason)}`),

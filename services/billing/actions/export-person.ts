@@ -1,4 +1,6 @@
 import { implement } from "#shared/domain/implement";
+import { viewConnected } from "../connect/model.ts";
+import { connected } from "../connect/repository.ts";
 import { invoices, ownInvoices } from "../invoicing/repository.ts";
 import { viewInvoice } from "../invoicing/view.ts";
 import { viewPayment, viewRefund } from "../payments/model.ts";
@@ -21,11 +23,16 @@ export const exportPerson = implement(
       { _id: userId },
       { projection: { _id: 0, holder: 1, iban: 1 } },
     );
+    const atProvider = await connected(db).find({ _id: userId }).toArray();
     return {
       payments: own.map(viewPayment),
       refunds: back.map(viewRefund),
       invoices: issued.map(viewInvoice),
-      payouts: [...(account ? [account] : []), ...earned.map(viewEarning)],
+      payouts: [
+        ...(account ? [account] : []),
+        ...atProvider.map(viewConnected),
+        ...earned.map(viewEarning),
+      ],
     };
   },
 );

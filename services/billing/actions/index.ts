@@ -1,6 +1,7 @@
 export * from "../bills/actions/index.ts";
 export * from "../books/actions/index.ts";
 export * from "../charges/actions/index.ts";
+export * from "../connect/actions/index.ts";
 export * from "../fees/actions/index.ts";
 export * from "../invoicing/actions/index.ts";
 export * from "../ops/actions/index.ts";

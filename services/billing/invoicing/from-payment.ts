@@ -98,6 +98,7 @@ async function issuePaid(
     },
     tx.now,
   );
-  const settle = (invoice: InvoiceDoc) => receive(invoice, left, tx.now);
+  const kept = left - (payment.returnedAmount ?? 0);
+  const settle = (invoice: InvoiceDoc) => receive(invoice, kept, tx.now);
   await issueAll(tx, { settings, kind: "invoice", drafts: [draft], settle });
 }

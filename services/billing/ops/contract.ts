@@ -26,6 +26,16 @@ const Reason = text(500);
 const withReason = { id: Id, reason: Reason };
 const mayHaveReason = { id: Id, reason: Type.Optional(Reason) };
 
+const day = (description: string) =>
+  Type.Optional(Type.String({ format: "date", description }));
+const byDays = {
+  from: day("Created on this day or later, in UTC."),
+  to: day("Created on this day or earlier, in UTC."),
+  ...pagingParams,
+};
+const byBuilding = { buildingId: Type.Optional(Id), ...byDays };
+const ofPayments = { status: Type.Optional(PaymentStatusSchema), ...byBuilding };
+
 export const opsEvents = {
   /** An operator has stepped in. */
   "intervention.made": event({
@@ -105,7 +115,7 @@ export const opsActions = {
     ...observer,
     summary:
       "Reconcile payments with their provider, newest first; returns only those that differ",
-    params: pagingParams,
+    params: ofPayments,
     result: Type.Object({
       checked: Type.Integer(),
       items: Type.Array(
@@ -129,7 +139,7 @@ export const opsActions = {
   listStuckPayments: action({
     ...observer,
     summary: "Payments that should have ended by now, and what holds them up",
-    params: pagingParams,
+    params: ofPayments,
     result: pageOf(
       Type.Object({
         payment: PaymentSchema,
@@ -156,7 +166,7 @@ export const opsActions = {
   listAllRefunds: action({
     ...observer,
     summary: "Refunds of all payments, for instance those that have failed",
-    params: { status: Type.Optional(RefundStatusSchema), ...pagingParams },
+    params: { status: Type.Optional(RefundStatusSchema), ...byBuilding },
     result: pageOf(RefundSchema),
     rest: { method: "GET", path: `${OPS}/refunds` },
   }),
@@ -177,7 +187,7 @@ export const opsActions = {
   listWebhooks: action({
     ...observer,
     summary: "Webhooks of payment providers, newest first, and what they led to",
-    params: pagingParams,
+    params: { status: Type.Optional(oneOf("received", "handled", "ignored")), ...byDays },
     result: pageOf(
       Type.Object({
         id: Id,

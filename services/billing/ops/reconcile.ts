@@ -2,6 +2,7 @@
 import type { Db } from "mongodb";
 import pLimit from "p-limit";
 import type { BillingDeps } from "../deps.ts";
+import { PaymentsOffError, ProviderRefusedError } from "../payments/errors.ts";
 import type { PaymentDoc, RefundDoc } from "../payments/model.ts";
 import type { Seen } from "../payments/provider.ts";
 import { REFUNDS } from "../payments/repository.ts";
@@ -19,8 +20,9 @@ export interface Difference {
 export function differencesOf(
   payment: PaymentDoc,
   refunded: number,
-  seen: Seen,
+  seen: Seen | null,
 ): Difference[] {
+  if (!seen) return [{ field: "status", ours: payment.status, theirs: "unknown" }];
   const status = payment.status === "failed" ? "cancelled" : payment.status;
   const pairs: [string, string | number, string | number][] = [
     ["status", status, seen.status],
@@ -52,10 +54,24 @@ async function sentBack(db: Db, ids: readonly string[]): Promise<Map<string, num
 /** Selects the payments that a provider knows. */
 export const BEGUN = { "provider.ref": { $exists: true } };
 
+/** null: the provider refuses to show the payment, or is no longer set up. */
+async function seenAt(
+  { providerOf }: BillingDeps,
+  { name, ref, account }: NonNullable<PaymentDoc["provider"]>,
+): Promise<Seen | null> {
+  try {
+    return await providerOf(name).read(ref, account);
+  } catch (error) {
+    if (error instanceof ProviderRefusedError || error instanceof PaymentsOffError)
+      return null;
+    throw error;
+  }
+}
+
 /** Adds to each payment what we have refunded of it, and its state at the provider. */
 export async function withProviderState(
   db: Db,
-  { providerOf }: BillingDeps,
+  deps: BillingDeps,
   begun: readonly PaymentDoc[],
 ) {
   const refunded = await sentBack(
@@ -71,7 +87,7 @@ export async function withProviderState(
         payment,
         provider,
         refunded: refunded.get(_id) ?? 0,
-        seen: await providerOf(provider.name).read(provider.ref),
+        seen: await seenAt(deps, provider),
       }));
     }),
   );

@@ -1,14 +1,14 @@
 /** Payments that should have ended by now. */
 import type { Db, Filter } from "mongodb";
-import { earlier, MINUTE_MS } from "#backbone/basics";
+import { DAY_MS, earlier, MINUTE_MS } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import { FOLLOW } from "../payments/look.ts";
 import type { PaymentDoc } from "../payments/model.ts";
 
 /** The time allowed for cancelling an expired payment at the provider, which normally takes seconds. */
 const GRACE_MS = 2 * MINUTE_MS;
-/** Banks can be slow, but a payment still processing after a day needs attention. */
-const LONGEST_MS = 24 * 60 * MINUTE_MS;
+/** A direct debit takes up to 14 working days. Only payments without a deadline are offered such methods. */
+const LONGEST_MS = 21 * DAY_MS;
 
 export const stuckAt = (now: Date): Filter<PaymentDoc> => ({
   status: { $in: ["initiated", "requires_action", "processing"] },

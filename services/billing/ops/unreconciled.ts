@@ -22,7 +22,10 @@ export function sampleUnreconciled(db: Db, deps: BillingDeps): void {
       .toArray();
     const amount = (await withProviderState(db, deps, recent)).reduce(
       (sum, { payment, refunded, seen }) =>
-        sum + Math.abs(netOf(payment, refunded) - netOf(seen, seen.refundedAmount)),
+        sum +
+        Math.abs(
+          netOf(payment, refunded) - (seen ? netOf(seen, seen.refundedAmount) : 0),
+        ),
       0,
     );
     deps.metrics.set("payments.unreconciled", amount, {});

@@ -17,6 +17,7 @@ import {
   Amount,
   BegunPaymentSchema,
   Currency,
+  DisputeKindSchema,
   DisputeStatusSchema,
   FailureCodeSchema,
   PayerId,
@@ -50,8 +51,18 @@ export const paymentEvents = {
     ...head,
     code: FailureCodeSchema,
     reason: Type.String({ description: "A human-readable explanation." }),
+    wasProcessing: Type.Optional(
+      Type.Boolean({ description: "It failed on its way, as a direct debit can." }),
+    ),
   }),
-  "payment.disputed": event({ ...head, status: DisputeStatusSchema }, {}),
+  "payment.disputed": event(
+    { ...head, status: DisputeStatusSchema, kind: Type.Optional(DisputeKindSchema) },
+    {},
+  ),
+  /** A bounced debit or a lost dispute has taken `amount` back, and the payer owes it again. */
+  "payment.returned": event({ ...head, kind: DisputeKindSchema }),
+  /** A lost dispute was won after all: `amount` is paid again. */
+  "payment.reinstated": event(head),
   /** Internal to billing: a payment provider has reported a change, so the payment is polled. */
   "webhook.received": event({
     webhookId: Type.String(),
@@ -59,6 +70,9 @@ export const paymentEvents = {
     type: Type.String({ description: "The provider's event type." }),
     paymentId: nullable(Id),
     ref: nullable(Type.String({ description: "The provider's id for the payment." })),
+    account: Type.Optional(
+      Type.String({ description: "The provider's id for the connected account." }),
+    ),
     createdAt: described(Time, "When the event was created, by the provider's clock."),
   }),
   "refund.issued": event({

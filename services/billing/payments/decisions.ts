@@ -21,6 +21,9 @@ export const isExpired = (
   now: Date,
 ): boolean => expiresAt !== null && expiresAt <= now;
 
+/** A payment without a deadline is given up after this long. Verifying a bank account can take ten days. */
+const ABANDONED_MS = 14 * DAY_MS;
+
 /**
  * The reason to cancel a pending payment at the provider, or undefined if there is none. It also applies to a payment
  * already cancelled there, since an earlier run may have crashed before recording that.
@@ -36,7 +39,10 @@ export function endOf(
   // A payment that falls back from `processing` was declined late by the bank. It fails without waiting for another
   // card.
   if (seen.declines >= MAX_DECLINES || payment.status === "processing") return "declined";
-  return isExpired(payment, now) ? "expired" : undefined;
+  if (isExpired(payment, now)) return "expired";
+  const isAbandoned =
+    payment.expiresAt === null && later(payment.updatedAt, ABANDONED_MS) <= now;
+  return isAbandoned ? "cancelled" : undefined;
 }
 
 /**
@@ -52,34 +58,53 @@ export function observe(
 ): PaymentDoc {
   if (isOver(payment)) return payment;
   const next = { ...payment, version: payment.version + 1, updatedAt: now };
+  const wasSlow = payment.status === "processing";
   if (seen.status === "succeeded")
-    return { ...next, status: "succeeded", paidAt: now, failure: null };
-  if (seen.status === "cancelled") return ended(next, end ?? "cancelled");
+    return {
+      ...next,
+      status: "succeeded",
+      paidAt: paidAtOf(seen, wasSlow, now),
+      failure: null,
+    };
+  if (seen.status === "cancelled")
+    return wasSlow && end === "declined"
+      ? ended(next, end, seen.declined ?? "The bank has refused the payment.")
+      : ended(next, end ?? "cancelled");
   const failure =
     seen.declined === null ? null : { code: "declined" as const, reason: seen.declined };
   const status =
-    seen.status === "processing" || payment.status === "processing"
-      ? "processing"
-      : "requires_action";
+    seen.status === "processing" || wasSlow ? "processing" : "requires_action";
   return status === payment.status && failure?.reason === payment.failure?.reason
     ? payment
     : { ...next, status, failure };
 }
 
-/** Ends a payment that was never started at a provider. */
+/** The provider's time of a slow payment is when it began. */
+const paidAtOf = ({ paidAt }: Seen, wasSlow: boolean, now: Date): Date =>
+  !wasSlow && paidAt && paidAt < now ? paidAt : now;
+
+/** Ends a payment that was never started at a provider, or that the provider does not know. */
 export const dropped = (payment: PaymentDoc, now: Date): PaymentDoc =>
   ended(
     { ...payment, version: payment.version + 1, updatedAt: now },
     payment.withdrawn ? "cancelled" : "expired",
   );
 
-const ended = (payment: PaymentDoc, code: FailureCode): PaymentDoc => ({
+export const ended = (
+  payment: PaymentDoc,
+  code: FailureCode,
+  reason = REASONS[code],
+): PaymentDoc => ({
   ...payment,
   status: code === "declined" ? "failed" : "cancelled",
-  failure: { code, reason: REASONS[code] },
+  failure: { code, reason },
 });
 
 const LOOKS_MINUTES = [1, 5, 30];
+/** After this many polls, which take a day, there is one a day. */
+export const FIRST_DAY_LOOKS = 27;
+/** Polling ends after about half a year, which is longer than a dispute takes. A webhook starts it again. */
+export const MAX_LOOKS = 210;
 
 /** When to poll a payment next, in case a webhook was lost. */
 export function nextLook(
@@ -87,7 +112,8 @@ export function nextLook(
   looks: number,
   now: Date,
 ): Date {
-  const next = now.getTime() + (LOOKS_MINUTES[looks] ?? 60) * MINUTE_MS;
+  const minutes = LOOKS_MINUTES[looks] ?? (looks < FIRST_DAY_LOOKS ? 60 : 24 * 60);
+  const next = now.getTime() + minutes * MINUTE_MS;
   const isToCome = expiresAt !== null && expiresAt > now;
   return new Date(isToCome ? Math.min(next, expiresAt.getTime()) : next);
 }
@@ -98,13 +124,15 @@ const FEE_LOOKS = 4;
 /** When to poll again, or undefined if no further change is expected. */
 export function lookAgainAt(
   payment: PaymentDoc,
-  { fee }: Pick<Seen, "fee">,
+  { fee, refunds = [] }: Pick<Seen, "fee"> & Partial<Pick<Seen, "refunds">>,
   looks: number,
   now: Date,
 ): Date | undefined {
+  if (looks >= MAX_LOOKS) return undefined;
   if (!isOver(payment)) return nextLook(payment, looks, now);
   if (payment.status !== "succeeded") return undefined;
-  if (payment.dispute === "opened") return later(now, DAY_MS);
+  if (payment.dispute === "opened" || refunds.some(({ status }) => status === "pending"))
+    return later(now, DAY_MS);
   return fee === null && looks < FEE_LOOKS
     ? nextLook({ expiresAt: null }, looks, now)
     : undefined;

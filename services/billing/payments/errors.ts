@@ -2,6 +2,7 @@ import {
   conflict,
   errorsOf,
   forbidden,
+  invalid,
   UnavailableError,
   unavailable,
 } from "#backbone/basics";
@@ -45,22 +46,37 @@ export const RefundNotFailedError = conflict(
     `The refund is ${status}; only a failed one is sent again, or paid in another way.`,
 );
 
-/** The provider understood the request and rejected it. */
+export const AmountTooSmallError = invalid(
+  "AMOUNT_TOO_SMALL",
+  (least: Money) =>
+    `Less than ${decimal(least)} ${least.currency} can't be paid through the payment provider.`,
+  ({ amount }) => ({ minimum: amount }),
+);
+
+/** The provider understood the request and rejected it. `isUnknown`: it does not have what was asked for. */
 export const ProviderRefusedError = conflict(
   "PROVIDER_REFUSED",
-  (reason: string) => `The payment provider has refused it: ${reason}`,
+  (reason: string, _isUnknown?: boolean) =>
+    `The payment provider has refused it: ${reason}`,
+  (_reason: string, isUnknown?: boolean) => (isUnknown ? { isUnknown } : {}),
 );
+export const isUnknownThere = (error: unknown): boolean =>
+  error instanceof ProviderRefusedError && error.data.isUnknown === true;
 /** Neither Stripe nor a sandbox is set up. */
 export const PaymentsOffError = unavailable(
   "PAYMENTS_OFF",
   "Nothing can be paid here at the moment: no payment provider is set up (STRIPE_SECRET_KEY).",
 );
-/** There was no usable response, so the outcome is unknown. Retry with the same idempotency key. */
-export const providerAway = (provider: string) =>
+/**
+ * There was no usable response, so the outcome is unknown. Retry with the same idempotency key.
+ * @param isKeySpent the provider will give this answer for as long as it remembers the key
+ */
+export const providerAway = (provider: string, isKeySpent = false) =>
   new UnavailableError(
     `The payment provider (${provider}) does not answer at the moment. Try again.`,
     {
       retryAfter: 5,
+      ...(isKeySpent && { isKeySpent }),
     },
   );
 

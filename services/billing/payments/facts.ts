@@ -2,7 +2,13 @@
 
 import type { Tx } from "#backbone";
 import { aggregateOf } from "#shared/fields";
-import type { DisputeStatus, Failure, PaymentDoc, RefundDoc } from "./model.ts";
+import type {
+  DisputeKind,
+  DisputeStatus,
+  Failure,
+  PaymentDoc,
+  RefundDoc,
+} from "./model.ts";
 
 const head = ({ _id, subject, payerId, buildingId, amount, currency }: PaymentDoc) => ({
   paymentId: _id,
@@ -27,20 +33,36 @@ export const publishSucceeded = (tx: Tx<"billing">, payment: PaymentDoc, paidAt:
     aggregateOf(payment),
   );
 
-export const publishFailed = (tx: Tx<"billing">, payment: PaymentDoc, failure: Failure) =>
-  tx.publish("payment.failed", { ...head(payment), ...failure }, aggregateOf(payment));
+export const publishFailed = (
+  tx: Tx<"billing">,
+  payment: PaymentDoc,
+  failure: Failure & { wasProcessing?: true },
+) => tx.publish("payment.failed", { ...head(payment), ...failure }, aggregateOf(payment));
 
 export const publishDisputed = (
   tx: Tx<"billing">,
   payment: PaymentDoc,
   amount: number,
   status: DisputeStatus,
+  kind: DisputeKind,
 ) =>
   tx.publish(
     "payment.disputed",
-    { ...head(payment), amount, status },
+    { ...head(payment), amount, status, kind },
     aggregateOf(payment),
   );
+
+/** @param amount by how much the payer's debt has grown, or shrunk */
+export function publishReturned(
+  tx: Tx<"billing">,
+  payment: PaymentDoc,
+  amount: number,
+  kind: DisputeKind,
+): void {
+  const told = { ...head(payment), amount: Math.abs(amount) };
+  if (amount > 0) tx.publish("payment.returned", { ...told, kind }, aggregateOf(payment));
+  if (amount < 0) tx.publish("payment.reinstated", told, aggregateOf(payment));
+}
 
 /** How the keys of refunds begin that the end of a booking or job has caused. */
 const PROMISES = ["booking/", "job/"];

@@ -2,14 +2,17 @@
  * One job per payment polls the provider until the payment is final. It runs immediately after a webhook and otherwise
  * on a timer, and it cancels an expired payment.
  */
-import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import type { JobKind, Settle, Tx } from "#backbone";
+import { watchBalance } from "../connect/read-balance.ts";
 import type { BillingDeps } from "../deps.ts";
 import { dropped, endOf, isExpired, isOver, lookAgainAt, observe } from "./decisions.ts";
 import { settleDispute } from "./dispute.ts";
+import { isUnknownThere } from "./errors.ts";
 import { FOLLOW, type FollowData, lookAt } from "./look.ts";
 import type { PaymentDoc } from "./model.ts";
 import { PAYMENTS, payments } from "./repository.ts";
-import { settleRefunds } from "./send-refund.ts";
+import { untilRefused } from "./retries.ts";
+import { settleRefunds } from "./seen-refunds.ts";
 import { settle, settleFee } from "./settle.ts";
 
 const read = (tx: Tx<"billing">, _id: string) =>
@@ -23,26 +26,46 @@ export const followPayment: JobKind<"billing", FollowData> = {
   ): Promise<Settle<"billing">> => {
     const payment = await payments(store.db).findOne({ _id: paymentId });
     if (!payment?.provider) return (tx) => settleUnbegun(tx, deps, paymentId);
-    const { name, ref } = payment.provider;
+    const purse = payment.provider;
+    const { name, ref, account } = purse;
     const provider = deps.providerOf(name);
-    const seen = await provider.read(ref);
+    const seen = await provider.read(ref, account).catch((error: unknown) => {
+      if (payment.withdrawn && isUnknownThere(error)) return undefined;
+      throw error;
+    });
+    if (!seen) return (tx) => settleUnknown(tx, deps, paymentId);
     const end = endOf(payment, seen, deps.clock());
     // The response to `cancel` is authoritative: a last-moment payment still counts.
-    const last = end && seen.status !== "cancelled" ? await provider.cancel(ref) : seen;
+    const last =
+      end && seen.status !== "cancelled" ? await provider.cancel(ref, account) : seen;
+    // Cancelling clears the reason of the last decline.
+    const declined = last.declined ?? seen.declined;
     return async (tx) => {
       const before = await read(tx, paymentId);
       if (!before) return;
-      const after = observe(before, last, end, tx.now);
+      const after = observe(before, { ...last, declined }, end, tx.now);
       await settle(tx, deps, before, after);
       await settleFee(tx, after, last.fee);
-      await settleRefunds(tx, last.refunds);
-      const settled = await settleDispute(tx, after, last.dispute);
+      if (after.status === "succeeded") await watchBalance(tx, purse);
+      const refunded = await settleRefunds(tx, after, last.refunds);
+      const settled = await settleDispute(tx, refunded, last.dispute);
       const again = lookAgainAt(settled, last, looks, tx.now);
       if (again) await tx.reschedule(lookAt(settled, again, looks + 1));
     };
   },
-  ...untilDone,
+  ...untilRefused,
 };
+
+/** Ends a withdrawn payment that the provider does not know, so that its subject can be paid anew. */
+async function settleUnknown(
+  tx: Tx<"billing">,
+  deps: BillingDeps,
+  paymentId: string,
+): Promise<void> {
+  const payment = await read(tx, paymentId);
+  if (payment && !isOver(payment))
+    await settle(tx, deps, payment, dropped(payment, tx.now));
+}
 
 async function settleUnbegun(
   tx: Tx<"billing">,

@@ -4,6 +4,7 @@ import { type Actor, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
 import {
+  type DisputeKindSchema,
   type DisputeStatusSchema,
   type FailureCodeSchema,
   PaymentSchema,
@@ -20,13 +21,29 @@ export type PaymentStatus = Static<typeof PaymentStatusSchema>;
 export type RefundStatus = Static<typeof RefundStatusSchema>;
 export type RefundReason = Static<typeof RefundReasonSchema>;
 export type DisputeStatus = Static<typeof DisputeStatusSchema>;
+export type DisputeKind = Static<typeof DisputeKindSchema>;
 export type ProviderName = Static<typeof ProviderNameSchema>;
 
 export type FailureCode = Static<typeof FailureCodeSchema>;
 
+/** An account at a payment provider: a connected one or, without `account`, the installation's own. */
+export interface Purse {
+  name: ProviderName;
+  account?: string | undefined;
+}
+
 export interface Failure {
   code: FailureCode;
   reason: string;
+}
+
+/** Where the money that a payer's bank has taken is booked, beside `returnedAmount`. Minor units. */
+export interface Chargeback {
+  kind: DisputeKind;
+  /** It stands in for refunds that were promised. */
+  offset: number;
+  /** The payer had it refunded before, so it is the building's loss. */
+  writtenOff: number;
 }
 
 export interface PaymentDoc extends ResourceDoc {
@@ -44,15 +61,21 @@ export interface PaymentDoc extends ResourceDoc {
   /** Minor units reserved by refunds, whether sent or not. It never exceeds `amount`. */
   refundedAmount: number;
   dispute: DisputeStatus | null;
-  /** Taken back by the payer's bank, minor units. */
+  /** What the payer's bank disputes, minor units. */
   disputedAmount?: number;
+  /** What it has taken for good, and the payer owes again. With `refundedAmount` it never exceeds `amount`. */
+  returnedAmount?: number;
+  /** Absent in disputes from earlier releases, which booked a lost one as a refund. */
+  chargeback?: Chargeback;
   /** A refund that waits for the end of the dispute: its key, and minor units. */
   promised?: { key: string; amount: number };
   failure: Failure | null;
   expiresAt: Date | null;
   paidAt: Date | null;
   /** The provider and its id for the payment; null until the payer starts paying. */
-  provider: { name: ProviderName; ref: string } | null;
+  provider: (Purse & { ref: string }) | null;
+  /** The money goes on to a service provider's connected account, so the installation's own account takes it. */
+  isForTransfer?: true;
   /** The request for payment was withdrawn. */
   withdrawn?: true;
   /** Links later steps to the originating request in the event log. */
@@ -85,6 +108,7 @@ export interface Charge {
   amount: number;
   currency: string;
   expiresAt: Date | null;
+  isForTransfer?: true;
 }
 
 export const holdOf = ({ type, id }: Subject): string => `${type}/${id}`;

@@ -4,7 +4,7 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { receivable, refundsPending } from "../accounts.ts";
 import { credit, debit, postEntry } from "../ledger.ts";
-import { onRefunded } from "../on-paid.ts";
+import { onRefunded, onReturned } from "../on-paid.ts";
 import {
   NothingToRefundError,
   PaymentDisputedError,
@@ -24,11 +24,17 @@ export interface RefundAsked {
   note?: string | undefined;
 }
 
-/** What has not been claimed by a refund yet, minor units. Pure. */
+/** What has neither been claimed by a refund nor taken back by the payer's bank, minor units. Pure. */
 export const restOf = ({
   amount,
   refundedAmount,
-}: Pick<PaymentDoc, "amount" | "refundedAmount">): number => amount - refundedAmount;
+  returnedAmount = 0,
+}: Pick<PaymentDoc, "amount" | "refundedAmount" | "returnedAmount">): number =>
+  amount - refundedAmount - returnedAmount;
+
+/** The payer's bank holds the money. It does not during an inquiry, which a refund can settle. */
+const isWithheld = ({ dispute, chargeback }: PaymentDoc): boolean =>
+  dispute === "opened" && chargeback?.kind !== "inquiry";
 
 /** Pure. @throws NothingToRefundError, PaymentDisputedError, RefundTooHighError */
 export function newRefund(
@@ -37,9 +43,9 @@ export function newRefund(
   asked: RefundAsked,
   now: Date,
 ): RefundDoc {
-  const { _id: paymentId, status, dispute, subject, buildingId, currency } = payment;
+  const { _id: paymentId, status, subject, buildingId, currency } = payment;
   if (status !== "succeeded") throw new NothingToRefundError(status);
-  if (dispute === "opened") throw new PaymentDisputedError();
+  if (isWithheld(payment)) throw new PaymentDisputedError();
   const rest = restOf(payment);
   const { key, amount = rest, reason, note = null } = asked;
   if (amount > rest || rest === 0)
@@ -102,9 +108,50 @@ export async function acceptRefund(
   return after;
 }
 
+/** Records a refund that needs no sending, which is possible during a dispute too. */
+export async function recordRefund(
+  tx: Tx<"billing">,
+  payment: PaymentDoc,
+  asked: RefundAsked,
+  status: RefundDoc["status"],
+): Promise<{ payment: PaymentDoc; refund: RefundDoc }> {
+  const refund = {
+    ...newRefund(newId(), { ...payment, dispute: null }, asked, tx.now),
+    status,
+  };
+  return { payment: await acceptRefund(tx, payment, refund), refund };
+}
+
+/** How the keys of refunds end for which a lost dispute stands in. */
+export const OFFSET = "/offset";
+
+/** The payer has the money from their bank already, so the refund only cancels what they owe for it. */
+async function offsetRefund(
+  tx: Tx<"billing">,
+  before: PaymentDoc,
+  key: string,
+  amount: number,
+): Promise<PaymentDoc> {
+  const { chargeback, returnedAmount = 0 } = before;
+  if (!chargeback || amount === 0) return before;
+  const freed = {
+    ...before,
+    returnedAmount: returnedAmount - amount,
+    chargeback: { ...chargeback, offset: chargeback.offset + amount },
+  };
+  const lines = [
+    debit(refundsPending, amount),
+    credit(receivable(before.account), amount),
+  ];
+  await postEntry(tx, entryOf(freed, `refund.offset/${key}`, lines));
+  await onReturned(tx, freed, -amount);
+  const asked = { key: key + OFFSET, amount, reason: "cancellation" as const };
+  return (await recordRefund(tx, freed, asked, "succeeded")).payment;
+}
+
 /**
  * Refunds a promised amount, capped at what has not been refunded yet. During a dispute the payer already has the
- * money, so the refund is deferred and made only if the building wins.
+ * money, so the refund waits for the decision.
  */
 export async function refundAsPromised(
   tx: Tx<"billing">,
@@ -112,11 +159,21 @@ export async function refundAsPromised(
   key: string,
   promised: number,
 ): Promise<void> {
-  const amount = Math.min(promised, restOf(payment));
-  if (amount === 0) return;
-  if (payment.dispute === "opened")
+  const amount = Math.min(promised, payment.amount - payment.refundedAmount);
+  const keys = { key: { $in: [key, key + OFFSET] } };
+  if (amount === 0 || (await tx.collection<RefundDoc>(REFUNDS).findOne(keys))) return;
+  if (isWithheld(payment)) {
     await tx
       .collection<PaymentDoc>(PAYMENTS)
       .updateOne({ _id: payment._id }, { $set: { promised: { key, amount } } });
-  else await claimRefund(tx, payment, { key, amount, reason: "cancellation" });
+    return;
+  }
+  const offset = Math.min(amount, payment.returnedAmount ?? 0);
+  const after = await offsetRefund(tx, payment, key, offset);
+  if (amount > offset)
+    await claimRefund(tx, after, {
+      key,
+      amount: amount - offset,
+      reason: "cancellation",
+    });
 }

@@ -18,10 +18,12 @@ export async function ensurePaymentIndexes(db: Db): Promise<void> {
       { key: { status: 1, _id: -1 } },
       { key: { "subject.id": 1, _id: -1 } },
       { key: { "provider.ref": 1 }, sparse: true },
+      { key: { "provider.account": 1, _id: 1 } },
     ]),
     refunds(db).createIndexes([
       { key: { key: 1 }, unique: true },
       { key: { paymentId: 1, _id: -1 } },
+      { key: { buildingId: 1, _id: -1 } },
       { key: { status: 1, _id: -1 } },
     ]),
   ]);

@@ -22,6 +22,8 @@ export const PaymentStatusSchema = oneOf(
 );
 export const RefundStatusSchema = oneOf("pending", "succeeded", "failed");
 export const DisputeStatusSchema = oneOf("opened", "won", "lost");
+/** `inquiry`: the bank only asks, and takes no money. `bounce`: a direct debit has come back unpaid. */
+export const DisputeKindSchema = oneOf("inquiry", "chargeback", "bounce");
 export const RefundReasonSchema = oneOf(
   "cancellation",
   "duplicate",
@@ -43,6 +45,12 @@ export const PaymentSchema = Type.Object({
   refundedAmount: Type.Integer({
     description: "The refunded amount in minor units, including pending refunds.",
   }),
+  returnedAmount: Type.Optional(
+    Type.Integer({
+      description:
+        "What a bounced debit or a lost dispute has taken back, in minor units. The payer owes it again.",
+    }),
+  ),
   dispute: nullable(DisputeStatusSchema),
   failure: nullable(
     Type.Object(
@@ -62,11 +70,22 @@ export const BegunPaymentSchema = Type.Object({
   ...PaymentSchema.properties,
   payUrl: nullable(
     Type.String({
-      description: "The provider's checkout page, valid until the payment ends.",
+      description:
+        "The sandbox's checkout page, valid until the payment ends. Add `?return_url=` to have the payer sent back.",
     }),
   ),
   clientSecret: nullable(
     Type.String({ description: "The client secret for Stripe's payment form." }),
+  ),
+  provider: ProviderNameSchema,
+  publishableKey: nullable(
+    Type.String({ description: "The first argument of `Stripe()` in the browser." }),
+  ),
+  connectedAccount: nullable(
+    Type.String({
+      description:
+        "The building's account at the provider: `stripeAccount` of `Stripe()`.",
+    }),
   ),
 });
 

@@ -1,15 +1,15 @@
 /** Sends a refund through the provider and records the result. */
 import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
 import { later } from "#backbone/basics";
-import { providerClearing, refundsPending } from "../accounts.ts";
+import { refundsPending } from "../accounts.ts";
 import { credit, debit, postEntry } from "../ledger.ts";
 import { ProviderRefusedError } from "./errors.ts";
 import { publishRefunded } from "./facts.ts";
 import { causeOf, lookAt, PROVIDER_LANE } from "./look.ts";
 import type { PaymentDoc, RefundDoc } from "./model.ts";
-import type { SeenRefund } from "./provider.ts";
+import type { RefundOutcome } from "./provider.ts";
 import { PAYMENTS, payments, REFUNDS, refunds } from "./repository.ts";
-import { entryOf } from "./settle.ts";
+import { clearingOf, entryOf } from "./settle.ts";
 
 interface Data {
   refundId: string;
@@ -31,18 +31,22 @@ export const sendRefund: JobKind<"billing", Data> = {
     const payment =
       refund && (await payments(store.db).findOne({ _id: refund.paymentId }));
     if (!payment?.provider || refund?.status !== "pending") return async () => {};
-    const { name, ref } = payment.provider;
+    const { name, ref, account } = payment.provider;
     const { amount, currency, attempt } = refund;
     const key = `refund/${refundId}/${attempt}`;
     const sent = await deps
       .providerOf(name)
-      .refund({ ref, amount, currency, key, refundId })
-      .catch((error: unknown): SeenRefund => {
+      .refund({ ref, account, amount, currency, key, refundId, attempt })
+      .catch((error: unknown): RefundOutcome => {
         if (error instanceof ProviderRefusedError)
           return { ref: "", status: "failed", failure: error.message };
         throw error;
       });
-    return (tx) => settleRefund(tx, refundId, sent);
+    return async (tx) => {
+      await settleRefund(tx, refundId, sent);
+      // It may have been refused because somebody was faster in the provider's dashboard.
+      if (sent.ref === "") await tx.reschedule(lookAt(payment, tx.now));
+    };
   },
   ...untilDone,
 };
@@ -51,7 +55,7 @@ export const sendRefund: JobKind<"billing", Data> = {
 export async function settleRefund(
   tx: Tx<"billing">,
   refundId: string,
-  sent: SeenRefund,
+  sent: RefundOutcome,
 ): Promise<void> {
   const refunds = tx.collection<RefundDoc>(REFUNDS);
   const before = await refunds.findOne({ _id: refundId });
@@ -73,30 +77,14 @@ export async function settleRefund(
   if (sent.status === "pending")
     return tx.schedule(lookAt(payment, later(tx.now, 3_600_000)));
   if (!hasChanged) return;
-  const clearing = providerClearing(payment.provider.name);
+  const clearing = clearingOf(payment.provider);
   if (sent.status === "succeeded") {
     const lines = [debit(refundsPending, amount), credit(clearing, amount)];
-    await postEntry(tx, entryOf(payment, `refund.succeeded/${_id}/${attempt}`, lines));
+    const cause = `refund.succeeded/${_id}/${attempt}`;
+    await postEntry(tx, entryOf(payment, cause, lines, sent.at));
     publishRefunded(tx, payment, before);
   } else if (status === "succeeded") {
     const lines = [debit(clearing, amount), credit(refundsPending, amount)];
     await postEntry(tx, entryOf(payment, `refund.returned/${_id}/${attempt}`, lines));
-  }
-}
-
-/** Updates known refunds from the provider's state. */
-export async function settleRefunds(
-  tx: Tx<"billing">,
-  seen: readonly SeenRefund[],
-): Promise<void> {
-  if (seen.length === 0) return;
-  const byRef = new Map(seen.map((one) => [one.ref, one]));
-  const known = await tx
-    .collection<RefundDoc>(REFUNDS)
-    .find({ ref: { $in: [...byRef.keys()] } })
-    .toArray();
-  for (const { _id, ref, status } of known) {
-    const now = byRef.get(ref ?? "");
-    if (now && now.status !== status) await settleRefund(tx, _id, now);
   }
 }

@@ -1,12 +1,12 @@
 /** Saves a payment's new state and all its effects in one transaction. */
 import type { Tx } from "#backbone";
-import { fees, providerClearing, receivable } from "../accounts.ts";
+import { type Account, fees, providerClearing, receivable } from "../accounts.ts";
 import type { BillingDeps } from "../deps.ts";
 import { credit, debit, type Entry, postEntry } from "../ledger.ts";
 import { onPaid } from "../on-paid.ts";
 import { isOver } from "./decisions.ts";
 import { publishFailed, publishSucceeded } from "./facts.ts";
-import type { PaymentDoc } from "./model.ts";
+import type { PaymentDoc, Purse } from "./model.ts";
 import { PAYMENTS } from "./repository.ts";
 
 /**
@@ -27,11 +27,23 @@ export async function savePayment(tx: Tx<"billing">, payment: PaymentDoc): Promi
     .updateOne({ _id }, { $set: fields, ...freed });
 }
 
+/** What the provider holds. A building's own money is kept apart from what the installation's account holds for it. */
+export const clearingOf = ({ name, account }: Purse): Account =>
+  providerClearing(account === undefined ? name : `${name}:connected`);
+
 export const entryOf = (
   { subject, currency, buildingId }: PaymentDoc,
   cause: string,
   lines: Entry["lines"],
-): Entry => ({ cause, lines, subject, currency, buildingId });
+  movedOn?: Date,
+): Entry => ({
+  cause,
+  lines,
+  subject,
+  currency,
+  buildingId,
+  ...(movedOn && { movedOn }),
+});
 
 /** @param after the new state of `before` */
 export async function settle(
@@ -46,14 +58,18 @@ export async function settle(
   const { _id, status, amount, account, provider, failure, paidAt } = after;
   if (status === "succeeded" && provider && paidAt) {
     const lines = [
-      debit(providerClearing(provider.name), amount),
+      debit(clearingOf(provider), amount),
       credit(receivable(account), amount),
     ];
-    await postEntry(tx, entryOf(after, `payment.succeeded/${_id}`, lines));
+    await postEntry(tx, entryOf(after, `payment.succeeded/${_id}`, lines, paidAt));
     await onPaid(tx, after);
     publishSucceeded(tx, after, paidAt);
   }
-  if (isOver(after) && failure) publishFailed(tx, after, failure);
+  if (isOver(after) && failure)
+    publishFailed(tx, after, {
+      ...failure,
+      ...(before.status === "processing" && { wasProcessing: true }),
+    });
   if (isOver(after))
     tx.afterCommit(() => metrics.increment("payments.total", { outcome: status }));
 }
@@ -64,11 +80,10 @@ export async function settleFee(
   payment: PaymentDoc,
   fee: number | null,
 ): Promise<void> {
-  const { _id, status, provider } = payment;
+  const { _id, status, provider, paidAt } = payment;
   if (status !== "succeeded" || !provider || !fee) return;
-  const lines = [
-    debit(fees(provider.name), fee),
-    credit(providerClearing(provider.name), fee),
-  ];
-  await postEntry(tx, entryOf(payment, `payment.fee/${_id}`, lines));
+  const lines = [debit(fees(provider.name), fee), credit(clearingOf(provider), fee)];
+  await postEntry(tx, entryOf(payment, feeCause(_id), lines, paidAt ?? undefined));
 }
+
+export const feeCause = (paymentId: string): string => `payment.fee/${paymentId}`;

@@ -2,14 +2,19 @@
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import { publishInitiated } from "./facts.ts";
+import { ended } from "./decisions.ts";
+import { AmountTooSmallError } from "./errors.ts";
+import { publishFailed, publishInitiated } from "./facts.ts";
 import { lookAt } from "./look.ts";
+import { missedMinimum } from "./minimum.ts";
 import { type Charge, holdOf, newPayment, type PaymentDoc } from "./model.ts";
 import { PAYMENTS } from "./repository.ts";
 
 /**
  * Runs in the caller's transaction. A subject that has a pending payment, or is paid, keeps that payment.
+ * Below the provider's minimum, the payment of a booking or quote ends at once, which frees what was held.
  * @returns the new or existing payment
+ * @throws AmountTooSmallError for an invoice, whose payer is waiting for the answer
  */
 export async function startPayment(
   tx: Tx<"billing">,
@@ -19,8 +24,28 @@ export async function startPayment(
   const running = await payments.findOne({ holds: holdOf(charge.subject) });
   if (running) return running;
   const payment = newPayment(newId(), charge, tx.cause.correlationId ?? null, tx.now);
+  const least = missedMinimum(charge);
+  if (least) return refuse(tx, payment, new AmountTooSmallError(least));
   await payments.insertOne(payment);
   publishInitiated(tx, payment);
   if (payment.expiresAt) await tx.reschedule(lookAt(payment, payment.expiresAt));
   return payment;
+}
+
+async function refuse(
+  tx: Tx<"billing">,
+  payment: PaymentDoc,
+  error: Error,
+): Promise<PaymentDoc> {
+  if (payment.subject.type === "invoice") throw error;
+  const failure = { code: "cancelled" as const, reason: error.message };
+  const { holds: _, ...over } = ended(
+    { ...payment, version: 2 },
+    failure.code,
+    failure.reason,
+  );
+  await tx.collection<PaymentDoc>(PAYMENTS).insertOne(over);
+  publishInitiated(tx, payment);
+  publishFailed(tx, over, failure);
+  return over;
 }

@@ -13,15 +13,19 @@ export const paymentStates = stateMachine(["initiated"], {
   cancelled: [],
 });
 
-/** A failed refund is sent again by an operator, or paid in another way. */
+/**
+ * A failed refund is sent again by an operator, or paid in another way. One for which a lost dispute stood in is sent
+ * when that is won after all.
+ */
 export const refundStates = stateMachine(["pending"], {
   pending: ["succeeded", "failed"],
-  succeeded: ["failed"],
+  succeeded: ["failed", "pending"],
   failed: ["pending", "succeeded"],
 });
 
+/** Banks revise their decisions, and a closed inquiry can be followed by a chargeback. */
 export const disputeStates = stateMachine(["opened"], {
   opened: ["won", "lost"],
-  won: [],
-  lost: [],
+  won: ["opened", "lost"],
+  lost: ["opened", "won"],
 });

@@ -17,7 +17,7 @@ export interface WebhookDoc {
   type: string;
   paymentId: string | null;
   ref: string | null;
-  /** `ignored`: it concerns none of our payments. */
+  /** `ignored`: it concerns none of our payments or accounts. */
   status: "received" | "handled" | "ignored";
   createdAt: Date;
   /** This field has a TTL index. */
@@ -81,7 +81,7 @@ export async function keepWebhook(
   notice: Notice,
 ): Promise<boolean> {
   const webhooks = tx.collection<WebhookDoc>(WEBHOOKS);
-  const { id, type, createdAt, paymentId, ref } = notice;
+  const { id, type, createdAt, paymentId, ref, account } = notice;
   const _id = `${provider}/${id}`;
   const webhook = {
     _id,
@@ -102,6 +102,7 @@ export async function keepWebhook(
       type,
       paymentId,
       ref,
+      ...(account !== undefined && { account }),
       createdAt: createdAt.toISOString(),
     });
   return isNew !== undefined;

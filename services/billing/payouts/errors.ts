@@ -11,6 +11,10 @@ export const HouseAccountMissingError = conflict(
   "HOUSE_ACCOUNT_MISSING",
   "The building has no account to pay from: set the IBAN in its billing settings.",
 );
+export const NoBankPayoutsError = conflict(
+  "PAYOUT_WITHOUT_BANK",
+  "This run pays everybody through the payment provider, so there is no file for the bank.",
+);
 export const PayoutRunBusyError = conflict(
   "PAYOUT_RUN_BUSY",
   "Somebody else pays out these jobs at this moment. Look at the building's payout runs.",

@@ -1,4 +1,6 @@
 /** Payouts' hooks for refunds and personal data. There is no `paid` hook, because job events create the earnings. */
+import type { ConnectedDoc } from "../connect/model.ts";
+import { CONNECTED } from "../connect/repository.ts";
 import type { MoneyHooks } from "../money-hooks.ts";
 import { postReturned } from "./entries.ts";
 import { afterRefunds, type EarningDoc } from "./model.ts";
@@ -23,6 +25,7 @@ export const payoutHooks: MoneyHooks = {
   /** Payout records keep the payee for accounting; their link to the user account is removed. */
   async forgotten(tx, userId) {
     await tx.collection<AccountDoc>(ACCOUNTS).deleteOne({ _id: userId });
+    await tx.collection<ConnectedDoc>(CONNECTED).deleteOne({ _id: userId });
     await tx
       .collection<EarningDoc>(EARNINGS)
       .updateMany({ providerUserId: userId }, { $set: { providerUserId: null } });

@@ -2,7 +2,7 @@
 import { excerpt } from "#backbone/basics";
 import { decimal } from "#shared/money";
 import { xmlOf } from "../xml.ts";
-import { NotSepaError } from "./errors.ts";
+import { NoBankPayoutsError, NotSepaError } from "./errors.ts";
 import type { Payout, RunDoc } from "./run.ts";
 
 const NAMESPACE = "urn:iso:std:iso:20022:tech:xsd:pain.001.001.09";
@@ -11,9 +11,10 @@ const reference = (id: string): string => id.replaceAll("-", "");
 /** Banks cut longer names, or refuse the file. */
 const nameOf = (text: string): string => excerpt(text, 70, "").trim();
 
-/** The standard prescribes the element order. @throws NotSepaError */
+/** The standard prescribes the element order. @throws NoBankPayoutsError, NotSepaError */
 export function painOf(run: RunDoc): string {
   const { _id, house, currency, amount, payouts, createdAt } = run;
+  if (payouts.length === 0) throw new NoBankPayoutsError();
   if (currency !== "EUR") throw new NotSepaError(currency);
   const totals = {
     NbOfTxs: String(payouts.length),

@@ -24,9 +24,10 @@ export interface Payout {
 export interface RunDoc extends ResourceDoc {
   buildingId: string;
   /** A snapshot taken when the run was created. */
-  house: { name: string; iban: string };
+  house: { name: string; iban: string | null };
   currency: string;
   amount: number;
+  transferred?: number;
   payouts: Payout[];
 }
 
@@ -38,7 +39,8 @@ interface House {
 
 /**
  * Creates one transfer per provider. Providers without a payout account are left for a later run.
- * @param due earnings in one currency
+ * @param due earnings in one currency, for the building's bank to pay
+ * @param sent earnings in the same currency that go to connected accounts
  * @throws NothingToPayOutError, HouseAccountMissingError
  */
 export function newRun(
@@ -47,6 +49,7 @@ export function newRun(
   due: readonly EarningDoc[],
   accounts: readonly AccountDoc[],
   now: Date,
+  sent: readonly EarningDoc[] = [],
 ): RunDoc {
   const known = new Map(accounts.map((account) => [account._id, account]));
   const byProvider = Map.groupBy(due, ({ providerId }) => providerId);
@@ -67,16 +70,19 @@ export function newRun(
       },
     ];
   });
-  if (payouts.length === 0) throw new NothingToPayOutError(byProvider.size);
-  if (iban === null) throw new HouseAccountMissingError();
+  if (payouts.length + sent.length === 0) throw new NothingToPayOutError(byProvider.size);
+  if (iban === null && payouts.length > 0) throw new HouseAccountMissingError();
   const amount = payouts.reduce((sum, payout) => sum + payout.amount, 0);
   const stamp = { version: 1, createdAt: now, updatedAt: now };
   return {
     _id: id,
     buildingId,
     house: { name, iban },
-    currency: due[0]?.currency ?? "",
+    currency: (due[0] ?? sent[0])?.currency ?? "",
     amount,
+    ...(sent.length > 0 && {
+      transferred: sent.reduce((sum, earning) => sum + netOf(earning), 0),
+    }),
     payouts,
     ...stamp,
   };

@@ -43,7 +43,16 @@ export const AccountSchema = Type.Object({
 export const RunSchema = Type.Object({
   ...resource,
   buildingId: Id,
-  amount: Amount,
+  amount: described(
+    Amount,
+    "The sum of `payouts`, which the building's bank is to pay, in minor units.",
+  ),
+  transferred: Type.Optional(
+    described(
+      Amount,
+      "What the run sends to connected accounts through the payment provider, in minor units.",
+    ),
+  ),
   currency: Currency,
   payouts: Type.Array(
     Type.Object({

@@ -91,6 +91,9 @@ export const TransferSchema = Type.Object({
   buildingId: Id,
   statementId: Id,
   status: StatusSchema,
+  payoutId: Type.Optional(
+    described(Id, "It is this payout of the payment provider, and so pays no invoice."),
+  ),
   day: Day,
   amount: Amount,
   currency: Currency,

@@ -1,5 +1,6 @@
 /** Matches a statement's transfers to invoices in batches, one transaction each. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { bookPayoutsOnStatement } from "../connect/on-statement.ts";
 import { type InvoiceDoc, restOf } from "../invoicing/model.ts";
 import { INVOICES } from "../invoicing/repository.ts";
 import { saveSettled } from "../invoicing/save-settled.ts";
@@ -83,8 +84,15 @@ async function matchBatch(tx: Tx<"billing">, statementId: string): Promise<boole
   const entries = batch.map(entryOfArrival);
   const after: TransferDoc[] = [];
   const paid = new Set<string>();
+  const payouts = await bookPayoutsOnStatement(tx, batch);
   for (const transfer of batch) {
     const { amount, currency, references, iban, version } = transfer;
+    const payoutId = payouts.get(transfer._id);
+    if (payoutId) {
+      const stamp = { version: version + 1, updatedAt: tx.now };
+      after.push({ ...transfer, status: "ignored", payoutId, ...stamp });
+      continue;
+    }
     const known = [...invoices.values()].filter(
       (invoice) => invoice.currency === currency,
     );

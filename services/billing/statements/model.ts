@@ -52,6 +52,8 @@ export interface TransferDoc extends ResourceDoc {
   invoiceId: string | null;
   /** The payer's account in the ledger, once an invoice is known. */
   account?: string;
+  /** It is this payout of the payment provider. */
+  payoutId?: string;
 }
 
 /** @param credits booked ones */

@@ -147,6 +147,12 @@ export const providerActions = {
     result: pageOf(ProviderSchema),
     rest: { method: "GET", path: "/providers" },
   }),
+  isProvider: action({
+    summary: "Whether a user is a verified provider",
+    access: "internal",
+    params: { userId: Id },
+    result: Type.Object({ isVerified: Type.Boolean() }),
+  }),
   getProvider: action({
     summary: "One provider",
     access: "user",

@@ -34,7 +34,8 @@ export const onPayment = {
     const { paymentId, payerId, amount, currency, subject, code } = event.payload;
     const isCancelled = subject.type === "invoice" && code === "cancelled";
     if (subject.type === "booking" || isCancelled) return [];
-    const variables = { asked: { amount, currency }, reason: code, paidFor: subject };
+    const reason = event.payload.wasProcessing && code === "declined" ? "refused" : code;
+    const variables = { asked: { amount, currency }, reason, paidFor: subject };
     return [
       {
         to: [payerId],
@@ -64,9 +65,42 @@ export const onPayment = {
       },
     ];
   },
+  "payment.returned": async (event, tx) => {
+    const { paymentId, payerId, buildingId, amount, currency, kind, subject } =
+      event.payload;
+    const variables = {
+      returned: { amount, currency },
+      isBounce: kind === "bounce",
+      paidFor: subject,
+    };
+    const told = { variables, subject: about(paymentId) };
+    const managers = (await managersOf(tx, buildingId)).filter((id) => id !== payerId);
+    return [
+      { to: [payerId], template: "payment_returned", ...told },
+      { to: managers, template: "resident_payment_returned", ...told },
+    ];
+  },
+  "payment.reinstated": async (event) => {
+    const { paymentId, payerId, amount, currency, subject } = event.payload;
+    const variables = { paid: { amount, currency }, paidFor: subject };
+    return [
+      {
+        to: [payerId],
+        template: "payment_reinstated",
+        variables,
+        subject: about(paymentId),
+      },
+    ];
+  },
+  /** Nobody disputes a debit that bounces; `payment.returned` tells of it. */
   "payment.disputed": async (event, tx) => {
-    const { paymentId, buildingId, amount, currency, status } = event.payload;
-    const variables = { disputed: { amount, currency }, status };
+    const { paymentId, buildingId, amount, currency, status, kind } = event.payload;
+    if (kind === "bounce") return [];
+    const variables = {
+      disputed: { amount, currency },
+      status,
+      isInquiry: kind === "inquiry",
+    };
     return [
       {
         to: await managersOf(tx, buildingId),

@@ -81,6 +81,7 @@ const BOOKING = word({
   completed: "ist abgeschlossen",
 });
 const FAILED = word({
+  refused: "Die Bank hat die Zahlung abgelehnt.",
   declined: "Die Bank hat die Karte zu oft abgelehnt.",
   expired: "Es wurde nicht rechtzeitig bezahlt.",
   cancelled: "Die Zahlung wurde abgebrochen.",
@@ -90,6 +91,15 @@ const DISPUTE = word({
   won: "Es wurde für das Haus entschieden: Das Geld ist wieder da.",
   lost: "Es wurde für den Zahler entschieden: Das Geld ist weg.",
 });
+const INQUIRY = word({
+  opened:
+    "Die Bank fragt nur nach und hat kein Geld zurückgeholt. Antworten Sie beim Zahlungsdienst.",
+  won: "Die Nachfrage der Bank ist erledigt. Es wurde kein Geld zurückgeholt.",
+});
+const whyReturned = (isBounce: boolean): string =>
+  isBounce
+    ? "Die Bank hat die Lastschrift zurückgegeben."
+    : "Die Bank hat das Geld nach einer Anfechtung zurückgeholt.";
 const { when, at, on, sum } = mail;
 const someone = (name: string | null): string => name ?? "Ein früherer Bewohner";
 const among = (building: string | null): string =>
@@ -351,9 +361,21 @@ export const de: Catalogue = {
       title: `Wir haben ${sum(paid)} erhalten`,
       body: "Vielen Dank für Ihre Zahlung.",
     }),
-    payment_disputed: ({ disputed, status }) => ({
+    payment_disputed: ({ disputed, status, isInquiry }) => ({
       title: `Eine Zahlung über ${sum(disputed)} wird angefochten`,
-      body: DISPUTE(status),
+      body: isInquiry ? INQUIRY(status) : DISPUTE(status),
+    }),
+    payment_returned: ({ returned, isBounce }) => ({
+      title: `Ihre Zahlung über ${sum(returned)} wurde zurückgebucht`,
+      body: `${whyReturned(isBounce)} Der Betrag ist wieder offen. Bitte zahlen Sie ihn auf einem anderen Weg.`,
+    }),
+    resident_payment_returned: ({ returned, isBounce }) => ({
+      title: `Eine Zahlung über ${sum(returned)} wurde zurückgebucht`,
+      body: `${whyReturned(isBounce)} Der Zahler schuldet den Betrag wieder und wurde benachrichtigt.`,
+    }),
+    payment_reinstated: ({ paid }) => ({
+      title: `Ihre Zahlung über ${sum(paid)} gilt wieder`,
+      body: "Die Bank hat ihre Entscheidung geändert und das Geld dem Haus gegeben. Sie müssen es nicht noch einmal zahlen.",
     }),
     payment_failed: ({ asked, reason }) => ({
       title: `Ihre Zahlung über ${sum(asked)} ist fehlgeschlagen`,

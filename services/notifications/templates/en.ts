@@ -71,6 +71,7 @@ const BOOKING = word({
   completed: "is completed",
 });
 const FAILED = word({
+  refused: "The bank has refused the payment.",
   declined: "The bank has declined the card too often.",
   expired: "It was not paid in time.",
   cancelled: "It was cancelled.",
@@ -80,6 +81,15 @@ const DISPUTE = word({
   won: "It was decided for the building: the money is back.",
   lost: "It was decided for the payer: the money is gone.",
 });
+const INQUIRY = word({
+  opened:
+    "Their bank only asks about it and has taken no money. Answer at the payment provider.",
+  won: "The bank's inquiry is closed. No money was taken.",
+});
+const whyReturned = (isBounce: boolean): string =>
+  isBounce
+    ? "The bank has returned the direct debit unpaid."
+    : "The bank has taken the money back after a dispute.";
 const { when, at, on, sum } = mail;
 const someone = (name: string | null): string => name ?? "A former resident";
 const among = (building: string | null): string =>
@@ -339,9 +349,21 @@ export const en: Catalogue = {
       title: `We have received ${sum(paid)}`,
       body: "Thank you for your payment.",
     }),
-    payment_disputed: ({ disputed, status }) => ({
+    payment_disputed: ({ disputed, status, isInquiry }) => ({
       title: `A resident disputes a payment of ${sum(disputed)}`,
-      body: DISPUTE(status),
+      body: isInquiry ? INQUIRY(status) : DISPUTE(status),
+    }),
+    payment_returned: ({ returned, isBounce }) => ({
+      title: `Your payment of ${sum(returned)} was reversed`,
+      body: `${whyReturned(isBounce)} The amount is open again. Please pay it in another way.`,
+    }),
+    resident_payment_returned: ({ returned, isBounce }) => ({
+      title: `A resident's payment of ${sum(returned)} was reversed`,
+      body: `${whyReturned(isBounce)} The resident owes the amount again, and has been told.`,
+    }),
+    payment_reinstated: ({ paid }) => ({
+      title: `Your payment of ${sum(paid)} counts again`,
+      body: "The bank has changed its decision and given the money to the building. You need not pay it again.",
     }),
     payment_failed: ({ asked, reason }) => ({
       title: `Your payment of ${sum(asked)} has failed`,

@@ -136,6 +136,12 @@ export const SAMPLES: TemplateVariables = {
   },
   booking_moved: { ...slot, endsAt: "2030-03-03T09:00:00.000Z" },
   payment_disputed: { disputed: { amount: 1250, currency: "EUR" }, status: "opened" },
+  payment_returned: { returned: { amount: 1250, currency: "EUR" }, isBounce: true },
+  resident_payment_returned: {
+    returned: { amount: 1250, currency: "EUR" },
+    isBounce: true,
+  },
+  payment_reinstated: { paid: { amount: 1250, currency: "EUR" } },
   payment_succeeded: { paid: { amount: 1250, currency: "EUR" } },
   payment_failed: { asked: { amount: 1250, currency: "EUR" }, reason: "declined" },
   refund_issued: { refund: { amount: 1250, currency: "EUR" } },

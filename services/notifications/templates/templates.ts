@@ -165,7 +165,10 @@ export interface TemplateVariables
   payment_succeeded: { paid: Money; paidFor?: PaidFor };
   payment_failed: { asked: Money; reason: string; paidFor?: PaidFor };
   refund_issued: { refund: Money; paidFor?: PaidFor };
-  payment_disputed: { disputed: Money; status: string };
+  payment_disputed: { disputed: Money; status: string; isInquiry?: boolean };
+  payment_returned: { returned: Money; isBounce: boolean; paidFor?: PaidFor };
+  resident_payment_returned: { returned: Money; isBounce: boolean; paidFor?: PaidFor };
+  payment_reinstated: { paid: Money; paidFor?: PaidFor };
 }
 /** A booking, quote or invoice. */
 interface PaidFor {
@@ -243,6 +246,9 @@ export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   payment_failed: { topic: "payments", channels: CHANNELS },
   refund_issued: { topic: "payments", channels: CHANNELS },
   payment_disputed: { topic: "payments", channels: CHANNELS },
+  payment_returned: { topic: "payments", channels: CHANNELS },
+  resident_payment_returned: { topic: "payments", channels: CHANNELS },
+  payment_reinstated: { topic: "payments", channels: CHANNELS },
 };
 
 export const isEmergency = (template: Template): boolean =>

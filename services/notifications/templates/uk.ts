@@ -72,6 +72,7 @@ const BOOKING = word({
   completed: "завершено",
 });
 const FAILED = word({
+  refused: "Банк відхилив платіж.",
   declined: "Банк відхилив картку забагато разів.",
   expired: "Оплата не надійшла вчасно.",
   cancelled: "Оплату скасовано.",
@@ -81,6 +82,15 @@ const DISPUTE = word({
   won: "Рішення на користь будинку: кошти повернуто.",
   lost: "Рішення на користь платника: кошти втрачено.",
 });
+const INQUIRY = word({
+  opened:
+    "Банк лише надіслав запит і коштів не забирав. Дайте відповідь у платіжному сервісі.",
+  won: "Запит банку закрито. Коштів не забрано.",
+});
+const whyReturned = (isBounce: boolean): string =>
+  isBounce
+    ? "Банк повернув пряме списання без оплати."
+    : "Банк забрав кошти після оскарження.";
 const { when, at, on, sum } = mail;
 const someone = (name: string | null): string => name ?? "Колишній мешканець";
 const among = (building: string | null): string =>
@@ -344,9 +354,21 @@ export const uk: Catalogue = {
       title: `Ми отримали ${sum(paid)}`,
       body: "Дякуємо за оплату.",
     }),
-    payment_disputed: ({ disputed, status }) => ({
+    payment_disputed: ({ disputed, status, isInquiry }) => ({
       title: `Мешканець оскаржує платіж на ${sum(disputed)}`,
-      body: DISPUTE(status),
+      body: isInquiry ? INQUIRY(status) : DISPUTE(status),
+    }),
+    payment_returned: ({ returned, isBounce }) => ({
+      title: `Ваш платіж на ${sum(returned)} відкликано`,
+      body: `${whyReturned(isBounce)} Сума знову підлягає сплаті. Будь ласка, сплатіть її іншим способом.`,
+    }),
+    resident_payment_returned: ({ returned, isBounce }) => ({
+      title: `Платіж мешканця на ${sum(returned)} відкликано`,
+      body: `${whyReturned(isBounce)} Мешканець знову винен цю суму, і його повідомлено.`,
+    }),
+    payment_reinstated: ({ paid }) => ({
+      title: `Ваш платіж на ${sum(paid)} знову зараховано`,
+      body: "Банк змінив рішення й передав кошти будинку. Сплачувати ще раз не потрібно.",
     }),
     payment_failed: ({ asked, reason }) => ({
       title: `Оплата ${sum(asked)} не вдалася`,

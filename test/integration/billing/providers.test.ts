@@ -7,11 +7,11 @@ import { startSandbox } from "../../../sandbox/server.ts";
 import { signatureOf } from "../../../sandbox/webhooks.ts";
 import { WebhookRefusedError } from "../../../services/billing/payments/errors.ts";
 import { sandboxProvider } from "../../../services/billing/payments/providers/sandbox.ts";
+import { stripeProvider } from "../../../services/billing/payments/providers/stripe.ts";
 import {
   fromStripe,
-  stripeProvider,
   toStripe,
-} from "../../../services/billing/payments/providers/stripe.ts";
+} from "../../../services/billing/payments/providers/stripe-objects.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { KEY, StripePeer, signed } from "../../support/peers/stripe.ts";
 
@@ -29,7 +29,8 @@ const back = (ref: string, key: string, amount: number) => ({
   key,
   amount,
   currency: "EUR",
-  refundId: "r1",
+  refundId: key,
+  attempt: 1,
 });
 const whyOf = (work: () => unknown): unknown => {
   try {
@@ -101,7 +102,10 @@ describe("the Stripe adapter", () => {
       ["lost", "lost"],
     ] as const) {
       peer.dispute(ref, theirs);
-      expect((await stripe.read(ref)).dispute).toEqual({ amount: 1_250, status: ours });
+      expect((await stripe.read(ref)).dispute).toMatchObject({
+        amount: 1_250,
+        status: ours,
+      });
     }
   });
 
@@ -215,7 +219,7 @@ describe("the sandbox adapter", () => {
     const { ref, payUrl } = await sandbox.start(asked("payment/2"));
     expect((await pay(payUrl, "4000000000000119")).status).toBe(500);
     expect(await sandbox.read(ref)).toMatchObject({ status: "succeeded", fee: 13 });
-    server.trouble = { status: 500, afterwards: true };
+    server.trouble = { status: 500, afterwards: true, isKept: true };
     await expect(sandbox.refund(back(ref, "refund/1/1", 1_000))).rejects.toMatchObject({
       code: "UNAVAILABLE",
     });

@@ -48,9 +48,49 @@ const url = isThere ? await setUp(startMock) : "";
     ]);
     expect(await stripe.read(ref)).toMatchObject({ ref, amount: expect.any(Number) });
     await stripe.cancel(ref);
-    const back = { ref, amount: 100, currency: "EUR", key: "refund/1/1", refundId: "r" };
+    const back = {
+      ref,
+      amount: 100,
+      currency: "EUR",
+      key: "refund/1/1",
+      refundId: "r",
+      attempt: 1,
+    };
     expect(await stripe.refund(back)).toMatchObject({
       ref: expect.stringMatching(/^re_/),
+    });
+    const account = "acct_123";
+    await stripe.start({ ...asked, account, canWait: true });
+    await stripe.cancel(ref, account);
+    await stripe.refund({ ...back, account });
+    for (const which of [{ since: new Date() }, { payout: "po_123" }])
+      expect(
+        (await stripe.movements({ account, of: which, after: "txn_123" })).items,
+      ).not.toEqual([]);
+    for (const kind of ["building", "provider"] as const) {
+      const opened = await stripe.openAccount({
+        key: kind,
+        kind,
+        ownerId: "o",
+        country: "DE",
+      });
+      expect(await stripe.readAccount(opened.ref, kind)).toMatchObject({
+        ref: opened.ref,
+      });
+    }
+    const [returnUrl, refreshUrl] = ["https://example.com/a", "https://example.com/b"];
+    expect(
+      await stripe.onboardingLink({ ref: account, returnUrl, refreshUrl }),
+    ).toMatchObject({ url: expect.any(String) });
+    const transfer = {
+      transferId: "t",
+      paymentRef: ref,
+      destination: account,
+      amount: 100,
+      currency: "EUR",
+    };
+    expect(await stripe.transfer(transfer)).toMatchObject({
+      ref: expect.stringMatching(/^tr_/),
     });
   });
 });

@@ -18,6 +18,9 @@ interface Intent {
   metadata: Record<string, string>;
   last_payment_error: { message: string } | null;
   latest_charge: object | null;
+  /** The connected account in whose name it was created. */
+  account: string | undefined;
+  excluded: string[];
 }
 interface Refund {
   id: string;
@@ -55,14 +58,16 @@ function fieldsOf(form: URLSearchParams): {
 export class StripePeer {
   readonly intents = new Map<string, Intent>();
   readonly refunds: Refund[] = [];
-  readonly disputes = new Map<
-    string,
-    { id: string; object: "dispute"; amount: number; status: string }
-  >();
+  readonly disputes = new Map<string, object>();
+  readonly transfers: object[] = [];
+  /** Newest first. */
+  readonly balanceTransactions: { id: string }[] = [];
   /** Each idempotency key keeps its request body and its reply. */
   readonly #answers = new Map<string, { body: string; reply: Reply }>();
   /** The next requests fail in these ways. `cut` does the work and then drops the connection. */
   readonly fates: ("down" | "busy" | "cut")[] = [];
+  /** The next POST is answered with 500, before or after its work. Stripe keeps that answer with the key. */
+  breaks: "before" | "after" | undefined;
   #peer: HttpPeer | undefined;
 
   static async start(): Promise<StripePeer> {
@@ -85,9 +90,34 @@ export class StripePeer {
       last_payment_error: { message },
     });
   }
-  dispute(id: string, status: string): void {
-    const { amount } = this.#intent(id);
-    this.disputes.set(id, { id: "du_1", object: "dispute", amount, status });
+  /** @param moved the amount and fee of each balance transaction */
+  dispute(
+    id: string,
+    status: string,
+    moved: [number, number][] = [],
+    reason = "fraudulent",
+  ): void {
+    const { amount, currency } = this.#intent(id);
+    const balance_transactions = moved.map(([sum, fee], at) => ({
+      id: `txn_${id}_${at}`,
+      amount: sum,
+      fee,
+      currency,
+      created: 1_800_000_000 + at,
+    }));
+    this.disputes.set(id, {
+      id: "du_1",
+      object: "dispute",
+      amount,
+      currency,
+      status,
+      reason,
+      balance_transactions,
+    });
+  }
+  /** A day passes. */
+  forgetKeys(): void {
+    this.#answers.clear();
   }
 
   #intent(id: string): Intent {
@@ -112,26 +142,70 @@ export class StripePeer {
           message: "Keys for idempotent requests differ.",
         },
       });
-    const reply =
-      known?.reply ??
-      this.#do(method, new URL(path, "http://stripe"), new URLSearchParams(text));
+    const account = headers["stripe-account"]?.toString();
+    const work = () =>
+      this.#do(
+        method,
+        new URL(path, "http://stripe"),
+        new URLSearchParams(text),
+        account,
+      );
+    const reply = known?.reply ?? (method === "POST" ? this.#unlessBroken(work) : work());
     if (typeof key === "string" && method === "POST")
       this.#answers.set(key, { body: text, reply });
     return fate === "cut" ? { ...reply, cut: true } : reply;
   }
 
-  #do(method: string, { pathname, searchParams }: URL, form: URLSearchParams): Reply {
+  #unlessBroken(work: () => Reply): Reply {
+    const { breaks } = this;
+    this.breaks = undefined;
+    if (breaks === "after") work();
+    return breaks ? refused(500, "An unknown error occurred.") : work();
+  }
+
+  #list(what: string | undefined, query: URLSearchParams): Reply {
+    const ref = query.get("payment_intent") ?? "";
+    const after = this.balanceTransactions.findIndex(
+      ({ id }) => id === query.get("starting_after"),
+    );
+    const all =
+      {
+        disputes: [this.disputes.get(ref) ?? []].flat(),
+        refunds: this.refunds.filter(({ payment_intent }) => payment_intent === ref),
+        transfers: this.transfers,
+        balance_transactions: this.balanceTransactions.slice(after + 1),
+      }[what ?? ""] ?? [];
+    const data = all.slice(0, Number(query.get("limit") ?? 10));
+    return json(200, { object: "list", data, has_more: data.length < all.length });
+  }
+
+  #transfer(form: URLSearchParams): Reply {
+    const { plain, metadata } = fieldsOf(form);
+    const transfer = {
+      ...plain,
+      id: `tr_${this.transfers.length}`,
+      created: 1_800_000_000,
+      metadata,
+    };
+    this.transfers.push(transfer);
+    return json(200, transfer);
+  }
+
+  #do(
+    method: string,
+    { pathname, searchParams }: URL,
+    form: URLSearchParams,
+    account: string | undefined,
+  ): Reply {
     const [, , what, id, verb] = pathname.split("/");
-    if (what === "disputes") {
-      const found = this.disputes.get(searchParams.get("payment_intent") ?? "");
-      return json(200, { object: "list", data: found ? [found] : [], has_more: false });
-    }
+    if (method === "GET" && id === undefined) return this.#list(what, searchParams);
     if (what === "refunds") return this.#refund(form);
+    if (what === "transfers") return this.#transfer(form);
     if (what !== "payment_intents")
       return refused(404, `Unrecognized request URL (${method}: ${pathname}).`);
-    if (id === undefined) return this.#create(form);
+    if (id === undefined) return this.#create(form, account);
     const intent = this.intents.get(id);
-    if (!intent)
+    if (!intent || intent.account !== account)
       return refused(404, `No such payment_intent: '${id}'`, "resource_missing");
     if (verb === "cancel") {
       if (intent.status === "succeeded" || intent.status === "processing")
@@ -145,7 +219,7 @@ export class StripePeer {
     return json(200, this.#shown(intent));
   }
 
-  #create(form: URLSearchParams): Reply {
+  #create(form: URLSearchParams, account: string | undefined): Reply {
     const { plain, metadata } = fieldsOf(form);
     const { amount = "", currency = "" } = plain;
     if (!/^[1-9]\d*$/.test(amount)) return refused(400, "Invalid integer: amount");
@@ -154,6 +228,10 @@ export class StripePeer {
       status: "requires_payment_method",
       last_payment_error: null,
       latest_charge: null,
+      account,
+      excluded: [...form].flatMap(([name, value]) =>
+        name.startsWith("excluded_payment_method_types") ? value : [],
+      ),
       metadata,
     };
     const secret = `${id}_secret_1`;
@@ -222,13 +300,20 @@ export class StripePeer {
 const { webhooks } = new Stripe(KEY);
 
 /** An event of Stripe's and its header. @param at when it is signed */
-export function signed(type: string, object: object, secret: string, at = new Date()) {
+export function signed(
+  type: string,
+  object: object,
+  secret: string,
+  at = new Date(),
+  account?: string,
+) {
   const created = Math.floor(at.getTime() / 1000);
   const event = {
     id: `evt_${randomUUID()}`,
     object: "event",
     type,
     created,
+    account,
     data: { object },
   };
   const body = JSON.stringify(event);

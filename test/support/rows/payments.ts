@@ -5,7 +5,16 @@ import type { House } from "../../../proof/world/matrix.ts";
 import type { startTill } from "../../../proof/world/paying.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { booked } from "./booking.ts";
-import { ADMIN, idOf, MANAGER, PAYER_OR_MANAGER, PUBLIC, type Row } from "./row.ts";
+import {
+  ADMIN,
+  building,
+  idOf,
+  MANAGER,
+  PAYER_OR_MANAGER,
+  PUBLIC,
+  type Row,
+  SELF,
+} from "./row.ts";
 
 export type Till = Awaited<ReturnType<typeof startTill>>;
 
@@ -47,6 +56,20 @@ export function paymentRows(till: Till): Record<string, Row> {
     "billing.listRefunds": { gets: PAYER_OR_MANAGER, asks: idOf(payment(true)) },
     "billing.receiveStripeWebhook": { gets: PUBLIC },
     "billing.receiveSandboxWebhook": { gets: PUBLIC },
+    "billing.onboardBuilding": { gets: MANAGER, asks: building },
+    "billing.getBuildingAccount": {
+      gets: MANAGER,
+      asks: async (house) => {
+        await house
+          .as("admin")
+          .post(`/buildings/${house.buildingId}/connected-account/onboarding`);
+        return building(house);
+      },
+    },
+    "billing.getConnectedAccount": { gets: SELF.replaceAll("ok", "404") },
+    "billing.onboardProvider": { gets: SELF.replaceAll("ok", "403") },
+    "billing.listProviderPayouts": { gets: MANAGER, asks: building },
+    "billing.listProviderTransfers": { gets: MANAGER, asks: building },
     "billing.billingState": { gets: ADMIN },
     "billing.trialBalance": { gets: ADMIN },
     "billing.rebuildBalances": { gets: ADMIN },

@@ -55,7 +55,7 @@ export const CHANGED: readonly Changed[] = [
   },
   {
     route: /^\/ops\/billing\/reconciliation$/,
-    field: /^\(status\)$/,
+    field: /^items\.length$/,
     reason: "It asks the payment provider, whose data are not in the recording.",
   },
 ];

@@ -42,6 +42,13 @@ describeInChromium("in Chromium", () => {
       .filter({ has: page.getByRole("heading", { name: "Stuck payments" }) });
     await stuck.getByRole("cell", { name: "€12.50" }).waitFor();
     await stuck.getByText("Nobody looks at it any more").waitFor();
+    const showBuilding = async (id: string): Promise<void> => {
+      await page.getByLabel("Building's id").fill(id);
+      await page.getByRole("button", { name: "Show" }).click();
+    };
+    await showBuilding(newId());
+    await stuck.getByText("No payment is stuck.").waitFor();
+    await showBuilding(charge.buildingId);
     await stuck.getByRole("button", { name: "Ask the provider" }).click();
     await stuck.getByText("No payment is stuck.").waitFor();
     expect(asked).toEqual(["Reason for asking the provider now:"]);

@@ -10,6 +10,7 @@ import { lookAt } from "../../payments/look.ts";
 import { type PaymentDoc, viewPayment } from "../../payments/model.ts";
 import { PAYMENTS, payments } from "../../payments/repository.ts";
 import { withdraw } from "../../payments/withdraw.ts";
+import { filterOf } from "../filters.ts";
 import { publishIntervention } from "../intervention.ts";
 import { looksOf, reasonOf, stuckAt } from "../stuck.ts";
 
@@ -18,7 +19,7 @@ export const listStuckPayments = implement(
   async ({ params, store, now }) => {
     const { items, nextCursor } = await findPage(
       payments(store.db),
-      stuckAt(now),
+      { $and: [stuckAt(now), filterOf(params)] },
       params,
       (payment) => payment,
     );

@@ -1,12 +1,18 @@
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { payments } from "../../payments/repository.ts";
+import { filterOf } from "../filters.ts";
 import { BEGUN, differencesOf, withProviderState } from "../reconcile.ts";
 
 export const reconcile = implement(
   "billing.reconcile",
   async ({ params, store, deps }) => {
-    const page = await findPage(payments(store.db), BEGUN, params, (payment) => payment);
+    const page = await findPage(
+      payments(store.db),
+      { ...BEGUN, ...filterOf(params) },
+      params,
+      (payment) => payment,
+    );
     const both = await withProviderState(store.db, deps, page.items);
     const items = both.map(({ payment, provider, refunded, seen }) => ({
       paymentId: payment._id,

@@ -11,16 +11,12 @@ import { publishRefunded } from "../../payments/facts.ts";
 import { type PaymentDoc, type RefundDoc, viewRefund } from "../../payments/model.ts";
 import { PAYMENTS, REFUNDS, refunds } from "../../payments/repository.ts";
 import { entryOf } from "../../payments/settle.ts";
+import { filterOf } from "../filters.ts";
 import { publishIntervention } from "../intervention.ts";
 import { changed, sendAgain } from "../refunds.ts";
 
 export const listAllRefunds = implement("billing.listAllRefunds", ({ params, store }) =>
-  findPage(
-    refunds(store.db),
-    params.status === undefined ? {} : { status: params.status },
-    params,
-    viewRefund,
-  ),
+  findPage(refunds(store.db), filterOf(params), params, viewRefund),
 );
 
 /** @throws NotFoundError, PreconditionFailedError, RefundNotFailedError */

@@ -5,6 +5,7 @@ import { findPage } from "#shared/mongo/find-page";
 import { PAYMENTS, payments, refunds } from "../../payments/repository.ts";
 import { refusalsOf, WEBHOOKS, type WebhookDoc } from "../../payments/webhooks.ts";
 import { balancesOf, imbalanceOf } from "../balance.ts";
+import { filterOf } from "../filters.ts";
 import { stuckAt } from "../stuck.ts";
 
 const countBy = async <S extends string>(
@@ -57,7 +58,7 @@ export const billingState = implement(
 export const listWebhooks = implement("billing.listWebhooks", ({ params, store }) =>
   findPage(
     store.db.collection<WebhookDoc>(WEBHOOKS),
-    {},
+    filterOf(params, "id"),
     params,
     ({ id, provider, type, status, paymentId, createdAt, receivedAt }) => ({
       id,

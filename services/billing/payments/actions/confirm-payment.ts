@@ -1,5 +1,7 @@
+import type { Db } from "mongodb";
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { accountToCharge } from "../../connect/accounts.ts";
 import { isExpired, isOver, nextLook } from "../decisions.ts";
 import {
   AlreadyPaidError,
@@ -7,16 +9,21 @@ import {
   PaymentEndedError,
   PaymentExpiredError,
   PaymentUnderWayError,
+  providerAway,
 } from "../errors.ts";
+import { withFreshKey } from "../fresh-key.ts";
 import { lookAt } from "../look.ts";
 import { type PaymentDoc, viewPayment } from "../model.ts";
 import type { PaymentProvider, Seen } from "../provider.ts";
 import { findPayment, PAYMENTS } from "../repository.ts";
 import { savePayment } from "../settle.ts";
 
+type There = NonNullable<PaymentDoc["provider"]>;
+
 /**
- * Concurrent calls create one payment at the provider, because they share an idempotency key. A crash between the
- * provider's response and our commit charges nobody, since the payer needs our response to pay.
+ * Concurrent calls create one payment at the provider, because they share an idempotency key. If that key is spent, the
+ * first one to be stored counts, and the other calls must be repeated. A payment that is not stored charges nobody,
+ * since the payer needs our response to pay.
  */
 export const confirmPayment = implement(
   "billing.confirmPayment",
@@ -28,7 +35,7 @@ export const confirmPayment = implement(
     const provider = payment.provider
       ? deps.providerOf(payment.provider.name)
       : deps.provider();
-    const seen = await begin(provider, payment);
+    const { there, seen } = await begin(store.db, provider, payment);
     // The provider's status is ahead of ours; we have yet to process its webhook.
     if (seen.status === "succeeded") throw new AlreadyPaidError();
     if (seen.status === "processing") throw new PaymentUnderWayError();
@@ -38,42 +45,46 @@ export const confirmPayment = implement(
         (await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: payment._id })) ??
         payment;
       checkPayable(before, now);
-      const after = before.provider ? before : begun(before, provider, seen, tx.now);
+      if (before.provider && before.provider.ref !== there.ref)
+        throw providerAway(provider.name);
+      const after = before.provider ? before : begun(before, there, tx.now);
       if (after !== before) {
         await savePayment(tx, after);
         await tx.reschedule(lookAt(after, nextLook(after, 0, tx.now), 1));
       }
       return {
         ...viewPayment(after),
+        provider: provider.name,
         payUrl: seen.payUrl,
         clientSecret: seen.clientSecret,
+        publishableKey: provider.publishableKey,
+        connectedAccount: there.account ?? null,
       };
     });
   },
 );
 
-function begin(
+async function begin(
+  db: Db,
   provider: PaymentProvider,
-  { _id, provider: begunAt, amount, currency, subject }: PaymentDoc,
-) {
-  if (begunAt) return provider.read(begunAt.ref);
-  return provider.start({
-    key: `payment/${_id}`,
-    paymentId: _id,
-    amount,
-    currency,
-    subject,
-  });
+  payment: PaymentDoc,
+): Promise<{ there: There; seen: Seen }> {
+  const { _id: paymentId, provider: there, amount, currency, subject } = payment;
+  if (there) return { there, seen: await provider.read(there.ref, there.account) };
+  const account = await accountToCharge(db, provider.name, payment);
+  const canWait = payment.expiresAt === null;
+  const seen = await withFreshKey(`payment/${paymentId}`, (key) =>
+    provider.start({ key, paymentId, amount, currency, subject, account, canWait }),
+  );
+  return {
+    there: { name: provider.name, ref: seen.ref, ...(account && { account }) },
+    seen,
+  };
 }
 
-const begun = (
-  payment: PaymentDoc,
-  { name }: PaymentProvider,
-  { ref }: Seen,
-  now: Date,
-): PaymentDoc => ({
+const begun = (payment: PaymentDoc, provider: There, now: Date): PaymentDoc => ({
   ...payment,
-  provider: { name, ref },
+  provider,
   status: "requires_action",
   version: payment.version + 1,
   updatedAt: now,

@@ -2,7 +2,17 @@
 import Type, { type Static } from "typebox";
 import { compileCheck } from "#backbone/contracts";
 import { ProviderRefusedError, providerAway, WebhookRefusedError } from "../errors.ts";
-import type { PaymentProvider, Seen, SeenRefund } from "../provider.ts";
+import {
+  type AccountRef,
+  type Movement,
+  madeBefore,
+  type PaymentProvider,
+  type Seen,
+  type SeenAccount,
+  type SeenDispute,
+  type SeenPayout,
+  type SeenRefund,
+} from "../provider.ts";
 import { checkSignature } from "../signature.ts";
 
 const TIMEOUT_MS = 8_000;
@@ -14,41 +24,89 @@ export interface SandboxSettings {
   returnUrlOf: (paymentId: string) => string | null;
 }
 
-/** A payment in the sandbox's response format. */
-interface SandboxPayment
-  extends Omit<Seen, "ref" | "refunds" | "refundedAmount" | "clientSecret"> {
+/** An object in the sandbox's response format, which has `id` for `ref` and texts for times. */
+type Sent<T, Other extends keyof T = never> = Omit<T, "ref" | "at" | Other> & {
   id: string;
+  at: string;
+};
+type SandboxRefund = Sent<SeenRefund>;
+type SandboxAccount = Sent<SeenAccount>;
+type SandboxMovement = Sent<Movement, "payout"> & {
+  payout: Sent<SeenPayout, "arrivesAt"> | null;
+};
+interface SandboxPayment
+  extends Sent<
+    Seen,
+    "refunds" | "refundedAmount" | "clientSecret" | "paidAt" | "dispute"
+  > {
+  paidAt: string | null;
   refunds: SandboxRefund[];
+  dispute: (Omit<SeenDispute, "changes"> & { changes: SandboxMovement[] }) | null;
 }
-type SandboxRefund = Omit<SeenRefund, "ref"> & { id: string; amount: number };
 
 const EventSchema = Type.Object({
   id: Type.String(),
   type: Type.String(),
   createdAt: Type.String({ format: "date-time" }),
-  data: Type.Object({ payment: Type.String(), reference: Type.String() }),
+  data: Type.Object({
+    payment: Type.Optional(Type.String()),
+    reference: Type.Optional(Type.String()),
+    account: Type.Optional(Type.String()),
+  }),
 });
 const eventFaults = compileCheck(EventSchema);
 
-const seenRefund = ({ id, status, failure }: SandboxRefund): SeenRefund => ({
+const seenRefund = ({ id, at, ...rest }: SandboxRefund): SeenRefund => ({
+  ...rest,
   ref: id,
-  status,
-  failure,
+  at: new Date(at),
 });
 
-const seen = ({ id, refunds, ...rest }: SandboxPayment): Seen => ({
+const seenAccount = ({
+  id,
+  isSubmitted,
+  canReceive,
+  canPayOut,
+  missing,
+}: SandboxAccount): SeenAccount => ({
+  ref: id,
+  isSubmitted,
+  canReceive,
+  canPayOut,
+  missing,
+});
+
+const movement = ({ id, at, payout, ...rest }: SandboxMovement): Movement => ({
+  ...rest,
+  ref: id,
+  at: new Date(at),
+  payout: payout && {
+    ref: payout.id,
+    arrivesAt: new Date(payout.at),
+    marks: payout.marks,
+    items: payout.items,
+  },
+});
+
+const seen = ({ id, refunds, dispute, ...rest }: SandboxPayment): Seen => ({
   ref: id,
   status: rest.status,
   amount: rest.amount,
   currency: rest.currency,
   declines: rest.declines,
   declined: rest.declined,
+  paidAt: rest.paidAt === null ? undefined : new Date(rest.paidAt),
   fee: rest.fee,
   refundedAmount: refunds.reduce(
     (sum, { status, amount }) => sum + (status === "succeeded" ? amount : 0),
     0,
   ),
-  dispute: rest.dispute,
+  dispute: dispute && {
+    amount: dispute.amount,
+    status: dispute.status,
+    kind: dispute.kind,
+    changes: dispute.changes.map(movement),
+  },
   refunds: refunds.map(seenRefund),
   payUrl: rest.payUrl,
   clientSecret: null,
@@ -62,13 +120,13 @@ export function sandboxProvider({
   async function ask<T>(
     method: "GET" | "POST",
     path: string,
-    body?: object,
-    key?: string,
+    { body, key, account }: { body?: object; key?: string; account?: AccountRef } = {},
   ): Promise<T> {
     const headers = {
       authorization: `Bearer ${secret}`,
       ...(body && { "content-type": "application/json" }),
       ...(key !== undefined && { "idempotency-key": key }),
+      ...(account !== undefined && { "sandbox-account": account }),
     };
     const signal = AbortSignal.timeout(TIMEOUT_MS);
     const request = {
@@ -80,28 +138,71 @@ export function sandboxProvider({
     const response = await fetch(`${url}/v1${path}`, request).catch(() => {
       throw providerAway("sandbox");
     });
-    if (response.status >= 500) throw providerAway("sandbox");
+    if (response.status >= 500)
+      throw providerAway("sandbox", response.headers.has("idempotent-replayed"));
     const answer = (await response.json()) as T & { error?: string };
     if (!response.ok)
-      throw new ProviderRefusedError(answer.error ?? `status ${response.status}`);
+      throw new ProviderRefusedError(
+        answer.error ?? `status ${response.status}`,
+        response.status === 404,
+      );
     return answer;
   }
 
+  const read = async (ref: string, account?: AccountRef): Promise<Seen> =>
+    seen(await ask("GET", `/payments/${ref}`, { account }));
+
   return {
     name: "sandbox",
-    start: async ({ key, paymentId, amount, currency }) => {
-      const asked = {
+    publishableKey: null,
+    start: async ({ key, paymentId, amount, currency, account, canWait = false }) => {
+      const body = {
         amount,
         currency,
+        canWait,
         reference: paymentId,
         returnUrl: returnUrlOf(paymentId),
       };
-      return seen(await ask("POST", "/payments", asked, key));
+      return seen(await ask("POST", "/payments", { body, key, account }));
     },
-    read: async (ref) => seen(await ask("GET", `/payments/${ref}`)),
-    cancel: async (ref) => seen(await ask("POST", `/payments/${ref}/cancel`, {})),
-    refund: async ({ ref, amount, key }) =>
-      seenRefund(await ask("POST", `/payments/${ref}/refunds`, { amount }, key)),
+    read,
+    cancel: async (ref, account) =>
+      seen(await ask("POST", `/payments/${ref}/cancel`, { body: {}, account })),
+    refund: async (request) => {
+      const { ref, account, key, amount, refundId, attempt } = request;
+      const body = { amount, refundId, attempt };
+      return (
+        madeBefore((await read(ref, account)).refunds, request) ??
+        seenRefund(await ask("POST", `/payments/${ref}/refunds`, { body, key, account }))
+      );
+    },
+    movements: async ({ account, of, after }) => {
+      const query = new URLSearchParams({
+        ...("since" in of ? { since: of.since.toISOString() } : of),
+        ...(after !== undefined && { after }),
+      });
+      const { items, next } = await ask<{ items: SandboxMovement[]; next?: string }>(
+        "GET",
+        `/movements?${query}`,
+        { account },
+      );
+      return { items: items.map(movement), next };
+    },
+    openAccount: async ({ key, kind }) =>
+      seenAccount(await ask("POST", "/accounts", { body: { kind }, key })),
+    readAccount: async (ref) => seenAccount(await ask("GET", `/accounts/${ref}`)),
+    onboardingLink: async ({ ref, ...body }) => {
+      const link = await ask<{ url: string; expiresAt: string }>(
+        "POST",
+        `/accounts/${ref}/links`,
+        { body },
+      );
+      return { url: link.url, expiresAt: new Date(link.expiresAt) };
+    },
+    transfer: async (body) => {
+      const { id, at } = await ask<SandboxMovement>("POST", "/transfers", { body });
+      return { ref: id, at: new Date(at) };
+    },
     notice: (body, signature, now) => {
       checkSignature(body, signature, secret, now);
       const { id, type, createdAt, data } = eventOf(body);
@@ -109,8 +210,9 @@ export function sandboxProvider({
         id,
         type,
         createdAt: new Date(createdAt),
-        paymentId: data.reference,
-        ref: data.payment,
+        paymentId: data.reference ?? null,
+        ref: data.payment ?? null,
+        account: data.account,
       };
     },
   };

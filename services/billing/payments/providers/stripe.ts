@@ -2,67 +2,83 @@
 import type Stripe from "stripe";
 import { isId } from "#backbone/basics";
 import { lazy, requirePackage } from "#shared/flow/lazy";
-import { exponentOf } from "#shared/formats/currency";
-import { shareOf } from "../../money.ts";
 import {
   ProviderRefusedError,
   providerAway,
   type Refusal,
   WebhookRefusedError,
 } from "../errors.ts";
-import type { DisputeStatus } from "../model.ts";
-import type { Notice, PaymentProvider, Seen, SeenRefund } from "../provider.ts";
+import {
+  type AccountKind,
+  type AccountRef,
+  madeBefore,
+  type Notice,
+  type PaymentProvider,
+  type Seen,
+} from "../provider.ts";
 import { TOLERANCE_S } from "../signature.ts";
+import {
+  accountOf,
+  chargeOf,
+  idOf,
+  movementOf,
+  SLOW_METHODS,
+  seenOf,
+  seenRefund,
+  timeOf,
+  toStripe,
+} from "./stripe-objects.ts";
 
 const TIMEOUT_MS = 8_000;
+/** The largest page that Stripe gives. */
+const PAGE = 100;
+const MAX_LISTED = 10_000;
 
 export interface StripeSettings {
   secretKey: string;
-  /** Signing secrets of the webhook endpoint; two while one is being replaced. */
+  publishableKey?: string;
+  /** Signing secrets of the webhook endpoints: the account's own, that for connected accounts, and their successors. */
   webhookSecrets: readonly string[];
   /** https://api.stripe.com */
   url: string;
 }
 
-/** Stripe's decimal places, where they differ from ISO 4217: https://docs.stripe.com/currencies#special-cases */
-const DIGITS: Readonly<Record<string, number>> = { ISK: 2, UGX: 2, MGA: 0 };
-
-/** Pure. @throws ProviderRefusedError for an amount that Stripe can't express */
-export function toStripe(amount: number, currency: string): number {
-  const more = (DIGITS[currency] ?? exponentOf(currency)) - exponentOf(currency);
-  if (more >= 0) return amount * 10 ** more;
-  const unit = 10 ** -more;
-  if (amount % unit !== 0)
-    throw new ProviderRefusedError(
-      `${currency} is charged in steps of ${unit} minor units.`,
-    );
-  return amount / unit;
-}
-/** Pure. */
-export function fromStripe(amount: number, currency: string): number {
-  const more = (DIGITS[currency] ?? exponentOf(currency)) - exponentOf(currency);
-  return more >= 0 ? shareOf(amount, 1, 10 ** more) : amount * 10 ** -more;
-}
-
 const sdk = lazy(() => requirePackage<typeof Stripe>("stripe"));
-
-const STATUS: Readonly<Partial<Record<Stripe.PaymentIntent.Status, Seen["status"]>>> = {
-  processing: "processing",
-  succeeded: "succeeded",
-  canceled: "cancelled",
-};
-
-const DISPUTES: Readonly<Partial<Record<Stripe.Dispute.Status, DisputeStatus>>> = {
-  won: "won",
-  lost: "lost",
-  // An inquiry that closes without a chargeback takes no money.
-  warning_closed: "won",
-};
 
 const EXPAND = ["latest_charge.balance_transaction", "latest_charge.refunds"];
 
+/** A building pays its own fees and bears its own losses. For transfers, Stripe requires that the platform does. */
+const ACCOUNTS: Readonly<Record<AccountKind, Stripe.AccountCreateParams>> = {
+  building: {
+    controller: {
+      fees: { payer: "account" },
+      losses: { payments: "stripe" },
+      stripe_dashboard: { type: "full" },
+    },
+    capabilities: { card_payments: { requested: true }, transfers: { requested: true } },
+  },
+  provider: {
+    controller: {
+      fees: { payer: "application" },
+      losses: { payments: "application" },
+      stripe_dashboard: { type: "express" },
+    },
+    capabilities: { transfers: { requested: true } },
+  },
+};
+
+/** The options of a request that is made in the name of a connected account, or in our own. */
+const inNameOf = (
+  account: AccountRef,
+  idempotencyKey?: string,
+): Stripe.RequestOptions => ({
+  ...(account !== undefined && { stripeAccount: account }),
+  ...(idempotencyKey !== undefined && { idempotencyKey }),
+});
+
 export function stripeProvider({
   secretKey,
+  publishableKey,
   webhookSecrets,
   url,
 }: StripeSettings): PaymentProvider {
@@ -77,100 +93,140 @@ export function stripeProvider({
     telemetry: false,
   });
 
-  const read = async (ref: string): Promise<Seen> => {
-    const intent = await asked(stripe.paymentIntents.retrieve(ref, { expand: EXPAND }));
-    const charge = typeof intent.latest_charge === "object" ? intent.latest_charge : null;
-    const dispute = charge?.disputed
-      ? (await asked(stripe.disputes.list({ payment_intent: ref, limit: 1 }))).data[0]
+  const refundsOf = (ref: string, account: AccountRef) =>
+    asked(
+      stripe.refunds
+        .list({ payment_intent: ref, limit: PAGE }, inNameOf(account))
+        .autoPagingToArray({ limit: MAX_LISTED }),
+    );
+
+  const read = async (ref: string, account?: AccountRef): Promise<Seen> => {
+    const intent = await asked(
+      stripe.paymentIntents.retrieve(ref, { expand: EXPAND }, inNameOf(account)),
+    );
+    const charge = chargeOf(intent);
+    const refunds = charge?.refunds?.has_more
+      ? await refundsOf(ref, account)
+      : charge?.refunds?.data;
+    const disputes = charge?.disputed
+      ? await asked(
+          stripe.disputes.list({ payment_intent: ref, limit: PAGE }, inNameOf(account)),
+        )
       : undefined;
-    return seenOf(intent, charge, dispute);
+    return seenOf(intent, refunds, disputes?.data);
   };
 
   return {
     name: "stripe",
-    start: async ({ key, paymentId, amount, currency, subject }) => {
-      const metadata = { paymentId, subjectType: subject.type, subjectId: subject.id };
-      const sum = {
+    publishableKey: publishableKey || null,
+    start: async ({ key, paymentId, amount, currency, subject, account, canWait }) => {
+      const what = {
         amount: toStripe(amount, currency),
         currency: currency.toLowerCase(),
+        automatic_payment_methods: { enabled: true },
+        ...(!canWait && { excluded_payment_method_types: [...SLOW_METHODS] }),
+        metadata: { paymentId, subjectType: subject.type, subjectId: subject.id },
       };
-      const how = { automatic_payment_methods: { enabled: true } };
       return seenOf(
-        await asked(
-          stripe.paymentIntents.create(
-            { ...sum, ...how, metadata },
-            { idempotencyKey: key },
-          ),
-        ),
+        await asked(stripe.paymentIntents.create(what, inNameOf(account, key))),
       );
     },
     read,
-    cancel: async (ref) => {
+    cancel: async (ref, account) => {
       try {
-        await asked(stripe.paymentIntents.cancel(ref));
+        await asked(stripe.paymentIntents.cancel(ref, {}, inNameOf(account)));
       } catch (error) {
         // Stripe refuses if the payment has succeeded or is processing; return its current state.
         if (!(error instanceof ProviderRefusedError)) throw error;
       }
-      return read(ref);
+      return read(ref, account);
     },
-    refund: async ({ ref, amount, currency, key, refundId }) => {
+    refund: async (request) => {
+      const { ref, account, amount, currency, key, refundId, attempt } = request;
+      const made = (await refundsOf(ref, account)).map((one) =>
+        seenRefund(one, currency),
+      );
       const what = {
         payment_intent: ref,
         amount: toStripe(amount, currency),
-        metadata: { refundId },
+        metadata: { refundId, attempt },
       };
-      return seenRefund(
-        await asked(stripe.refunds.create(what, { idempotencyKey: key })),
+      return (
+        madeBefore(made, request) ??
+        seenRefund(
+          await asked(stripe.refunds.create(what, inNameOf(account, key))),
+          currency,
+        )
       );
+    },
+    movements: async ({ account, of, after }) => {
+      const which = {
+        ...("since" in of
+          ? { created: { gte: Math.floor(of.since.getTime() / 1000) } }
+          : of),
+        ...(after !== undefined && { starting_after: after }),
+        limit: PAGE,
+        expand: ["data.source"],
+      };
+      const { data, has_more } = await asked(
+        stripe.balanceTransactions.list(which, inNameOf(account)),
+      );
+      return {
+        items: data.map(movementOf),
+        next: has_more ? data.at(-1)?.id : undefined,
+      };
+    },
+    openAccount: async ({ key, kind, ownerId, country }) => {
+      const what = {
+        ...ACCOUNTS[kind],
+        ...(country && { country }),
+        metadata: { kind, ownerId },
+      };
+      return accountOf(
+        await asked(stripe.accounts.create(what, { idempotencyKey: key })),
+        kind,
+      );
+    },
+    readAccount: async (ref, kind) =>
+      accountOf(await asked(stripe.accounts.retrieve(ref)), kind),
+    onboardingLink: async ({ ref, returnUrl, refreshUrl }) => {
+      const link = await asked(
+        stripe.accountLinks.create({
+          account: ref,
+          type: "account_onboarding",
+          return_url: returnUrl,
+          refresh_url: refreshUrl,
+        }),
+      );
+      return { url: link.url, expiresAt: timeOf(link.expires_at) };
+    },
+    transfer: async ({ transferId, paymentRef, destination, amount, currency }) => {
+      const intent = await asked(
+        stripe.paymentIntents.retrieve(paymentRef, { expand: ["latest_charge"] }),
+      );
+      const charge = idOf(intent.latest_charge);
+      if (charge === null) throw new ProviderRefusedError("The payment has no charge.");
+      const since = { destination, created: { gte: intent.created }, limit: PAGE };
+      const earlier = await asked(
+        stripe.transfers.list(since).autoPagingToArray({ limit: MAX_LISTED }),
+      );
+      const what = {
+        amount: toStripe(amount, currency),
+        currency: currency.toLowerCase(),
+        destination,
+        source_transaction: charge,
+        metadata: { transferId },
+      };
+      const { id, created } =
+        earlier.find(({ metadata }) => metadata.transferId === transferId) ??
+        (await asked(
+          stripe.transfers.create(what, { idempotencyKey: `transfer/${transferId}` }),
+        ));
+      return { ref: id, at: timeOf(created) };
     },
     notice: (body, signature, now) =>
       noticeOf(verified(stripe, webhookSecrets, body, signature, now)),
   };
-}
-
-function seenOf(
-  intent: Stripe.PaymentIntent,
-  charge: Stripe.Charge | null = null,
-  dispute?: Stripe.Dispute,
-): Seen {
-  const currency = intent.currency.toUpperCase();
-  const money = (amount: number): number => fromStripe(amount, currency);
-  const booked =
-    charge && typeof charge.balance_transaction === "object"
-      ? charge.balance_transaction
-      : null;
-  const status = STATUS[intent.status] ?? "requires_action";
-  const fault = intent.last_payment_error;
-  return {
-    ref: intent.id,
-    status,
-    amount: money(intent.amount),
-    currency,
-    // Stripe limits card testing itself.
-    declines: fault ? 1 : 0,
-    declined: fault ? (fault.message ?? "The card was declined.") : null,
-    // The fee is in the Stripe account's currency, and is ignored if that differs from the payment's.
-    fee: booked && booked.currency === intent.currency ? money(booked.fee) : null,
-    refundedAmount: money(charge?.amount_refunded ?? 0),
-    refunds: (charge?.refunds?.data ?? []).map(seenRefund),
-    dispute: dispute
-      ? { amount: money(dispute.amount), status: DISPUTES[dispute.status] ?? "opened" }
-      : null,
-    payUrl: null,
-    clientSecret: status === "requires_action" ? intent.client_secret : null,
-  };
-}
-
-function seenRefund({ id, status, failure_reason }: Stripe.Refund): SeenRefund {
-  if (status === "succeeded") return { ref: id, status, failure: null };
-  if (status === "failed" || status === "canceled")
-    return {
-      ref: id,
-      status: "failed",
-      failure: failure_reason ?? "The bank has not taken it.",
-    };
-  return { ref: id, status: "pending", failure: null };
 }
 
 /** Maps Stripe's errors to ours. A wrong API key counts as an outage, so work is retried until the key is fixed. */
@@ -178,11 +234,20 @@ async function asked<T>(answer: Promise<T>): Promise<T> {
   try {
     return await answer;
   } catch (error) {
-    const isRefusal =
-      error instanceof sdk().errors.StripeInvalidRequestError ||
-      error instanceof sdk().errors.StripeCardError;
-    if (isRefusal) throw new ProviderRefusedError(error.message);
-    throw error instanceof sdk().errors.StripeError ? providerAway("stripe") : error;
+    const { errors } = sdk();
+    if (!(error instanceof errors.StripeError)) throw error;
+    const { message, code, statusCode } = error;
+    // The second code: the account was disconnected.
+    if (code === "resource_missing" || code === "account_invalid")
+      throw new ProviderRefusedError(message, code === "resource_missing");
+    const isOtherRequest = error.rawType === "idempotency_error" && statusCode === 400;
+    if (statusCode === 500 || isOtherRequest) throw providerAway("stripe", true);
+    if (
+      error instanceof errors.StripeInvalidRequestError ||
+      error instanceof errors.StripeCardError
+    )
+      throw new ProviderRefusedError(message);
+    throw providerAway("stripe");
   }
 }
 
@@ -220,8 +285,8 @@ function reasonOf({ message }: Error, signature: string): Refusal {
   return /\bv1=/.test(signature) ? "forged" : "unsigned";
 }
 
-/** An event concerns us only if its object is, or refers to, a PaymentIntent. */
-function noticeOf({ id, type, created, data }: Stripe.Event): Notice {
+/** An event names a payment only if its object is, or refers to, a PaymentIntent. */
+function noticeOf({ id, type, created, data, account }: Stripe.Event): Notice {
   const {
     object,
     id: own,
@@ -233,15 +298,15 @@ function noticeOf({ id, type, created, data }: Stripe.Event): Notice {
     payment_intent?: string | { id: string } | null;
     metadata?: Record<string, string> | null;
   };
-  const ref =
-    object === "payment_intent" ? own : typeof named === "object" ? named?.id : named;
+  const ref = object === "payment_intent" ? own : idOf(named);
   const paymentId = metadata?.paymentId;
   const ours = paymentId !== undefined && isId(paymentId) ? paymentId : null;
   return {
     id,
     type,
-    createdAt: new Date(created * 1000),
+    createdAt: timeOf(created),
     ref: ref ?? null,
     paymentId: ours,
+    account,
   };
 }

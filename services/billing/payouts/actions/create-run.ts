@@ -5,6 +5,9 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { Serial } from "#shared/flow/serial";
 import { bank, payable } from "../../accounts.ts";
+import type { ProviderTransferDoc } from "../../connect/model.ts";
+import { PROVIDER_TRANSFERS } from "../../connect/repository.ts";
+import { transferJob } from "../../connect/send-transfer.ts";
 import { findSettings } from "../../invoicing/repository.ts";
 import { sellerOf } from "../../invoicing/settings.ts";
 import { credit, debit, postEntry } from "../../ledger.ts";
@@ -12,6 +15,7 @@ import { NothingToPayOutError, PayoutRunBusyError } from "../errors.ts";
 import { type EarningDoc, netOf } from "../model.ts";
 import { ACCOUNTS, EARNINGS, RUNS } from "../repository.ts";
 import { type AccountDoc, newRun, type Payout, type RunDoc, viewRun } from "../run.ts";
+import { bySource, type Sources } from "../sources.ts";
 
 /** The maximum number of jobs per run. The rest go into the next run. */
 const MAX_JOBS = 300;
@@ -38,17 +42,54 @@ export const createPayoutRun = implement(
 );
 
 async function payAll(tx: Tx<"billing">, buildingId: string) {
-  const due = await dueIn(tx, buildingId);
+  const { byBank: due, byTransfer } = await bySource(tx, await dueIn(tx, buildingId));
   const people = due.flatMap(({ providerUserId }) => providerUserId ?? []);
   const accounts = await tx
     .collection<AccountDoc>(ACCOUNTS)
     .find({ _id: { $in: people } })
     .toArray();
   const house = { buildingId, ...sellerOf(await findSettings(tx, buildingId)) };
-  const run = newRun(newId(), house, due, accounts, tx.now);
+  const sent = byTransfer.map(({ earning }) => earning);
+  const run = newRun(newId(), house, due, accounts, tx.now, sent);
   await tx.collection<RunDoc>(RUNS).insertOne(run);
   for (const payout of run.payouts) await pay(tx, run, payout, due);
+  await transfer(tx, run, byTransfer);
   return viewRun(run);
+}
+
+/** Each transfer is posted and announced once the payment provider has made it. */
+async function transfer(
+  tx: Tx<"billing">,
+  { _id: runId, buildingId, currency }: RunDoc,
+  due: Sources["byTransfer"],
+): Promise<void> {
+  if (due.length === 0) return;
+  const transfers = due.map(
+    ({ earning, destination }): ProviderTransferDoc => ({
+      _id: newId(),
+      runId,
+      jobId: earning._id,
+      paymentId: earning.paymentId,
+      providerId: earning.providerId,
+      buildingId,
+      destination,
+      amount: netOf(earning),
+      currency,
+      status: "pending",
+      failure: null,
+      version: 1,
+      createdAt: tx.now,
+      updatedAt: tx.now,
+    }),
+  );
+  await tx
+    .collection<EarningDoc>(EARNINGS)
+    .updateMany(
+      { _id: { $in: transfers.map(({ jobId }) => jobId) } },
+      { $set: { status: "paid_out", runId, updatedAt: tx.now } },
+    );
+  await tx.collection<ProviderTransferDoc>(PROVIDER_TRANSFERS).insertMany(transfers);
+  await tx.schedule(...transfers.map(transferJob));
 }
 
 /** Due earnings in one currency; a building can only change it before anything is paid. @throws NothingToPayOutError */

@@ -3,7 +3,7 @@ import type { EarningDoc } from "../model.ts";
 import { EARNINGS } from "../repository.ts";
 
 export const onPaymentDisputed = {
-  /** A disputed payment is not paid out. A lost dispute counts as a refund, which reduces the earning. */
+  /** A disputed payment is not paid out. */
   "payment.disputed": async ({ payload: { paymentId, status: dispute } }, tx) => {
     await tx
       .collection<EarningDoc>(EARNINGS)

@@ -1,5 +1,6 @@
 import type { HandlersOf } from "#backbone";
 import { whoHasLeft } from "#backbone/support";
+import { activeAccounts } from "../../connect/accounts.ts";
 import { ask, askLater } from "../ask.ts";
 
 export const onQuoteAccepted = {
@@ -10,6 +11,7 @@ export const onQuoteAccepted = {
     if (customerId === null || (await whoHasLeft(tx, [customerId])).has(customerId))
       return;
     const subject = { type: "quote" as const, id: quoteId };
+    const [account] = await activeAccounts(tx, [payload.providerUserId]);
     const charge = {
       subject,
       payerId: customerId,
@@ -17,6 +19,7 @@ export const onQuoteAccepted = {
       amount,
       currency,
       expiresAt: new Date(payBefore),
+      ...(account && { isForTransfer: true as const }),
     };
     if (!(await ask(tx, charge))) await tx.schedule(askLater(charge));
   },

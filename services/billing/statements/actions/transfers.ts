@@ -34,7 +34,7 @@ interface Asked {
   ifMatch: number | undefined;
 }
 
-/** @throws NotFoundError, VersionMismatchError */
+/** @throws NotFoundError, VersionMismatchError, TransferSettledError for a payout of the payment provider */
 async function findTransfer(
   tx: Tx<"billing">,
   { id, actor, ifMatch }: Asked,
@@ -43,6 +43,7 @@ async function findTransfer(
   if (!transfer || !isManagerOf(actor, transfer.buildingId))
     throw new NotFoundError("The transfer");
   checkVersion(transfer, ifMatch);
+  if (transfer.payoutId) throw new TransferSettledError(transfer.status);
   return transfer;
 }
 

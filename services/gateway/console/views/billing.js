@@ -1,12 +1,26 @@
 /** Payments: stuck ones, failed refunds, and the balance of the ledger. */
-import { api, command, mayChange } from "../api.js";
+import { api, command, mayChange, queryOf } from "../api.js";
 import { idOf, isId, named } from "../id.js";
 import { html } from "../lit-html.js";
 import { money } from "../money.js";
 import { inParts } from "../parts.js";
-import { badge, count, facts, table, when } from "../ui.js";
+import { badge, count, facts, filter, table, when } from "../ui.js";
 
 const OPS = "/ops/billing";
+const ROUTE = "/billing";
+/** @type {Parameters<typeof filter>[2]} */
+const FILTERS = [
+  ["buildingId", "Building's id"],
+  ["from", "From (YYYY-MM-DD)"],
+  ["to", "To (YYYY-MM-DD)"],
+  [
+    "status",
+    "Payments",
+    ["initiated", "requires_action", "processing", "succeeded", "failed", "cancelled"],
+  ],
+  ["refunds", "Refunds", ["failed", "pending", "succeeded"]],
+  ["webhooks", "Webhooks", ["received", "handled", "ignored"]],
+];
 /** Refresh interval in milliseconds. */
 const EVERY_MS = 10_000;
 /** The comparison asks the provider about every payment that it shows. */
@@ -74,9 +88,9 @@ const drawStuck =
       "No payment is stuck.",
     );
 
-/** @param {Ask} ask */
+/** @param {Ask} ask @param {string | undefined} status */
 const drawRefunds =
-  (ask) =>
+  (ask, status) =>
   /** @param {any} page */
   ({ items }) =>
     table(
@@ -86,14 +100,16 @@ const drawRefunds =
         ["Amount", (refund) => money(refund.amount, refund.currency), "number"],
         ["Since", (refund) => when(refund.updatedAt)],
         ["Why not", (refund) => refund.failure],
-        ...steps(
-          (/** @type {any} */ { id, version }) => html`<span class="verbs">
+        ...steps((/** @type {any} */ { id, version, status: own }) =>
+          own !== "failed"
+            ? ""
+            : html`<span class="verbs">
             <button @click=${ask(`refunds/${id}/retry`, "Reason for sending it again:", version)}>Send again</button>
             <button @click=${ask(`refunds/${id}/settle`, "How was it refunded instead?", version)}>Paid otherwise</button>
           </span>`,
         ),
       ],
-      "No refund has failed.",
+      status === "failed" ? "No refund has failed." : "There is no such refund.",
     );
 
 /** @param {any} compared */
@@ -154,48 +170,61 @@ export function billing(visit) {
         fail,
       );
   };
+  // The form leaves out "any", so only the page without filters begins with the failed refunds.
+  /** @type {Record<string, string>} */
+  const query =
+    Object.keys(visit.query).length === 0 ? { refunds: "failed" } : visit.query;
+  const { buildingId, from, to, status, refunds, webhooks } = query;
+  const load =
+    (
+      /** @type {string} */ path,
+      /** @type {Record<string, string | undefined>} */ fields,
+    ) =>
+    () =>
+      api("GET", `${OPS}/${path}${queryOf(fields)}`);
+  const chosen = { buildingId, from, to };
   const parts = [
     {
       title: "Overview",
-      load: () => api("GET", `${OPS}/state`),
+      load: load("state", {}),
       draw: drawState,
       everyMs: EVERY_MS,
     },
     {
       title: "Stuck payments",
-      load: () => api("GET", `${OPS}/stuck-payments`),
+      load: load("stuck-payments", { ...chosen, status }),
       draw: drawStuck(ask),
       everyMs: EVERY_MS,
     },
     {
-      title: "Failed refunds",
-      load: () => api("GET", `${OPS}/refunds?status=failed`),
-      draw: drawRefunds(ask),
+      title: refunds === "failed" ? "Failed refunds" : "Refunds",
+      load: load("refunds", { ...chosen, status: refunds }),
+      draw: drawRefunds(ask, refunds),
       everyMs: EVERY_MS,
     },
     {
       title: "Comparison with the provider",
-      load: () => api("GET", `${OPS}/reconciliation`),
+      load: load("reconciliation", { ...chosen, status }),
       draw: drawDifferences,
       everyMs: COMPARED_EVERY_MS,
     },
     {
       title: "Trial balance",
-      load: () => api("GET", `${OPS}/trial-balance`),
+      load: load("trial-balance", { buildingId, date: to }),
       draw: drawBalance,
       everyMs: EVERY_MS,
     },
     {
       title: "Webhooks",
-      load: () => api("GET", `${OPS}/webhooks`),
+      load: load("webhooks", { from, to, status: webhooks }),
       draw: drawWebhooks,
       everyMs: EVERY_MS,
     },
   ];
   return inParts(
     visit,
-    "/billing",
+    `${ROUTE}${queryOf(visit.query)}`,
     parts,
-    (sections) => html`<h1>Money</h1> ${sections}`,
+    (sections) => html`<h1>Money</h1> ${filter(ROUTE, query, FILTERS)} ${sections}`,
   );
 }

@@ -194,6 +194,14 @@ export const PARTS: {
     facts: { ...invoiceFacts(w), invoice: w.invoice?.number },
     rest: [w.text.body, w.say.payAgain],
   }),
+  payment_returned: (_, w) => ({
+    facts: { ...invoiceFacts(w), invoice: w.invoice?.number },
+    rest: [w.text.body],
+  }),
+  resident_payment_returned: (_, w) => ({
+    facts: { ...invoiceFacts(w), invoice: w.invoice?.number },
+    rest: [w.text.body],
+  }),
   refund_issued: (_, w) => ({
     facts: { ...invoiceFacts(w), invoice: w.invoice?.number },
     rest: [sentences(w.text.body, w.say.creditNoteFollows)],

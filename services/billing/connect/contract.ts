@@ -1,0 +1,67 @@
+/** The part of billing's contract for connected accounts, payouts of the payment provider, and transfers. */
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { byId, command, Id } from "#shared/fields";
+import {
+  askedOnboarding,
+  ConnectedAccountSchema,
+  OnboardingSchema,
+  ProviderPayoutSchema,
+  ProviderTransferSchema,
+} from "./schemas.ts";
+
+export const connectSchemas = {
+  ConnectedAccount: ConnectedAccountSchema,
+  ProviderPayout: ProviderPayoutSchema,
+  ProviderTransfer: ProviderTransferSchema,
+};
+
+export const connectActions = {
+  getBuildingAccount: action({
+    summary: "A building's own account at the payment provider",
+    access: "manager",
+    params: byId,
+    result: ConnectedAccountSchema,
+    rest: { method: "GET", path: "/buildings/{id}/connected-account" },
+  }),
+  onboardBuilding: action({
+    summary:
+      "Open a building's own account at the payment provider, or continue: returns a link to its form",
+    access: "manager",
+    params: { id: Id, ...askedOnboarding },
+    result: OnboardingSchema,
+    rest: { ...command("/buildings/{id}/connected-account/onboarding"), shownOnce: true },
+  }),
+  getConnectedAccount: action({
+    summary:
+      "The caller's account at the payment provider, to which their earnings are transferred",
+    access: "user",
+    params: {},
+    result: ConnectedAccountSchema,
+    rest: { method: "GET", path: "/connected-account" },
+  }),
+  onboardProvider: action({
+    summary:
+      "Open a verified service provider's account at the payment provider, or continue: returns a link to its form",
+    access: "user",
+    params: askedOnboarding,
+    result: OnboardingSchema,
+    rest: { ...command("/connected-account/onboarding"), shownOnce: true },
+  }),
+  listProviderPayouts: action({
+    summary:
+      "What the payment provider has paid out to the bank for a building, newest first",
+    access: "manager",
+    params: { id: Id, ...pagingParams },
+    result: pageOf(ProviderPayoutSchema),
+    rest: { method: "GET", path: "/buildings/{id}/provider-payouts" },
+  }),
+  listProviderTransfers: action({
+    summary:
+      "Transfers of a building's payout runs to service providers' connected accounts, newest first",
+    access: "manager",
+    params: { id: Id, ...pagingParams },
+    result: pageOf(ProviderTransferSchema),
+    rest: { method: "GET", path: "/buildings/{id}/provider-transfers" },
+  }),
+};

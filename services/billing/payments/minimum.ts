@@ -1,0 +1,38 @@
+/** The smallest amounts that can be charged. Pure. */
+import type { Money } from "#shared/money";
+
+/**
+ * Minor units, for the currencies in which Stripe pays out. In any other the limit follows an exchange rate, and
+ * Stripe decides: https://docs.stripe.com/currencies#minimum-and-maximum-charge-amounts
+ */
+const MINIMUMS: Readonly<Record<string, number>> = {
+  AED: 200,
+  AUD: 50,
+  BRL: 50,
+  CAD: 50,
+  CHF: 50,
+  CZK: 1_500,
+  DKK: 250,
+  EUR: 50,
+  GBP: 30,
+  HKD: 400,
+  HUF: 17_500,
+  INR: 50,
+  JPY: 50,
+  MXN: 1_000,
+  MYR: 200,
+  NOK: 300,
+  NZD: 50,
+  PLN: 200,
+  RON: 200,
+  SEK: 300,
+  SGD: 50,
+  THB: 1_000,
+  USD: 50,
+};
+
+/** The minimum that the amount is below, if it is. */
+export function missedMinimum({ amount, currency }: Money): Money | undefined {
+  const least = MINIMUMS[currency] ?? 1;
+  return amount < least ? { amount: least, currency } : undefined;
+}

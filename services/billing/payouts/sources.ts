@@ -1,0 +1,52 @@
+/** Decides from where each earning is paid: from where the customer's money is. */
+import type { Tx } from "#backbone";
+import { activeAccounts } from "../connect/accounts.ts";
+import { sourceOfPayment } from "../invoicing/from-payment.ts";
+import type { InvoiceDoc } from "../invoicing/model.ts";
+import { INVOICES } from "../invoicing/repository.ts";
+import type { PaymentDoc } from "../payments/model.ts";
+import { PAYMENTS } from "../payments/repository.ts";
+import { type EarningDoc, netOf } from "./model.ts";
+
+export interface Sources {
+  byBank: EarningDoc[];
+  /** `destination`: the payment provider's id for the connected account. */
+  byTransfer: { earning: EarningDoc; destination: string }[];
+}
+
+/**
+ * An earning whose payment was taken back is in neither list until the customer has paid its invoice again.
+ * Nor is one that was charged for a transfer, while the provider's account takes none: the building never got that money.
+ */
+export async function bySource(
+  tx: Tx<"billing">,
+  due: readonly EarningDoc[],
+): Promise<Sources> {
+  const payments = await tx
+    .collection<PaymentDoc>(PAYMENTS)
+    .find({ _id: { $in: due.map(({ paymentId }) => paymentId) } })
+    .toArray();
+  const accounts = await activeAccounts(
+    tx,
+    due.map(({ providerUserId }) => providerUserId),
+  );
+  const sources: Sources = { byBank: [], byTransfer: [] };
+  for (const earning of due) {
+    const payment = payments.find(({ _id }) => _id === earning.paymentId);
+    const account = accounts.find(
+      ({ _id, provider }) =>
+        _id === earning.providerUserId && provider === payment?.provider?.name,
+    );
+    if (payment?.returnedAmount) {
+      if (await isPaidAgain(tx, payment)) sources.byBank.push(earning);
+    } else if (account && payment?.provider?.account === undefined && netOf(earning) > 0)
+      sources.byTransfer.push({ earning, destination: account.ref });
+    else if (!payment?.isForTransfer) sources.byBank.push(earning);
+  }
+  return sources;
+}
+
+const isPaidAgain = async (tx: Tx<"billing">, { _id }: PaymentDoc): Promise<boolean> =>
+  (await tx
+    .collection<InvoiceDoc>(INVOICES)
+    .findOne({ source: sourceOfPayment(_id), status: "paid" })) !== null;

@@ -1,0 +1,319 @@
+/** Money that comes back out of a payment, and payments that take days or never end. */
+import { describe, expect, it } from "@jest/globals";
+import { DAY_MS } from "#backbone/basics";
+import { expectBooksToBalance } from "../../proof/world/court.ts";
+import { CARD } from "../../proof/world/paying.ts";
+import type { Body } from "../../proof/world/product.ts";
+import { payments } from "../../services/billing/payments/repository.ts";
+import { setUpProviderMoney } from "../support/fixtures/provider-money.ts";
+
+const {
+  world,
+  till,
+  rest,
+  sandbox,
+  house,
+  admin,
+  manager,
+  ann,
+  get,
+  quiet,
+  wait,
+  invoice,
+  askToPay,
+  atProvider,
+  paidInvoice,
+  press,
+  balances,
+  told,
+} = await setUpProviderMoney();
+const court = await house.newCourt();
+
+const statusOf = async (invoiceId: string) =>
+  (await get(`/invoices/${invoiceId}`)).status;
+const creditNotes = async (subjectId: string) =>
+  (await get(`/invoices?kind=credit_note&subjectId=${subjectId}`)).items;
+const titles = async (...about: Parameters<typeof told>) =>
+  (await told(...about)).map(({ title }) => title);
+/** By how much the work changes the accounts. */
+async function changeOf(
+  accounts: string[],
+  work: () => Promise<unknown>,
+): Promise<number[]> {
+  const before = await balances();
+  await work();
+  const after = await balances();
+  return accounts.map((account) => after(account) - before(account));
+}
+const MONEY = [
+  "receivable",
+  "provider_clearing:sandbox",
+  "fees:sandbox",
+  "dispute_reserve",
+];
+
+describe("a return", () => {
+  it("of a debit reopens the invoice without a credit note, tells payer and manager, and can be paid again", async () => {
+    const issued = await invoice();
+    const id = await askToPay(issued);
+    await till.pay(await till.confirm(ann, id), CARD.debitBounces);
+    await house.until(
+      `/payments/${id}`,
+      ({ returnedAmount }) => returnedAmount === 35_000,
+      "to be returned",
+    );
+    await quiet();
+    expect([await statusOf(issued.id), await creditNotes(issued.id)]).toEqual([
+      "issued",
+      [],
+    ]);
+    expect((await titles(ann, id)).join()).not.toContain("get back");
+    expect(await titles(ann, id)).toContain("Your payment of €350.00 was reversed");
+    expect(await told(manager, id)).toMatchObject([
+      {
+        title: "A resident's payment of €350.00 was reversed",
+        body: expect.stringContaining("direct debit"),
+      },
+    ]);
+    const refund = await rest
+      .as(manager)
+      .post(`/payments/${id}/refunds`, { reason: "error" });
+    expect(refund.body.code).toBe("REFUND_TOO_HIGH");
+    await till.pay(await till.confirm(ann, await askToPay(issued)));
+    await house.becomes(`/invoices/${issued.id}`, "paid");
+  });
+
+  it("after a lost dispute costs its fee, and is undone if the dispute is won after all", async () => {
+    const { id, ref, invoiceId } = await paidInvoice();
+    expect(await changeOf(MONEY, () => press("chargeback", ref))).toEqual([
+      0, -36_500, 1_500, 35_000,
+    ]);
+    expect(await statusOf(invoiceId)).toBe("paid");
+    expect(await changeOf(MONEY, () => press("lost", ref))).toEqual([
+      35_000, 0, 0, -35_000,
+    ]);
+    expect([await statusOf(invoiceId), await creditNotes(invoiceId)]).toEqual([
+      "issued",
+      [],
+    ]);
+    expect(await changeOf(MONEY, () => press("won", ref))).toEqual([
+      -35_000, 35_000, 0, 0,
+    ]);
+    expect(await statusOf(invoiceId)).toBe("paid");
+    expect(await get(`/payments/${id}`)).toMatchObject({
+      dispute: "won",
+      returnedAmount: 0,
+    });
+    expect(await titles(ann, id)).toContain("Your payment of €350.00 counts again");
+  });
+
+  it("after a refund is owed only as far as it was not refunded; the rest is a loss", async () => {
+    const { id, ref } = await paidInvoice();
+    await rest.ok(
+      201,
+      rest
+        .as(manager)
+        .post(`/payments/${id}/refunds`, { amount: 10_000, reason: "goodwill" }),
+    );
+    await quiet();
+    const lose = () => press("chargeback", ref).then(() => press("lost", ref));
+    expect(await changeOf(MONEY, lose)).toEqual([25_000, -36_500, 11_500, 0]);
+  });
+
+  it("stands in for the refund of a cancelled booking, which is sent if the dispute is won after all", async () => {
+    const { booking, paymentId } = await house.bookPaid(ann, court, 100);
+    const there = atProvider(paymentId);
+    await quiet();
+    await press("chargeback", there.id);
+    await rest.ok(200, rest.as(ann).post(`/bookings/${booking.id}/cancel`));
+    await quiet();
+    expect(
+      await changeOf(["receivable", "refunds_pending"], () => press("lost", there.id)),
+    ).toEqual([0, 0]);
+    expect(await get(`/payments/${paymentId}`)).toMatchObject({
+      refundedAmount: 1_200,
+      returnedAmount: 0,
+    });
+    expect(there.refunds).toEqual([]);
+    expect((await titles(ann, paymentId)).join()).not.toMatch(/reversed|get back/);
+    await press("won", there.id);
+    expect(there.refunds).toMatchObject([{ amount: 1_200, status: "succeeded" }]);
+  });
+
+  it("of a dispute that an earlier release has opened is booked once", async () => {
+    const { id, ref } = await paidInvoice();
+    await press("chargeback", ref);
+    // That release reserved the amount under a cause of its own, and stored no `chargeback`.
+    const db = world.client.db(`${world.env.DB_PREFIX}_billing`);
+    const taken = sandbox.book.funds.all.findLast(({ paymentRef }) => paymentRef === ref);
+    await db
+      .collection("postings")
+      .updateMany(
+        { cause: `dispute.taken/${taken?.id}` },
+        { $set: { cause: `dispute.opened/${id}` } },
+      );
+    await payments(db).updateOne({ _id: id }, { $unset: { chargeback: "" } });
+    expect(await changeOf(MONEY, () => press("lost", ref))).toEqual([
+      35_000, 0, 0, -35_000,
+    ]);
+  });
+});
+
+it("an inquiry takes no money and permits a refund, until it becomes a chargeback", async () => {
+  const { id, ref } = await paidInvoice();
+  const refund = () =>
+    rest.as(manager).post(`/payments/${id}/refunds`, { amount: 100, reason: "goodwill" });
+  expect(await changeOf(MONEY, () => press("inquiry", ref))).toEqual([0, 0, 0, 0]);
+  await rest.ok(201, refund());
+  await press("chargeback", ref);
+  expect((await refund()).body.code).toBe("PAYMENT_DISPUTED");
+  expect((await told(manager, id)).map(({ body }) => body)).toEqual([
+    expect.stringContaining("has taken no money"),
+    expect.stringContaining("has taken the money back"),
+  ]);
+  await press("won", ref);
+});
+
+describe("a refund", () => {
+  const refundsOf = async (id: string): Promise<Body[]> =>
+    (await get(`/payments/${id}/refunds`)).items;
+
+  it("from the provider's dashboard is booked once, with its credit note", async () => {
+    const { id, ref, invoiceId } = await paidInvoice();
+    await press("refund", ref, { amount: "5000" });
+    await rest.ok(200, rest.as(admin).post(`/ops/billing/payments/${id}/look`));
+    await quiet();
+    expect(await refundsOf(id)).toMatchObject([{ amount: 5_000, status: "succeeded" }]);
+    expect(await creditNotes(invoiceId)).toMatchObject([{ total: 5_000 }]);
+  });
+
+  it("from the dashboard replaces one of ours that has failed", async () => {
+    const { id, ref } = await paidInvoice();
+    atProvider(id).keepsRefunds = true;
+    await rest.ok(
+      201,
+      rest.as(manager).post(`/payments/${id}/refunds`, { reason: "error" }),
+    );
+    await quiet();
+    expect(await refundsOf(id)).toMatchObject([{ status: "failed" }]);
+    atProvider(id).keepsRefunds = false;
+    await press("refund", ref, { amount: "35000" });
+    expect(await refundsOf(id)).toMatchObject([{ reason: "error", status: "succeeded" }]);
+  });
+
+  it("whose webhook was lost is found in the provider's history the next day", async () => {
+    const { id, ref } = await paidInvoice();
+    sandbox.webhooks.held = [];
+    await press("refund", ref, { amount: "700" });
+    sandbox.webhooks.held = undefined;
+    expect(await refundsOf(id)).toEqual([]);
+    await wait(DAY_MS);
+    expect(await refundsOf(id)).toMatchObject([{ amount: 700, status: "succeeded" }]);
+  });
+});
+
+describe("paying", () => {
+  it("is possible at once after a failure that the provider repeats for its key", async () => {
+    const id = await askToPay(await invoice());
+    sandbox.trouble = { status: 500, isKept: true };
+    expect((await rest.as(ann).post(`/payments/${id}/confirm`)).status).toBe(503);
+    sandbox.trouble = {};
+    const payUrl = await till.confirm(ann, id);
+    expect(await till.confirm(ann, id)).toBe(payUrl);
+    const send = (back: string) =>
+      fetch(`${payUrl}?${new URLSearchParams({ return_url: back })}`, {
+        method: "POST",
+        body: new URLSearchParams({ number: CARD.good }),
+        redirect: "manual",
+      });
+    expect((await send("javascript:1")).status).toBe(422);
+    expect((await send("https://example.com/app#/paid")).headers.get("location")).toBe(
+      "https://example.com/app?redirect_status=succeeded#/paid",
+    );
+    await house.becomes(`/payments/${id}`, "succeeded");
+  });
+
+  it("less than the minimum is refused for an invoice, and ends a booking at once", async () => {
+    const small = await rest.as(ann).post(`/invoices/${(await invoice(49)).id}/pay`);
+    expect(small).toMatchObject({ status: 422, body: { code: "AMOUNT_TOO_SMALL" } });
+    const booking = await house.book(ann, await house.newCourt({ price: 49 }));
+    await quiet();
+    expect(await till.paymentOf(ann, booking.id)).toMatchObject({
+      status: "cancelled",
+      failure: { reason: expect.stringContaining("0.50 EUR") },
+    });
+    expect((await get(`/bookings/${booking.id}`)).status).toBe("expired");
+  });
+
+  it("by direct debit is for invoices only; it is not stuck while it takes its days, and may fail", async () => {
+    const held = await till.paymentOf(ann, (await house.book(ann, court, 120)).id);
+    expect(await till.pay(await till.confirm(ann, held.id), CARD.debit)).toBe(422);
+    const id = await askToPay(await invoice());
+    await till.confirm(ann, id);
+    sandbox.book.process(atProvider(id));
+    await quiet();
+    await wait(6 * DAY_MS);
+    expect((await get("/ops/billing/stuck-payments")).items).toEqual([]);
+    sandbox.book.decline(atProvider(id), "The account is closed.");
+    await quiet();
+    expect(await get(`/payments/${id}`)).toMatchObject({
+      status: "failed",
+      failure: { reason: "The account is closed." },
+    });
+  });
+
+  it("that was abandoned ends after two weeks", async () => {
+    const id = await askToPay(await invoice());
+    await till.confirm(ann, id);
+    await wait(15 * DAY_MS);
+    expect([(await get(`/payments/${id}`)).status, atProvider(id).status]).toEqual([
+      "cancelled",
+      "cancelled",
+    ]);
+  });
+});
+
+it("in the end the books balance, and the clearing account is what the provider holds", async () => {
+  await expectBooksToBalance(world, rest, admin);
+  expect(
+    ["provider_clearing:sandbox", "refunds_pending", "dispute_reserve"].map(
+      await balances(),
+    ),
+  ).toEqual([sandbox.book.funds.balances().get("EUR"), 0, 0]);
+});
+
+it("a payment that the provider does not know is one line of the reconciliation, and can be given up", async () => {
+  const id = await askToPay(await invoice());
+  await till.confirm(ann, id);
+  const db = world.client.db(`${world.env.DB_PREFIX}_billing`);
+  await payments(db).updateOne(
+    { _id: id },
+    { $set: { "provider.ref": "pay_of_another_account" } },
+  );
+  const { checked, items } = await get("/ops/billing/reconciliation");
+  expect(checked).toBeGreaterThan(10);
+  expect(items).toMatchObject([{ paymentId: id, differences: [{ theirs: "unknown" }] }]);
+  await rest.ok(
+    200,
+    rest.as(admin).post(`/ops/billing/payments/${id}/cancel`, { reason: "It is lost." }),
+  );
+  await house.becomes(`/payments/${id}`, "cancelled");
+});
+
+it("operators filter their lists by building, status and days", async () => {
+  const count = async (path: string) => (await get(`/ops/billing/${path}`)).items.length;
+  const all = await count("refunds");
+  expect(all).toBeGreaterThan(0);
+  expect(
+    await count(`refunds?buildingId=${house.buildingId}&from=2000-01-01&to=2999-01-01`),
+  ).toBe(all);
+  for (const none of [
+    `refunds?buildingId=${ann.id}`,
+    "refunds?to=2000-01-01",
+    "webhooks?from=2999-01-01",
+    "webhooks?status=received",
+    "reconciliation?status=succeeded",
+  ])
+    expect(await count(none)).toBe(0);
+  expect(await count("reconciliation?status=cancelled")).toBe(1);
+});

@@ -1,0 +1,181 @@
+/** The Stripe adapter in the cases that Stripe's documentation warns of, against a peer that keeps state. */
+import { describe, expect, it } from "@jest/globals";
+import { withFreshKey } from "../../../services/billing/payments/fresh-key.ts";
+import { stripeProvider } from "../../../services/billing/payments/providers/stripe.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { KEY, StripePeer, signed } from "../../support/peers/stripe.ts";
+
+const { peer, stripe } = await setUp(async (defer) => {
+  const peer = await StripePeer.start();
+  defer(() => peer.close());
+  return {
+    peer,
+    stripe: stripeProvider({
+      secretKey: KEY,
+      webhookSecrets: ["whsec_1"],
+      url: peer.url,
+    }),
+  };
+});
+
+let made = 0;
+const money = { amount: 35_000, currency: "EUR" };
+const start = (more = {}, key = `payment/${made++}`) =>
+  stripe.start({
+    key,
+    paymentId: "p",
+    subject: { type: "invoice", id: "i" },
+    ...money,
+    ...more,
+  });
+async function paid(): Promise<string> {
+  const { ref } = await start();
+  peer.pay(ref);
+  return ref;
+}
+
+describe("a 500, which Stripe repeats for its key,", () => {
+  it("does not block a payment", async () => {
+    peer.breaks = "before";
+    await expect(start({}, "spent")).rejects.toMatchObject({ code: "UNAVAILABLE" });
+    await expect(start({}, "spent")).rejects.toMatchObject({ code: "UNAVAILABLE" });
+    expect(await withFreshKey("spent", (key) => start({}, key))).toMatchObject({
+      status: "requires_action",
+    });
+  });
+
+  it("does not double a refund once the key has expired, and a new attempt follows a failed one", async () => {
+    const ref = await paid();
+    const refund = (attempt: number) =>
+      stripe.refund({
+        ref,
+        ...money,
+        amount: 100,
+        key: `refund/r/${attempt}`,
+        refundId: "r",
+        attempt,
+      });
+    peer.breaks = "after";
+    await expect(refund(1)).rejects.toMatchObject({ code: "UNAVAILABLE" });
+    peer.forgetKeys();
+    expect(await refund(1)).toMatchObject({ status: "succeeded", refundId: "r" });
+    expect(peer.refunds).toHaveLength(1);
+    Object.assign(peer.refunds[0] ?? {}, { status: "failed" });
+    expect(await refund(1)).toMatchObject({ status: "failed" });
+    expect(await refund(2)).toMatchObject({ status: "succeeded", attempt: 2 });
+    expect(peer.refunds).toHaveLength(2);
+  });
+
+  it("does not double a transfer once the key has expired", async () => {
+    const asked = {
+      transferId: "t",
+      paymentRef: await paid(),
+      destination: "acct_1",
+      ...money,
+    };
+    peer.breaks = "after";
+    await expect(stripe.transfer(asked)).rejects.toMatchObject({ code: "UNAVAILABLE" });
+    peer.forgetKeys();
+    await stripe.transfer(asked);
+    expect(peer.transfers).toEqual([
+      expect.objectContaining({ destination: "acct_1", source_transaction: "ch_1" }),
+    ]);
+  });
+});
+
+it("a direct debit is offered only where the payment can wait", async () => {
+  const [held, open] = [await start(), await start({ canWait: true })];
+  expect(peer.intents.get(held.ref)?.excluded).toContain("sepa_debit");
+  expect(peer.intents.get(open.ref)?.excluded).toEqual([]);
+});
+
+it("a direct charge lives on its connected account, and its webhook names that", async () => {
+  const { ref } = await start({ account: "acct_1" });
+  await expect(stripe.read(ref)).rejects.toMatchObject({ data: { isUnknown: true } });
+  expect(await stripe.cancel(ref, "acct_1")).toMatchObject({ status: "cancelled" });
+  const { body, signature } = signed(
+    "payout.paid",
+    { object: "payout" },
+    "whsec_1",
+    new Date(),
+    "acct_1",
+  );
+  expect(stripe.notice(body, signature, new Date())).toMatchObject({
+    account: "acct_1",
+    ref: null,
+  });
+});
+
+const TAKEN: [number, number] = [-35_000, 2_000];
+it.each<[string, [number, number][], string, string, string]>([
+  ["warning_needs_response", [], "general", "opened", "inquiry"],
+  ["warning_closed", [], "general", "won", "inquiry"],
+  ["prevented", [], "fraudulent", "won", "inquiry"],
+  ["prevented", [TAKEN], "fraudulent", "lost", "chargeback"],
+  ["needs_response", [TAKEN], "fraudulent", "opened", "chargeback"],
+  ["won", [TAKEN, [35_000, 0]], "fraudulent", "won", "chargeback"],
+  ["lost", [TAKEN], "insufficient_funds", "lost", "bounce"],
+])(
+  "a dispute that is %s with %j, for the reason %s, is %s as %s",
+  async (theirs, moved, reason, status, kind) => {
+    const ref = await paid();
+    peer.dispute(ref, theirs, moved, reason);
+    const changes = moved.map(([amount, fee]) => ({ amount, fee }));
+    expect((await stripe.read(ref)).dispute).toMatchObject({ status, kind, changes });
+  },
+);
+
+it("balance transactions are read in pages, each with what it belongs to", async () => {
+  const booked = (
+    id: string,
+    reporting_category: string,
+    amount: number,
+    source: object | null,
+  ) => ({
+    id,
+    reporting_category,
+    amount,
+    source,
+    fee: 0,
+    currency: "eur",
+    created: 1_800_000_000,
+  });
+  const payout = {
+    object: "payout",
+    id: "po_1",
+    arrival_date: 1_800_086_400,
+    reconciliation_status: "completed",
+    statement_descriptor: "LIME",
+    trace_id: { value: null },
+  };
+  peer.balanceTransactions.push(
+    booked("txn_1", "payout", -900, payout),
+    booked("txn_2", "transfer", -90, {
+      object: "transfer",
+      metadata: { transferId: "t" },
+    }),
+    booked("txn_3", "fee", -10, null),
+    booked("txn_4", "topup", 5, { object: "topup" }),
+    ...Array.from({ length: 97 }, (_, at) =>
+      booked(`txn_c${at}`, "charge", 10, { object: "charge", payment_intent: "pi_1" }),
+    ),
+  );
+  const of = { since: new Date(0) };
+  const first = await stripe.movements({ of });
+  expect(first.items.slice(0, 5)).toMatchObject([
+    {
+      kind: "payout",
+      amount: -900,
+      currency: "EUR",
+      payout: { ref: "po_1", items: "listed", marks: ["Stripe", "LIME"] },
+    },
+    { kind: "transfer", transferId: "t" },
+    { kind: "fee", paymentRef: null },
+    { kind: "other" },
+    { kind: "charge", paymentRef: "pi_1" },
+  ]);
+  expect(await stripe.movements({ of, after: first.next })).toMatchObject({
+    items: [{ ref: "txn_c96" }],
+    next: undefined,
+  });
+});
