@@ -13,6 +13,7 @@ export type Account =
   | "refunds_pending"
   | "dispute_reserve"
   | `fees:${string}`
+  | `opening:${string}`
   | `unallocated:${string}`
   | `outgoing:${string}`;
 
@@ -46,7 +47,9 @@ export const refundsPending: Account = "refunds_pending";
 export const disputeReserve: Account = "dispute_reserve";
 /** Fees charged by a payment provider. */
 export const fees = (provider: string): Account => `fees:${provider}`;
-/** Incoming bank transfers that are not matched to an invoice. */
+/** The other side of payers' balances from an earlier system. */
+export const opening = (buildingId: string): Account => `opening:${buildingId}`;
+/** Entries of bank statements that belong to no payer yet. */
 export const unallocated = (buildingId: string): Account => `unallocated:${buildingId}`;
 /** What the building has spent: debits of its bank account that are no returns, and its own repairs. */
 export const outgoing = (buildingId: string): Account => `outgoing:${buildingId}`;

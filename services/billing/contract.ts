@@ -1,37 +1,20 @@
 /** Billing's contract, put together from its parts: payments, invoicing, payouts. */
 
-import Type from "typebox";
-import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
+import { defineContract, type ActionsOf, type EventsOf } from "#shared/contract";
 import { exportPerson } from "#shared/fields";
 import { billActions, billSchemas, billStateMachines } from "./bills/contract.ts";
 import { bookActions, bookSchemas, bookStateMachines } from "./books/contract.ts";
 import { connectActions, connectSchemas } from "./connect/contract.ts";
 import { metrics } from "./contract-metrics.ts";
 import { settings } from "./contract-settings.ts";
-import {
-  invoicingActions,
-  invoicingConsumes,
-  invoicingEvents,
-  invoicingSchemas,
-  invoicingStateMachines,
-} from "./invoicing/contract.ts";
+import { invoicingActions, invoicingConsumes, invoicingEvents, invoicingSchemas, invoicingStateMachines } from "./invoicing/contract.ts";
 import { opsActions, opsConsumes, opsEvents } from "./ops/contract.ts";
-import {
-  paymentActions,
-  paymentConsumes,
-  paymentEvents,
-  paymentSchemas,
-  paymentStateMachines,
-} from "./payments/contract.ts";
+import { payerActions, payerConsumes, payerSchemas } from "./payers/contract.ts";
+import { paymentActions, paymentConsumes, paymentEvents, paymentSchemas, paymentStateMachines } from "./payments/contract.ts";
 import { PaymentSchema, RefundSchema } from "./payments/schemas.ts";
-import {
-  payoutActions,
-  payoutConsumes,
-  payoutEvents,
-  payoutSchemas,
-  payoutStateMachines,
-} from "./payouts/contract.ts";
+import { payoutActions, payoutConsumes, payoutEvents, payoutSchemas, payoutStateMachines } from "./payouts/contract.ts";
 import { periodActions, periodSchemas } from "./periods/contract.ts";
+import Type from "typebox";
 
 export const billing = defineContract({
   service: "billing",
@@ -60,6 +43,7 @@ export const billing = defineContract({
   consumes: [
     ...paymentConsumes,
     ...invoicingConsumes,
+    ...payerConsumes,
     ...payoutConsumes,
     ...opsConsumes,
     "user.deleted",
@@ -70,6 +54,7 @@ export const billing = defineContract({
     ...bookSchemas,
     ...periodSchemas,
     ...billSchemas,
+    ...payerSchemas,
     ...payoutSchemas,
     ...connectSchemas,
   },
@@ -87,12 +72,14 @@ export const billing = defineContract({
     ...bookActions,
     ...periodActions,
     ...billActions,
+    ...payerActions,
     ...payoutActions,
     ...connectActions,
     exportPerson: exportPerson({
       payments: Type.Array(PaymentSchema),
       refunds: Type.Array(RefundSchema),
       invoices: Type.Array(Type.Unknown()),
+      accounts: Type.Array(Type.Unknown()),
       payouts: Type.Array(Type.Unknown()),
     }),
   },

@@ -3,22 +3,22 @@
  * unique index over (cause, account); balances are kept beside it in the same transaction. Everything that the
  * journal shows of an entry is stored with it, so that it never changes.
  */
-import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { Account, Line } from "./accounts.ts";
 import { addToBalances, ensureBalanceIndexes, slotOf } from "./balances.ts";
 import { isBankDebit, pairJob } from "./bills/debits.ts";
-import { type Caption, captionsOf, ensureCaptionIndexes } from "./books/captions.ts";
+import { captionsOf, ensureCaptionIndexes, type Caption } from "./books/captions.ts";
 import type { Subject } from "./payments/model.ts";
-import { type Dated, dated } from "./periods/calendar.ts";
+import { dated, type Dated } from "./periods/calendar.ts";
 import { holdCalendar } from "./periods/repository.ts";
+import type { Db } from "mongodb";
 
 export const POSTINGS = "postings";
 
 /** The subject of an entry. It is the bank transfer itself until that is matched to an invoice. */
 export interface About {
-  type: Subject["type"] | "transfer" | "provider";
+  type: Subject["type"] | "transfer" | "provider" | "account";
   id: string;
 }
 

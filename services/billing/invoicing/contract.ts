@@ -1,40 +1,14 @@
 /** Invoicing's part of billing's contract: invoices, credit notes, billing settings of buildings. */
-import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
-import { byId, closed, command, creation, Id, nullable, Time } from "#shared/fields";
-import {
-  feeActions,
-  feeConsumes,
-  feeEvents,
-  feeSchemas,
-  feeStateMachines,
-} from "../fees/contract.ts";
+import { Id, Time, byId, closed, command, creation, described, nullable } from "#shared/fields";
+import { feeActions, feeConsumes, feeEvents, feeSchemas, feeStateMachines } from "../fees/contract.ts";
 import { MAX_AMOUNT } from "../money.ts";
-import {
-  Amount,
-  Currency,
-  PayerId,
-  PaymentSchema,
-  SubjectSchema,
-} from "../payments/schemas.ts";
-import {
-  statementActions,
-  statementSchemas,
-  statementStateMachines,
-} from "../statements/contract.ts";
-import {
-  Day,
-  InvoiceSchema,
-  KindSchema,
-  LineInputSchema,
-  PartyInputSchema,
-  Reason,
-  SettingsChangeSchema,
-  SettingsSchema,
-  searchParams,
-} from "./schemas.ts";
+import { Amount, Currency, PayerId, PaymentSchema, SubjectSchema } from "../payments/schemas.ts";
+import { statementActions, statementSchemas, statementStateMachines } from "../statements/contract.ts";
+import { Day, InvoiceSchema, KindSchema, LineInputSchema, PartyInputSchema, Reason, SettingsChangeSchema, SettingsSchema, searchParams } from "./schemas.ts";
 import { invoiceStates } from "./states.ts";
+import Type from "typebox";
 
 export const invoicingEvents = {
   ...feeEvents,
@@ -154,6 +128,9 @@ export const invoicingActions = {
     params: {
       buildingId: Id,
       payerId: Type.Optional(Id),
+      accountId: Type.Optional(
+        described(Id, "The payer account to charge, whatever name the invoice has."),
+      ),
       buyer: Type.Optional(PartyInputSchema),
       lines: Type.Array(LineInputSchema, { minItems: 1, maxItems: 100 }),
       period: Type.Optional(Type.Object({ from: Day, to: Day }, closed)),

@@ -72,6 +72,12 @@ export interface InvoiceDoc extends ResourceDoc {
   payerId: string | null;
   /** The payer's ledger account. It is kept after the user is deleted, but no longer identifies anyone. */
   account: string;
+  /** The payer account. It is found at issue, unless the draft names it. A provider's sale has none. */
+  accountId?: string;
+  /** The sum of its allocations. It differs from `paid` only after a node of an earlier release has changed that. */
+  allocated?: number;
+  /** What the payer owed before this invoice was issued, in minor units; below 0 for credit. */
+  previousBalance?: number;
   subject: Subject;
   /** The idempotency key, which names what caused the invoice (unique index). Absent on manual invoices. */
   source?: string;
@@ -130,6 +136,7 @@ export type Content = Pick<
   Partial<
     Pick<
       InvoiceDoc,
+      | "accountId"
       | "subject"
       | "source"
       | "runId"
@@ -286,7 +293,7 @@ export const aged = (invoice: InvoiceDoc, now: Date): InvoiceDoc => {
   return status === invoice.status ? invoice : { ...changed(invoice, now), status };
 };
 
-/** Applies a payment; an overpayment stays visible. @param amount negative for a refund or reversal */
+/** Applies a payment. @param amount negative for a refund or reversal */
 export const receive = (invoice: InvoiceDoc, amount: number, now: Date): InvoiceDoc =>
   settled({ ...changed(invoice, now), paid: invoice.paid + amount }, now);
 

@@ -30,7 +30,8 @@ export async function ensureInvoiceIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, status: 1, _id: -1 } },
       { key: { buildingId: 1, status: 1, dueAt: 1 } },
       { key: { runId: 1, status: 1, _id: 1 }, sparse: true },
-      { key: { buildingId: 1, reference: 1 }, sparse: true },
+      { key: { reference: 1 } },
+      { key: { accountId: 1, status: 1 } },
       { key: { "subject.id": 1 } },
       { key: { unitId: 1, _id: -1 }, partialFilterExpression: { unitId: { $gt: "" } } },
       // No query uses the unique index, because its filter has `$type`.
@@ -38,6 +39,7 @@ export async function ensureInvoiceIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, issuedAt: 1 } },
       { key: { buildingId: 1, dueAt: 1 } },
     ]),
+    settingsOf(db).createIndex({ iban: 1 }),
     ensureFileIndexes(db),
   ]);
 }

@@ -121,6 +121,15 @@ export const InvoiceSchema = Type.Object({
   ),
   buildingId: Id,
   payerId: PayerId,
+  accountId: Type.Optional(
+    described(
+      Id,
+      "The payer account. A provider's sale has none, a draft may have none.",
+    ),
+  ),
+  previousBalance: Type.Optional(
+    described(Amount, "What the payer owed before it was issued; below 0 for credit."),
+  ),
   providerId: nullable(
     described(
       Id,
@@ -144,7 +153,8 @@ export const InvoiceSchema = Type.Object({
     description: "The total of its credit notes, in minor units.",
   }),
   rest: Type.Integer({
-    description: "The outstanding amount in minor units; negative if overpaid.",
+    description:
+      "The outstanding amount in minor units. What is paid too much is credit of the payer account.",
   }),
   period: nullable(Type.Object({ from: Day, to: Day })),
   reference: nullable(
@@ -245,6 +255,7 @@ export const searchParams = {
   subjectId: Type.Optional(Id),
   unitId: Type.Optional(described(Id, "The flat for which house fees were charged.")),
   payerId: Type.Optional(Id),
+  accountId: Type.Optional(described(Id, "The payer account.")),
   number: Type.Optional(described(line(60), "The whole number, such as ROSE-2026-17.")),
   issuedFrom: From,
   issuedTo: To,

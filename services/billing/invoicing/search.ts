@@ -17,6 +17,7 @@ export const filtersOf = (
   ...given(asked.subjectId, (id) => ({ "subject.id": id })),
   ...given(asked.unitId, (unitId) => ({ unitId })),
   ...given(asked.payerId, (payerId) => ({ payerId })),
+  ...given(asked.accountId, (accountId) => ({ accountId })),
   ...given(asked.number, (number) => ({ number: number.trim().toUpperCase() })),
   ...given(asked.issuedFrom, (time) => ({ issuedAt: { $gte: new Date(time) } })),
   ...given(asked.issuedTo, (time) => ({ issuedAt: { $lt: new Date(time) } })),

@@ -1,0 +1,147 @@
+/** A payer account: one for each building and person or firm, with or without a login. Pure. */
+import type { ResourceDoc } from "#shared/fields";
+import { fold } from "#shared/text/fold";
+import { nameKey } from "#shared/text/name-key";
+import { type Account, receivable } from "../accounts.ts";
+
+export interface AccountDoc extends ResourceDoc {
+  buildingId: string;
+  /** null: the payer has no login, or has deleted it. */
+  payerId: string | null;
+  name: string;
+  address: string;
+  email: string | null;
+  ibans: string[];
+  unitIds: string[];
+  /** The keys of the names under which it was charged without a login. Users choose their own names, so those are none. */
+  names: string[];
+  /** Each of `names` with a flat, an address or an e-mail address. */
+  marks: string[];
+  /**
+   * Its `receivable` accounts in the ledger. Postings never change, so joining and merging add to the list. A user's id
+   * stays after the user is deleted, but no longer identifies anyone.
+   */
+  ledgers: string[];
+  /** Invoices that earlier releases posted to the account of a flat, which seller and buyer shared. */
+  earlier: string[];
+  /** A manager has set name or address, so they no longer follow the newest invoice. */
+  isEdited: boolean;
+  /** What a search looks at. */
+  search: string;
+  /** Written with every change of its money, so that two transactions can't use the same credit. */
+  turn: string;
+}
+
+/** Who is charged, as far as it is known. */
+export interface Payer {
+  payerId: string | null;
+  /** The ledger's name for somebody who has or had a login. null: they are known by name only. */
+  ledger: string | null;
+  name: string;
+  address: string;
+  email: string | null;
+  unitId: string | null;
+}
+
+export const markOf = (name: string, place: string): string =>
+  `${nameKey(name)}\n${nameKey(place)}`;
+
+const marksOf = ({ name, unitId, address, email }: Payer): string[] =>
+  [unitId, address, email].flatMap((place) => (place ? markOf(name, place) : []));
+
+export const union = (...lists: readonly (readonly string[])[]): string[] => [
+  ...new Set(lists.flat()),
+];
+
+/**
+ * Namesakes in two flats are two payers unless they share an address: two accounts can be merged, whereas in one account
+ * a neighbour's money would pay the wrong fees.
+ */
+export function accountAmong(
+  accounts: readonly AccountDoc[],
+  payer: Payer,
+): AccountDoc | undefined {
+  const { ledger, email, unitId } = payer;
+  if (ledger !== null) return accounts.find(({ ledgers }) => ledgers.includes(ledger));
+  const key = nameKey(payer.name);
+  const namesakes = accounts.filter(({ names }) => names.includes(key));
+  for (const mark of marksOf(payer)) {
+    const marked = namesakes.find(({ marks }) => marks.includes(mark));
+    if (marked) return marked;
+  }
+  const [only, ...others] = namesakes;
+  if (!only || others.length > 0 || only.payerId !== null) return undefined;
+  const isOther =
+    (unitId !== null && only.unitIds.length > 0) ||
+    (email !== null && only.email !== null);
+  return isOther ? undefined : only;
+}
+
+export const newAccount = (
+  id: string,
+  buildingId: string,
+  { payerId, ledger, name, address }: Payer,
+  now: Date,
+): AccountDoc => ({
+  _id: id,
+  buildingId,
+  payerId,
+  name,
+  address,
+  email: null,
+  ibans: [],
+  unitIds: [],
+  names: [],
+  marks: [],
+  ledgers: [ledger ?? id],
+  earlier: [],
+  isEdited: false,
+  search: "",
+  turn: id,
+  version: 0,
+  createdAt: now,
+  updatedAt: now,
+});
+
+/** @returns the same object if nothing changes */
+export function changed(
+  account: AccountDoc,
+  changes: Partial<AccountDoc>,
+  now: Date,
+): AccountDoc {
+  const after = { ...account, ...changes };
+  const { name, address, email, ibans, version } = after;
+  after.search = fold([name, address, email ?? "", ...ibans].join("\n"));
+  return JSON.stringify(after) === JSON.stringify(account)
+    ? account
+    : { ...after, version: version + 1, updatedAt: now };
+}
+
+/** What an account learns from being charged as `payer`. */
+export const learned = (account: AccountDoc, payer: Payer): Partial<AccountDoc> => ({
+  email: account.email ?? payer.email,
+  unitIds: union(account.unitIds, payer.unitId === null ? [] : [payer.unitId]),
+  ...(payer.ledger === null && {
+    names: union(account.names, [nameKey(payer.name)]),
+    marks: union(account.marks, marksOf(payer)),
+  }),
+});
+
+/** What `account` has after `other` was merged into it. */
+export const joined = (account: AccountDoc, other: AccountDoc): Partial<AccountDoc> => ({
+  payerId: account.payerId ?? other.payerId,
+  email: account.email ?? other.email,
+  ibans: union(account.ibans, other.ibans),
+  unitIds: union(account.unitIds, other.unitIds),
+  names: union(account.names, other.names),
+  marks: union(account.marks, other.marks),
+  ledgers: union(account.ledgers, other.ledgers),
+  earlier: union(account.earlier, other.earlier),
+});
+
+/** The name under which new entries are posted. */
+export const ledgerOf = ({ _id, payerId, ledgers }: AccountDoc): string =>
+  payerId ?? ledgers[0] ?? _id;
+
+export const receivableOf = (account: AccountDoc): Account =>
+  receivable(ledgerOf(account));

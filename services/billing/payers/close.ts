@@ -1,0 +1,15 @@
+/** Ends the work on a book. */
+import type { Tx } from "#backbone";
+import { saveSettled } from "../invoicing/save-settled.ts";
+import type { Book } from "./book.ts";
+import { loadCredits, loadDebts, saveBook } from "./load.ts";
+
+/** Lets new credit and new debts find each other, and saves everything. */
+export async function closeBook(tx: Tx<"billing">, book: Book): Promise<void> {
+  const { debts, credits } = book.needs();
+  await loadDebts(tx, book, debts);
+  await loadCredits(tx, book, credits);
+  book.settle();
+  await saveBook(tx, book);
+  await saveSettled(tx, ...book.invoices.changed);
+}

@@ -1,0 +1,207 @@
+/** The part of billing's contract for payer accounts. */
+import Type from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { byId, command, creation, described, Id, line, oneOf } from "#shared/fields";
+import { WaySchema } from "../books/schemas.ts";
+import { Day, LanguageSchema, Reason } from "../invoicing/schemas.ts";
+import { MAX_AMOUNT } from "../money.ts";
+import {
+  AccountSchema,
+  AccountStatementSchema,
+  AllocationSchema,
+  accountFields,
+  ItemSchema,
+  Sum,
+} from "./schemas.ts";
+
+export const payerSchemas = {
+  PayerAccount: AccountSchema,
+  AccountItem: ItemSchema,
+  Allocation: AllocationSchema,
+  AccountStatement: AccountStatementSchema,
+};
+export const payerConsumes = ["resident.verified"] as const;
+
+const ACCOUNT = "/payer-accounts/{id}";
+const optionalFields = Type.Partial(Type.Object(accountFields)).properties;
+const note = Type.Optional(Reason);
+const currency = Type.Optional(
+  Type.String({ format: "currency", description: "Default: the building's." }),
+);
+const span = { id: Id, from: Type.Optional(Day), to: Type.Optional(Day), currency };
+const adding = (name: string) =>
+  ({ method: "POST", path: `${ACCOUNT}/${name}`, status: 201 }) as const;
+
+export const payerActions = {
+  listPayerAccounts: action({
+    summary: "A building's payer accounts with their balances",
+    access: "manager",
+    params: {
+      id: Id,
+      q: Type.Optional(described(line(100), "Parts of name, address, e-mail or IBAN.")),
+      unitId: Type.Optional(Id),
+      payerId: Type.Optional(Id),
+      has: Type.Optional(oneOf("debt", "credit")),
+      ...pagingParams,
+    },
+    result: pageOf(AccountSchema),
+    rest: { method: "GET", path: "/buildings/{id}/payer-accounts" },
+  }),
+  listOwnPayerAccounts: action({
+    summary: "The caller's own accounts with their balances, one for each building",
+    access: "user",
+    params: pagingParams,
+    result: pageOf(AccountSchema),
+    rest: { method: "GET", path: "/payer-accounts" },
+  }),
+  createPayerAccount: action({
+    summary:
+      "Open a payer's account before the first invoice, or get the one that the payer has",
+    access: "manager",
+    params: {
+      id: Id,
+      payerId: Type.Optional(Id),
+      unitId: Type.Optional(
+        described(Id, "The flat whose fees, if charged to this name, go to the account."),
+      ),
+      ...optionalFields,
+    },
+    result: AccountSchema,
+    rest: creation("/buildings/{id}/payer-accounts", ACCOUNT),
+  }),
+  getPayerAccount: action({
+    summary: "One payer account with its balance",
+    access: "user",
+    params: byId,
+    result: AccountSchema,
+    rest: { method: "GET", path: ACCOUNT },
+  }),
+  updatePayerAccount: action({
+    summary: "Change a payer's name, addresses or IBANs, or give the account to a login",
+    access: "manager",
+    params: {
+      id: Id,
+      ...optionalFields,
+      payerId: Type.Optional(
+        described(Id, "They see all its invoices from now on. This can't be undone."),
+      ),
+    },
+    result: AccountSchema,
+    rest: { method: "PATCH", path: ACCOUNT },
+  }),
+  mergePayerAccounts: action({
+    summary: "Move everything from a second account of the same payer into this one",
+    access: "manager",
+    params: { id: Id, accountId: described(Id, "The account that ends.") },
+    result: AccountSchema,
+    rest: command(`${ACCOUNT}/merge`),
+  }),
+  getAccountStatement: action({
+    summary: "A statement of account between two days, both included",
+    access: "user",
+    params: span,
+    result: AccountStatementSchema,
+    rest: { method: "GET", path: `${ACCOUNT}/statement` },
+  }),
+  printAccountStatement: action({
+    summary: "A statement of account as a PDF",
+    access: "user",
+    params: { ...span, language: Type.Optional(LanguageSchema) },
+    result: Type.Unknown(),
+    rest: { method: "GET", path: `${ACCOUNT}/statement.pdf`, download: true },
+  }),
+  listAccountItems: action({
+    summary: "An account's receipts, opening balance, repayments and returns",
+    access: "user",
+    params: { id: Id, ...pagingParams },
+    result: pageOf(ItemSchema),
+    rest: { method: "GET", path: `${ACCOUNT}/items` },
+  }),
+  createAccountReceipt: action({
+    summary:
+      "Record money from a payer. It pays the oldest debts first; what is left is credit",
+    access: "manager",
+    params: {
+      id: Id,
+      way: WaySchema,
+      day: Day,
+      amount: Sum,
+      currency,
+      note,
+      separate: Type.Optional(
+        Type.Boolean({ description: "It is not the like transfer in a bank statement." }),
+      ),
+    },
+    result: ItemSchema,
+    rest: adding("receipts"),
+  }),
+  createRepayment: action({
+    summary: "Record that credit was paid back. This sends no money",
+    access: "manager",
+    params: {
+      id: Id,
+      way: WaySchema,
+      day: Day,
+      amount: Type.Optional(described(Sum, "Minor units. Default: all credit.")),
+      currency,
+      note,
+    },
+    result: ItemSchema,
+    rest: adding("repayments"),
+  }),
+  createOpeningBalance: action({
+    summary: "Record a payer's debt or credit from the earlier system. It is not revenue",
+    access: "manager",
+    params: {
+      id: Id,
+      day: Day,
+      amount: Type.Integer({
+        minimum: -MAX_AMOUNT,
+        maximum: MAX_AMOUNT,
+        description: "Minor units: above 0 a debt, below 0 credit.",
+      }),
+      note,
+    },
+    result: ItemSchema,
+    rest: adding("opening-balance"),
+  }),
+  reverseAccountItem: action({
+    summary: "Reverse a receipt, repayment or opening balance that a manager recorded",
+    access: "manager",
+    params: { id: Id, reason: Reason },
+    result: ItemSchema,
+    rest: command("/account-items/{id}/reverse"),
+  }),
+  listAllocations: action({
+    summary: "Which receipt of an account pays which invoice",
+    access: "user",
+    params: {
+      id: Id,
+      invoiceId: Type.Optional(Id),
+      itemId: Type.Optional(Id),
+      ...pagingParams,
+    },
+    result: pageOf(AllocationSchema),
+    rest: { method: "GET", path: `${ACCOUNT}/allocations` },
+  }),
+  allocateCredit: action({
+    summary: "Apply an account's credit to one invoice, or to its oldest debts",
+    access: "manager",
+    params: {
+      id: Id,
+      invoiceId: Type.Optional(Id),
+      itemId: Type.Optional(described(Id, "The receipt to use. Default: the oldest.")),
+      amount: Type.Optional(described(Sum, "Minor units. Default: as much as fits.")),
+    },
+    result: Type.Object({ items: Type.Array(AllocationSchema) }),
+    rest: adding("allocations"),
+  }),
+  undoAllocation: action({
+    summary: "Undo an allocation: the invoice is open again, and the money is credit",
+    access: "manager",
+    params: byId,
+    result: AccountSchema,
+    rest: command("/allocations/{id}/undo"),
+  }),
+};

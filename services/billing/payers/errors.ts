@@ -1,0 +1,46 @@
+import { at, conflict, invalid } from "#backbone/basics";
+import { decimal, type Money } from "#shared/money";
+
+export const AboveCreditError = conflict(
+  "ABOVE_CREDIT",
+  (credit: Money) =>
+    `The credit that can be used is ${decimal(credit)} ${credit.currency}. Nothing was changed.`,
+);
+export const OtherLoginError = conflict(
+  "ACCOUNT_OF_OTHER_LOGIN",
+  "The account belongs to another login, and one person's money never becomes another's.",
+);
+export const SameAccountError = invalid(
+  "ACCOUNT_SAME",
+  "An account can't be merged into itself.",
+  at("/accountId", "must be another account"),
+);
+export const OpeningExistsError = conflict(
+  "OPENING_BALANCE_EXISTS",
+  "The account has an opening balance. Reverse that one first.",
+);
+export const OpeningZeroError = invalid(
+  "OPENING_BALANCE_ZERO",
+  "An account without debt or credit needs no opening balance.",
+  at("/amount", "must not be 0"),
+);
+export const NotManualError = conflict(
+  "ITEM_NOT_MANUAL",
+  "Only what a manager has recorded can be reversed. Release the transfer, or refund the payment.",
+);
+export const InStatementError = conflict(
+  "RECEIPT_IN_STATEMENT",
+  (day: string) =>
+    `A bank statement has booked this amount from this payer on ${day}. If this is other money, send separate: true.`,
+);
+export const NameMissingError = invalid(
+  "ACCOUNT_NAME_MISSING",
+  "Say whose account it is: payerId of somebody with a login, or a name.",
+  at("/name", "is required where there is no payerId"),
+);
+export const AccountStatementTooLongError = invalid(
+  "ACCOUNT_STATEMENT_TOO_LONG",
+  (most: number) =>
+    `There are more than ${most} lines between these days. Ask for a shorter time.`,
+  () => at("/to", "is too long after from"),
+);

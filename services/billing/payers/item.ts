@@ -1,0 +1,71 @@
+/** What an account holds beside invoices: receipts and other credit, debts that are no invoice, and allocations. Pure. */
+import type { Static } from "typebox";
+import type { ResourceDoc } from "#shared/fields";
+import { viewOf } from "#shared/view";
+import { bank, cash, opening } from "../accounts.ts";
+import { credit, debit, type Entry } from "../ledger.ts";
+import { type AccountDoc, receivableOf } from "./account.ts";
+import { AllocationSchema, ItemSchema } from "./schemas.ts";
+
+type Stored<View> = ResourceDoc & Omit<View, "id" | keyof ResourceDoc>;
+
+/** The item of a card payment, or of a receipt on an invoice, has the id of that. */
+export interface ItemDoc extends Stored<Static<typeof ItemSchema>> {
+  /** The payer's bank account, from a statement. */
+  iban: string | null;
+}
+export type AllocationDoc = Stored<Static<typeof AllocationSchema>>;
+
+export type NewItem = Pick<
+  ItemDoc,
+  "_id" | "buildingId" | "accountId" | "day" | "currency" | "amount"
+> &
+  Partial<Omit<ItemDoc, "takenBack" | "open">>;
+
+/** A receipt, unless `kind` and `side` say otherwise. */
+export const newItem = (item: NewItem, now: Date): ItemDoc => ({
+  kind: "receipt",
+  side: "credit",
+  way: null,
+  isManual: false,
+  note: null,
+  paymentId: null,
+  transferId: null,
+  iban: null,
+  ...item,
+  takenBack: 0,
+  open: item.amount,
+  version: 1,
+  createdAt: now,
+  updatedAt: now,
+});
+
+/** What was not taken back. */
+export const netOf = ({ amount, takenBack }: ItemDoc): number => amount - takenBack;
+
+/** The amount as a bank statement shows it: above 0 if money came. */
+export const signed = (item: ItemDoc): number =>
+  item.side === "credit" ? item.amount : -item.amount;
+
+/** The ledger entry of an item that a manager has recorded, or of its reversal. */
+export function entryOfManual(
+  item: ItemDoc,
+  account: AccountDoc,
+  step: "booked" | "reversed",
+  subject: Entry["subject"] = { type: "account", id: account._id },
+): Entry {
+  const { _id, kind, way, buildingId, currency, day } = item;
+  const place = kind === "opening" ? opening : way === "cash" ? cash : bank;
+  const amount = step === "booked" ? signed(item) : -signed(item);
+  return {
+    cause: `${kind}.${step}/${_id}`,
+    lines: [debit(place(buildingId), amount), credit(receivableOf(account), amount)],
+    subject,
+    currency,
+    buildingId,
+    ...(step === "booked" && { movedOn: day }),
+  };
+}
+
+export const viewItem = viewOf(ItemSchema);
+export const viewAllocation = viewOf(AllocationSchema);

@@ -1,0 +1,78 @@
+import type { Db, Filter } from "mongodb";
+import type { Tx } from "#backbone";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { type Actor, isManagerOf } from "#shared/actor";
+import type { InvoiceDoc } from "../invoicing/model.ts";
+import type { ManagedChange } from "../invoicing/repository.ts";
+import type { AccountDoc } from "./account.ts";
+import type { AllocationDoc, ItemDoc } from "./item.ts";
+
+export const ACCOUNTS = "payer_accounts";
+export const ITEMS = "account_items";
+export const ALLOCATIONS = "allocations";
+export const accounts = (db: Db) => db.collection<AccountDoc>(ACCOUNTS);
+export const items = (db: Db) => db.collection<ItemDoc>(ITEMS);
+export const allocations = (db: Db) => db.collection<AllocationDoc>(ALLOCATIONS);
+
+/** As much of a transaction as a migration has. */
+export type Writer = Pick<Tx<"billing">, "collection" | "now">;
+
+/** Matches invoices with something left to pay. */
+export const OWED = {
+  kind: "invoice",
+  status: { $in: ["issued", "partly_paid", "overdue"] },
+} satisfies Filter<InvoiceDoc>;
+export const IS_OPEN = { open: { $gt: 0 } };
+
+const whereSet = (field: string) => ({
+  key: { [field]: 1 },
+  partialFilterExpression: { [field]: { $gt: "" } },
+});
+
+export async function ensurePayerIndexes(db: Db): Promise<void> {
+  await Promise.all([
+    accounts(db).createIndexes([
+      { key: { buildingId: 1, ledgers: 1 }, unique: true },
+      { key: { buildingId: 1, names: 1 } },
+      { key: { buildingId: 1, ibans: 1 } },
+      { key: { buildingId: 1, _id: -1 } },
+      { key: { payerId: 1, _id: -1 } },
+    ]),
+    items(db).createIndexes([
+      { key: { accountId: 1, _id: -1 } },
+      { key: { accountId: 1, side: 1 }, partialFilterExpression: IS_OPEN },
+      { key: { buildingId: 1, side: 1 }, partialFilterExpression: IS_OPEN },
+      { key: { buildingId: 1, day: 1 }, partialFilterExpression: { isManual: true } },
+      whereSet("transferId"),
+      whereSet("paymentId"),
+    ]),
+    allocations(db).createIndexes([
+      { key: { accountId: 1, _id: -1 } },
+      { key: { itemId: 1 } },
+      { key: { "target.id": 1 } },
+    ]),
+  ]);
+}
+
+/** For the payer and the building's managers. @throws NotFoundError, also if the actor may not see it */
+export async function findAccount(db: Db, id: string, actor: Actor): Promise<AccountDoc> {
+  const account = await accounts(db).findOne({ _id: id });
+  if (
+    account &&
+    (account.payerId === actor.userId || isManagerOf(actor, account.buildingId))
+  )
+    return account;
+  throw new NotFoundError("The account");
+}
+
+/** @throws NotFoundError unless the actor manages its building, VersionMismatchError */
+export async function findManagedAccount(
+  tx: Writer,
+  { id, actor, ifMatch }: Omit<ManagedChange, "ifMatch"> & Partial<ManagedChange>,
+): Promise<AccountDoc> {
+  const account = await tx.collection<AccountDoc>(ACCOUNTS).findOne({ _id: id });
+  if (!account || !isManagerOf(actor, account.buildingId))
+    throw new NotFoundError("The account");
+  checkVersion(account, ifMatch);
+  return account;
+}

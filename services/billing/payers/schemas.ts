@@ -1,0 +1,119 @@
+/** API schemas of payer accounts. */
+import Type from "typebox";
+import { described, Email, Id, line, nullable, oneOf, resource } from "#shared/fields";
+import { Day } from "../invoicing/schemas.ts";
+import { MAX_AMOUNT } from "../money.ts";
+import { Amount, Currency } from "../payments/schemas.ts";
+
+export const Sum = Type.Integer({
+  minimum: 1,
+  maximum: MAX_AMOUNT,
+  description: "Minor units.",
+});
+export const MAX_IBANS = 20;
+
+export const accountFields = {
+  name: line(200),
+  address: line(300),
+  email: nullable(Email),
+  ibans: Type.Array(line(42), {
+    maxItems: MAX_IBANS,
+    description: "Transfers from these bank accounts are the payer's.",
+  }),
+};
+
+export const BalanceSchema = Type.Object({
+  currency: Currency,
+  balance: described(
+    Amount,
+    "The ledger's balance in minor units: open - credit - prepaid. Above 0 the payer owes.",
+  ),
+  open: described(Amount, "What is left to pay of invoices and other debts."),
+  overdue: described(Amount, "The overdue part of open."),
+  credit: described(Amount, "What was received and is not allocated."),
+  prepaid: described(
+    Amount,
+    "Paid for jobs and bookings that are not invoiced yet. It pays nothing else.",
+  ),
+});
+
+export const AccountSchema = Type.Object({
+  ...resource,
+  buildingId: Id,
+  payerId: nullable(described(Id, "null: the payer has no login, or has deleted it.")),
+  name: Type.String(),
+  address: Type.String(),
+  email: nullable(Type.String()),
+  ibans: Type.Array(Type.String()),
+  unitIds: Type.Array(Id, { description: "The flats for which the payer was charged." }),
+  balances: Type.Array(BalanceSchema, {
+    description: "One for each currency in which something was booked.",
+  }),
+});
+
+export const ItemSchema = Type.Object({
+  ...resource,
+  buildingId: Id,
+  accountId: Id,
+  kind: described(
+    oneOf("receipt", "opening", "repayment", "return"),
+    "Money that came, a balance from the earlier system, credit that was paid back, or returned money that reopens no invoice.",
+  ),
+  side: oneOf("credit", "debt"),
+  way: nullable(oneOf("card", "cash", "transfer", "cheque")),
+  day: described(Day, "The day on which the money moved."),
+  currency: Currency,
+  amount: Amount,
+  takenBack: described(Amount, "The part that was refunded, returned or reversed."),
+  open: described(Amount, "The part that is neither taken back nor allocated."),
+  isManual: Type.Boolean({ description: "A manager has recorded it." }),
+  note: nullable(Type.String()),
+  paymentId: nullable(Id),
+  transferId: nullable(described(Id, "The entry of a bank statement that shows it.")),
+});
+
+export const AllocationSchema = Type.Object({
+  ...resource,
+  accountId: Id,
+  itemId: described(Id, "The receipt or other credit that pays."),
+  target: Type.Object(
+    { type: oneOf("invoice", "item"), id: Id },
+    { description: "What it pays: an invoice, or an item that is a debt." },
+  ),
+  amount: Amount,
+  currency: Currency,
+});
+
+export const LineKindSchema = oneOf(
+  "invoice",
+  "credit_note",
+  "payment",
+  "refund",
+  "repayment",
+  "return",
+  "opening",
+  "job",
+  "correction",
+);
+
+export const AccountStatementSchema = Type.Object({
+  accountId: Id,
+  name: Type.String(),
+  address: Type.String(),
+  currency: Currency,
+  from: nullable(Day),
+  to: nullable(Day),
+  opening: described(Amount, "The balance before the first day. Above 0 the payer owes."),
+  lines: Type.Array(
+    Type.Object({
+      day: Day,
+      kind: LineKindSchema,
+      invoiceId: nullable(Id),
+      number: nullable(Type.String()),
+      text: Type.String({ description: "What the invoice or credit note is for." }),
+      amount: described(Amount, "Above 0 a charge, below 0 in the payer's favour."),
+      balance: Amount,
+    }),
+  ),
+  closing: Amount,
+});
