@@ -5,6 +5,7 @@ import { POSTINGS, type PostingDoc } from "../../services/billing/ledger.ts";
 import { addedUp, keptBalances } from "../../services/billing/ops/balance.ts";
 import type { PaymentDoc, RefundDoc } from "../../services/billing/payments/model.ts";
 import { payments, refunds } from "../../services/billing/payments/repository.ts";
+import { accountFaults, readAccounts } from "./payer-accounts.ts";
 
 interface Booking {
   _id: string;
@@ -120,6 +121,7 @@ export async function readBooks(billing: Db, booking: Db): Promise<string[]> {
   );
   return [
     ...bookFaults({ postings: entries, payments: charged, refunds: back, bookings }),
+    ...accountFaults(await readAccounts(billing, entries)),
     ...differing.map(([key]) => `The kept balance ${key} is not that of the postings.`),
   ];
 }

@@ -1,4 +1,5 @@
 /** Generates `docs/limits.md` from the constants that enforce the limits. */
+
 import { maxHeaderSize } from "node:http";
 import { MAX_LIMIT } from "#backbone/contracts";
 import { MAX_PAYLOAD_BYTES } from "#backbone/operations";
@@ -9,6 +10,7 @@ import { TABLE_LIMITS } from "#shared/tables/limits";
 import { POOL_LIMITS } from "#shared/workers/pool";
 import { MAX_LINES } from "../../services/billing/books/journal.ts";
 import { MAX_CHARGES } from "../../services/billing/charges/schemas.ts";
+import { MAX_ACCOUNT_LINES } from "../../services/billing/payers/statement.ts";
 import * as earnings from "../../services/billing/payouts/model.ts";
 import {
   MAX_ARCHIVE_FILES,
@@ -74,7 +76,16 @@ export function limitsPage(contracts: readonly Contract[]): string {
       "422 `TOO_MUCH_WORK`",
     ],
     ["Spreadsheet of charges", `${count(MAX_CHARGES)} rows`, "422 `TOO_MUCH_WORK`"],
-    ["Bank statement", `${count(MAX_TRANSFERS)} incoming payments`, STATEMENT],
+    [
+      "Bank statement",
+      `${count(MAX_TRANSFERS)} incoming payments, and as many outgoing`,
+      STATEMENT,
+    ],
+    [
+      "Statement of a payer account",
+      `${count(MAX_ACCOUNT_LINES)} lines`,
+      "422 `ACCOUNT_STATEMENT_TOO_LONG`",
+    ],
     [
       "ZIP archive of bank statements",
       `${count(MAX_ARCHIVE_FILES)} files, ${MAX_UNPACKED_MB} MB unpacked`,

@@ -11,12 +11,13 @@ import { invoicing } from "./invoicing/parts.ts";
 import { ensureLedgerIndexes } from "./ledger.ts";
 import { ops } from "./ops/parts.ts";
 import { sampleBilling } from "./ops/sample.ts";
+import { payers } from "./payers/parts.ts";
 import { payments } from "./payments/parts.ts";
 import { PAYMENTS } from "./payments/repository.ts";
 import { payouts } from "./payouts/parts.ts";
 import { ensurePeriodIndexes } from "./periods/repository.ts";
 
-const parts = [payments, connect, invoicing, books, payouts] as const;
+const parts = [payments, connect, invoicing, payers, books, payouts] as const;
 
 export default domain(billing, {
   reads: PAYMENTS,
@@ -30,13 +31,14 @@ export default domain(billing, {
   },
   prepare: async ({ database }, _logger, deps) =>
     sampleBilling(database("billing"), deps),
-  migrations: [completePostings],
+  migrations: [completePostings, payers.migration],
   deps: createDeps,
   pools: () => payments.pools,
   jobs: [
     ...payments.jobs,
     ...connect.jobs,
     ...invoicing.jobs,
+    ...payers.jobs,
     ...payouts.jobs,
     ...bills.jobs,
   ],
@@ -45,6 +47,7 @@ export default domain(billing, {
     ...onUserDeleted,
     ...payments.handlers,
     ...invoicing.handlers,
+    ...payers.handlers,
     ...payouts.handlers,
     ...ops.handlers,
   },

@@ -1,20 +1,38 @@
 /** Billing's contract, put together from its parts: payments, invoicing, payouts. */
 
-import { defineContract, type ActionsOf, type EventsOf } from "#shared/contract";
+import Type from "typebox";
+import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
 import { exportPerson } from "#shared/fields";
 import { billActions, billSchemas, billStateMachines } from "./bills/contract.ts";
 import { bookActions, bookSchemas, bookStateMachines } from "./books/contract.ts";
 import { connectActions, connectSchemas } from "./connect/contract.ts";
 import { metrics } from "./contract-metrics.ts";
 import { settings } from "./contract-settings.ts";
-import { invoicingActions, invoicingConsumes, invoicingEvents, invoicingSchemas, invoicingStateMachines } from "./invoicing/contract.ts";
+import {
+  invoicingActions,
+  invoicingConsumes,
+  invoicingEvents,
+  invoicingSchemas,
+  invoicingStateMachines,
+} from "./invoicing/contract.ts";
 import { opsActions, opsConsumes, opsEvents } from "./ops/contract.ts";
 import { payerActions, payerConsumes, payerSchemas } from "./payers/contract.ts";
-import { paymentActions, paymentConsumes, paymentEvents, paymentSchemas, paymentStateMachines } from "./payments/contract.ts";
+import {
+  paymentActions,
+  paymentConsumes,
+  paymentEvents,
+  paymentSchemas,
+  paymentStateMachines,
+} from "./payments/contract.ts";
 import { PaymentSchema, RefundSchema } from "./payments/schemas.ts";
-import { payoutActions, payoutConsumes, payoutEvents, payoutSchemas, payoutStateMachines } from "./payouts/contract.ts";
+import {
+  payoutActions,
+  payoutConsumes,
+  payoutEvents,
+  payoutSchemas,
+  payoutStateMachines,
+} from "./payouts/contract.ts";
 import { periodActions, periodSchemas } from "./periods/contract.ts";
-import Type from "typebox";
 
 export const billing = defineContract({
   service: "billing",
@@ -26,7 +44,7 @@ export const billing = defineContract({
       "What costs money is paid, invoiced and kept in the books, as the law wants it.",
     data: ["who has sent money to a building's bank account"],
     afterDeletion:
-      "Sums in the books, with the name, flat and text of their invoice or bank transfer. Issued invoices, payouts and bank transfers with name, address and bank account, which nothing leads to from the account any more. Drafts and the days of fees, without the person.",
+      "Sums in the books, with the name, flat and text of their invoice or bank transfer. Issued invoices, payouts and bank transfers with name, address and bank account, which nothing leads to from the account any more, and the payer account with its balance. Drafts and the days of fees, without the person.",
     sentTo: [
       {
         who: "Stripe",

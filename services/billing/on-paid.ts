@@ -2,17 +2,12 @@
 import type { Tx } from "#backbone";
 import { bookHooks } from "./books/on-paid.ts";
 import { invoicingHooks } from "./invoicing/on-paid.ts";
-import { reopenHooks } from "./invoicing/on-returned.ts";
 import type { MoneyHooks } from "./money-hooks.ts";
+import { payerHooks } from "./payers/on-paid.ts";
 import type { PaymentDoc, RefundDoc } from "./payments/model.ts";
 import { payoutHooks } from "./payouts/on-paid.ts";
 
-const HOOKS: readonly MoneyHooks[] = [
-  invoicingHooks,
-  reopenHooks,
-  payoutHooks,
-  bookHooks,
-];
+const HOOKS: readonly MoneyHooks[] = [invoicingHooks, payerHooks, payoutHooks, bookHooks];
 
 export async function onPaid(tx: Tx<"billing">, payment: PaymentDoc): Promise<void> {
   for (const { paid } of HOOKS) await paid?.(tx, payment);

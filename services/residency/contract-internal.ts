@@ -174,6 +174,21 @@ export const internalActions = {
     params: { buildingId: Id },
     result: Type.Object({ address: Type.String(), names: Type.Array(Type.String()) }),
   }),
+  listedAs: action({
+    summary:
+      "Return the entries of a building's contact list that are a new resident's, for billing",
+    access: "internal",
+    params: {
+      buildingId: Id,
+      unitId: Id,
+      userId: Id,
+      email: nullable(Type.String({ description: "Only if it is verified." })),
+      displayName: Type.String(),
+    },
+    result: Type.Object({
+      entries: Type.Array(Type.Object({ unitId: Id, name: Type.String() })),
+    }),
+  }),
   hoursOf: action({
     summary: "Return the business hours of a building",
     access: "internal",

@@ -77,10 +77,10 @@ describe("an import", () => {
     expect((await manager.get(`/invoices/${invoice.id}`)).body.rest).toBe(600);
     expect(
       (await manager.get(`${building}/transfers?status=open`)).body.items,
-    ).toMatchObject([
-      { amount: 300, held: "reversed" },
-      { amount: 200, held: "reversal" },
-    ]);
+    ).toMatchObject([{ amount: 200, held: "reversal" }]);
+    expect(
+      (await manager.get(`${building}/transfers?status=returned`)).body.items,
+    ).toMatchObject([{ amount: 300, held: "reversed" }]);
   });
 
   const orders = [

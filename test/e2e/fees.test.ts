@@ -122,7 +122,7 @@ describe("house fees", () => {
     const match = (id: string, invoiceId: string) =>
       as(manager).post(`/transfers/${id}/match`, { invoiceId });
     expect((await rest.ok(200, match(open?.id, guessed.id))).body.status).toBe("matched");
-    expect(await restOf(guessed)).toBe(1_000 - 7_700);
+    expect(await restOf(guessed)).toBe(0);
     expect(await match(open?.id, late.id)).toMatchObject({
       status: 409,
       body: { code: "TRANSFER_SETTLED" },

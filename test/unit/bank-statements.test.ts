@@ -1,9 +1,7 @@
-/** Bank statements: what is read of them, what is refused and where, and which invoice a payment belongs to. */
+/** Bank statements: what is read of them, and what is refused and where. */
 import { describe, expect, it } from "@jest/globals";
-import { issued, line } from "../../proof/world/invoice.ts";
 import { referencesIn } from "../../services/billing/invoicing/reference.ts";
 import { parseCamt } from "../../services/billing/statements/camt.ts";
-import { matchOf } from "../../services/billing/statements/matching.ts";
 import { parseMt940 } from "../../services/billing/statements/mt940.ts";
 import { entriesOnce } from "../../services/billing/statements/overlap.ts";
 import { readStatements } from "../../services/billing/statements/read.ts";
@@ -231,24 +229,5 @@ describe("transfers", () => {
     const [one, two] = keys([rent, rent]);
     expect(one).not.toBe(two);
     expect(keys([{ amount: "1.00" }, rent])[1]).toBe(one);
-  });
-
-  it("belong to the invoice whose reference they name, whatever they come to", () => {
-    const invoice = issued([line(1_000)]);
-    const match = matchOf(700, { referenced: [invoice], ofPayer: [] });
-    expect(match).toEqual({ invoice, by: "reference" });
-  });
-
-  it("belong to the one open invoice of a known payer that they fit; else a person decides", () => {
-    const [one, two] = [issued([line(1_000)]), { ...issued([line(2_000)]), _id: "two" }];
-    expect(matchOf(2_000, { referenced: [], ofPayer: [one, two] })).toEqual({
-      invoice: two,
-      by: "amount",
-    });
-    expect(matchOf(1_500, { referenced: [], ofPayer: [one, two] })).toBeUndefined();
-    expect(
-      matchOf(1_000, { referenced: [], ofPayer: [one, { ...one, _id: "twin" }] }),
-    ).toBeUndefined();
-    expect(matchOf(1_000, { referenced: [], ofPayer: [] })).toBeUndefined();
   });
 });

@@ -3,6 +3,8 @@ import { viewConnected } from "../connect/model.ts";
 import { connected } from "../connect/repository.ts";
 import { invoices, ownInvoices } from "../invoicing/repository.ts";
 import { viewInvoice } from "../invoicing/view.ts";
+import { accounts as payerAccounts } from "../payers/repository.ts";
+import { viewAccounts } from "../payers/standing.ts";
 import { viewPayment, viewRefund } from "../payments/model.ts";
 import { payments, refunds } from "../payments/repository.ts";
 import { viewEarning } from "../payouts/model.ts";
@@ -24,10 +26,12 @@ export const exportPerson = implement(
       { projection: { _id: 0, holder: 1, iban: 1 } },
     );
     const atProvider = await connected(db).find({ _id: userId }).toArray();
+    const kept = await payerAccounts(db).find({ payerId: userId }, options).toArray();
     return {
       payments: own.map(viewPayment),
       refunds: back.map(viewRefund),
       invoices: issued.map(viewInvoice),
+      accounts: await viewAccounts({ db }, kept),
       payouts: [
         ...(account ? [account] : []),
         ...atProvider.map(viewConnected),

@@ -6,6 +6,7 @@ import { byId, command, Id } from "#shared/fields";
 import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import { Day, Reason } from "../invoicing/schemas.ts";
 import { MAX_AMOUNT } from "../money.ts";
+import { BalanceSchema, Separate } from "../payers/schemas.ts";
 import {
   AccountBalanceSchema,
   DebtorSchema,
@@ -34,6 +35,7 @@ export const bookActions = {
         }),
       ),
       note: Type.Optional(Reason),
+      separate: Separate,
     },
     result: ReceiptSchema,
     rest: { method: "POST", path: "/invoices/{id}/receipts", status: 201 },
@@ -56,7 +58,12 @@ export const bookActions = {
     summary: "A building's debtors and what they owe, overdue ones first",
     access: "manager",
     params: byId,
-    result: Type.Object({ items: Type.Array(DebtorSchema) }),
+    result: Type.Object({
+      items: Type.Array(DebtorSchema),
+      totals: Type.Array(BalanceSchema, {
+        description: "Of all accounts. balance is that of the ledger's receivables.",
+      }),
+    }),
     rest: { method: "GET", path: "/buildings/{id}/debtors" },
   }),
   buildingBalances: action({

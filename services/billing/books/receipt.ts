@@ -1,12 +1,10 @@
-/** A manually recorded payment: cash, a cheque, or a transfer that is in no imported bank statement. Pure. */
+/** A payment that a manager has recorded for one invoice. Its money is the account's item with the same id. Pure. */
 import type { Static } from "typebox";
 import type { ResourceDoc } from "#shared/fields";
 import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
-import { bank, cash, receivable } from "../accounts.ts";
-import { type InvoiceDoc, payableOf, receive } from "../invoicing/model.ts";
-import { credit, debit, type Entry } from "../ledger.ts";
-import { ReceiptAboveRestError, ReceiptReversedError } from "./errors.ts";
+import { type InvoiceDoc, payableOf } from "../invoicing/model.ts";
+import { ReceiptAboveRestError } from "./errors.ts";
 import { ReceiptSchema, type WaySchema } from "./schemas.ts";
 import type { receiptStates } from "./states.ts";
 
@@ -27,7 +25,7 @@ export interface ReceiptDoc extends ResourceDoc {
 
 export type Received = Pick<ReceiptDoc, "way" | "day" | "note"> & {
   /** Defaults to the outstanding amount. */
-  amount?: number;
+  amount: number | undefined;
   recordedBy: string;
 };
 
@@ -37,12 +35,12 @@ export function newReceipt(
   invoice: InvoiceDoc,
   { amount, ...received }: Received,
   now: Date,
-): { receipt: ReceiptDoc; invoice: InvoiceDoc } {
+): ReceiptDoc {
   const { _id: invoiceId, buildingId, account, currency } = invoice;
   const rest = payableOf(invoice);
   if (amount !== undefined && amount > rest)
     throw new ReceiptAboveRestError({ amount: rest, currency });
-  const receipt: ReceiptDoc = {
+  return {
     _id: id,
     invoiceId,
     buildingId,
@@ -54,43 +52,6 @@ export function newReceipt(
     version: 1,
     createdAt: now,
     updatedAt: now,
-  };
-  return { receipt, invoice: receive(invoice, receipt.amount, now) };
-}
-
-/** @throws ReceiptReversedError */
-export function reverse(
-  receipt: ReceiptDoc,
-  invoice: InvoiceDoc,
-  note: string,
-  now: Date,
-): { receipt: ReceiptDoc; invoice: InvoiceDoc } {
-  if (receipt.status === "reversed") throw new ReceiptReversedError();
-  const { version } = receipt;
-  return {
-    receipt: {
-      ...receipt,
-      status: "reversed",
-      note,
-      version: version + 1,
-      updatedAt: now,
-    },
-    invoice: receive(invoice, -receipt.amount, now),
-  };
-}
-
-/** The ledger entry for the receipt's status: the payment, or its reversal. */
-export function entryOfReceipt(receipt: ReceiptDoc, invoice: InvoiceDoc): Entry {
-  const { _id, status, way, buildingId, account, amount, currency } = receipt;
-  const place = way === "cash" ? cash(buildingId) : bank(buildingId);
-  const [to, from] = status === "booked" ? [debit, credit] : [credit, debit];
-  return {
-    cause: `receipt.${status}/${_id}`,
-    lines: [to(place, amount), from(receivable(account), amount)],
-    subject: invoice.subject,
-    currency,
-    buildingId,
-    ...(status === "booked" && { movedOn: receipt.day }),
   };
 }
 

@@ -1,4 +1,5 @@
 import type { Db } from "mongodb";
+import type { Tx } from "#backbone";
 import type { ReceiptDoc } from "./receipt.ts";
 
 export const RECEIPTS = "receipts";
@@ -10,3 +11,17 @@ export const ensureBookIndexes = async (db: Db): Promise<void> => {
     { key: { recordedBy: 1 }, sparse: true },
   ]);
 };
+
+/** @param ids of items; those that were not recorded for an invoice have no receipt */
+export const reverseReceipts = (
+  tx: Tx<"billing">,
+  ids: readonly string[],
+  changes: Partial<Pick<ReceiptDoc, "note">> = {},
+) =>
+  tx.collection<ReceiptDoc>(RECEIPTS).updateMany(
+    { _id: { $in: [...ids] } },
+    {
+      $set: { status: "reversed", updatedAt: tx.now, ...changes },
+      $inc: { version: 1 },
+    },
+  );

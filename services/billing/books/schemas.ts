@@ -23,14 +23,16 @@ export const ReceiptSchema = Type.Object({
 });
 
 export const DebtorSchema = Type.Object({
+  accountId: Id,
   payerId: PayerId,
-  name: Type.String({ description: "The name on the newest of the invoices." }),
+  name: Type.String(),
   address: Type.String(),
   currency: Currency,
   open: Type.Integer({ description: "Minor units that are still to be paid." }),
   overdue: Type.Integer({
     description: "The overdue part of the open amount, in minor units.",
   }),
+  credit: Type.Integer({ description: "Minor units that are not allocated." }),
   invoices: Type.Integer({ description: "The number of open invoices." }),
   oldestDueAt: nullable(Time),
   reminders: Type.Integer({

@@ -1,6 +1,7 @@
 /** Charges the fee for a reminder, as an invoice of its own: the overdue invoice was issued and does not change. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
+import { upToDate } from "../payers/adopt.ts";
 import { issueAll, issuingGroup } from "./issue.ts";
 import { type InvoiceDoc, newDraft } from "./model.ts";
 import { WORDS } from "./pdf/words.ts";
@@ -28,6 +29,7 @@ async function charge(
   const late = await invoices.findOne({ _id: invoiceId });
   if (!late || (await invoices.findOne({ source }, { projection: { _id: 1 } }))) return;
   const settings = await findSettings(tx, buildingId);
+  const [{ accountId } = late] = await upToDate(tx, [late]);
   const { payerId, account, currency, buyer, number } = late;
   const { language, paymentDays } = settings;
   const text = WORDS[language].reminderFee(level, number ?? "");
@@ -37,6 +39,7 @@ async function charge(
       buildingId,
       payerId,
       account,
+      ...(accountId && { accountId }),
       source,
       currency,
       language,

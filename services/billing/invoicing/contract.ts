@@ -1,14 +1,50 @@
 /** Invoicing's part of billing's contract: invoices, credit notes, billing settings of buildings. */
+
+import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
-import { Id, Time, byId, closed, command, creation, described, nullable } from "#shared/fields";
-import { feeActions, feeConsumes, feeEvents, feeSchemas, feeStateMachines } from "../fees/contract.ts";
+import {
+  byId,
+  closed,
+  command,
+  creation,
+  described,
+  Id,
+  nullable,
+  Time,
+} from "#shared/fields";
+import {
+  feeActions,
+  feeConsumes,
+  feeEvents,
+  feeSchemas,
+  feeStateMachines,
+} from "../fees/contract.ts";
 import { MAX_AMOUNT } from "../money.ts";
-import { Amount, Currency, PayerId, PaymentSchema, SubjectSchema } from "../payments/schemas.ts";
-import { statementActions, statementSchemas, statementStateMachines } from "../statements/contract.ts";
-import { Day, InvoiceSchema, KindSchema, LineInputSchema, PartyInputSchema, Reason, SettingsChangeSchema, SettingsSchema, searchParams } from "./schemas.ts";
+import {
+  Amount,
+  Currency,
+  PayerId,
+  PaymentSchema,
+  SubjectSchema,
+} from "../payments/schemas.ts";
+import {
+  statementActions,
+  statementSchemas,
+  statementStateMachines,
+} from "../statements/contract.ts";
+import {
+  Day,
+  InvoiceSchema,
+  KindSchema,
+  LineInputSchema,
+  PartyInputSchema,
+  Reason,
+  SettingsChangeSchema,
+  SettingsSchema,
+  searchParams,
+} from "./schemas.ts";
 import { invoiceStates } from "./states.ts";
-import Type from "typebox";
 
 export const invoicingEvents = {
   ...feeEvents,

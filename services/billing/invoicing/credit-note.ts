@@ -53,6 +53,7 @@ export function newCreditNote(
     number,
     soldBy,
     note,
+    accountId,
   } = invoice;
   const about = {
     buildingId,
@@ -64,6 +65,7 @@ export function newCreditNote(
     seller,
     buyer,
     paymentDays: null,
+    ...(accountId && { accountId }),
     // A provider's invoice is also credited in the provider's name.
     ...(soldBy && { soldBy, note }),
   };

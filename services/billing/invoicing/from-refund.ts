@@ -2,15 +2,19 @@
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
+import type { Book } from "../payers/book.ts";
+import { addReturn, loadCard } from "../payers/cards.ts";
+import { closeBook } from "../payers/close.ts";
+import { bookOf } from "../payers/open.ts";
 import type { PaymentDoc, RefundDoc } from "../payments/model.ts";
+import { PAYMENTS } from "../payments/repository.ts";
 import { newCreditNote } from "./credit-note.ts";
 import { InvoiceComingError } from "./errors.ts";
 import { invoiceJob, sourceOfPayment } from "./from-payment.ts";
 import { issueAll } from "./issue.ts";
-import { credit, type InvoiceDoc, receive, restOf } from "./model.ts";
+import { type InvoiceDoc, receive, restOf } from "./model.ts";
 import { WORDS } from "./pdf/words.ts";
 import { findSettings, INVOICES } from "./repository.ts";
-import { saveSettled } from "./save-settled.ts";
 
 const KIND = "credit-refund";
 
@@ -31,10 +35,28 @@ export const creditJob = (payment: PaymentDoc, { _id: refundId, amount }: Refund
   };
 };
 
-/** The part of a refund to credit against the invoice. Returning an overpayment needs no credit note. Pure. */
-function creditOfRefund(invoice: InvoiceDoc, amount: number): number {
-  const tooMuch = Math.max(0, -restOf(invoice));
-  return Math.min(Math.max(0, amount - tooMuch), invoice.total - invoice.credited);
+/**
+ * Takes a refund out of the payment's receipt: first what is credit or pays other invoices, which needs no credit note.
+ * @returns the part to credit against the invoice
+ */
+async function takeRefund(
+  tx: Tx<"billing">,
+  book: Book,
+  invoice: InvoiceDoc,
+  { paymentId, amount }: RefundJob,
+): Promise<number> {
+  const { _id, soldBy, total, credited, paid } = invoice;
+  // A provider's sale is on no account.
+  if (soldBy) {
+    book.invoices.put(receive(invoice, -amount, tx.now));
+    const tooMuch = Math.max(0, -restOf(invoice));
+    return Math.min(Math.max(0, amount - tooMuch), total - credited);
+  }
+  const { receipt } = await loadCard(tx, book, paymentId);
+  const taken = receipt ? book.takeBack(receipt._id, amount, _id) : 0;
+  const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: paymentId });
+  if (payment) await addReturn(tx, book, payment, amount - taken);
+  return paid - book.invoices.get(_id).paid;
 }
 
 export const creditRefund: JobKind<"billing", RefundJob> = {
@@ -46,29 +68,26 @@ export const creditRefund: JobKind<"billing", RefundJob> = {
   ...untilDone,
 };
 
-async function creditOnce(
-  tx: Tx<"billing">,
-  { refundId, paymentId, amount, invoiceId }: RefundJob,
-): Promise<void> {
+async function creditOnce(tx: Tx<"billing">, job: RefundJob): Promise<void> {
+  const { refundId, paymentId, invoiceId } = job;
   const invoices = tx.collection<InvoiceDoc>(INVOICES);
   const source = `refund/${refundId}`;
-  const invoice = await invoices.findOne(
+  const stored = await invoices.findOne(
     invoiceId ? { _id: invoiceId } : { source: sourceOfPayment(paymentId) },
   );
-  if (!invoice) {
+  if (!stored) {
     const { kind, key } = invoiceJob(paymentId);
     if (await tx.collection<JobDoc>(JOBS).findOne({ _id: `${kind}/${key}` }))
       throw new InvoiceComingError();
     return;
   }
-  if (invoice.refundIds?.includes(refundId)) return;
+  if (stored.refundIds?.includes(refundId)) return;
   if (await invoices.findOne({ source }, { projection: { _id: 1 } })) return;
-  const back = creditOfRefund(invoice, amount);
-  const after = receive(invoice, -amount, tx.now);
-  if (back === 0) {
-    await saveSettled(tx, after);
-    return;
-  }
+  const { book, invoice } = await bookOf(tx, stored);
+  const back = await takeRefund(tx, book, invoice, job);
+  if (back > 0) book.credit(invoice._id, back);
+  await closeBook(tx, book);
+  if (back === 0) return;
   const settings = await findSettings(tx, invoice.buildingId);
   const text = WORDS[invoice.language].refund;
   const note = newCreditNote(
@@ -76,6 +95,5 @@ async function creditOnce(
     { id: newId(), amount: back, text, source },
     tx.now,
   );
-  await saveSettled(tx, credit(after, back, tx.now));
   await issueAll(tx, { settings, kind: "credit_note", drafts: [note] });
 }

@@ -1,11 +1,12 @@
 /** Takes back all or part of an issued invoice. */
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
+import { closeBook } from "../payers/close.ts";
+import { bookOf } from "../payers/open.ts";
 import { newCreditNote } from "./credit-note.ts";
 import { issueAll } from "./issue.ts";
-import { credit, type InvoiceDoc } from "./model.ts";
+import type { InvoiceDoc } from "./model.ts";
 import { findSettings } from "./repository.ts";
-import { saveSettled } from "./save-settled.ts";
 
 /**
  * @param amount default: all that is not credited yet
@@ -13,14 +14,15 @@ import { saveSettled } from "./save-settled.ts";
  */
 export async function issueCredit(
   tx: Tx<"billing">,
-  invoice: InvoiceDoc,
+  stored: InvoiceDoc,
   reason: string,
-  amount = Math.max(1, invoice.total - invoice.credited),
+  amount = Math.max(1, stored.total - stored.credited),
 ): Promise<InvoiceDoc> {
-  const after = credit(invoice, amount, tx.now);
+  const { book, invoice } = await bookOf(tx, stored);
+  book.credit(invoice._id, amount);
   const settings = await findSettings(tx, invoice.buildingId);
   const note = newCreditNote(invoice, { id: newId(), amount, text: reason }, tx.now);
-  await saveSettled(tx, after);
+  await closeBook(tx, book);
   const [issued] = await issueAll(tx, { settings, kind: "credit_note", drafts: [note] });
   return issued as InvoiceDoc;
 }

@@ -4,6 +4,7 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { inWorker } from "#shared/workers/pool";
 import { postEntries } from "../ledger.ts";
+import { chargeAccounts } from "../payers/charge.ts";
 import { entryOf } from "./entries.ts";
 import { publishIssued } from "./facts.ts";
 import { type NewFile, storedFile, storeFiles } from "./files.ts";
@@ -14,6 +15,7 @@ import type { renderPdf } from "./pdf/render.ts";
 import { INVOICES } from "./repository.ts";
 import type { SettingsDoc } from "./settings.ts";
 import { isElectronic, type ublOf } from "./ubl.ts";
+import { withUniqueReferences } from "./unique-reference.ts";
 
 const pdfOf = inWorker<typeof renderPdf>(
   new URL("./pdf/render.ts", import.meta.url),
@@ -42,7 +44,7 @@ export const issuingGroup = (buildingId: string) => ({
 });
 
 /**
- * Writes the numbers, documents, ledger entries and events of all drafts atomically. Documents show the number, so they
+ * Writes the numbers, accounts, documents, ledger entries and events of all drafts atomically. Documents show the number, so they
  * are rendered inside the transaction. Each takes about 10 ms, during which the building's other invoices wait.
  */
 export async function issueAll(
@@ -56,10 +58,13 @@ export async function issueAll(
   const ofProviders = drafts[0]?.soldBy !== undefined;
   const series = { buildingId, kind, prefix, year, ofProviders };
   const numbers = await nextNumbers(tx, series, drafts.length);
+  const numbered = drafts.map((draft, index) =>
+    settle(issue(draft, numbers[index] ?? "", tx.now, timeZone)),
+  );
+  const unique = await withUniqueReferences(tx, settings, numbered);
   const files: NewFile[] = [];
   const done: InvoiceDoc[] = [];
-  for (const [index, draft] of drafts.entries()) {
-    const invoice = settle(issue(draft, numbers[index] ?? "", tx.now, timeZone));
+  for (const invoice of await chargeAccounts(tx, unique, timeZone)) {
     const documents = await documentsOf(invoice, timeZone);
     files.push(...documents.all);
     done.push({ ...invoice, files: documents.files });

@@ -251,6 +251,10 @@ const changed = (invoice: InvoiceDoc, now: Date): InvoiceDoc => ({
   updatedAt: now,
 });
 
+/** The payment from which it was made, as for a booking. */
+export const paymentIdOf = ({ source }: InvoiceDoc): string | undefined =>
+  source?.startsWith("payment/") ? source.split("/")[1] : undefined;
+
 /** The outstanding amount; negative if overpaid. */
 export const restOf = ({
   total,

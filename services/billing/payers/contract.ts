@@ -12,6 +12,7 @@ import {
   AllocationSchema,
   accountFields,
   ItemSchema,
+  Separate,
   Sum,
 } from "./schemas.ts";
 
@@ -129,9 +130,7 @@ export const payerActions = {
       amount: Sum,
       currency,
       note,
-      separate: Type.Optional(
-        Type.Boolean({ description: "It is not the like transfer in a bank statement." }),
-      ),
+      separate: Separate,
     },
     result: ItemSchema,
     rest: adding("receipts"),
@@ -146,6 +145,7 @@ export const payerActions = {
       amount: Type.Optional(described(Sum, "Minor units. Default: all credit.")),
       currency,
       note,
+      separate: Separate,
     },
     result: ItemSchema,
     rest: adding("repayments"),

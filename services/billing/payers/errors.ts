@@ -31,7 +31,7 @@ export const NotManualError = conflict(
 export const InStatementError = conflict(
   "RECEIPT_IN_STATEMENT",
   (day: string) =>
-    `A bank statement has booked this amount from this payer on ${day}. If this is other money, send separate: true.`,
+    `A bank statement has booked this amount with this payer on ${day}. If this is other money, send separate: true.`,
 );
 export const NameMissingError = invalid(
   "ACCOUNT_NAME_MISSING",

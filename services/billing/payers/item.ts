@@ -63,6 +63,9 @@ export function entryOfManual(
     subject,
     currency,
     buildingId,
+    ...(subject.type === "account" && {
+      caption: { name: account.name, text: item.note ?? "" },
+    }),
     ...(step === "booked" && { movedOn: day }),
   };
 }

@@ -10,7 +10,12 @@ export const Sum = Type.Integer({
   maximum: MAX_AMOUNT,
   description: "Minor units.",
 });
-export const MAX_IBANS = 20;
+export const Separate = Type.Optional(
+  Type.Boolean({
+    description: "It is other money than the payer's equal transfer in a bank statement.",
+  }),
+);
+const MAX_IBANS = 20;
 
 export const accountFields = {
   name: line(200),

@@ -5,6 +5,7 @@ import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
 import {
   byId,
+  closed,
   command,
   creation,
   described,
@@ -21,7 +22,7 @@ import { transferStates } from "./states.ts";
 
 export const statementStateMachines = { "a transfer": transferStates };
 
-const StatusSchema = oneOf("new", "matched", "open", "ignored");
+const StatusSchema = oneOf("new", "matched", "open", "ignored", "outgoing", "returned");
 
 export const ReadingSchema = Type.Object(
   {
@@ -30,8 +31,7 @@ export const ReadingSchema = Type.Object(
         "The number of entries that the bank has not booked yet. They are not stored.",
     }),
     reversedCredits: Type.Integer({
-      description:
-        "How many of the debits take back an incoming payment. They are not booked: an invoice that an earlier file paid stays paid.",
+      description: "How many of the debits take back an incoming payment.",
     }),
     otherAccounts: Type.Array(Type.String(), {
       description:
@@ -48,8 +48,7 @@ export const ReadingSchema = Type.Object(
     ),
   },
   {
-    description:
-      "What was read and not booked. Absent in statements from earlier releases.",
+    description: "What else was read. Absent in statements from earlier releases.",
   },
 );
 
@@ -62,11 +61,17 @@ export const StatementSchema = Type.Object({
     description: "The number of incoming payments in the file.",
   }),
   fresh: Type.Integer({
-    description: "The number of payments not imported before. Only these are booked.",
+    description: "The number of them not imported before. Only these are booked.",
   }),
   debits: Type.Integer({
-    description: "The number of outgoing payments, which are not stored.",
+    description: "The number of outgoing payments in the file.",
   }),
+  freshDebits: Type.Optional(
+    Type.Integer({
+      description:
+        "The number of them not imported before. Absent in statements from earlier releases, which booked none.",
+    }),
+  ),
   reading: Type.Optional(ReadingSchema),
   table: tableResult.table,
   leftOut: Type.Optional(tableResult.leftOut),
@@ -95,19 +100,84 @@ export const TransferSchema = Type.Object({
     described(Id, "It is this payout of the payment provider, and so pays no invoice."),
   ),
   day: Day,
-  amount: Amount,
+  amount: described(Amount, "Minor units; below 0 for a debit."),
   currency: Currency,
   name: nullable(Type.String()),
   iban: nullable(Type.String()),
   text: Type.String({ description: "The payer's remittance information." }),
-  invoiceId: nullable(Id),
+  invoiceId: nullable(described(Id, "The first invoice that it has paid.")),
+  parts: Type.Optional(
+    Type.Array(Type.Object({ accountId: Id, amount: Amount }), {
+      description: "The payer accounts that it was booked on.",
+    }),
+  ),
+  confirms: Type.Optional(
+    Type.Array(Type.String(), {
+      description: "The recorded payments that are the same money.",
+    }),
+  ),
+  pairId: Type.Optional(
+    nullable(
+      described(
+        Id,
+        "The debit that has taken it back, or the credit that it takes back.",
+      ),
+    ),
+  ),
   held: Type.Optional(
     described(
-      oneOf("reversal", "reversed", "batch"),
-      "Why it is never matched automatically: it returns an outgoing payment, its file takes it back, or it is several payments whose amounts the file does not give.",
+      oneOf("reversal", "reversed", "batch", "recorded", "elsewhere"),
+      "Why it was not matched automatically: it takes back another payment, its file takes it back, it is several payments whose amounts the file does not give, it may have been recorded by hand, or it seems to be another building's.",
     ),
   ),
 });
+
+export const ExpectedSchema = Type.Object({
+  id: Type.String(),
+  kind: oneOf("receipt", "repayment", "payout", "refund"),
+  accountId: nullable(Id),
+  name: nullable(Type.String()),
+  day: Day,
+  amount: described(Amount, "Minor units; below 0 if the money has left."),
+  currency: Currency,
+});
+
+export const SuggestionsSchema = Type.Object({
+  accounts: Type.Array(
+    Type.Object({
+      accountId: Id,
+      name: Type.String(),
+      open: Amount,
+      invoiceId: nullable(Id),
+      reasons: Type.Array(oneOf("invoice", "iban", "name", "amount")),
+    }),
+    { description: "For `assign` or `match`, the likeliest first." },
+  ),
+  recorded: Type.Array(ExpectedSchema, {
+    description:
+      "For `confirm`: what the ledger has on the bank account without a statement.",
+  }),
+  credits: Type.Array(TransferSchema, {
+    description: "For `return`: the credits that a debit may take back.",
+  }),
+});
+
+const PartSchema = Type.Object(
+  {
+    accountId: Id,
+    amount: Type.Optional(
+      Type.Integer({
+        minimum: 1,
+        maximum: Number.MAX_SAFE_INTEGER,
+        description: "Minor units. Default: the whole transfer.",
+      }),
+    ),
+    invoiceIds: Type.Optional(
+      Type.Array(Id, { maxItems: 20, description: "Paid before the oldest debts." }),
+    ),
+  },
+  closed,
+);
 
 export const statementSchemas = {
   BankStatement: StatementSchema,
@@ -153,22 +223,64 @@ export const statementActions = {
     rest: { method: "GET", path: "/statements/{id}" },
   }),
   listTransfers: action({
-    summary:
-      "Incoming transfers to a building's bank account; `open` ones await a decision",
+    summary: "The entries of a building's bank account; `open` ones await a decision",
     access: "manager",
-    params: { id: Id, status: Type.Optional(StatusSchema), ...pagingParams },
+    params: {
+      id: Id,
+      status: Type.Optional(StatusSchema),
+      direction: Type.Optional(described(oneOf("in", "out", "both"), "Default: in.")),
+      ...pagingParams,
+    },
     result: pageOf(TransferSchema),
     rest: { method: "GET", path: "/buildings/{id}/transfers" },
   }),
   matchTransfer: action({
-    summary: "Match a transfer to an invoice",
+    summary:
+      "Match a transfer to an invoice. What is left pays the payer's other debts, or is credit",
     access: "manager",
     params: { id: Id, invoiceId: Id },
     result: TransferSchema,
     rest: command("/transfers/{id}/match"),
   }),
+  suggestForTransfer: action({
+    summary: "Whose money a transfer might be",
+    access: "manager",
+    params: byId,
+    result: SuggestionsSchema,
+    rest: { method: "GET", path: "/transfers/{id}/suggestions" },
+  }),
+  assignTransfer: action({
+    summary:
+      "Book a transfer on one or more payer accounts: a credit as a receipt, a debit as a repayment",
+    access: "manager",
+    params: { id: Id, parts: Type.Array(PartSchema, { minItems: 1, maxItems: 200 }) },
+    result: TransferSchema,
+    rest: command("/transfers/{id}/assign"),
+  }),
+  confirmTransfer: action({
+    summary:
+      "Say that a transfer is money that was recorded before, so that it counts once",
+    access: "manager",
+    params: {
+      id: Id,
+      recordedIds: Type.Array(Type.String({ minLength: 1, maxLength: 80 }), {
+        minItems: 1,
+        maxItems: 200,
+        description: "From the transfer's suggestions.",
+      }),
+    },
+    result: TransferSchema,
+    rest: command("/transfers/{id}/confirm"),
+  }),
+  returnTransfer: action({
+    summary: "Say which credit a debit takes back. What that has paid is open again",
+    access: "manager",
+    params: { id: Id, creditId: Id },
+    result: TransferSchema,
+    rest: command("/transfers/{id}/return"),
+  }),
   ignoreTransfer: action({
-    summary: "Mark a transfer as unrelated to any invoice",
+    summary: "Mark a transfer as unrelated to any payer. A debit becomes outgoing money",
     access: "manager",
     params: byId,
     result: TransferSchema,

@@ -52,3 +52,7 @@ export const TransferOpenError = conflict(
   "TRANSFER_OPEN",
   "Nothing was decided about this transfer yet: there is nothing to take back.",
 );
+export const TransferAmountError = invalid(
+  "TRANSFER_AMOUNT",
+  (fault: string) => `This does not fit the transfer: ${fault}. Nothing was changed.`,
+);

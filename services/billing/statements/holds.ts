@@ -1,7 +1,7 @@
 /** Finds the credits that must not pay an invoice until a person has looked at them. Pure. */
 import type { Entry } from "./credit.ts";
 
-/** `reversal`: it returns a debit. `reversed`: its file takes it back. `batch`: it is several payments. */
+/** `reversal`: it takes back another payment. `reversed`: its file takes it back. `batch`: it is several payments. */
 export type Hold = "reversal" | "reversed" | "batch";
 
 /** A reversal has the amount of its credit, and names the same payer or repeats its text. */
@@ -31,3 +31,9 @@ export function withHolds<T extends Entry>(
     return held ? { ...credit, held } : credit;
   });
 }
+
+/** A reversal is never outgoing money: it waits for the credit that it takes back. */
+export const debitsWithHolds = <T extends Entry>(
+  debits: readonly T[],
+): (T & { held?: Hold })[] =>
+  debits.map((debit) => (debit.reversal ? { ...debit, held: "reversal" } : debit));

@@ -10,7 +10,7 @@ import {
   OtherAccountError,
   StatementTooLargeError,
 } from "./errors.ts";
-import { withHolds } from "./holds.ts";
+import { debitsWithHolds, withHolds } from "./holds.ts";
 import { type StatementDoc, type TransferDoc, transfersOf } from "./model.ts";
 import { entriesOnce, type Keyed } from "./overlap.ts";
 import { readStatements } from "./read.ts";
@@ -23,10 +23,10 @@ export const MAX_TRANSFERS = 100_000;
 export const MAX_PURPOSE = 10_000;
 export const MAX_PAYER = 500;
 
-function checkSizes(credits: readonly Details[]): void {
-  if (credits.length > MAX_TRANSFERS)
-    throw new StatementTooLargeError(`${MAX_TRANSFERS} incoming payments`);
-  for (const { text, name, iban } of credits) {
+function checkSizes(payments: readonly Details[], which: string): void {
+  if (payments.length > MAX_TRANSFERS)
+    throw new StatementTooLargeError(`${MAX_TRANSFERS} ${which} payments`);
+  for (const { text, name, iban } of payments) {
     if (text.length > MAX_PURPOSE)
       throw new StatementTooLargeError(`${MAX_PURPOSE} characters in a payment's text`);
     if ([name, iban].some((one) => (one?.length ?? 0) > MAX_PAYER))
@@ -66,7 +66,8 @@ export async function transfersInFile(
   about: Parameters<typeof transfersOf>[2],
   forTables: Omit<ExportSetting, "own" | "now"> = {},
 ): Promise<
-  { transfers: Packed<TransferDoc> } & Partial<ExportRead> &
+  Record<"transfers" | "outgoing", Packed<TransferDoc>> &
+    Partial<ExportRead> &
     Required<Pick<StatementDoc, "debits" | "reading">>
 > {
   const { form, statements, otherFiles, table } = await readStatements(file, {
@@ -86,8 +87,9 @@ export async function transfersInFile(
   } = Object.groupBy(await entriesOf(ours), (entry) =>
     entry.pending ? "pending" : entry.amount > 0 ? "credits" : "debits",
   );
-  checkSizes(credits);
-  const old = credits.find(({ currency }) => currencyFault(currency));
+  checkSizes(credits, "incoming");
+  checkSizes(debits, "outgoing");
+  const old = [...credits, ...debits].find(({ currency }) => currencyFault(currency));
   if (old)
     failIn(
       undefined,
@@ -100,6 +102,7 @@ export async function transfersInFile(
     transfers: await pack(transfersOf(withHolds(credits, reversals), form, about)),
     ...table,
     debits: debits.length,
+    outgoing: await pack(transfersOf(debitsWithHolds(debits), form, about)),
     reading: {
       pending: pending.length,
       reversedCredits: reversals.length,

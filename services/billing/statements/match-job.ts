@@ -1,14 +1,16 @@
-/** Matches a statement's transfers to invoices in batches, one transaction each. */
+/** Books a statement's transfers in batches, one transaction each. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { bookPayoutsOnStatement } from "../connect/on-statement.ts";
-import { type InvoiceDoc, restOf } from "../invoicing/model.ts";
-import { INVOICES } from "../invoicing/repository.ts";
-import { saveSettled } from "../invoicing/save-settled.ts";
-import { postEntries } from "../ledger.ts";
-import { entryOfArrival, entryOfDecision, saveTransfers, settled } from "./book.ts";
-import { matchOf } from "./matching.ts";
-import type { TransferDoc } from "./model.ts";
-import { TRANSFERS } from "./repository.ts";
+import { findSettings } from "../invoicing/repository.ts";
+import type { SettingsDoc } from "../invoicing/settings.ts";
+import { loadDebts } from "../payers/load.ts";
+import { accountIdsOf, loadNamed, returnableBy } from "./clues.ts";
+import { Desk } from "./desk.ts";
+import { type Expected, expectedFor, overlaps } from "./expected.ts";
+import { partsOf, returnedBy, type Twin, twinOfCredit, twinOfDebit } from "./matching.ts";
+import type { StatementDoc, TransferDoc } from "./model.ts";
+import type { Named } from "./named.ts";
+import { STATEMENTS, TRANSFERS } from "./repository.ts";
 
 const KIND = "match-statement";
 const BATCH = 100;
@@ -16,123 +18,156 @@ const BATCH = 100;
 interface Data {
   statementId: string;
   part: number;
+  /** Set once all transfers are booked: the last reversal that was looked at. */
+  after?: string;
 }
 
-export const matchJob = (statementId: string, part = 0) => ({
+export const matchJob = (statementId: string, part = 0, after?: string) => ({
   kind: KIND,
   key: `${statementId}/${part}`,
-  data: { statementId, part },
+  data: { statementId, part, ...(after !== undefined && { after }) },
 });
 
-/** Loads a batch's candidate invoices. The caller updates the map as it matches. */
-async function invoicesFor(
-  tx: Tx<"billing">,
-  batch: readonly TransferDoc[],
-): Promise<Map<string, InvoiceDoc>> {
-  const [first] = batch;
-  const { buildingId } = first as TransferDoc;
-  const accounts = await accountsOf(tx, batch);
-  const issued = {
-    buildingId,
-    kind: "invoice" as const,
-    number: { $type: "string" as const },
-  };
-  const references = batch.flatMap((transfer) => transfer.references);
-  const open = { $in: ["issued" as const, "partly_paid" as const, "overdue" as const] };
-  const invoices = tx.collection<InvoiceDoc>(INVOICES);
-  const found = [
-    ...(await invoices.find({ ...issued, reference: { $in: references } }).toArray()),
-    ...(await invoices
-      .find({ ...issued, status: open, account: { $in: [...accounts.values()] } })
-      .toArray()),
-  ];
-  return new Map(found.map((invoice) => [invoice._id, invoice]));
+interface Batch {
+  desk: Desk;
+  settings: SettingsDoc;
+  /** What no transfer has confirmed yet. */
+  expected: Expected[];
 }
 
-/** Maps each IBAN to the payer's ledger account, based on earlier matches. */
-async function accountsOf(
+/** @returns whether the twin has decided the transfer */
+async function isTwin(batch: Batch, id: string, twin: Twin): Promise<boolean> {
+  if (twin === undefined) return false;
+  if (twin === "unsure") batch.desk.wait(id, "recorded");
+  else {
+    await batch.desk.confirm(id, [twin.same]);
+    batch.expected = batch.expected.filter((one) => !overlaps(one.id, twin.same.id));
+  }
+  return true;
+}
+
+async function bookCredit(
+  batch: Batch,
+  credit: TransferDoc,
+  found: Named,
+): Promise<void> {
+  const { desk, settings } = batch;
+  const { book } = desk;
+  const { _id, amount, currency, held } = credit;
+  if (held || found.isElsewhere) return desk.wait(_id, held ?? "elsewhere");
+  const named = found.own.map((invoice) => book.debt(invoice._id));
+  const currencies = named.length > 0 ? named : [settings];
+  if (currencies.some((one) => one.currency !== currency)) return desk.wait(_id);
+  const accountIds = accountIdsOf(book, credit);
+  const debts =
+    named.length > 0 || accountIds.length !== 1
+      ? []
+      : book
+          .debts()
+          .filter((one) => one.accountId === accountIds[0] && one.currency === currency);
+  const parts = partsOf(amount, { named, accountIds, debts });
+  if (!parts) return desk.wait(_id);
+  if (!(await isTwin(batch, _id, twinOfCredit(credit, parts, named, batch.expected))))
+    desk.assign(_id, parts);
+}
+
+/** A reversal waits until all credits are booked. */
+async function bookDebit(batch: Batch, debit: TransferDoc): Promise<void> {
+  if (debit.held) return batch.desk.wait(debit._id);
+  if (!(await isTwin(batch, debit._id, twinOfDebit(debit, batch.expected))))
+    batch.desk.ignore(debit._id);
+}
+
+/** @returns whether there was anything to book */
+export async function matchBatch(
   tx: Tx<"billing">,
-  batch: readonly TransferDoc[],
-): Promise<Map<string, string>> {
-  const [first] = batch;
-  const ibans = batch.flatMap(({ iban }) => iban ?? []);
-  const earlier = await tx
+  statementId: string,
+): Promise<boolean> {
+  const all = await tx
     .collection<TransferDoc>(TRANSFERS)
-    .find(
-      { buildingId: first?.buildingId ?? "", iban: { $in: ibans }, status: "matched" },
-      { sort: { _id: 1 } },
-    )
-    .toArray();
-  return new Map(
-    earlier.flatMap(({ iban, account }) =>
-      iban && account ? [[iban, account] as const] : [],
-    ),
-  );
-}
-
-/** @returns whether there was anything to match */
-async function matchBatch(tx: Tx<"billing">, statementId: string): Promise<boolean> {
-  const collection = tx.collection<TransferDoc>(TRANSFERS);
-  const batch = await collection
     .find({ statementId, status: "new" }, { sort: { _id: 1 }, limit: BATCH })
     .toArray();
-  if (batch.length === 0) return false;
-  const [invoices, accounts] = [
-    await invoicesFor(tx, batch),
-    await accountsOf(tx, batch),
-  ];
-  const entries = batch.map(entryOfArrival);
-  const after: TransferDoc[] = [];
-  const paid = new Set<string>();
-  const payouts = await bookPayoutsOnStatement(tx, batch);
-  for (const transfer of batch) {
-    const { amount, currency, references, iban, version } = transfer;
+  if (!all[0]) return false;
+  const settings = await findSettings(tx, all[0].buildingId);
+  const desk = new Desk(tx);
+  const { book } = desk;
+  desk.transfers.load(all);
+  const credits = all.filter(({ amount }) => amount > 0);
+  const named = await loadNamed(tx, book, settings, credits);
+  const nameless = credits.filter(({ _id }) => named.get(_id)?.own.length === 0);
+  await loadDebts(
+    tx,
+    book,
+    nameless.flatMap((credit) => accountIdsOf(book, credit)),
+  );
+  const accountIds = book.accounts.all.map(({ _id }) => _id);
+  const expected = await expectedFor(tx, book, settings, all, accountIds);
+  const batch = { desk, settings, expected };
+  const payouts = await bookPayoutsOnStatement(tx, credits);
+  for (const transfer of all) {
     const payoutId = payouts.get(transfer._id);
     if (payoutId) {
-      const stamp = { version: version + 1, updatedAt: tx.now };
-      after.push({ ...transfer, status: "ignored", payoutId, ...stamp });
+      desk.transfers.put({ ...transfer, payoutId });
+      desk.ignore(transfer._id);
       continue;
     }
-    const known = [...invoices.values()].filter(
-      (invoice) => invoice.currency === currency,
-    );
-    const account = accounts.get(iban ?? "");
-    const match = matchOf(amount, {
-      referenced: known.filter(
-        ({ reference }) => reference !== null && references.includes(reference),
-      ),
-      ofPayer: known.filter(
-        (invoice) => invoice.account === account && restOf(invoice) > 0,
-      ),
-    });
-    if (!match || transfer.held) {
-      after.push({
-        ...transfer,
-        status: "open",
-        version: version + 1,
-        updatedAt: tx.now,
-      });
-      continue;
-    }
-    const done = settled(transfer, match.invoice, tx.now);
-    invoices.set(done.invoice._id, done.invoice);
-    paid.add(done.invoice._id);
-    after.push(done.transfer);
-    entries.push(entryOfDecision(done.transfer, match.invoice));
+    const found = named.get(transfer._id);
+    await (found ? bookCredit(batch, transfer, found) : bookDebit(batch, transfer));
   }
-  await saveTransfers(tx, ...after);
-  await saveSettled(tx, ...[...invoices.values()].filter(({ _id }) => paid.has(_id)));
-  await postEntries(tx, entries);
+  await desk.close();
   return true;
+}
+
+/**
+ * Looks for the credits of all reversals that wait, because a credit may be in a file that is imported later. One that a
+ * person has released is theirs to decide.
+ * @returns the last one, if there may be more
+ */
+export async function returnBatch(
+  tx: Tx<"billing">,
+  buildingId: string,
+  after: string,
+): Promise<string | undefined> {
+  const waiting = {
+    status: "open",
+    held: "reversal",
+    pairId: { $exists: false },
+  } as const;
+  const debits = await tx
+    .collection<TransferDoc>(TRANSFERS)
+    .find(
+      { buildingId, ...waiting, amount: { $lt: 0 }, _id: { $gt: after } },
+      { sort: { _id: 1 }, limit: BATCH },
+    )
+    .toArray();
+  const desk = new Desk(tx);
+  desk.transfers.load(debits);
+  for (const debit of debits) {
+    const found = await returnableBy(tx, debit, true);
+    desk.transfers.load(found);
+    const credit = returnedBy(
+      debit,
+      found.map(({ _id }) => desk.transfers.get(_id)),
+    );
+    if (credit) await desk.takeBack(debit._id, credit._id);
+  }
+  await desk.close();
+  return debits[BATCH - 1]?._id;
 }
 
 export const matchStatement: JobKind<"billing", Data> = {
   kind: KIND,
   run:
-    async ({ data: { statementId, part } }): Promise<Settle<"billing">> =>
+    async ({ data: { statementId, part, after } }): Promise<Settle<"billing">> =>
     async (tx) => {
-      if (await matchBatch(tx, statementId))
-        await tx.schedule(matchJob(statementId, part + 1));
+      if (after === undefined && (await matchBatch(tx, statementId)))
+        return tx.schedule(matchJob(statementId, part + 1));
+      const statement = await tx
+        .collection<StatementDoc>(STATEMENTS)
+        .findOne({ _id: statementId });
+      const last =
+        statement && (await returnBatch(tx, statement.buildingId, after ?? ""));
+      if (last) await tx.schedule(matchJob(statementId, part + 1, last));
     },
   ...untilDone,
 };

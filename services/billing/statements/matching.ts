@@ -1,30 +1,129 @@
-/** Matches a bank transfer to an invoice. Pure. */
-import { type InvoiceDoc, restOf } from "../invoicing/model.ts";
+/** Decides whose money a transfer is, or leaves it to a person. Pure. */
+import { daysFrom } from "../invoicing/days.ts";
+import type { Debt } from "../payers/book.ts";
+import { type Expected, nearTo, SAME_DAYS } from "./expected.ts";
+import type { TransferDoc } from "./model.ts";
 
-export interface Candidates {
-  /** Invoices whose reference appears in the transfer's text. */
-  referenced: readonly InvoiceDoc[];
-  /** Open invoices of whoever has paid from this account before. */
-  ofPayer: readonly InvoiceDoc[];
+/** The share of one account in a transfer. */
+export interface Part {
+  accountId: string;
+  /** Minor units, above 0. */
+  amount: number;
+  /** What it pays before the account's oldest debts. */
+  invoiceIds: string[];
 }
 
-export type Match = { invoice: InvoiceDoc; by: "reference" | "amount" };
+export interface Clues {
+  /** The invoices whose reference or number is in the text, in its order; also paid and void ones. */
+  named: readonly Debt[];
+  /** The accounts that have the transfer's IBAN. */
+  accountIds: readonly string[];
+  /** The open debts of those accounts. */
+  debts: readonly Debt[];
+}
+
+const openOf = (debts: readonly Debt[]): number =>
+  debts.reduce((sum, { open }) => sum + Math.max(0, open), 0);
+const idsOf = (debts: readonly Debt[]): string[] => debts.map(({ target }) => target.id);
 
 /**
- * Matches by reference first, whatever the amount; an underpayment or overpayment shows on the invoice. Otherwise it
- * matches by a known IBAN and an amount that fits exactly one open invoice. The rest is left to a manager.
+ * By the invoices in the text, else by a known IBAN. An invoice that the amount fits exactly is paid first. A transfer
+ * that names invoices of several payers is divided only if it pays exactly those.
  */
-export function matchOf(
+export function partsOf(
   amount: number,
-  { referenced, ofPayer }: Candidates,
-): Match | undefined {
-  const [named, ...others] = referenced;
-  if (named && others.length === 0) return { invoice: named, by: "reference" };
-  const fitting = (referenced.length > 0 ? referenced : ofPayer).filter(
-    (invoice) => restOf(invoice) === amount,
+  { named, accountIds, debts }: Clues,
+): Part[] | undefined {
+  const fitting = (named.length > 0 ? named : debts).filter(
+    ({ open, target }) => open === amount && target.type === "invoice",
   );
-  const [invoice, ...more] = fitting;
-  return invoice && more.length === 0
-    ? { invoice, by: referenced.length > 0 ? "reference" : "amount" }
+  const first = fitting.length === 1 ? fitting : [];
+  if (named.length === 0) {
+    const [accountId, ...others] = accountIds;
+    return accountId && others.length === 0
+      ? [{ accountId, amount, invoiceIds: idsOf(first) }]
+      : undefined;
+  }
+  const parts = [
+    ...Map.groupBy([...new Set([...first, ...named])], (one) => one.accountId),
+  ].map(([accountId = "", some]) => ({
+    accountId,
+    amount: openOf(some),
+    invoiceIds: idsOf(some),
+  }));
+  if (parts.length === 1) return parts.map((part) => ({ ...part, amount }));
+  return openOf(named) === amount ? parts.filter((part) => part.amount > 0) : undefined;
+}
+
+/** `same`: the ledger has the transfer already. `unsure`: it may have. undefined: it is other money. */
+export type Twin = { same: Expected } | "unsure" | undefined;
+
+/** Compares a credit with the receipts that a manager has recorded for its payers. */
+export function twinOfCredit(
+  transfer: TransferDoc,
+  parts: readonly Part[],
+  named: readonly Debt[],
+  expected: readonly Expected[],
+): Twin {
+  const { amount } = transfer;
+  const near = nearTo(transfer, expected).filter((one) =>
+    parts.some(({ accountId }) => accountId === one.accountId),
+  );
+  const close = near.filter(
+    ({ day }) => Math.abs(daysFrom(day, transfer.day)) <= SAME_DAYS,
+  );
+  const same = close.find((one) => one.amount === amount && one.isTransfer);
+  // If the invoices that it names still lack that much, it may be a second payment.
+  if (same && parts.length === 1 && openOf(named) < amount) return { same };
+  const sums = [
+    near.reduce((sum, one) => sum + one.amount, 0),
+    ...near.map((one) => one.amount),
+  ];
+  return close.length > 0 || sums.includes(amount) ? "unsure" : undefined;
+}
+
+/** Compares a debit with repayments, payouts and refunds. The amount alone is no proof, except of a whole run. */
+export function twinOfDebit(transfer: TransferDoc, expected: readonly Expected[]): Twin {
+  const { amount, iban } = transfer;
+  const equal = nearTo(transfer, expected).filter((one) => one.amount === amount);
+  const same = equal.find(({ kind, ibans }) =>
+    iban === null ? kind === "payout" && ibans.length === 0 : ibans.includes(iban),
+  );
+  if (same) return { same };
+  // A payout went to the account that its run names; a payer may have another one.
+  return equal.some(({ kind }) => iban === null || kind !== "payout")
+    ? "unsure"
+    : undefined;
+}
+
+/** Whether a debit can be the return of a credit. */
+export const canReturn = (debit: TransferDoc, credit: TransferDoc): boolean =>
+  credit.amount === -debit.amount &&
+  credit.amount > 0 &&
+  credit.currency === debit.currency &&
+  credit.buildingId === debit.buildingId &&
+  ["open", "matched", "ignored"].includes(credit.status);
+
+/** The credit that a reversal takes back: the newest of those that resemble it most, if they are all one payer's. */
+export function returnedBy(
+  debit: TransferDoc,
+  credits: readonly TransferDoc[],
+): TransferDoc | undefined {
+  const likeness = ({ iban, text, references, booking }: TransferDoc): number =>
+    iban && debit.iban && iban !== debit.iban
+      ? 0
+      : 8 *
+          Number(!!booking?.reference && booking.reference === debit.booking?.reference) +
+        4 * Number(references.some((one) => debit.references.includes(one))) +
+        2 * Number(iban !== null && iban === debit.iban) +
+        Number(text !== "" && text === debit.text);
+  const possible = credits.filter((one) => canReturn(debit, one) && one.day <= debit.day);
+  const most = Math.max(1, ...possible.map(likeness));
+  const best = possible.filter((one) => likeness(one) === most);
+  const payerOf = ({ parts, invoiceId, iban, name }: TransferDoc) =>
+    parts?.map(({ accountId }) => accountId).join() || (invoiceId ?? iban ?? name);
+  const ageOf = ({ day, _id }: TransferDoc): string => day + _id;
+  return new Set(best.map(payerOf)).size === 1
+    ? best.sort((a, b) => (ageOf(a) < ageOf(b) ? 1 : -1))[0]
     : undefined;
 }

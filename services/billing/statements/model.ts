@@ -1,4 +1,4 @@
-/** Incoming transfers to a building's bank account. Pure. */
+/** The entries of a building's bank account. Pure. */
 
 import type { Static } from "typebox";
 import { newId } from "#backbone/basics";
@@ -24,7 +24,8 @@ export interface StatementDoc extends ResourceDoc, Partial<ExportRead> {
   transfers: number;
   fresh: number;
   debits: number;
-  /** Absent in statements from earlier releases. */
+  /** Like `reading`, absent in statements from earlier releases. */
+  freshDebits?: number;
   reading?: Static<typeof ReadingSchema>;
 }
 
@@ -39,10 +40,11 @@ export interface TransferDoc extends ResourceDoc {
   message?: Message;
   /** `id` is the same in all payments of a batch. */
   booking?: Booking & { id: string };
-  /** Why it is never matched automatically. */
-  held?: Hold;
+  /** Why it was not matched automatically. */
+  held?: Hold | "recorded" | "elsewhere";
   status: StateOf<typeof transferStates>;
   day: string;
+  /** Below 0 for a debit. */
   amount: number;
   currency: string;
   name: string | null;
@@ -50,13 +52,16 @@ export interface TransferDoc extends ResourceDoc {
   text: string;
   references: string[];
   invoiceId: string | null;
-  /** The payer's account in the ledger, once an invoice is known. */
-  account?: string;
+  /** Absent until it is decided, and in what earlier releases have matched. */
+  parts?: { accountId: string; amount: number }[];
+  confirms?: string[];
+  /** null: a person has released it. */
+  pairId?: string | null;
   /** It is this payout of the payment provider. */
   payoutId?: string;
 }
 
-/** @param credits booked ones */
+/** @param credits booked ones, or booked debits; one without a day gets that of the import */
 export function transfersOf(
   credits: readonly (Keyed & { held?: Hold })[],
   form: Form,
@@ -78,7 +83,7 @@ export function transfersOf(
       booking,
       ...(credit.held && { held: credit.held }),
       status: "new",
-      day: day as string,
+      day: day ?? createdAt.toISOString().slice(0, 10),
       amount,
       currency,
       name,

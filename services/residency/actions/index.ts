@@ -32,6 +32,7 @@ export * from "./list-contacts.ts";
 export * from "./list-offers.ts";
 export * from "./list-residencies.ts";
 export * from "./list-units.ts";
+export * from "./listed-as.ts";
 export * from "./listed-names.ts";
 export * from "./membership.ts";
 export * from "./move-resident.ts";

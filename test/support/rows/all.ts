@@ -12,6 +12,7 @@ import { invoiceRows } from "./invoices.ts";
 import { marketRows } from "./market.ts";
 import { notificationRows } from "./notifications.ts";
 import { opsRows } from "./ops.ts";
+import { payerRows } from "./payers.ts";
 import { paymentRows, type Till } from "./payments.ts";
 import { residencyRows } from "./residency.ts";
 import type { Row } from "./row.ts";
@@ -32,6 +33,7 @@ export const allRows = (till: Till): Record<string, Row> => ({
   ...marketRows,
   ...notificationRows,
   ...opsRows,
+  ...payerRows,
   ...paymentRows(till),
   ...residencyRows,
   ...searchRows,

@@ -12,7 +12,7 @@ const newInvoice = ({ buildingId, residentId }: House) => ({
 });
 const billing = new Map<string, Promise<unknown>>();
 /** Sets up billing for building A, once. */
-const canBill = ({ as, buildingId }: House): Promise<unknown> => {
+export const canBill = ({ as, buildingId }: House): Promise<unknown> => {
   const settings = { currency: "EUR", iban: IBAN, country: "DE" };
   const set =
     billing.get(buildingId) ??
@@ -25,7 +25,7 @@ const invoice = async (house: House) => {
   await canBill(house);
   return (await house.as("managerA").post("/invoices", newInvoice(house))).body;
 };
-const issued = async (house: House) =>
+export const issued = async (house: House) =>
   (await house.as("managerA").post(`/invoices/${(await invoice(house)).id}/issue`)).body;
 const HOUSE_FEE = {
   name: "House fee",
@@ -84,7 +84,7 @@ const imported = async (house: House) => {
 };
 
 /** The payment is recorded by hand. */
-const received = async (house: House) =>
+export const received = async (house: House) =>
   (
     await house
       .as("managerA")

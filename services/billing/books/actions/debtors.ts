@@ -1,62 +1,54 @@
 import { implement } from "#shared/domain/implement";
-import type { InvoiceDoc } from "../../invoicing/model.ts";
-import { checkManages, invoices } from "../../invoicing/repository.ts";
+import { checkManages } from "../../invoicing/repository.ts";
+import { balancesOf } from "../../ops/balance.ts";
+import { accounts } from "../../payers/repository.ts";
+import { type Standing, standingsOf } from "../../payers/standing.ts";
 
-const OWED: InvoiceDoc["status"][] = ["issued", "partly_paid", "overdue"];
-
-interface Debt {
-  payerId: string | null;
-  buyer: InvoiceDoc["buyer"];
-  currency: string;
-  open: number;
-  overdue: number;
-  invoices: number;
-  oldestDueAt: Date | null;
-  reminders: number;
-}
-
-const REST = { $subtract: ["$total", { $add: ["$paid", "$credited"] }] };
-
-/** One row per payer and currency. */
-const DEBTS = [
-  // The name is taken from the newest invoice.
-  { $sort: { _id: -1 } },
-  {
-    $group: {
-      _id: { account: "$account", currency: "$currency" },
-      payerId: { $first: "$payerId" },
-      buyer: { $first: "$buyer" },
-      currency: { $first: "$currency" },
-      open: { $sum: REST },
-      overdue: { $sum: { $cond: [{ $eq: ["$status", "overdue"] }, REST, 0] } },
-      invoices: { $sum: 1 },
-      oldestDueAt: { $min: "$dueAt" },
-      reminders: { $max: "$reminders" },
-    },
-  },
-  { $sort: { overdue: -1, open: -1, _id: 1 } },
-];
+const worstFirst = (a: Standing, b: Standing): number =>
+  b.overdue - a.overdue || b.open - a.open || (a.accountId < b.accountId ? -1 : 1);
 
 export const listDebtors = implement(
   "billing.listDebtors",
   async ({ params: { id: buildingId }, actor, store: { db } }) => {
     checkManages(actor, buildingId);
-    const owed = { buildingId, kind: "invoice", status: { $in: OWED } };
-    const found = await invoices(db)
-      .aggregate<Debt>([{ $match: owed }, ...DEBTS])
+    const standings = await standingsOf({ db }, { buildingId });
+    const debts = standings.filter(({ open }) => open > 0).sort(worstFirst);
+    const found = await accounts(db)
+      .find(
+        { _id: { $in: debts.map(({ accountId }) => accountId) } },
+        { projection: { payerId: 1, name: 1, address: 1 } },
+      )
       .toArray();
+    const byId = new Map(found.map((account) => [account._id, account]));
+    const receivables = (await balancesOf(db, buildingId)).filter(
+      ({ account }) => account === "receivable",
+    );
     return {
-      items: found.map(({ buyer: { name, address }, oldestDueAt, ...debt }) => ({
-        payerId: debt.payerId,
-        name,
-        address,
-        currency: debt.currency,
-        open: debt.open,
-        overdue: debt.overdue,
-        invoices: debt.invoices,
-        oldestDueAt: oldestDueAt?.toISOString() ?? null,
-        reminders: debt.reminders,
-      })),
+      items: debts.map(({ oldestDueAt, ...debt }) => {
+        const {
+          payerId = null,
+          name = "",
+          address = "",
+        } = byId.get(debt.accountId) ?? {};
+        const due = oldestDueAt?.toISOString() ?? null;
+        return { ...debt, payerId, name, address, oldestDueAt: due };
+      }),
+      totals: receivables.map(({ currency, balance }) => {
+        const sum = (field: "open" | "overdue" | "credit"): number =>
+          standings.reduce(
+            (all, one) => all + (one.currency === currency ? one[field] : 0),
+            0,
+          );
+        const [open, overdue, credit] = [sum("open"), sum("overdue"), sum("credit")];
+        return {
+          currency,
+          balance,
+          open,
+          overdue,
+          credit,
+          prepaid: open - credit - balance,
+        };
+      }),
     };
   },
 );

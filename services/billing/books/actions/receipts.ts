@@ -1,56 +1,48 @@
-import { DateTime } from "luxon";
-import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError, newId } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import type { InvoiceDoc } from "../../invoicing/model.ts";
+import { NothingToPayError } from "../../invoicing/errors.ts";
 import { findInvoice, findManaged, findSettings } from "../../invoicing/repository.ts";
-import { saveSettled } from "../../invoicing/save-settled.ts";
-import { postEntry } from "../../ledger.ts";
-import { DayAheadError } from "../errors.ts";
+import { upToDate } from "../../payers/adopt.ts";
+import { type ItemDoc, newItem } from "../../payers/item.ts";
 import {
-  entryOfReceipt,
-  newReceipt,
-  type ReceiptDoc,
-  reverse,
-  viewReceipt,
-} from "../receipt.ts";
+  bookManual,
+  checkDay,
+  checkNotInStatement,
+  reverseManual,
+} from "../../payers/manual.ts";
+import { bookOf } from "../../payers/open.ts";
+import { ITEMS } from "../../payers/repository.ts";
+import { ReceiptReversedError } from "../errors.ts";
+import { newReceipt, type ReceiptDoc, viewReceipt } from "../receipt.ts";
 import { RECEIPTS, receipts } from "../repository.ts";
-
-/** Writes the receipt, its invoice and the ledger entry atomically. */
-async function book(
-  tx: Tx<"billing">,
-  { receipt, invoice }: { receipt: ReceiptDoc; invoice: InvoiceDoc },
-) {
-  const { _id, ...fields } = receipt;
-  await tx
-    .collection<ReceiptDoc>(RECEIPTS)
-    .updateOne({ _id }, { $set: fields }, { upsert: true });
-  await saveSettled(tx, invoice);
-  await postEntry(tx, entryOfReceipt(receipt, invoice));
-  return viewReceipt(receipt);
-}
 
 export const createReceipt = implement(
   "billing.createReceipt",
   async ({ params, actor, ifMatch, store }) => {
-    const { id, way, day, amount, note = null } = params;
+    const { id, way, day, note = null, separate } = params;
     return store.inTransaction(async (tx) => {
-      const invoice = await findManaged(tx, { id, actor, ifMatch });
-      const { house } = await findSettings(tx, invoice.buildingId);
-      const today = DateTime.fromJSDate(tx.now, { zone: house.timeZone }).toISODate();
-      if (today !== null && day > today) throw new DayAheadError(today);
-      const received = { way, day, note, recordedBy: actor.userId };
-      return book(
-        tx,
-        newReceipt(
-          newId(),
-          invoice,
-          { ...received, ...(amount !== undefined && { amount }) },
-          tx.now,
-        ),
-      );
+      const stored = await findManaged(tx, { id, actor, ifMatch });
+      checkDay(day, await findSettings(tx, stored.buildingId), tx.now);
+      const { book, invoice } = await bookOf(tx, stored);
+      const received = {
+        way,
+        day,
+        note,
+        amount: params.amount,
+        recordedBy: actor.userId,
+      };
+      const receipt = newReceipt(newId(), invoice, received, tx.now);
+      const { _id, buildingId, currency, amount } = receipt;
+      const { accountId } = invoice;
+      if (!accountId) throw new NothingToPayError();
+      const about = { _id, buildingId, accountId, currency, amount, way, day, note };
+      const item = newItem({ ...about, isManual: true }, tx.now);
+      if (!separate) await checkNotInStatement(tx, book, item);
+      await tx.collection<ReceiptDoc>(RECEIPTS).insertOne(receipt);
+      await bookManual(tx, book, item, invoice);
+      return viewReceipt(receipt);
     });
   },
 );
@@ -67,11 +59,16 @@ export const reverseReceipt = implement(
   "billing.reverseReceipt",
   async ({ params: { id, reason }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const receipt = await tx.collection<ReceiptDoc>(RECEIPTS).findOne({ _id: id });
+      const read = () => tx.collection<ReceiptDoc>(RECEIPTS).findOne({ _id: id });
+      const receipt = await read();
       if (!receipt || !isManagerOf(actor, receipt.buildingId))
         throw new NotFoundError("The receipt");
       checkVersion(receipt, ifMatch);
       const about = { id: receipt.invoiceId, actor, ifMatch: undefined };
-      return book(tx, reverse(receipt, await findManaged(tx, about), reason, tx.now));
+      const [invoice] = await upToDate(tx, [await findManaged(tx, about)]);
+      const item = await tx.collection<ItemDoc>(ITEMS).findOne({ _id: id });
+      if (!item || receipt.status === "reversed") throw new ReceiptReversedError();
+      await reverseManual(tx, item, reason, invoice);
+      return viewReceipt((await read()) as ReceiptDoc);
     }),
 );

@@ -1,7 +1,9 @@
 import type { Static } from "typebox";
 import type { Call } from "#backbone";
-import { newId } from "#backbone/basics";
+import { NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { OtherLoginError } from "../../payers/errors.ts";
+import { findAccount } from "../../payers/repository.ts";
 import {
   BuyerMissingError,
   CurrencyMissingError,
@@ -65,7 +67,7 @@ const lineOf = (
 export const createInvoice = implement(
   "billing.createInvoice",
   async ({ params, actor, call, store, now }) => {
-    const { buildingId, lines, period = null, note = null, payerId } = params;
+    const { buildingId, lines, period = null, note = null, payerId, accountId } = params;
     checkManages(actor, buildingId);
     const settings = await knownSettings({ db: store.db, call, now }, buildingId);
     const { currency, language, paymentDays } = settings;
@@ -73,14 +75,20 @@ export const createInvoice = implement(
     if (period && period.to < period.from) throw new PeriodBackwardsError();
     if (payerId !== undefined && (await strangerAmong(call, buildingId, [payerId])))
       throw new PayerUnknownError();
-    const buyer = await buyerOf(call, settings, params);
+    const account = accountId ? await findAccount(store.db, accountId, actor) : undefined;
+    if (account && account.buildingId !== buildingId)
+      throw new NotFoundError("The account");
+    if (account && payerId && payerId !== account.payerId) throw new OtherLoginError();
+    const named = account && { buyer: { name: account.name, address: account.address } };
+    const buyer = await buyerOf(call, settings, { ...named, ...params });
     const id = newId();
     const invoice = newDraft(
       id,
       {
         buildingId,
-        payerId: payerId ?? null,
+        payerId: payerId ?? account?.payerId ?? null,
         account: payerId ?? id,
+        ...(accountId && { accountId }),
         currency,
         language,
         paymentDays,

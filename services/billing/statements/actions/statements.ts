@@ -111,21 +111,34 @@ export const importStatement = implement("billing.importStatement", async (conte
     options,
     remembered: await rememberedFor(store.db, buildingId),
   };
-  const { transfers, ...read } = await readFile(
+  const { transfers, outgoing, ...read } = await readFile(
     await buffer(upload),
     own,
     about,
     forTables,
   );
-  const all = await unpack(transfers);
+  const credits = await unpack(transfers);
+  const all = credits.concat(await unpack(outgoing));
   const write = async (tx: Tx<"billing">) => {
     const collection = tx.collection<StatementDoc>(STATEMENTS);
     const same = await collection.findOne({ buildingId, sha256 });
-    if (same) return viewStatement({ ...same, fresh: 0, ...(dryRun && previewOf([])) });
+    if (same)
+      return viewStatement({
+        ...same,
+        fresh: 0,
+        freshDebits: 0,
+        ...(dryRun && previewOf([])),
+      });
     const unknown = await freshOf(tx, buildingId, all);
     await checkForm(tx, buildingId, unknown, read.layout);
     const fresh = await withoutImportedTwins(tx, unknown, all);
-    const counts = { transfers: all.length, fresh: fresh.length, ...read };
+    const freshDebits = fresh.filter(({ amount }) => amount < 0).length;
+    const counts = {
+      transfers: credits.length,
+      fresh: fresh.length - freshDebits,
+      freshDebits,
+      ...read,
+    };
     const statement: StatementDoc = {
       ...about,
       ...counts,

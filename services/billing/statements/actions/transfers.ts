@@ -1,43 +1,50 @@
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
-import { type Actor, isManagerOf } from "#shared/actor";
+import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { NotIssuedError } from "../../invoicing/errors.ts";
-import type { InvoiceDoc } from "../../invoicing/model.ts";
-import { checkManages, findManaged, INVOICES } from "../../invoicing/repository.ts";
-import { saveSettled } from "../../invoicing/save-settled.ts";
-import { postEntry } from "../../ledger.ts";
-import { entryOfDecision, released, saveTransfers, settled } from "../book.ts";
-import { TransferOpenError, TransferSettledError } from "../errors.ts";
+import { NothingToPayError, NotIssuedError } from "../../invoicing/errors.ts";
+import {
+  checkManages,
+  findManaged,
+  findSettings,
+  type ManagedChange,
+} from "../../invoicing/repository.ts";
+import { upToDate } from "../../payers/adopt.ts";
+import { loadAccounts } from "../../payers/load.ts";
+import { Desk } from "../desk.ts";
+import {
+  OtherCurrencyError,
+  TransferAmountError,
+  TransferOpenError,
+  TransferSettledError,
+} from "../errors.ts";
+import { expectedFor, nearTo, overlaps } from "../expected.ts";
+import { canReturn, type Part, twinOfCredit } from "../matching.ts";
 import { type TransferDoc, viewTransfer } from "../model.ts";
 import { TRANSFERS, transfers } from "../repository.ts";
-import { transferStates } from "../states.ts";
+import { suggestionsFor } from "../suggest.ts";
 
 export const listTransfers = implement(
   "billing.listTransfers",
   async ({ params, actor, store }) => {
-    const { id: buildingId, status } = params;
+    const { id: buildingId, status, direction = "in" } = params;
     checkManages(actor, buildingId);
-    return findPage(
-      transfers(store.db),
-      { buildingId, ...(status !== undefined && { status }) },
-      params,
-      viewTransfer,
-    );
+    const filter = {
+      buildingId,
+      ...(status !== undefined && { status }),
+      ...(direction !== "both" && {
+        amount: direction === "in" ? { $gt: 0 } : { $lt: 0 },
+      }),
+    };
+    return findPage(transfers(store.db), filter, params, viewTransfer);
   },
 );
-
-interface Asked {
-  id: string;
-  actor: Actor;
-  ifMatch: number | undefined;
-}
 
 /** @throws NotFoundError, VersionMismatchError, TransferSettledError for a payout of the payment provider */
 async function findTransfer(
   tx: Tx<"billing">,
-  { id, actor, ifMatch }: Asked,
+  { id, actor, ifMatch }: ManagedChange,
 ): Promise<TransferDoc> {
   const transfer = await tx.collection<TransferDoc>(TRANSFERS).findOne({ _id: id });
   if (!transfer || !isManagerOf(actor, transfer.buildingId))
@@ -47,68 +54,165 @@ async function findTransfer(
   return transfer;
 }
 
-/** @throws NotFoundError, VersionMismatchError, TransferSettledError */
-async function undecided(
+/** Decides a transfer that is no payer's yet. @throws NotFoundError, VersionMismatchError, TransferSettledError */
+async function decide(
   tx: Tx<"billing">,
-  { to, ...asked }: Asked & { to: "matched" | "ignored" },
-): Promise<TransferDoc> {
+  asked: ManagedChange,
+  decision: (desk: Desk, transfer: TransferDoc) => Promise<void>,
+) {
   const transfer = await findTransfer(tx, asked);
-  if (transfer.status === "new" || !transferStates.steps[transfer.status].includes(to))
+  if (!["open", "ignored", "outgoing"].includes(transfer.status))
     throw new TransferSettledError(transfer.status);
-  return transfer;
+  const desk = new Desk(tx);
+  desk.transfers.load([transfer]);
+  await decision(desk, transfer);
+  await desk.close();
+  return viewTransfer(desk.transfers.get(asked.id));
+}
+
+/** @returns the invoice's account @throws NotFoundError, NotIssuedError, NothingToPayError, OtherCurrencyError */
+async function loadInvoice(
+  tx: Tx<"billing">,
+  { book }: Desk,
+  transfer: TransferDoc,
+  { id, actor }: Omit<ManagedChange, "ifMatch">,
+): Promise<string> {
+  const stored = await findManaged(tx, { id, actor, ifMatch: undefined });
+  if (stored.buildingId !== transfer.buildingId) throw new NotFoundError("The invoice");
+  if (stored.number === null || stored.kind === "credit_note") throw new NotIssuedError();
+  if (transfer.currency !== stored.currency)
+    throw new OtherCurrencyError(transfer.currency, stored.currency);
+  if (transfer.amount < 0) throw new TransferAmountError("a debit pays no invoice");
+  book.invoices.load(await upToDate(tx, [stored]));
+  const { accountId } = book.debt(id);
+  if (!accountId) throw new NothingToPayError();
+  return accountId;
 }
 
 export const matchTransfer = implement(
   "billing.matchTransfer",
-  async ({ params, actor, ifMatch, store }) => {
-    const { id, invoiceId } = params;
-    return store.inTransaction(async (tx) => {
-      const transfer = await undecided(tx, { id, actor, ifMatch, to: "matched" });
-      const invoice = await findManaged(tx, { id: invoiceId, actor, ifMatch: undefined });
-      if (invoice.buildingId !== transfer.buildingId)
-        throw new NotFoundError("The invoice");
-      if (invoice.number === null || invoice.kind === "credit_note")
-        throw new NotIssuedError();
-      const after = settled(transfer, invoice, tx.now);
-      await saveTransfers(tx, after.transfer);
-      await saveSettled(tx, after.invoice);
-      await postEntry(tx, entryOfDecision(after.transfer, invoice));
-      return viewTransfer(after.transfer);
-    });
-  },
+  ({ params: { id, invoiceId }, actor, ifMatch, store }) =>
+    store.inTransaction((tx) =>
+      decide(tx, { id, actor, ifMatch }, async (desk, transfer) => {
+        const { book } = desk;
+        const accountId = await loadInvoice(tx, desk, transfer, { id: invoiceId, actor });
+        await loadAccounts(tx, book, [accountId]);
+        const parts = [{ accountId, amount: transfer.amount, invoiceIds: [invoiceId] }];
+        const settings = await findSettings(tx, transfer.buildingId);
+        const expected = await expectedFor(tx, book, settings, [transfer], [accountId]);
+        const twin = twinOfCredit(transfer, parts, [book.debt(invoiceId)], expected);
+        if (typeof twin === "object") await desk.confirm(id, [twin.same]);
+        else desk.assign(id, parts);
+      }),
+    ),
+);
+
+/** Loads the part's invoices. @throws NotFoundError, and as `loadInvoice` */
+async function checkPart(
+  tx: Tx<"billing">,
+  desk: Desk,
+  transfer: TransferDoc,
+  { accountId, invoiceIds, actor }: Part & Pick<ManagedChange, "actor">,
+): Promise<void> {
+  if (desk.book.accounts.find(accountId)?.buildingId !== transfer.buildingId)
+    throw new NotFoundError("The account");
+  for (const id of invoiceIds)
+    if ((await loadInvoice(tx, desk, transfer, { id, actor })) !== accountId)
+      throw new NotFoundError("The invoice");
+}
+
+export const assignTransfer = implement(
+  "billing.assignTransfer",
+  ({ params: { id, parts: asked }, actor, ifMatch, store }) =>
+    store.inTransaction((tx) =>
+      decide(tx, { id, actor, ifMatch }, async (desk, transfer) => {
+        const whole = Math.abs(transfer.amount);
+        const parts: Part[] = asked.map((part) => ({
+          amount: whole,
+          invoiceIds: [],
+          ...part,
+        }));
+        if (parts.reduce((sum, { amount }) => sum + amount, 0) > whole)
+          throw new TransferAmountError("the parts add up to more than the transfer");
+        await loadAccounts(
+          tx,
+          desk.book,
+          parts.map(({ accountId }) => accountId),
+        );
+        for (const part of parts) await checkPart(tx, desk, transfer, { ...part, actor });
+        desk.assign(id, parts);
+      }),
+    ),
+);
+
+export const confirmTransfer = implement(
+  "billing.confirmTransfer",
+  ({ params: { id, recordedIds }, actor, ifMatch, store }) =>
+    store.inTransaction((tx) =>
+      decide(tx, { id, actor, ifMatch }, async (desk, transfer) => {
+        const settings = await findSettings(tx, transfer.buildingId);
+        const near = nearTo(
+          transfer,
+          await expectedFor(tx, desk.book, settings, [transfer]),
+        );
+        const chosen = near.filter((one) => recordedIds.includes(one.id));
+        const isTwice = chosen.some((a) =>
+          chosen.some((b) => a !== b && overlaps(a.id, b.id)),
+        );
+        if (chosen.length < new Set(recordedIds).size || isTwice)
+          throw new NotFoundError("The recorded payment");
+        if (chosen.reduce((sum, { amount }) => sum + amount, 0) !== transfer.amount)
+          throw new TransferAmountError("the recorded payments add up to another amount");
+        await desk.confirm(id, chosen);
+      }),
+    ),
+);
+
+export const returnTransfer = implement(
+  "billing.returnTransfer",
+  ({ params: { id, creditId }, actor, ifMatch, store }) =>
+    store.inTransaction((tx) =>
+      decide(tx, { id, actor, ifMatch }, async (desk, debit) => {
+        const credit = await findTransfer(tx, {
+          id: creditId,
+          actor,
+          ifMatch: undefined,
+        });
+        if (!canReturn(debit, credit))
+          throw new TransferAmountError(
+            "a debit takes back a credit of the same amount that was not taken back yet",
+          );
+        desk.transfers.load([credit]);
+        await desk.takeBack(id, creditId);
+      }),
+    ),
 );
 
 export const ignoreTransfer = implement(
   "billing.ignoreTransfer",
-  async ({ params: { id }, actor, ifMatch, store }) =>
-    store.inTransaction(async (tx) => {
-      const transfer = await undecided(tx, { id, actor, ifMatch, to: "ignored" });
-      const after: TransferDoc = {
-        ...transfer,
-        status: "ignored",
-        version: transfer.version + 1,
-        updatedAt: tx.now,
-      };
-      await saveTransfers(tx, after);
-      return viewTransfer(after);
-    }),
+  ({ params: { id }, actor, ifMatch, store }) =>
+    store.inTransaction((tx) =>
+      decide(tx, { id, actor, ifMatch }, async (desk, { status }) => {
+        if (status !== "open") throw new TransferSettledError(status);
+        desk.ignore(id);
+      }),
+    ),
 );
 
 export const releaseTransfer = implement(
   "billing.releaseTransfer",
-  async ({ params: { id }, actor, ifMatch, store }) =>
+  ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const transfer = await findTransfer(tx, { id, actor, ifMatch });
-      const { status, invoiceId } = transfer;
+      const { status } = await findTransfer(tx, { id, actor, ifMatch });
       if (status === "new" || status === "open") throw new TransferOpenError();
-      const invoices = tx.collection<InvoiceDoc>(INVOICES);
-      const paid = invoiceId === null ? null : await invoices.findOne({ _id: invoiceId });
-      const after = released(transfer, paid, tx.now);
-      await saveTransfers(tx, after.transfer);
-      if (after.invoice) {
-        await saveSettled(tx, after.invoice);
-        await postEntry(tx, entryOfDecision(after.transfer, after.invoice));
-      }
-      return viewTransfer(after.transfer);
+      return viewTransfer(await Desk.release(tx, id));
     }),
+);
+
+export const suggestForTransfer = implement(
+  "billing.suggestForTransfer",
+  ({ params: { id }, actor, store }) =>
+    store.inTransaction(async (tx) =>
+      suggestionsFor(tx, await findTransfer(tx, { id, actor, ifMatch: undefined })),
+    ),
 );

@@ -1,0 +1,4 @@
+export * from "./accounts.ts";
+export * from "./allocations.ts";
+export * from "./items.ts";
+export * from "./statement.ts";

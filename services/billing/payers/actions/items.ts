@@ -1,0 +1,100 @@
+import type { Tx } from "#backbone";
+import { checkVersion, NotFoundError, newId } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { CurrencyMissingError } from "../../invoicing/errors.ts";
+import { findSettings, type ManagedChange } from "../../invoicing/repository.ts";
+import { Book } from "../book.ts";
+import { AboveCreditError, OpeningExistsError, OpeningZeroError } from "../errors.ts";
+import { type ItemDoc, newItem, viewItem } from "../item.ts";
+import { loadCredits } from "../load.ts";
+import { bookManual, checkDay, checkNotInStatement, reverseManual } from "../manual.ts";
+import { findAccount, findManagedAccount, ITEMS, items } from "../repository.ts";
+
+export const listAccountItems = implement(
+  "billing.listAccountItems",
+  async ({ params, actor, store: { db } }) => {
+    const { _id: accountId } = await findAccount(db, params.id, actor);
+    return findPage(items(db), { accountId }, params, viewItem);
+  },
+);
+
+/** @returns a book with the account, and what every recorded item has @throws NotFoundError, DayAheadError, CurrencyMissingError */
+async function begin(
+  tx: Tx<"billing">,
+  { actor, ifMatch }: Omit<ManagedChange, "id">,
+  asked: { id: string; day: string; note?: string; currency?: string },
+) {
+  const { id, day, note = null } = asked;
+  const account = await findManagedAccount(tx, { id, actor, ifMatch });
+  const { buildingId } = account;
+  const settings = await findSettings(tx, buildingId);
+  checkDay(day, settings, tx.now);
+  const currency = asked.currency ?? settings.currency;
+  if (currency === null) throw new CurrencyMissingError();
+  const book = new Book(tx.now);
+  book.accounts.load([account]);
+  const about = { _id: newId(), buildingId, accountId: id, currency, day, note };
+  return { book, about: { ...about, isManual: true } };
+}
+
+export const createAccountReceipt = implement(
+  "billing.createAccountReceipt",
+  ({ params, actor, ifMatch, store }) =>
+    store.inTransaction(async (tx) => {
+      const { way, amount, separate } = params;
+      const { book, about } = await begin(tx, { actor, ifMatch }, params);
+      const item = newItem({ ...about, way, amount }, tx.now);
+      if (!separate) await checkNotInStatement(tx, book, item);
+      return viewItem(await bookManual(tx, book, item));
+    }),
+);
+
+export const createRepayment = implement(
+  "billing.createRepayment",
+  ({ params, actor, ifMatch, store }) =>
+    store.inTransaction(async (tx) => {
+      const { book, about } = await begin(tx, { actor, ifMatch }, params);
+      const { currency } = about;
+      await loadCredits(tx, book, [params.id]);
+      const credit = book
+        .credits()
+        .reduce((sum, one) => sum + (one.currency === currency ? one.open : 0), 0);
+      const { way, amount = credit } = params;
+      if (amount > credit || credit === 0)
+        throw new AboveCreditError({ amount: credit, currency });
+      const repayment = { kind: "repayment", side: "debt", way, amount } as const;
+      const item = newItem({ ...about, ...repayment }, tx.now);
+      if (!params.separate) await checkNotInStatement(tx, book, item);
+      return viewItem(await bookManual(tx, book, item));
+    }),
+);
+
+export const createOpeningBalance = implement(
+  "billing.createOpeningBalance",
+  ({ params, actor, ifMatch, store }) =>
+    store.inTransaction(async (tx) => {
+      const { id: accountId, amount } = params;
+      const { book, about } = await begin(tx, { actor, ifMatch }, params);
+      if (amount === 0) throw new OpeningZeroError();
+      const kind = "opening";
+      if (await tx.collection<ItemDoc>(ITEMS).findOne({ accountId, kind, takenBack: 0 }))
+        throw new OpeningExistsError();
+      const side = amount > 0 ? "debt" : "credit";
+      const item = newItem({ ...about, kind, side, amount: Math.abs(amount) }, tx.now);
+      return viewItem(await bookManual(tx, book, item));
+    }),
+);
+
+export const reverseAccountItem = implement(
+  "billing.reverseAccountItem",
+  ({ params: { id, reason }, actor, ifMatch, store }) =>
+    store.inTransaction(async (tx) => {
+      const item = await tx.collection<ItemDoc>(ITEMS).findOne({ _id: id });
+      if (!item || !isManagerOf(actor, item.buildingId))
+        throw new NotFoundError("The item");
+      checkVersion(item, ifMatch);
+      return viewItem(await reverseManual(tx, item, reason));
+    }),
+);

@@ -1,0 +1,39 @@
+import { Readable } from "node:stream";
+import { implement } from "#shared/domain/implement";
+import { inWorker } from "#shared/workers/pool";
+import { dayIn } from "../../invoicing/days.ts";
+import { knownSettings } from "../../invoicing/house.ts";
+import { sellerOf } from "../../invoicing/settings.ts";
+import { findAccount } from "../repository.ts";
+import { statementOf } from "../statement.ts";
+import type { renderAccount } from "../statement-pdf.ts";
+
+export const getAccountStatement = implement(
+  "billing.getAccountStatement",
+  async ({ params, actor, store: { db }, call, now }) => {
+    const account = await findAccount(db, params.id, actor);
+    const settings = await knownSettings({ db, call, now }, account.buildingId);
+    return statementOf(db, account, settings, params);
+  },
+);
+
+const render = inWorker<typeof renderAccount>(
+  new URL("../statement-pdf.ts", import.meta.url),
+  "renderAccount",
+);
+
+export const printAccountStatement = implement(
+  "billing.printAccountStatement",
+  async ({ params, actor, store: { db }, call, now, sendFile }) => {
+    const account = await findAccount(db, params.id, actor);
+    const settings = await knownSettings({ db, call, now }, account.buildingId);
+    const pdf = await render({
+      statement: await statementOf(db, account, settings, params),
+      seller: sellerOf(settings),
+      language: params.language ?? settings.language,
+      today: dayIn(now, settings.house.timeZone),
+    });
+    sendFile({ name: "statement.pdf", type: "application/pdf", bytes: pdf.length });
+    return Readable.from([pdf]);
+  },
+);

@@ -1,0 +1,223 @@
+/**
+ * Gives what earlier releases have stored its accounts, receipts and allocations. It posts nothing: the ledger has all of
+ * that money already.
+ */
+import type { Db } from "mongodb";
+import { type Migration, SessionCollection, upgradeDocuments } from "#backbone/support";
+import type { ReceiptDoc } from "../books/receipt.ts";
+import { RECEIPTS } from "../books/repository.ts";
+import { dayIn } from "../invoicing/days.ts";
+import { type InvoiceDoc, paymentIdOf, receive, restOf } from "../invoicing/model.ts";
+import { INVOICES, invoices, SETTINGS } from "../invoicing/repository.ts";
+import type { SettingsDoc } from "../invoicing/settings.ts";
+import type { PaymentDoc } from "../payments/model.ts";
+import { PAYMENTS } from "../payments/repository.ts";
+import type { TransferDoc } from "../statements/model.ts";
+import { TRANSFERS } from "../statements/repository.ts";
+import { changed, union } from "./account.ts";
+import { Book } from "./book.ts";
+import { accountIdsOf, isByName } from "./find.ts";
+import { type ItemDoc, type NewItem, newItem } from "./item.ts";
+import { loadAccounts, loadAllocations, loadInto, replacing, saveBook } from "./load.ts";
+import { ITEMS, type Writer } from "./repository.ts";
+
+/** Issued by an earlier release, or paid or credited by one of its nodes during an upgrade. */
+const isOutdated = (invoice: InvoiceDoc): boolean =>
+  invoice.number !== null &&
+  !invoice.soldBy &&
+  (invoice.paid !== invoice.allocated || restOf(invoice) < 0);
+
+const OUTDATED = {
+  number: { $type: "string" as const },
+  soldBy: { $exists: false },
+  $expr: {
+    $or: [
+      { $ne: ["$paid", "$allocated"] },
+      { $gt: [{ $add: ["$paid", "$credited"] }, "$total"] },
+    ],
+  },
+};
+
+/** The invoice that a credit note corrects, or that a reminder's fee is about. */
+const parentOf = ({ corrects, source }: InvoiceDoc): string | undefined =>
+  corrects?.id ?? (source?.startsWith("reminder/") ? source.split("/")[1] : undefined);
+
+/** @param old the oldest first, each after its parent */
+async function place(tx: Writer, book: Book, old: readonly InvoiceDoc[]): Promise<void> {
+  const accountIds = await accountIdsOf(
+    tx,
+    book,
+    old.filter((invoice) => !parentOf(invoice)),
+  );
+  const all = book.invoices.all.flatMap(({ accountId }) => accountId ?? []);
+  await loadAccounts(tx, book, all);
+  for (const invoice of old) {
+    const parent = book.invoices.find(parentOf(invoice) ?? "");
+    const account = book.accounts.get(
+      invoice.accountId ?? accountIds.get(invoice._id) ?? parent?.accountId ?? "",
+    );
+    const payerId = invoice.payerId ?? account.payerId;
+    book.invoices.put({ ...invoice, accountId: account._id, payerId });
+    if (!isByName(invoice) && account.ledgers.includes(invoice.account)) continue;
+    const earlier = union(account.earlier, [invoice.subject.id]);
+    book.accounts.put(changed(account, { earlier }, book.now));
+  }
+}
+
+type Source = Omit<NewItem, "buildingId" | "accountId" | "currency">;
+
+/** The money that was booked on each invoice and has no item yet, by the invoice's id. */
+async function sourcesOf(
+  tx: Writer,
+  old: readonly InvoiceDoc[],
+  timeZone: string,
+): Promise<Map<string | null, (Source & { invoiceId: string | null })[]>> {
+  const invoiceId = { $in: old.map(({ _id }) => _id) };
+  const bySource = new Map(old.map(({ _id, source }) => [source, _id]));
+  const ahead = old.flatMap((invoice) => paymentIdOf(invoice) ?? []);
+  const receipts = await tx
+    .collection<ReceiptDoc>(RECEIPTS)
+    .find({ invoiceId, status: "booked" })
+    .toArray();
+  const transfers = await tx
+    .collection<TransferDoc>(TRANSFERS)
+    .find({ invoiceId, status: "matched", parts: { $exists: false } })
+    .toArray();
+  const payments = await tx
+    .collection<PaymentDoc>(PAYMENTS)
+    .find({
+      $or: [{ "subject.id": invoiceId }, { _id: { $in: ahead } }],
+      status: "succeeded",
+    })
+    .toArray();
+  const all = [
+    ...receipts.map(({ _id, invoiceId, amount, day, way, note }) => ({
+      ...{ _id, invoiceId, amount, day, way, note },
+      isManual: true,
+    })),
+    ...transfers.map(({ _id, invoiceId, amount, day, iban }) => ({
+      ...{ _id, invoiceId, amount, day, iban },
+      way: "transfer" as const,
+      transferId: _id,
+    })),
+    // The ones with refunds last: they get what the others leave of `paid`.
+    ...payments
+      .sort((a, b) => a.refundedAmount - b.refundedAmount)
+      .map(({ _id, subject, amount, paidAt, createdAt }) => ({
+        _id,
+        invoiceId: bySource.get(`payment/${_id}`) ?? subject.id,
+        amount,
+        day: dayIn(paidAt ?? createdAt, timeZone),
+        way: "card" as const,
+        paymentId: _id,
+      })),
+  ];
+  const known = await tx.collection<ItemDoc>(ITEMS).idsAmong(all.map(({ _id }) => _id));
+  return Map.groupBy(
+    all.filter(({ _id }) => !known.has(_id)),
+    (source) => source.invoiceId,
+  );
+}
+
+/** Makes the allocations of an invoice add up to what it says was paid. What was paid too much becomes credit. Pure. */
+function fill(book: Book, invoice: InvoiceDoc, sources: readonly Source[]): void {
+  const { _id, buildingId, currency, accountId = "", paid, allocated = 0 } = invoice;
+  book.invoices.put({ ...invoice, paid: allocated, allocated });
+  let missing = paid - allocated;
+  for (const { _id: allocationId, itemId } of missing < 0
+    ? book.allocationsOf(_id)
+    : []) {
+    const undone = book.undo(allocationId, -missing);
+    book.takeBack(itemId, undone);
+    missing += undone;
+  }
+  for (const { _id: id, amount, day, way = null, ...more } of sources) {
+    const { note = null, iban = null, isManual = false } = more;
+    const { paymentId = null, transferId = null } = more;
+    const about = { buildingId, accountId, currency, amount, day, way, note, iban };
+    const item = newItem(
+      { _id: id, ...about, isManual, paymentId, transferId },
+      book.now,
+    );
+    // A refund whose credit note is still to come is in `paid`.
+    const open = Math.min(amount, missing);
+    book.add({ ...item, open, takenBack: amount - open }, [_id]);
+    missing -= open;
+    const account = book.accounts.get(accountId);
+    if (iban)
+      book.accounts.put(
+        changed(account, { ibans: union(account.ibans, [iban]) }, book.now),
+      );
+  }
+  book.trim(_id);
+  // The invoice itself changes only if money has become credit.
+  const kept = book.invoices.get(_id).paid;
+  const after = kept === paid ? invoice : receive(invoice, kept - paid, book.now);
+  book.invoices.put({ ...after, allocated: kept });
+}
+
+/** @param ids of invoices of one building */
+async function adopt(tx: Writer, ids: readonly string[]): Promise<void> {
+  const book = new Book(tx.now);
+  for (let wanted = [...ids]; wanted.length > 0; ) {
+    const found = await loadInto(tx, INVOICES, book.invoices, { _id: { $in: wanted } });
+    wanted = found.flatMap((one) => (one.accountId ? [] : (parentOf(one) ?? [])));
+  }
+  const old = book.invoices.all
+    .filter(isOutdated)
+    .sort((a, b) => (a._id < b._id ? -1 : 1));
+  const [first] = old;
+  if (!first) return;
+  const settings = await tx
+    .collection<SettingsDoc>(SETTINGS)
+    .findOne({ _id: first.buildingId });
+  await place(tx, book, old);
+  const sources = await sourcesOf(tx, old, settings?.house.timeZone ?? "UTC");
+  const allocated = old.flatMap((one) => (one.allocated ? one._id : []));
+  await loadAllocations(tx, book, allocated);
+  for (const { _id } of old) fill(book, book.invoices.get(_id), sources.get(_id) ?? []);
+  await saveBook(tx, book);
+  await tx
+    .collection<InvoiceDoc>(INVOICES)
+    .bulkWrite(book.invoices.changed.map(replacing));
+}
+
+/** For code that may meet an invoice of an old node before the migration has. @returns the invoices, up to date */
+export async function upToDate(
+  tx: Writer,
+  some: readonly InvoiceDoc[],
+): Promise<InvoiceDoc[]> {
+  const old = some.filter(isOutdated);
+  if (old.length === 0) return [...some];
+  await adopt(
+    tx,
+    old.map(({ _id }) => _id),
+  );
+  const _id = { $in: some.map((one) => one._id) };
+  return tx.collection<InvoiceDoc>(INVOICES).find({ _id }).toArray();
+}
+
+const inTransaction = (db: Db, work: (tx: Writer) => Promise<void>): Promise<void> =>
+  db.client.withSession((session) =>
+    session.withTransaction(() =>
+      work({
+        now: new Date(),
+        collection: (name) => new SessionCollection(db.collection(name), session),
+      }),
+    ),
+  );
+
+export const openAccounts: Migration = (db, logger) =>
+  upgradeDocuments(
+    invoices(db).find(OUTDATED, { projection: { buildingId: 1 }, sort: { _id: 1 } }),
+    async (batch) => {
+      for (const some of Map.groupBy(batch, ({ buildingId }) => buildingId).values())
+        await inTransaction(db, (tx) =>
+          adopt(
+            tx,
+            some.map(({ _id }) => _id),
+          ),
+        );
+    },
+    logger,
+  );

@@ -1,0 +1,94 @@
+/** Books and reverses what a manager records: receipts, repayments and opening balances. */
+import type { Tx } from "#backbone";
+import { DayAheadError, ReceiptReversedError } from "../books/errors.ts";
+import { reverseReceipts } from "../books/repository.ts";
+import { dayIn, daysAround } from "../invoicing/days.ts";
+import type { InvoiceDoc } from "../invoicing/model.ts";
+import type { SettingsDoc } from "../invoicing/settings.ts";
+import { postEntry } from "../ledger.ts";
+import { Desk } from "../statements/desk.ts";
+import { SAME_DAYS } from "../statements/expected.ts";
+import type { TransferDoc } from "../statements/model.ts";
+import { TRANSFERS } from "../statements/repository.ts";
+import { Book } from "./book.ts";
+import { closeBook } from "./close.ts";
+import { InStatementError, NotManualError } from "./errors.ts";
+import { entryOfManual, type ItemDoc, netOf, signed } from "./item.ts";
+import { loadAccounts, loadAllocations, loadItems } from "./load.ts";
+import { ITEMS } from "./repository.ts";
+
+/** @throws DayAheadError */
+export function checkDay(day: string, { house }: SettingsDoc, now: Date): void {
+  const today = dayIn(now, house.timeZone);
+  if (day > today) throw new DayAheadError(today);
+}
+
+/** @throws InStatementError if a bank statement has brought the same money, or has it as outgoing to the payer's IBAN */
+export async function checkNotInStatement(
+  tx: Tx<"billing">,
+  book: Book,
+  item: ItemDoc,
+): Promise<void> {
+  const { buildingId, accountId, side, amount, currency, way } = item;
+  if (way !== "transfer") return;
+  const day = daysAround(item.day, SAME_DAYS);
+  const iban = { $in: book.accounts.get(accountId).ibans };
+  const twin =
+    (await tx.collection<ItemDoc>(ITEMS).findOne({
+      accountId,
+      side,
+      amount,
+      currency,
+      way,
+      day,
+      isManual: false,
+      takenBack: 0,
+    })) ??
+    (await tx.collection<TransferDoc>(TRANSFERS).findOne({
+      buildingId,
+      amount: signed(item),
+      currency,
+      day,
+      iban,
+      status: "outgoing",
+    }));
+  if (twin) throw new InStatementError(twin.day);
+}
+
+/** @param invoice what a receipt pays first; the book has it, and the item's account */
+export async function bookManual(
+  tx: Tx<"billing">,
+  book: Book,
+  item: ItemDoc,
+  invoice?: InvoiceDoc,
+): Promise<ItemDoc> {
+  const account = book.accounts.get(item.accountId);
+  book.add(item, invoice ? [invoice._id] : []);
+  await closeBook(tx, book);
+  await postEntry(tx, entryOfManual(item, account, "booked", invoice?.subject));
+  return book.items.get(item._id);
+}
+
+/** A statement's entry that was taken for this item waits for a decision again. @throws NotManualError, ReceiptReversedError */
+export async function reverseManual(
+  tx: Tx<"billing">,
+  stored: ItemDoc,
+  note: string,
+  invoice?: InvoiceDoc,
+): Promise<ItemDoc> {
+  const { _id, accountId, transferId } = stored;
+  if (!stored.isManual) throw new NotManualError();
+  if (netOf(stored) === 0) throw new ReceiptReversedError();
+  if (transferId) await Desk.release(tx, transferId);
+  const book = new Book(tx.now);
+  await loadItems(tx, book, { _id });
+  await loadAccounts(tx, book, [accountId]);
+  await loadAllocations(tx, book, [_id]);
+  book.takeBack(_id);
+  const item = book.items.put({ ...book.items.get(_id), note });
+  await closeBook(tx, book);
+  await reverseReceipts(tx, [_id], { note });
+  const account = book.accounts.get(accountId);
+  await postEntry(tx, entryOfManual(item, account, "reversed", invoice?.subject));
+  return item;
+}

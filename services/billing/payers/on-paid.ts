@@ -1,0 +1,41 @@
+/** The hooks of payer accounts. */
+import type { Tx } from "#backbone";
+import type { InvoiceDoc } from "../invoicing/model.ts";
+import { WORDS } from "../invoicing/pdf/words.ts";
+import { findSettings, INVOICES } from "../invoicing/repository.ts";
+import type { MoneyHooks } from "../money-hooks.ts";
+import { type AccountDoc, changed } from "./account.ts";
+import { receiveCard, returnCard } from "./cards.ts";
+import type { ItemDoc } from "./item.ts";
+import { replacing } from "./load.ts";
+import { ACCOUNTS, ITEMS } from "./repository.ts";
+
+/** The account and its balance stay. It keeps only the name and address that the law keeps on its newest invoice. */
+async function forgotten(tx: Tx<"billing">, userId: string): Promise<void> {
+  const accounts = tx.collection<AccountDoc>(ACCOUNTS);
+  for (const account of await accounts.find({ payerId: userId }).toArray()) {
+    const { _id: accountId, buildingId } = account;
+    const newest = await tx
+      .collection<InvoiceDoc>(INVOICES)
+      .findOne({ accountId, number: { $type: "string" } }, { sort: { issuedAt: -1 } });
+    const { name, address } = newest?.buyer ?? {
+      name: WORDS[(await findSettings(tx, buildingId)).language].formerResident,
+      address: "",
+    };
+    const nobody = { payerId: null, email: null, ibans: [], names: [], marks: [] };
+    await accounts.bulkWrite([
+      replacing(changed(account, { ...nobody, name, address, isEdited: true }, tx.now)),
+    ]);
+    await tx
+      .collection<ItemDoc>(ITEMS)
+      .updateMany({ accountId }, { $set: { note: null, iban: null } });
+  }
+}
+
+export const payerHooks: MoneyHooks = {
+  async paid(tx, payment) {
+    if (payment.subject.type === "invoice") await receiveCard(tx, payment);
+  },
+  returned: returnCard,
+  forgotten,
+};

@@ -1,0 +1,11 @@
+/** The part of the service that keeps payer accounts. */
+import { openAccounts } from "./adopt.ts";
+import { joinAccount, onResident } from "./join.ts";
+import { ensurePayerIndexes } from "./repository.ts";
+
+export const payers = {
+  handlers: onResident,
+  jobs: [joinAccount],
+  indexes: ensurePayerIndexes,
+  migration: openAccounts,
+};

@@ -1,0 +1,115 @@
+/** A statement of account: the postings on a payer's `receivable`, by the day on which the money moved. */
+import type { Db } from "mongodb";
+import type { Static } from "typebox";
+import { PIECE } from "#backbone/basics";
+import { dayIn } from "../invoicing/days.ts";
+import { PeriodBackwardsError } from "../invoicing/errors.ts";
+import { invoices } from "../invoicing/repository.ts";
+import type { SettingsDoc } from "../invoicing/settings.ts";
+import { POSTINGS, type PostingDoc } from "../ledger.ts";
+import type { AccountDoc } from "./account.ts";
+import { AccountStatementTooLongError } from "./errors.ts";
+import type { AccountStatementSchema, LineKindSchema } from "./schemas.ts";
+import { postingsOf } from "./standing.ts";
+
+export type AccountStatement = Static<typeof AccountStatementSchema>;
+export type LineKind = Static<typeof LineKindSchema>;
+
+export const MAX_ACCOUNT_LINES = 2_000;
+
+/** By the beginning of a posting's cause. */
+const KINDS: readonly (readonly [string, LineKind])[] = [
+  ["invoice.", "invoice"],
+  ["credit_note.", "credit_note"],
+  ["payment.succeeded", "payment"],
+  ["receipt.booked", "payment"],
+  ["transfer.matched", "payment"],
+  ["transfer.repaid", "repayment"],
+  ["repayment.booked", "repayment"],
+  ["opening.booked", "opening"],
+  ["refund.", "refund"],
+  ["transfer.returned", "return"],
+  ["payment.", "return"],
+  ["dispute.", "return"],
+  ["job.", "job"],
+];
+
+type Posted = PostingDoc & { day?: string; movedOn?: string | Date };
+
+function dayOf({ movedOn, day, at }: Posted, timeZone: string): string {
+  const when = movedOn ?? day ?? at;
+  return typeof when === "string" ? when : dayIn(when, timeZone);
+}
+
+/** A cause names its own document; for a payment that is the invoice of its subject. */
+async function documentsOf(db: Db, postings: readonly PostingDoc[]) {
+  const subjectIds = postings.map(({ subject }) => subject.id);
+  const found = await invoices(db)
+    .find(
+      { "subject.id": { $in: subjectIds } },
+      { projection: { kind: 1, number: 1, subject: 1, lines: { $slice: 1 } } },
+    )
+    .batchSize(PIECE)
+    .toArray();
+  const byId = new Map(found.map((one) => [one._id, one]));
+  const bySubject = new Map(
+    found.flatMap((one) =>
+      one.kind === "invoice" ? [[one.subject.id, one] as const] : [],
+    ),
+  );
+  return ({ cause, subject }: PostingDoc) =>
+    byId.get(cause.split("/")[1] ?? "") ?? bySubject.get(subject.id);
+}
+
+/** @throws PeriodBackwardsError, AccountStatementTooLongError */
+export async function statementOf(
+  db: Db,
+  account: AccountDoc,
+  settings: SettingsDoc,
+  asked: { from?: string; to?: string; currency?: string },
+): Promise<AccountStatement> {
+  const { from = null, to = null } = asked;
+  if (from && to && to < from) throw new PeriodBackwardsError();
+  const postings = db.collection<Posted>(POSTINGS);
+  const own = postingsOf(account);
+  const currency =
+    asked.currency ?? settings.currency ?? (await postings.findOne(own))?.currency ?? "";
+  const within: (PostingDoc & { day: string })[] = [];
+  let opening = 0;
+  for await (const posting of postings.find({ ...own, currency }).batchSize(PIECE)) {
+    const day = dayOf(posting, settings.house.timeZone);
+    if (from && day < from) opening += posting.amount;
+    else if (!to || day <= to) within.push({ ...posting, day });
+    if (within.length > MAX_ACCOUNT_LINES)
+      throw new AccountStatementTooLongError(MAX_ACCOUNT_LINES);
+  }
+  within.sort((a, b) => (a.day + a._id < b.day + b._id ? -1 : 1));
+  const documentOf = await documentsOf(db, within);
+  let balance = opening;
+  const lines = within.map((posting) => {
+    const { day, cause, amount } = posting;
+    const document = documentOf(posting);
+    balance += amount;
+    return {
+      day,
+      kind: KINDS.find(([start]) => cause.startsWith(start))?.[1] ?? "correction",
+      invoiceId: document?._id ?? null,
+      number: document?.number ?? null,
+      text: document?.lines[0]?.text ?? "",
+      amount,
+      balance,
+    };
+  });
+  const { _id: accountId, name, address } = account;
+  return {
+    accountId,
+    name,
+    address,
+    currency,
+    from,
+    to,
+    opening,
+    lines,
+    closing: balance,
+  };
+}
