@@ -38,7 +38,7 @@ export const metrics = {
     shared: true,
     labels: [],
     description:
-      "Money from bank transfers that is not assigned to an invoice yet, in minor units.",
+      "Money from bank statements that belongs to no payer yet, in minor units.",
   },
   "webhooks.lag.seconds": {
     type: "histogram",

@@ -17,7 +17,7 @@ import { TRANSFERS } from "../statements/repository.ts";
 import { changed, union } from "./account.ts";
 import { Book } from "./book.ts";
 import { accountIdsOf, isByName } from "./find.ts";
-import { type ItemDoc, type NewItem, newItem } from "./item.ts";
+import { type AllocationDoc, type ItemDoc, type NewItem, newItem } from "./item.ts";
 import { loadAccounts, loadAllocations, loadInto, replacing, saveBook } from "./load.ts";
 import { ITEMS, type Writer } from "./repository.ts";
 
@@ -119,18 +119,55 @@ async function sourcesOf(
   );
 }
 
+/** The ids of the items in the book whose receipt an old node has reversed, or whose transfer it has released. */
+async function goneAmong(tx: Writer, items: readonly ItemDoc[]): Promise<Set<string>> {
+  if (items.length === 0) return new Set();
+  const reversed = await tx
+    .collection<ReceiptDoc>(RECEIPTS)
+    .find({ _id: { $in: items.map(({ _id }) => _id) }, status: "reversed" })
+    .toArray();
+  const released = await tx
+    .collection<TransferDoc>(TRANSFERS)
+    .find({
+      _id: { $in: items.flatMap(({ transferId }) => transferId ?? []) },
+      status: { $ne: "matched" },
+    })
+    .toArray();
+  const ids = new Set([...reversed, ...released].map(({ _id }) => _id));
+  return new Set(
+    items.flatMap(({ _id, transferId }) =>
+      ids.has(_id) || ids.has(transferId ?? "") ? _id : [],
+    ),
+  );
+}
+
+/** Takes back what an old node has taken off an invoice: what is gone, and else a refund of a card payment. Pure. */
+function shrink(
+  book: Book,
+  invoiceId: string,
+  amount: number,
+  gone: ReadonlySet<string>,
+): void {
+  const rank = ({ itemId }: AllocationDoc): number =>
+    gone.has(itemId) ? 0 : book.items.get(itemId).way === "card" ? 1 : 2;
+  let left = amount;
+  for (const { _id, itemId } of book
+    .allocationsOf(invoiceId)
+    .sort((a, b) => rank(a) - rank(b)))
+    left -= book.takeBack(itemId, book.undo(_id, left));
+}
+
 /** Makes the allocations of an invoice add up to what it says was paid. What was paid too much becomes credit. Pure. */
-function fill(book: Book, invoice: InvoiceDoc, sources: readonly Source[]): void {
+function fill(
+  book: Book,
+  invoice: InvoiceDoc,
+  sources: readonly Source[],
+  gone: ReadonlySet<string>,
+): void {
   const { _id, buildingId, currency, accountId = "", paid, allocated = 0 } = invoice;
   book.invoices.put({ ...invoice, paid: allocated, allocated });
-  let missing = paid - allocated;
-  for (const { _id: allocationId, itemId } of missing < 0
-    ? book.allocationsOf(_id)
-    : []) {
-    const undone = book.undo(allocationId, -missing);
-    book.takeBack(itemId, undone);
-    missing += undone;
-  }
+  if (paid < allocated) shrink(book, _id, allocated - paid, gone);
+  let missing = Math.max(0, paid - allocated);
   for (const { _id: id, amount, day, way = null, ...more } of sources) {
     const { note = null, iban = null, isManual = false } = more;
     const { paymentId = null, transferId = null } = more;
@@ -175,7 +212,9 @@ async function adopt(tx: Writer, ids: readonly string[]): Promise<void> {
   const sources = await sourcesOf(tx, old, settings?.house.timeZone ?? "UTC");
   const allocated = old.flatMap((one) => (one.allocated ? one._id : []));
   await loadAllocations(tx, book, allocated);
-  for (const { _id } of old) fill(book, book.invoices.get(_id), sources.get(_id) ?? []);
+  const gone = await goneAmong(tx, book.items.all);
+  for (const { _id } of old)
+    fill(book, book.invoices.get(_id), sources.get(_id) ?? [], gone);
   await saveBook(tx, book);
   await tx
     .collection<InvoiceDoc>(INVOICES)

@@ -168,6 +168,7 @@ export class Book {
 
   /** Turns what an invoice was paid too much into credit. */
   trim(invoiceId: string): void {
+    if (restOf(this.invoices.get(invoiceId)) >= 0) return;
     for (const { _id, itemId } of this.allocationsOf(invoiceId))
       if (this.undo(_id, -restOf(this.invoices.get(invoiceId))) > 0) this.offer(itemId);
   }

@@ -3,11 +3,12 @@ import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { bookPayoutsOnStatement } from "../connect/on-statement.ts";
 import { findSettings } from "../invoicing/repository.ts";
 import type { SettingsDoc } from "../invoicing/settings.ts";
+import type { Debt } from "../payers/book.ts";
 import { loadDebts } from "../payers/load.ts";
 import { accountIdsOf, loadNamed, returnableBy } from "./clues.ts";
 import { Desk } from "./desk.ts";
-import { type Expected, expectedFor, overlaps } from "./expected.ts";
-import { partsOf, returnedBy, type Twin, twinOfCredit, twinOfDebit } from "./matching.ts";
+import { expectedFor, overlaps, type Expected } from "./expected.ts";
+import { partsOf, returnedBy, twinOfCredit, twinOfDebit, type Twin } from "./matching.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import type { Named } from "./named.ts";
 import { STATEMENTS, TRANSFERS } from "./repository.ts";
@@ -31,6 +32,8 @@ export const matchJob = (statementId: string, part = 0, after?: string) => ({
 interface Batch {
   desk: Desk;
   settings: SettingsDoc;
+  /** By account, as they were before the batch. */
+  debts: ReadonlyMap<string | undefined, readonly Debt[]>;
   /** What no transfer has confirmed yet. */
   expected: Expected[];
 }
@@ -59,12 +62,9 @@ async function bookCredit(
   const currencies = named.length > 0 ? named : [settings];
   if (currencies.some((one) => one.currency !== currency)) return desk.wait(_id);
   const accountIds = accountIdsOf(book, credit);
-  const debts =
-    named.length > 0 || accountIds.length !== 1
-      ? []
-      : book
-          .debts()
-          .filter((one) => one.accountId === accountIds[0] && one.currency === currency);
+  const debts = (batch.debts.get(accountIds[0]) ?? [])
+    .filter((one) => one.currency === currency)
+    .map(({ target }) => book.debt(target.id));
   const parts = partsOf(amount, { named, accountIds, debts });
   if (!parts) return desk.wait(_id);
   if (!(await isTwin(batch, _id, twinOfCredit(credit, parts, named, batch.expected))))
@@ -102,7 +102,8 @@ export async function matchBatch(
   );
   const accountIds = book.accounts.all.map(({ _id }) => _id);
   const expected = await expectedFor(tx, book, settings, all, accountIds);
-  const batch = { desk, settings, expected };
+  const debts = Map.groupBy(book.debts(), ({ accountId }) => accountId);
+  const batch = { desk, settings, debts, expected };
   const payouts = await bookPayoutsOnStatement(tx, credits);
   for (const transfer of all) {
     const payoutId = payouts.get(transfer._id);
