@@ -3,7 +3,12 @@
  * that money already.
  */
 import type { Db } from "mongodb";
-import { type Migration, SessionCollection, upgradeDocuments } from "#backbone/support";
+import {
+  type Migration,
+  SessionCollection,
+  upgradeDocuments,
+  WITHOUT_DEADLINE,
+} from "#backbone/support";
 import type { ReceiptDoc } from "../books/receipt.ts";
 import { RECEIPTS } from "../books/repository.ts";
 import { dayIn } from "../invoicing/days.ts";
@@ -248,7 +253,11 @@ const inTransaction = (db: Db, work: (tx: Writer) => Promise<void>): Promise<voi
 
 export const openAccounts: Migration = (db, logger) =>
   upgradeDocuments(
-    invoices(db).find(OUTDATED, { projection: { buildingId: 1 }, sort: { _id: 1 } }),
+    invoices(db).find(OUTDATED, {
+      projection: { buildingId: 1 },
+      sort: { _id: 1 },
+      ...WITHOUT_DEADLINE,
+    }),
     async (batch) => {
       for (const some of Map.groupBy(batch, ({ buildingId }) => buildingId).values())
         await inTransaction(db, (tx) =>
