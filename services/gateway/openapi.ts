@@ -97,6 +97,9 @@ const ACCESS: Readonly<Record<string, string>> = {
   admin: "administrator",
 };
 
+const isList = ({ type, anyOf }: { type?: unknown; anyOf?: unknown }): boolean =>
+  type === "array" || (Array.isArray(anyOf) && anyOf.some(isList));
+
 function parameters(route: Route): Json[] {
   const { def, inPath, inQuery } = route;
   const required = new Set(def.params.required as readonly string[] | undefined);
@@ -110,6 +113,8 @@ function parameters(route: Route): Json[] {
         name,
         in: place,
         required: place === "path" || required.has(name),
+        // By default a list would repeat its name, which the gateway refuses.
+        explode: isList(schema) ? false : undefined,
         description,
         schema,
       });

@@ -302,3 +302,18 @@ describe("the events page", () => {
     );
   });
 });
+
+it("OpenAPI says that a list in a query is separated by commas", () => {
+  const { paths } = openApi(contracts) as unknown as {
+    paths: Record<
+      string,
+      { get: { parameters: { name?: string; explode?: boolean }[] } }
+    >;
+  };
+  const explodeOf = (path: string, name: string) =>
+    paths[`${API_PREFIX}${path}`]?.get.parameters.find((one) => one.name === name)
+      ?.explode;
+  expect(explodeOf("/tickets", "status")).toBe(false);
+  expect(explodeOf("/invoices", "status")).toBe(false);
+  expect(explodeOf("/tickets", "limit")).toBeUndefined();
+});

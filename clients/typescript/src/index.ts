@@ -16,7 +16,11 @@ export type ResidentsClient = Client<paths>;
 
 /** @example const { data, error } = await client.GET("/api/v1/tickets/{id}", { params: { path: { id } } }); */
 export function createClient({ url, token }: ClientOptions): ResidentsClient {
-  const client = createFetchClient<paths>({ baseUrl: url });
+  const client = createFetchClient<paths>({
+    baseUrl: url,
+    // The API takes several values separated by commas, and refuses a repeated name.
+    querySerializer: { array: { style: "form", explode: false } },
+  });
   client.use({
     async onRequest({ request }) {
       const bearer = await token?.();
