@@ -50,6 +50,9 @@ export const peopleActions = {
       unitId: Type.Optional(
         described(Id, "Only residents of this unit. For staff of the building."),
       ),
+      staff: Type.Optional(
+        Type.Boolean({ description: "true: only managers and staff." }),
+      ),
       ...pagingParams,
     },
     result: pageOf(MemberSchema),

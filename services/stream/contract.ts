@@ -1,6 +1,7 @@
 import Type, { type Static } from "typebox";
 import { type ActionsOf, action, defineContract } from "#shared/contract";
 import { exportPerson, Id, nullable, oneOf, patterned, Time } from "#shared/fields";
+import { StartSchema, UnreadSchema } from "./start/schemas.ts";
 
 /** Broadcast that tells the gateways to read new entries. Delivery is not guaranteed, so they also poll. */
 export const ENTRIES_ADDED = "stream.entries.added";
@@ -71,7 +72,7 @@ export const stream = defineContract({
     afterDeletion: "Nothing after a day.",
     expires: { entries: { what: "changes for open apps", period: "25 hours" } },
   },
-  schemas: { StreamEvent: StreamEventSchema },
+  schemas: { StreamEvent: StreamEventSchema, Start: StartSchema },
   events: {},
   consumes: [
     ...CHANGES,
@@ -111,12 +112,16 @@ export const stream = defineContract({
         "Count the caller's unread notifications (up to 999), messages and conversations",
       access: "user",
       params: {},
-      result: Type.Object({
-        notifications: Type.Integer(),
-        messages: Type.Integer(),
-        conversations: Type.Integer(),
-      }),
+      result: UnreadSchema,
       rest: { method: "GET", path: "/unread" },
+    }),
+    start: action({
+      summary:
+        "Summarise what is new for the caller and what waits for them, for the first view of an app",
+      access: "user",
+      params: {},
+      result: StartSchema,
+      rest: { method: "GET", path: "/start" },
     }),
     since: action({
       summary:

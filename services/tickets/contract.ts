@@ -36,6 +36,7 @@ import {
   TicketSchema,
   Title,
   VisibilitySchema,
+  VisitSchema,
 } from "./schemas.ts";
 import { ticketStates } from "./states.ts";
 import { teamActions } from "./teams/contract.ts";
@@ -216,6 +217,13 @@ export const tickets = defineContract({
       params: { id: Id, ...pagingParams },
       result: pageOf(HistorySchema),
       rest: { method: "GET", path: "/tickets/{id}/history" },
+    }),
+    getVisit: action({
+      summary: "Show which provider comes for a ticket, and when",
+      access: "user",
+      params: { id: Id },
+      result: Type.Object({ visit: nullable(VisitSchema) }),
+      rest: { method: "GET", path: "/tickets/{id}/visit" },
     }),
     brief: action({
       summary:

@@ -173,6 +173,12 @@ export const AttachmentSchema = Type.Object({
   ...linkFields,
 });
 
+export const VisitSchema = Type.Object({
+  name: nullable(Type.String({ description: "The provider." })),
+  startsAt: Time,
+  endsAt: Time,
+});
+
 const Value = nullable(Type.String({ description: "Names instead of ids." }));
 export const HistorySchema = Type.Object({
   id: Id,

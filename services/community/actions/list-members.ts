@@ -11,13 +11,18 @@ import { people } from "../repository.ts";
 export const listMembers = implement(
   "community.listMembers",
   async ({ params, actor, store }) => {
-    const { q, unitId, ...request } = params;
+    const { q, unitId, staff, ...request } = params;
     const buildingId = placeOf(actor, params.buildingId);
     if (unitId !== undefined && !isStaffOf(actor, buildingId))
       throw new ForbiddenError("Only the building's staff may list a unit's residents.");
     const living = { buildingId, state: "verified" as const };
     const members: Filter<PersonDoc> = {
       deleted: false,
+      ...(staff && {
+        roles: {
+          $elemMatch: { buildingId, granted: true, role: { $in: ["manager", "staff"] } },
+        },
+      }),
       ...(unitId === undefined
         ? {
             $or: [

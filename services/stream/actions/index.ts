@@ -1,4 +1,5 @@
 export * from "./export-person.ts";
 export * from "./missed.ts";
 export * from "./since.ts";
+export * from "./start.ts";
 export * from "./unread.ts";

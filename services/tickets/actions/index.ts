@@ -13,6 +13,7 @@ export * from "./delete-attachment.ts";
 export * from "./export-person.ts";
 export * from "./get.ts";
 export * from "./get-attachment.ts";
+export * from "./get-visit.ts";
 export * from "./list-attachments.ts";
 export * from "./list-comments.ts";
 export * from "./list-history.ts";

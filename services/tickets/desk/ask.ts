@@ -2,16 +2,16 @@
 import type { Actor } from "#shared/actor";
 import { filterOf } from "./filter.ts";
 import type { DeskFilter } from "./schemas.ts";
-import { scopesOf } from "./scope.ts";
+import { ownScopesOf, scopesOf } from "./scope.ts";
 import { saying } from "./words.ts";
 
 /** @throws NotFoundError unless it is one of the caller's buildings */
 export const questionOf = (
   actor: Actor,
-  asked: DeskFilter & { buildingId?: string },
+  asked: DeskFilter & { buildingId?: string; own?: boolean },
   now: Date,
 ) => ({
-  scopes: scopesOf(actor, asked.buildingId),
+  scopes: (asked.own ? ownScopesOf : scopesOf)(actor, asked.buildingId),
   filter: filterOf(asked, now),
   words: asked.text === undefined ? [] : saying(asked.text),
 });

@@ -25,6 +25,9 @@ export const deskActions = {
     access: "user",
     params: {
       ...listParams,
+      own: Type.Optional(
+        Type.Boolean({ description: "true: only those reported for the own account." }),
+      ),
       ...syncParams,
       sort: Type.Optional(SortSchema),
       ...pagingParams,

@@ -49,3 +49,11 @@ export function scopesOf(actor: Actor, buildingId: string | undefined): Scope[] 
     { filter: { ...work, buildingId: { $nin: buildings } }, by: "contractor" },
   ];
 }
+
+/** What the caller has reported. An API key is no person, so it has nothing. */
+export function ownScopesOf(actor: Actor, buildingId: string | undefined): Scope[] {
+  const reporterId = isKey(actor) ? { $in: [] } : actor.userId;
+  // Staff are the reporter of what they record for a caller.
+  const filter = { reporterId, caller: null, ...(buildingId && { buildingId }) };
+  return [{ filter, by: "reporter" }];
+}

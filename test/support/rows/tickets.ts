@@ -84,7 +84,11 @@ export const ticketRows: Record<string, Row> = {
     gets: "401 409 404 403 403 404 404 403",
     asks: idOf(ticket, () => ({ rating: 5 })),
   },
-  "tickets.totals": { gets: SEES_TICKETS, asks: ({ buildingId }) => ({ buildingId }) },
+  "tickets.totals": {
+    gets: SEES_TICKETS,
+    asks: ({ buildingId }) => ({ buildingId, status: ["open", "in_progress"] }),
+  },
+  "tickets.getVisit": { gets: SEES_TICKETS, asks: idOf(ticket) },
   "tickets.listHistory": { gets: SEES_TICKETS, asks: idOf(ticket) },
   "tickets.assignMany": {
     gets: STAFF_ANYWHERE,

@@ -1,0 +1,20 @@
+import { implement } from "#shared/domain/implement";
+import { awaitingOf } from "../start/awaiting.ts";
+import { claimsOf, offersOf, postsOf, ticketsOf } from "../start/news.ts";
+import { readerOf } from "../start/reader.ts";
+import { workOf } from "../start/work.ts";
+
+export const start = implement("stream.start", async ({ actor, call }) => {
+  const reader = readerOf(call);
+  const [unread, posts, tickets, awaiting, offers, claims, work] = await Promise.all([
+    reader.one("stream.unread", {}),
+    postsOf(reader),
+    ticketsOf(reader),
+    awaitingOf(reader, actor.userId),
+    offersOf(reader),
+    claimsOf(reader),
+    workOf(reader, actor),
+  ]);
+  const incomplete = reader.hasMissed();
+  return { unread, posts, tickets, awaiting, offers, claims, work, incomplete };
+});

@@ -1,0 +1,89 @@
+/** What the caller has to pay, answer or accept as a resident or customer. */
+import type { Reader } from "./reader.ts";
+import type { Awaiting } from "./schemas.ts";
+
+type Part = (reader: Reader, userId: string) => Promise<Awaiting[]>;
+
+/** Staff and providers also get the entries of others, which are dropped here. */
+const MIXED = { limit: 100 };
+
+const invoices: Part = async ({ list }, payerId) => {
+  const unpaid = await list("billing.listInvoices", {
+    status: ["issued", "partly_paid", "overdue"],
+    kind: "invoice",
+    payerId,
+    limit: 10,
+  });
+  return unpaid.map(({ id, status, number, lines, dueAt, rest, currency }) => ({
+    type: "invoice",
+    id,
+    status,
+    title: lines[0]?.text ?? number ?? "",
+    until: dueAt,
+    toPay: { amount: rest, currency },
+  }));
+};
+
+const bookings: Part = async ({ list }, userId) =>
+  (await list("booking.list", { status: "pending_payment", ...MIXED }))
+    .filter((booking) => booking.userId === userId)
+    .map(({ id, status, resourceName, holdExpiresAt, amount, currency }) => ({
+      type: "booking",
+      id,
+      status,
+      title: resourceName,
+      until: holdExpiresAt,
+      toPay: { amount, currency },
+    }));
+
+const freedSlots: Part = async ({ list }) =>
+  (await list("booking.listWaiting", {}))
+    .filter(({ status }) => status === "offered")
+    .map(({ id, status, resourceName, offeredUntil }) => ({
+      type: "waiting",
+      id,
+      status,
+      title: resourceName,
+      until: offeredUntil,
+      toPay: null,
+    }));
+
+const quotes: Part = async ({ list }, userId) =>
+  (await list("marketplace.listQuotes", { status: "offered", ...MIXED }))
+    .filter(({ customerId }) => customerId === userId)
+    .map(({ id, status, title, expiresAt }) => ({
+      type: "quote",
+      id,
+      status,
+      title,
+      until: expiresAt,
+      toPay: null,
+    }));
+
+const jobsIn =
+  (status: "payment_pending" | "delivered"): Part =>
+  async ({ list }, userId) =>
+    (await list("marketplace.listJobs", { status, ...MIXED }))
+      .filter(({ customerId }) => customerId === userId)
+      .map(({ id, title, payBefore, nextStepAt, amount, currency }) => ({
+        type: "job",
+        id,
+        status,
+        title,
+        ...(status === "delivered"
+          ? { until: nextStepAt, toPay: null }
+          : { until: payBefore, toPay: { amount, currency } }),
+      }));
+
+/** What lapses within minutes comes first. */
+const PARTS = [
+  freedSlots,
+  bookings,
+  jobsIn("payment_pending"),
+  quotes,
+  jobsIn("delivered"),
+  invoices,
+];
+
+export const awaitingOf: Part = async (reader, userId) =>
+  (await Promise.all(PARTS.map((part) => part(reader, userId)))).flat();

@@ -1,0 +1,50 @@
+/** What is new in the caller's buildings, and the homes that they are about to get. */
+import type { Reader } from "./reader.ts";
+import type { Start } from "./schemas.ts";
+
+const SHOWN = 5;
+
+export async function postsOf({ list }: Reader): Promise<Start["posts"]> {
+  // More than are shown, because removed posts stay in the feed as placeholders.
+  const feed = await list("community.listPosts", { limit: 2 * SHOWN });
+  return feed
+    .flatMap(({ id, kind, title, authorName, pinned, publishedAt, status }) =>
+      status === "visible" && title !== null
+        ? { id, kind, title, authorName, pinned, publishedAt }
+        : [],
+    )
+    .slice(0, SHOWN);
+}
+
+export async function ticketsOf({ list }: Reader): Promise<Start["tickets"]> {
+  const own = await list("tickets.list", {
+    own: true,
+    status: ["open", "in_progress", "deferred", "resolved"],
+    limit: SHOWN,
+  });
+  return own.map(({ id, number, title, status, updatedAt }) => ({
+    id,
+    number,
+    title,
+    status,
+    updatedAt,
+  }));
+}
+
+export async function offersOf({ list }: Reader): Promise<Start["offers"]> {
+  const offers = await list("residency.listOffers", {});
+  return offers.map(({ unitId, unitName, buildingName }) => ({
+    unitId,
+    unitName,
+    buildingName,
+  }));
+}
+
+export async function claimsOf({ list }: Reader): Promise<Start["claims"]> {
+  const residencies = await list("residency.listResidencies", {});
+  return residencies.flatMap(({ id, unitName, buildingName, from, status }) =>
+    status === "pending" || status === "upcoming"
+      ? { id, unitName, buildingName, from, status }
+      : [],
+  );
+}

@@ -1,0 +1,84 @@
+/** The summary for the first view of an app. Each entry has its details at the route of its subject. */
+import Type, { type Static } from "typebox";
+import { described, Id, nullable, oneOf, Time } from "#shared/fields";
+
+export const UnreadSchema = Type.Object({
+  notifications: Type.Integer(),
+  messages: Type.Integer(),
+  conversations: Type.Integer(),
+});
+
+const AwaitingSchema = Type.Object({
+  type: oneOf("invoice", "booking", "waiting", "quote", "job"),
+  id: Id,
+  status: Type.String(),
+  title: Type.String(),
+  until: nullable(described(Time, "When it is due, or lapses.")),
+  toPay: nullable(Type.Object({ amount: Type.Integer(), currency: Type.String() })),
+});
+export type Awaiting = Static<typeof AwaitingSchema>;
+
+const WorkSchema = Type.Object({
+  kind: oneOf(
+    "urgent_tickets",
+    "overdue_tickets",
+    "unassigned_tickets",
+    "claims",
+    "moderation_cases",
+    "bookings",
+    "transfers",
+    "requests",
+    "jobs",
+  ),
+  buildingId: nullable(described(Id, "null: counted across buildings.")),
+  count: Type.Integer(),
+  isMore: Type.Boolean({ description: "There may be more than were counted." }),
+});
+export type Work = Static<typeof WorkSchema>;
+
+const home = { buildingName: Type.String(), unitName: Type.String() };
+
+export const StartSchema = Type.Object({
+  unread: nullable(UnreadSchema),
+  posts: Type.Array(
+    Type.Object({
+      id: Id,
+      kind: oneOf("post", "announcement", "emergency"),
+      title: Type.String(),
+      authorName: Type.String(),
+      pinned: Type.Boolean(),
+      publishedAt: Time,
+    }),
+    { description: "The first of the caller's feed." },
+  ),
+  tickets: Type.Array(
+    Type.Object({
+      id: Id,
+      number: Type.Integer(),
+      title: Type.String(),
+      status: oneOf("open", "in_progress", "deferred", "resolved", "closed", "cancelled"),
+      updatedAt: Time,
+    }),
+    { description: "The newest that the caller has reported and that have not ended." },
+  ),
+  awaiting: Type.Array(AwaitingSchema, {
+    description: "What the caller has to pay, answer or accept.",
+  }),
+  offers: Type.Array(Type.Object({ unitId: Id, ...home }), {
+    description: "Units that the caller can claim.",
+  }),
+  claims: Type.Array(
+    Type.Object({
+      id: Id,
+      ...home,
+      from: nullable(Type.String({ format: "date" })),
+      status: oneOf("pending", "upcoming"),
+    }),
+    { description: "The caller's residencies that have not begun." },
+  ),
+  work: Type.Array(WorkSchema, {
+    description: "For staff, managers and providers. Kinds without work are omitted.",
+  }),
+  incomplete: Type.Boolean({ description: "A service was unavailable." }),
+});
+export type Start = Static<typeof StartSchema>;

@@ -1,0 +1,220 @@
+/** The summary for an app's first view, and what its views of tickets need. */
+import { describe, expect, it } from "@jest/globals";
+import { line } from "../../proof/world/market.ts";
+import type { Body, Person } from "../../proof/world/product.ts";
+import { DAY, setUpMarketplace } from "../support/fixtures/marketplace.ts";
+import { newStaff } from "../support/fixtures/product.ts";
+
+const {
+  rest,
+  till,
+  market,
+  admin,
+  buildingId,
+  manager,
+  olga,
+  bob,
+  pat,
+  provider,
+  listing,
+  time,
+  wait,
+} = await setUpMarketplace();
+const carl = await newStaff(rest, admin, "Carl", buildingId);
+
+const get = (person: Person, path: string): Promise<Body> =>
+  market.ok(200, rest.as(person).get(path));
+const create = (person: Person, path: string, body: object): Promise<Body> =>
+  market.ok(201, rest.as(person).post(path, body));
+const unitId: string = (await get(manager, `/buildings/${buildingId}/units`)).items[0].id;
+const report = (person: Person, title: string, more: object = {}): Promise<Body> =>
+  create(person, "/tickets", {
+    unitId,
+    category: "plumbing",
+    title,
+    description: "It drips.",
+    ...more,
+  });
+async function startOf(person: Person): Promise<Body> {
+  await rest.settled();
+  return get(person, "/start");
+}
+const workOf = async (person: Person): Promise<unknown[]> =>
+  (await startOf(person)).work.map((one: Body) => [one.kind, one.buildingId, one.count]);
+const titles = (items: Body[]): string[] => items.map(({ title }) => title);
+
+describe("the start", () => {
+  it("has the caller's own tickets and the visible posts; staff get counts of what they may decide", async () => {
+    await report(olga, "Of Olga", { priority: "urgent" });
+    await report(carl, "Of Carl");
+    await report(carl, "Of a caller", { caller: { name: "Mrs Brandt" } });
+    const withdrawn = await report(olga, "Withdrawn");
+    await market.ok(
+      200,
+      rest.as(olga).post(`/tickets/${withdrawn.id}/transitions`, {
+        to: "cancelled",
+        reason: "Gone.",
+      }),
+    );
+    const post = await create(bob, "/posts", { title: "Bikes", body: "Cheap ones." });
+    const gone = await create(bob, "/posts", { title: "Gone", body: "Sorry." });
+    await rest.ok(204, rest.as(bob).delete(`/posts/${gone.id}`));
+    expect(titles((await startOf(olga)).posts)).toEqual(["Bikes"]);
+    await create(olga, `/posts/${post.id}/flags`, { reason: "spam" });
+    const nina = await rest.newPerson(admin, "Nina");
+    await create(nina, "/residencies", { unitId });
+    const room = await create(manager, `/buildings/${buildingId}/resources`, {
+      name: "Hall",
+      kind: "room",
+      unit: "hour",
+      slotMinutes: 15,
+      maxSlots: 8,
+      needsApproval: true,
+      openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }],
+    });
+    const day = time().from.slice(0, 10);
+    await create(olga, "/bookings", {
+      resourceId: room.id,
+      from: `${day}T10:00:00Z`,
+      to: `${day}T11:00:00Z`,
+    });
+
+    expect(await startOf(olga)).toMatchObject({
+      tickets: [{ title: "Of Olga", status: "open" }],
+      unread: await get(olga, "/unread"),
+      work: [],
+      incomplete: false,
+    });
+    expect(titles((await startOf(carl)).tickets)).toEqual(["Of Carl"]);
+    expect(await startOf(nina)).toMatchObject({
+      posts: [],
+      claims: [{ unitName: "A1", buildingName: "Lime", status: "pending" }],
+    });
+    const desk = [
+      ["urgent_tickets", null, 1],
+      ["unassigned_tickets", null, 3],
+    ];
+    expect(await workOf(carl)).toEqual(desk);
+    expect(await workOf(manager)).toEqual([
+      ...desk,
+      ["claims", buildingId, 1],
+      ["moderation_cases", buildingId, 1],
+      ["bookings", buildingId, 1],
+    ]);
+  });
+
+  it("shows each step of an order to the side whose turn it is", async () => {
+    const turns = async () => [
+      (await startOf(bob)).awaiting.map(({ type, status, toPay }: Body) => [
+        type,
+        status,
+        toPay?.amount,
+      ]),
+      await workOf(pat),
+      (await startOf(pat)).awaiting,
+    ];
+    const quote = await market.ok(201, market.request(bob, listing));
+    expect(await turns()).toEqual([[], [["requests", null, 1]], []]);
+    await market.ok(
+      200,
+      rest.as(pat).post(`/quotes/${quote.id}/offers`, { lines: line(4_000), ...time() }),
+    );
+    expect(await turns()).toEqual([[["quote", "offered", undefined]], [], []]);
+    const { jobId } = await market.ok(200, market.accept(bob, quote));
+    await market.payable(bob, jobId);
+    expect(await turns()).toEqual([[["job", "payment_pending", 4_000]], [], []]);
+    await market.paid(bob, { quoteId: quote.id });
+    await market.becomes(bob, jobId, "booked");
+    expect(await turns()).toEqual([[], [["jobs", null, 1]], []]);
+    await market.ok(200, market.step(pat, jobId, "delivered"));
+    expect(await turns()).toEqual([[["job", "delivered", undefined]], [], []]);
+  });
+
+  it("shows an unpaid invoice to its payer, not to the manager who wrote it", async () => {
+    await market.ok(
+      200,
+      rest.as(manager).patch(`/buildings/${buildingId}/billing`, { currency: "EUR" }),
+    );
+    const lines = [{ text: "A second key", unitPrice: 2_500 }];
+    const { id } = await create(manager, "/invoices", {
+      buildingId,
+      payerId: olga.id,
+      lines,
+    });
+    expect((await startOf(olga)).awaiting).toEqual([]);
+    const { dueAt, currency } = await market.ok(
+      200,
+      rest.as(manager).post(`/invoices/${id}/issue`),
+    );
+    expect((await startOf(olga)).awaiting).toEqual([
+      {
+        type: "invoice",
+        id,
+        status: "issued",
+        title: "A second key",
+        until: dueAt,
+        toPay: { amount: 2_500, currency },
+      },
+    ]);
+    expect((await startOf(manager)).awaiting).toEqual([]);
+  });
+});
+
+describe("a ticket's visit", () => {
+  it("is shown to the reporters, also of duplicates, until it is cancelled or they move out", async () => {
+    const [ticket, duplicate] = [await report(olga, "Tap"), await report(bob, "Tap")];
+    const visitFor = async (person: Person, { id }: Body) =>
+      (await get(person, `/tickets/${id}/visit`)).visit;
+    expect(await visitFor(olga, ticket)).toBeNull();
+    await market.ok(
+      200,
+      rest
+        .as(manager)
+        .post(`/tickets/${ticket.id}/merge`, { duplicateIds: [duplicate.id] }),
+    );
+    const quote = await market.ok(
+      201,
+      market.request(manager, listing, { ticketId: ticket.id }),
+    );
+    await market.ok(
+      200,
+      rest.as(pat).post(`/quotes/${quote.id}/offers`, { lines: line(1_000), ...time() }),
+    );
+    const { jobId } = await market.ok(200, market.accept(manager, quote));
+    await market.paid(manager, { quoteId: quote.id });
+    const job = await market.becomes(manager, jobId, "booked");
+    await rest.settled();
+    const visit = { name: provider.name, startsAt: job.from, endsAt: job.to };
+    expect(await visitFor(olga, ticket)).toEqual(visit);
+    expect(await visitFor(bob, duplicate)).toEqual(visit);
+
+    await rest.moveOut(olga);
+    await rest.renew(olga);
+    expect(await visitFor(olga, ticket)).toBeNull();
+    await market.ok(200, market.step(pat, jobId, "cancelled", "I am ill."));
+    expect(await visitFor(bob, duplicate)).toBeNull();
+  });
+});
+
+it("the members of a building can be narrowed to its staff", async () => {
+  const { items } = await get(bob, "/members?staff=true");
+  expect(items.map(({ userId }: Body) => userId).sort()).toEqual(
+    [manager.id, carl.id].sort(),
+  );
+});
+
+it("the start counts overdue tickets as the desk lists them", async () => {
+  await wait(21 * DAY);
+  await rest.renew(carl);
+  const { items } = await get(carl, "/tickets?overdue=true");
+  expect(titles(items)).toContain("Of Carl");
+  expect(await workOf(carl)).toContainEqual(["overdue_tickets", null, items.length]);
+});
+
+it("the start is answered without a service that is unavailable", async () => {
+  await rest.settled();
+  await till.broker.destroyService("community");
+  const start = await get(carl, "/start");
+  expect(start).toMatchObject({ incomplete: true, posts: [], unread: null });
+  expect(titles(start.tickets)).toEqual(["Of Carl"]);
+});
