@@ -59,6 +59,8 @@ export const Rows = ({ children }: { children: ComponentChildren }): VNode => (
 export function Row(props: {
   title: ComponentChildren;
   href?: string | undefined;
+  /** When the link is followed. */
+  onOpen?: () => void;
   /** At the right: a status, an amount, buttons. */
   aside?: ComponentChildren;
   /** Smaller, below the title. */
@@ -72,7 +74,11 @@ export function Row(props: {
       <div class="row-text">
         <div class="fw-semibold">
           {href ? (
-            <a class="stretched-link text-body text-decoration-none" href={href}>
+            <a
+              class="stretched-link text-body text-decoration-none"
+              href={href}
+              onClick={props.onOpen}
+            >
               {title}
             </a>
           ) : (
