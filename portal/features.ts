@@ -1,8 +1,27 @@
 /** All features, in the order of the menu. */
+import { desk } from "./desk/index.ts";
 import { documents } from "./documents/index.ts";
+import { messages } from "./messages/index.ts";
+import { moderation } from "./moderation/index.ts";
+import { notifications } from "./notifications/index.ts";
+import { posts } from "./posts/index.ts";
 import { rooms } from "./rooms/index.ts";
 import { search } from "./search/index.ts";
 import { settings } from "./settings/index.ts";
 import type { Feature } from "./shell/feature.ts";
+import { start } from "./start/index.ts";
+import { tickets } from "./tickets/index.ts";
 
-export const features: readonly Feature[] = [rooms, documents, search, settings];
+export const features: readonly Feature[] = [
+  start,
+  tickets,
+  desk,
+  posts,
+  messages,
+  moderation,
+  rooms,
+  documents,
+  search,
+  notifications,
+  settings,
+];

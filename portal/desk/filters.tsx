@@ -1,0 +1,134 @@
+/** The desk's filters, which live in the address. */
+import { Search } from "lucide-preact";
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import type { Input } from "../api/api.ts";
+import { useAll } from "../api/hooks.ts";
+import { usePerson, worksIn } from "../shell/person.ts";
+import { categories, priorities, statuses } from "../tickets/terms.tsx";
+import { t as ticket } from "../tickets/words.ts";
+import { Choice } from "../ui/choice.tsx";
+import type { Choices } from "../ui/fields.tsx";
+import { common } from "../ui/words.ts";
+import { t } from "./words.ts";
+
+type Query = Readonly<Record<string, string | undefined>>;
+type Asked = NonNullable<Input<"get", "/tickets">["query"]>;
+
+/** Another filter begins at the first page. */
+export function addressWith(query: Query, changes: Query): string {
+  const pairs = Object.entries({ ...query, cursor: "", ...changes }).filter(
+    ([, value]) => value,
+  );
+  return `/app/desk${pairs.length > 0 ? "?" : ""}${new URLSearchParams(pairs as string[][])}`;
+}
+
+/** The API refuses values that somebody has made up. */
+export function askedBy({
+  status,
+  priority,
+  category,
+  assignee,
+  overdue,
+  text,
+  sort,
+  cursor,
+}: Query): Asked {
+  const some = status ? [status] : ["open", "in_progress"];
+  return {
+    status: status === "all" ? undefined : some,
+    priority: priority && [priority],
+    category: category && [category],
+    assigneeId: assignee,
+    overdue: overdue ? true : undefined,
+    text,
+    sort,
+    cursor,
+  } as Asked;
+}
+
+export function Filters(): VNode {
+  const { query, route } = useLocation();
+  const { me, building, buildings, isStaff } = usePerson();
+  const staff =
+    useAll("/members", { query: { buildingId: building?.id, staff: true } }).data ?? [];
+  const others = staff
+    .filter(({ userId }) => userId !== me.id)
+    .map(({ userId, displayName }) => [userId, displayName] as const);
+  const [text, setText] = useState(query.text ?? "");
+  useEffect(() => setText(query.text ?? ""), [query.text]);
+  const set = (changes: Query): void => route(addressWith(query, changes));
+  const choice = (name: string, label: string, choices: Choices): VNode => (
+    <Choice
+      label={label}
+      choices={choices}
+      value={query[name] ?? ""}
+      onChange={(value) => set({ [name]: value })}
+    />
+  );
+  const tick = (name: string, label: string): VNode => (
+    <label class="form-check mb-0">
+      <input
+        class="form-check-input"
+        type="checkbox"
+        checked={Boolean(query[name])}
+        onChange={() => set({ [name]: query[name] ? "" : "1" })}
+      />
+      {label}
+    </label>
+  );
+  const all = ["", common.all] as const;
+  return (
+    <search class="card card-body gap-2 mb-3" aria-label={t.filters}>
+      <div class="d-flex flex-wrap align-items-center column-gap-3 row-gap-2">
+        <form
+          class="input-group desk-search"
+          onSubmit={(event) => {
+            event.preventDefault();
+            // Whoever looks for a ticket may not know its status.
+            set({ text: text.trim(), status: query.status ?? (text.trim() && "all") });
+          }}
+        >
+          <input
+            class="form-control"
+            type="search"
+            maxLength={200}
+            aria-label={t.search}
+            placeholder={t.search}
+            value={text}
+            onInput={({ currentTarget }) => setText(currentTarget.value)}
+          />
+          <button type="submit" class="btn btn-secondary" aria-label={t.find}>
+            <Search aria-hidden="true" />
+          </button>
+        </form>
+        {tick("overdue", t.onlyOverdue)}
+        {isStaff &&
+          buildings.filter(({ id }) => worksIn(me, id)).length > 1 &&
+          tick("everywhere", t.everywhere)}
+      </div>
+      <div class="desk-filters">
+        {choice("status", ticket.status, [
+          ["", t.toDo],
+          ...Object.entries(statuses),
+          ["all", common.all],
+        ])}
+        {choice("assignee", ticket.assignee, [
+          all,
+          [me.id, t.me],
+          ["none", ticket.nobody],
+          ...others,
+        ])}
+        {choice("priority", ticket.priority, [all, ...Object.entries(priorities)])}
+        {choice("category", ticket.category, [all, ...Object.entries(categories)])}
+        {choice("sort", t.sort, [
+          ["", t.newest],
+          ["due", ticket.due],
+          ["-priority", ticket.priority],
+          ["-updated", t.changed],
+        ])}
+      </div>
+    </search>
+  );
+}

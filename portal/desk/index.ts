@@ -1,0 +1,23 @@
+import { Inbox } from "lucide-preact";
+import { words } from "../language/language.ts";
+import type { Feature } from "../shell/feature.ts";
+import { worksIn } from "../shell/person.ts";
+
+const t = words({ desk: ["Ticket desk", "Eingang", "Заявки"] });
+
+export const desk: Feature = {
+  views: [
+    { path: "/desk", load: () => import("./desk.tsx"), inBuilding: true },
+    { path: "/desk/new", load: () => import("./record.tsx"), inBuilding: true },
+  ],
+  menu: [
+    {
+      path: "/desk",
+      icon: Inbox,
+      text: () => t.desk,
+      group: "office",
+      tab: 2,
+      isFor: ({ me, buildings }) => buildings.some(({ id }) => worksIn(me, id)),
+    },
+  ],
+};

@@ -1,0 +1,139 @@
+/** Staff record what somebody tells them, or what they have seen themselves. */
+import type { VNode } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { api, type Ticket } from "../api/api.ts";
+import { useAll } from "../api/hooks.ts";
+import { useBuilding } from "../shell/person.ts";
+import { ProblemFields, problemOf } from "../tickets/problem-fields.tsx";
+import { priorities } from "../tickets/terms.tsx";
+import { t as ticket } from "../tickets/words.ts";
+import { type Choices, Field, Select } from "../ui/fields.tsx";
+import { Form, type Values } from "../ui/form.tsx";
+import { Loaded } from "../ui/loaded.tsx";
+import { Card, Page } from "../ui/page.tsx";
+import { deskAddress } from "./address.ts";
+import { t } from "./words.ts";
+
+type Places = readonly { id: string; name: string }[];
+
+export default function Record(): VNode {
+  const path = { id: useBuilding().id };
+  const units = useAll("/buildings/{id}/units", { path });
+  const areas = useAll("/buildings/{id}/common-areas", { path });
+  return (
+    <Page title={t.record} back={deskAddress()}>
+      <Loaded from={units}>
+        {(flats) => (
+          <Loaded from={areas}>
+            {(all) => (
+              <RecordForm units={flats} areas={all.filter(({ retired }) => !retired)} />
+            )}
+          </Loaded>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+const byName = (places: Places): Choices =>
+  places
+    .toSorted((a, b) => a.name.localeCompare(b.name, undefined, { numeric: true }))
+    .map(({ id, name }) => [id, name]);
+
+function RecordForm({ units, areas }: { units: Places; areas: Places }): VNode {
+  const { route } = useLocation();
+  const buildingId = useBuilding().id;
+  const [unitId, setUnitId] = useState("");
+  const [reporterId, setReporterId] = useState("");
+  // The form restores its draft, and with it the place, without an event.
+  const frame = useRef<HTMLDivElement>(null);
+  useLayoutEffect(
+    () =>
+      setUnitId(
+        frame.current?.querySelector<HTMLSelectElement>("[name=unitId]")?.value ?? "",
+      ),
+    [],
+  );
+  const isFlat = units.some(({ id }) => id === unitId);
+  const members =
+    useAll("/members", { query: { buildingId, unitId } }, { enabled: isFlat }).data ?? [];
+  const residents: Choices = members.map(({ userId, displayName }) => [
+    userId,
+    displayName,
+  ]);
+
+  async function record(values: Values): Promise<void> {
+    const [name, phone] = [values.optional("name"), values.optional("phone")];
+    const caller =
+      name || phone
+        ? { name: name ?? values.text("phone"), ...(phone && { phone }) }
+        : undefined;
+    const priority = values.text("priority") as Ticket["priority"];
+    const { id } = await api.post("/tickets", {
+      body: {
+        ...problemOf(values),
+        priority,
+        caller,
+        reporterId: values.optional("reporterId"),
+      },
+    });
+    route(`/app/tickets/${id}`, true);
+  }
+
+  return (
+    <div ref={frame}>
+      <Card>
+        <Form draft={`record/${buildingId}`} submit={t.record} onSubmit={record}>
+          <Select
+            name="unitId"
+            label={ticket.place}
+            choices={[["", t.choose], ...byName(areas), ...byName(units)]}
+            onChange={(id) => {
+              setUnitId(id);
+              setReporterId("");
+            }}
+          />
+          {residents.length > 0 && (
+            <Select
+              key={unitId}
+              name="reporterId"
+              label={ticket.reporter}
+              help={t.residentHelp}
+              choices={[["", t.somebodyElse], ...residents]}
+              onChange={setReporterId}
+              optional
+            />
+          )}
+          {!reporterId && (
+            <div class="row row-cols-1 row-cols-md-2">
+              <Field
+                name="name"
+                label={t.callerName}
+                maxLength={80}
+                autocomplete="off"
+                optional
+              />
+              <Field
+                name="phone"
+                label={t.callerPhone}
+                type="tel"
+                minLength={3}
+                maxLength={40}
+                autocomplete="off"
+                optional
+              />
+            </div>
+          )}
+          <ProblemFields />
+          <Select
+            name="priority"
+            label={ticket.priority}
+            choices={Object.entries(priorities)}
+            initial="normal"
+          />
+        </Form>
+      </Card>
+    </div>
+  );
+}

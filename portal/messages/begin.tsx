@@ -1,0 +1,89 @@
+/** Whom to write to. */
+import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { api, type Member } from "../api/api.ts";
+import { useAll, useList } from "../api/hooks.ts";
+import { explain } from "../posts/words.ts";
+import { useBuilding, usePerson } from "../shell/person.ts";
+import { ActionButton } from "../ui/button.tsx";
+import { Listed } from "../ui/loaded.tsx";
+import { Page, Row, Rows } from "../ui/page.tsx";
+import { t } from "./words.ts";
+
+const TYPING_MS = 250;
+
+const isStaff = ({ roles }: Member): boolean =>
+  roles.includes("manager") || roles.includes("staff");
+
+export default function Begin(): VNode {
+  const { me } = usePerson();
+  const buildingId = useBuilding().id;
+  const [typed, setTyped] = useState("");
+  const [q, setQ] = useState("");
+  useEffect(() => {
+    const timer = setTimeout(() => setQ(typed.trim()), TYPING_MS);
+    return () => clearTimeout(timer);
+  }, [typed]);
+  const staff = useAll("/members", { query: { buildingId, staff: true } });
+  const members = useList("/members", { query: { buildingId, q: q || undefined } });
+  const isOther = ({ userId }: Member): boolean => userId !== me.id;
+  const management = staff.data?.filter(isOther);
+  const neighbours = members.data?.filter((one) => isOther(one) && !isStaff(one));
+  return (
+    <Page title={t.begin} back="/app/conversations">
+      {management?.length !== 0 && (
+        <>
+          <h2 class="h5">{t.management}</h2>
+          <Listed from={{ ...staff, data: management }} empty={t.nobody}>
+            {(all) => <People of={all} />}
+          </Listed>
+        </>
+      )}
+      <h2 class="h5">{t.neighbours}</h2>
+      <input
+        class="form-control mb-2"
+        type="search"
+        maxLength={80}
+        aria-label={t.find}
+        placeholder={t.find}
+        onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+      />
+      <Listed from={{ ...members, data: neighbours }} empty={t.nobody}>
+        {(all) => <People of={all} />}
+      </Listed>
+    </Page>
+  );
+}
+
+function People({ of }: { of: Member[] }): VNode {
+  const { route } = useLocation();
+  const buildingId = useBuilding().id;
+  async function open(userId: string): Promise<void> {
+    const { id } = await api.post("/conversations", {
+      body: { buildingId, participantIds: [userId] },
+    });
+    route(`/app/conversations/${id}`, true);
+  }
+  return (
+    <Rows>
+      {of.map(({ userId, displayName, roles }) => (
+        <Row
+          key={userId}
+          title={displayName}
+          aside={
+            <ActionButton
+              label={t.writeTo(displayName)}
+              explain={explain}
+              onClick={() => open(userId)}
+            >
+              {t.write}
+            </ActionButton>
+          }
+        >
+          {roles.flatMap((role) => (role === "resident" ? [] : t[role])).join(", ")}
+        </Row>
+      ))}
+    </Rows>
+  );
+}

@@ -1,0 +1,50 @@
+import type { VNode } from "preact";
+import { useList } from "../api/hooks.ts";
+import { ago } from "../language/format.ts";
+import { usePerson } from "../shell/person.ts";
+import { Listed } from "../ui/loaded.tsx";
+import { Badge, Page, Row, Rows } from "../ui/page.tsx";
+import { titleOf } from "./title.ts";
+import { t } from "./words.ts";
+
+export default function Conversations(): VNode {
+  const { me, buildings } = usePerson();
+  const list = useList("/conversations");
+  // One without a message was only opened, maybe by the other person.
+  const begun = list.data?.filter(({ lastMessageAt }) => lastMessageAt !== null);
+  return (
+    <Page
+      title={t.messages}
+      actions={
+        <a class="btn btn-primary" href="/app/conversations/new">
+          {t.begin}
+        </a>
+      }
+    >
+      <Listed from={{ ...list, data: begun }} empty={t.none}>
+        {(items) => (
+          <Rows>
+            {items.map((one) => (
+              <Row
+                key={one.id}
+                title={titleOf(one, me.id)}
+                href={`/app/conversations/${one.id}`}
+                aside={
+                  one.unread > 0 && <Badge tone="danger">{t.unread(one.unread)}</Badge>
+                }
+              >
+                {[
+                  buildings.length > 1 &&
+                    buildings.find(({ id }) => id === one.buildingId)?.name,
+                  ago(one.lastMessageAt ?? one.createdAt),
+                ]
+                  .filter(Boolean)
+                  .join(" · ")}
+              </Row>
+            ))}
+          </Rows>
+        )}
+      </Listed>
+    </Page>
+  );
+}

@@ -1,0 +1,25 @@
+/** The same addresses as in the links of e-mails. */
+const FOLDERS: Readonly<Record<string, string>> = {
+  ticket: "tickets",
+  post: "posts",
+  document: "documents",
+  booking: "bookings",
+  booking_series: "booking-series",
+  waiting: "waiting",
+  provider: "providers",
+  quote: "quotes",
+  job: "jobs",
+  invoice: "invoices",
+  payment: "payments",
+  conversation: "conversations",
+  building: "buildings",
+  residency: "residencies",
+};
+
+/** undefined: the subject has no view. */
+export function pathOf({ type, id }: { type: string; id: string }): string | undefined {
+  // A flat that is offered is claimed on the start view.
+  if (type === "unit") return "/app/";
+  const folder = FOLDERS[type];
+  return folder && `/app/${folder}/${id}`;
+}

@@ -1,0 +1,120 @@
+/** Photos that are chosen for a form, with their previews and the progress of their upload. */
+import { Camera, ImagePlus, type LucideIcon, X } from "lucide-preact";
+import type { VNode } from "preact";
+import { useEffect, useId, useMemo, useState } from "preact/hooks";
+import { InputError } from "../ui/problem.tsx";
+import { shrink } from "./shrink.ts";
+import { t } from "./words.ts";
+
+const MOST = 10;
+
+export interface Photos {
+  files: readonly File[];
+  set(files: readonly File[]): void;
+  /** The number of the photo that is under way, from 1. */
+  sending: number | undefined;
+  /** Uploads one after the other. When it is tried again, the requests' keys keep those that arrived from doubling. */
+  send<T>(upload: (file: File) => Promise<T>): Promise<T[]>;
+}
+
+export function usePhotos(): Photos {
+  const [files, set] = useState<readonly File[]>([]);
+  const [sending, setSending] = useState<number>();
+  async function send<T>(upload: (file: File) => Promise<T>): Promise<T[]> {
+    if (files.length > MOST) throw new InputError(t.tooMany(MOST));
+    const sent: T[] = [];
+    try {
+      for (const file of files) {
+        setSending(sent.length + 1);
+        sent.push(await upload(await shrink(file)));
+      }
+    } finally {
+      setSending(undefined);
+    }
+    return sent;
+  }
+  return { files, set, sending, send };
+}
+
+const isSame = (a: File, b: File): boolean => a.name === b.name && a.size === b.size;
+
+export function PhotoPicker({ of: { files, set, sending } }: { of: Photos }): VNode {
+  const add = (more: File[]): void =>
+    set([...files, ...more.filter((one) => !files.some((old) => isSame(old, one)))]);
+  return (
+    <div class="mb-3">
+      {files.length > 0 && (
+        <div class="d-flex flex-wrap gap-2 mb-2">
+          {files.map((file) => (
+            <Preview
+              key={`${file.name} ${file.size}`}
+              file={file}
+              onRemove={() => set(files.filter((one) => one !== file))}
+            />
+          ))}
+        </div>
+      )}
+      {sending === undefined ? (
+        <div class="d-flex flex-wrap gap-2">
+          <Source icon={Camera} text={t.take} onPick={add} isCamera />
+          <Source icon={ImagePlus} text={t.choose} onPick={add} />
+        </div>
+      ) : (
+        <label class="d-block small" aria-live="polite">
+          {t.sending(sending, files.length)}
+          <progress
+            class="upload d-block w-100"
+            max={files.length}
+            value={sending - 0.5}
+          />
+        </label>
+      )}
+    </div>
+  );
+}
+
+function Source(props: {
+  icon: LucideIcon;
+  text: string;
+  isCamera?: true;
+  onPick: (files: File[]) => void;
+}): VNode {
+  const id = useId();
+  return (
+    <span class={`picker position-relative ${props.isCamera ? "camera" : ""}`}>
+      <input
+        id={id}
+        class="visually-hidden"
+        type="file"
+        accept="image/*"
+        {...(props.isCamera ? { capture: "environment" } : { multiple: true })}
+        onChange={({ currentTarget }) => {
+          props.onPick([...(currentTarget.files ?? [])]);
+          // So that a photo that was removed can be chosen again.
+          currentTarget.value = "";
+        }}
+      />
+      <label class="btn btn-secondary" for={id}>
+        <props.icon aria-hidden="true" /> {props.text}
+      </label>
+    </span>
+  );
+}
+
+function Preview({ file, onRemove }: { file: File; onRemove: () => void }): VNode {
+  const url = useMemo(() => URL.createObjectURL(file), [file]);
+  useEffect(() => () => URL.revokeObjectURL(url), [url]);
+  return (
+    <div class="position-relative">
+      <img class="thumbnail rounded border" src={url} alt={file.name} />
+      <button
+        type="button"
+        class="btn btn-sm btn-secondary position-absolute top-0 end-0 m-1 p-1"
+        aria-label={t.remove(file.name)}
+        onClick={onRemove}
+      >
+        <X aria-hidden="true" />
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,98 @@
+/** Managers announce in one or several buildings. Caretakers can only raise an emergency. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { type Answer, api } from "../api/api.ts";
+import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
+import { manages, useBuilding, usePerson, worksIn } from "../shell/person.ts";
+import { Check, Field } from "../ui/fields.tsx";
+import { Form, type Values } from "../ui/form.tsx";
+import { Card, Page } from "../ui/page.tsx";
+import { InputError } from "../ui/problem.tsx";
+import { PostFields, textOf } from "./fields.tsx";
+import { upload } from "./files.ts";
+import { explain, t } from "./words.ts";
+
+async function pinAll(posts: readonly { id: string }[]): Promise<void> {
+  for (const { id } of posts)
+    await api.put("/posts/{id}/pin", { path: { id }, body: {} });
+}
+
+export default function Announce(): VNode {
+  const here = useBuilding();
+  const { me, buildings, isManager } = usePerson();
+  const { route } = useLocation();
+  const photos = usePhotos();
+  const [partial, setPartial] = useState<Answer<"post", "/announcements">>();
+  const own = buildings.filter(({ id }) => (isManager ? manages : worksIn)(me, id));
+
+  async function announce(values: Values): Promise<void> {
+    const buildingIds = own.length > 1 ? values.all("building") : [here.id];
+    if (buildingIds.length === 0) throw new InputError(t.noBuilding);
+    const lastDay = values.optional("lastDay");
+    const made = await api.post("/announcements", {
+      body: {
+        buildingIds,
+        ...textOf(values),
+        kind: isManager && !values.has("emergency") ? "announcement" : "emergency",
+        expiresAt: lastDay && new Date(`${lastDay}T23:59`).toISOString(),
+        fileIds: await upload(photos),
+      },
+    });
+    if (values.has("pin")) await pinAll(made.posts);
+    if (made.refused.length > 0) setPartial(made);
+    else route(`/app/posts/${made.posts[0]?.id}`, true);
+  }
+
+  if (partial) {
+    const missed = own.filter(({ id }) => partial.refused.some((one) => one.id === id));
+    return (
+      <Page title={t.announce} back="/app/posts">
+        <p class="alert alert-warning" role="alert">
+          {t.notReached(missed.map(({ name }) => name).join(", "))}
+        </p>
+        <a class="btn btn-primary" href={`/app/posts/${partial.posts[0]?.id}`}>
+          {t.toPost}
+        </a>
+      </Page>
+    );
+  }
+  return (
+    <Page title={t.announce} back="/app/posts">
+      <Card>
+        <Form
+          draft={`announcement/${here.id}`}
+          submit={t.publish}
+          kind={isManager ? "primary" : "danger"}
+          onSubmit={announce}
+          explain={explain}
+        >
+          {!isManager && <p class="alert alert-warning">{t.isEmergency}</p>}
+          <PostFields />
+          <PhotoPicker of={photos} />
+          {own.length > 1 && (
+            <fieldset class="mb-3">
+              <legend class="form-label fs-6">{t.buildings}</legend>
+              {own.map(({ id, name }) => (
+                <Check
+                  key={id}
+                  name="building"
+                  value={id}
+                  label={name}
+                  initial={id === here.id}
+                />
+              ))}
+            </fieldset>
+          )}
+          <Field name="lastDay" label={t.lastDay} type="date" max="9999-12-31" optional />
+          {isManager && (
+            <div class="mb-3">
+              <Check name="pin" label={t.pinIt} />
+              <Check name="emergency" label={t.isEmergency} />
+            </div>
+          )}
+        </Form>
+      </Card>
+    </Page>
+  );
+}

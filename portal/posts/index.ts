@@ -1,0 +1,24 @@
+import { Newspaper } from "lucide-preact";
+import { words } from "../language/language.ts";
+import type { Feature } from "../shell/feature.ts";
+
+const t = words({ posts: ["Posts", "Beiträge", "Дописи"] });
+
+export const posts: Feature = {
+  views: [
+    { path: "/posts", load: () => import("./feed.tsx"), inBuilding: true },
+    { path: "/posts/new", load: () => import("./write.tsx"), inBuilding: true },
+    { path: "/posts/announce", load: () => import("./announce.tsx"), inBuilding: true },
+    { path: "/posts/:id", load: () => import("./post.tsx") },
+  ],
+  menu: [
+    {
+      path: "/posts",
+      icon: Newspaper,
+      text: () => t.posts,
+      group: "home",
+      tab: 4,
+      isFor: ({ building }) => building !== undefined,
+    },
+  ],
+};

@@ -1,0 +1,94 @@
+import type { VNode } from "preact";
+import { useEffect } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { api, type Post } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
+import { moment } from "../language/format.ts";
+import { manages, usePerson } from "../shell/person.ts";
+import { ActionButton } from "../ui/button.tsx";
+import { DialogButton } from "../ui/dialog.tsx";
+import { Loaded } from "../ui/loaded.tsx";
+import { Badge, Card, Page } from "../ui/page.tsx";
+import { common } from "../ui/words.ts";
+import { Comments } from "./comments.tsx";
+import { PostFields, textOf } from "./fields.tsx";
+import { useFiles } from "./files.ts";
+import { Marks } from "./marks.tsx";
+import { QUIET, Remove, Report, Said } from "./said.tsx";
+import { explain, t } from "./words.ts";
+
+export default function PostView({ id }: { id: string }): VNode {
+  const post = useApi("/posts/{id}", { path: { id } });
+  return <Loaded from={post}>{(found) => <Whole post={found} />}</Loaded>;
+}
+
+function Whole({ post }: { post: Post }): VNode {
+  const { id, authorName, publishedAt, editedAt, readCount, status } = post;
+  const { me, buildings } = usePerson();
+  // Somebody who waits for their flat can read public notices, and nothing more.
+  const building = buildings.find((one) => one.id === post.buildingId);
+  const filesOf = useFiles([post]);
+  const isCounted = building !== undefined && post.authorId !== me.id;
+  useEffect(() => {
+    // Only the number of readers depends on it.
+    if (isCounted) api.post("/posts/{id}/read", { path: { id } }).catch(() => {});
+  }, [id, isCounted]);
+  const about = [
+    authorName,
+    moment(publishedAt, building?.timeZone),
+    editedAt && t.edited,
+    readCount && t.readBy(readCount),
+  ];
+  return (
+    <Page title={post.title ?? t.post} back={building ? "/app/posts" : "/app/"}>
+      <Card>
+        <div class="d-flex flex-wrap align-items-center gap-2 small text-body-secondary mb-2">
+          {about.filter(Boolean).join(" · ")} <Marks of={post} />
+          {post.expired && <Badge>{t.expired}</Badge>}
+        </div>
+        <Said of={post} files={filesOf(post)} />
+        {building && post.body !== null && status !== "removed" && (
+          <Actions post={post} />
+        )}
+      </Card>
+      {building && status === "visible" && <Comments post={post} />}
+    </Page>
+  );
+}
+
+function Actions({ post }: { post: Post }): VNode {
+  const { me } = usePerson();
+  const { route } = useLocation();
+  const { id, pinned, status } = post;
+  const path = { id };
+  const [isOwn, isManager] = [post.authorId === me.id, manages(me, post.buildingId)];
+  const pin = (): Promise<unknown> =>
+    pinned
+      ? api.delete("/posts/{id}/pin", { path })
+      : api.put("/posts/{id}/pin", { path, body: {} });
+  return (
+    <div class="d-flex flex-wrap gap-2 mt-2">
+      {isOwn && (
+        <DialogButton
+          title={common.edit}
+          submit={common.save}
+          class={QUIET}
+          draft={`post/${id}/edit`}
+          explain={explain}
+          onSubmit={(values) => api.patch("/posts/{id}", { path, body: textOf(values) })}
+        >
+          <PostFields of={post} />
+        </DialogButton>
+      )}
+      {isManager && status === "visible" && !post.expired && (
+        <ActionButton class={QUIET} onClick={pin} explain={explain}>
+          {pinned ? t.unpin : t.pin}
+        </ActionButton>
+      )}
+      {(isOwn || isManager) && (
+        <Remove kind="posts" id={id} onDone={() => route("/app/posts", true)} />
+      )}
+      {!isOwn && !isManager && <Report kind="posts" id={id} />}
+    </div>
+  );
+}

@@ -1,0 +1,37 @@
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { api } from "../api/api.ts";
+import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
+import { useBuilding } from "../shell/person.ts";
+import { Form, type Values } from "../ui/form.tsx";
+import { Card, Page } from "../ui/page.tsx";
+import { PostFields, textOf } from "./fields.tsx";
+import { upload } from "./files.ts";
+import { explain, t } from "./words.ts";
+
+export default function Write(): VNode {
+  const { id: buildingId, name } = useBuilding();
+  const { route } = useLocation();
+  const photos = usePhotos();
+  async function publish(values: Values): Promise<void> {
+    const { id } = await api.post("/posts", {
+      body: { buildingId, ...textOf(values), fileIds: await upload(photos) },
+    });
+    route(`/app/posts/${id}`, true);
+  }
+  return (
+    <Page title={t.write} back="/app/posts">
+      <Card>
+        <Form
+          draft={`post/${buildingId}`}
+          submit={t.publish}
+          onSubmit={publish}
+          explain={explain}
+        >
+          <PostFields help={t.readers(name)} />
+          <PhotoPicker of={photos} />
+        </Form>
+      </Card>
+    </Page>
+  );
+}

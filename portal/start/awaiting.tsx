@@ -1,0 +1,37 @@
+import type { VNode } from "preact";
+import type { Start } from "../api/api.ts";
+import { day, moment, money } from "../language/format.ts";
+import { pathOf } from "../notifications/subjects.ts";
+import { usePerson } from "../shell/person.ts";
+import { Badge, Row, Rows } from "../ui/page.tsx";
+import { Section } from "./section.tsx";
+import { t, toDo } from "./words.ts";
+
+export function Awaiting({ of }: { of: Start["awaiting"] }): VNode | null {
+  const zone = usePerson().building?.timeZone;
+  if (of.length === 0) return null;
+  return (
+    <Section title={t.awaiting}>
+      <Rows>
+        {of.map(({ type, id, status, title, until, toPay }) => (
+          <Row
+            key={id}
+            title={toDo[status === "delivered" ? status : type]}
+            href={pathOf({ type, id })}
+            aside={
+              toPay && (
+                <>
+                  {status === "overdue" && <Badge tone="danger">{t.overdue}</Badge>}
+                  <strong>{money(toPay.amount, toPay.currency)}</strong>
+                </>
+              )
+            }
+          >
+            {title}
+            {until && ` · ${t.until((type === "invoice" ? day : moment)(until, zone))}`}
+          </Row>
+        ))}
+      </Rows>
+    </Section>
+  );
+}

@@ -1,0 +1,92 @@
+/** One request fills this view, because the frame around it needs five. */
+import { Bell, Wrench } from "lucide-preact";
+import type { VNode } from "preact";
+import type { Start } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
+import { ago } from "../language/format.ts";
+import { Marks } from "../posts/marks.tsx";
+import { usePerson } from "../shell/person.ts";
+import { TicketRows } from "../tickets/rows.tsx";
+import { terms } from "../tickets/terms.tsx";
+import { Empty, Loaded } from "../ui/loaded.tsx";
+import { Page, Row, Rows } from "../ui/page.tsx";
+import { Awaiting } from "./awaiting.tsx";
+import { FirstSteps, Homes } from "./homes.tsx";
+import { Section } from "./section.tsx";
+import { t } from "./words.ts";
+import { Work } from "./work.tsx";
+
+export default function StartView(): VNode {
+  const { me, isResident } = usePerson();
+  const start = useApi("/start");
+  return (
+    <Page
+      title={t.hello(me.displayName)}
+      actions={<Unread count={start.data?.unread?.notifications ?? 0} />}
+    >
+      {isResident && (
+        <a class="btn btn-primary btn-lg w-100 py-3" href="/app/tickets/new">
+          <Wrench aria-hidden="true" /> {terms.report}
+        </a>
+      )}
+      <Loaded from={start}>{(found) => <Summary of={found} />}</Loaded>
+    </Page>
+  );
+}
+
+const Unread = ({ count }: { count: number }): VNode => (
+  <a class="btn btn-secondary d-lg-none px-2" href="/app/notifications">
+    <Bell aria-hidden="true" />
+    <span class="visually-hidden">{t.notifications}</span>
+    {count > 0 && (
+      <span class="badge rounded-pill text-bg-danger">
+        {count}
+        <span class="visually-hidden"> {t.unread}</span>
+      </span>
+    )}
+  </a>
+);
+
+function Summary({ of }: { of: Start }): VNode {
+  const { building, isProvider } = usePerson();
+  return (
+    <>
+      {of.incomplete && (
+        <p class="alert alert-warning mt-3" role="status">
+          {t.incomplete}
+        </p>
+      )}
+      <Homes of={of} />
+      <Work of={of} />
+      <Awaiting of={of.awaiting} />
+      {of.tickets.length > 0 && (
+        <Section title={terms.own}>
+          <TicketRows of={of.tickets} />
+        </Section>
+      )}
+      {(building || of.posts.length > 0) && <News of={of.posts} />}
+      {!building && !isProvider && <FirstSteps />}
+    </>
+  );
+}
+
+const News = ({ of }: { of: Start["posts"] }): VNode => (
+  <Section title={t.news}>
+    {of.length === 0 ? (
+      <Empty>{t.noNews}</Empty>
+    ) : (
+      <Rows>
+        {of.map((post) => (
+          <Row
+            key={post.id}
+            title={post.title}
+            href={`/app/posts/${post.id}`}
+            aside={(post.pinned || post.kind !== "post") && <Marks of={post} />}
+          >
+            {post.authorName} · {ago(post.publishedAt)}
+          </Row>
+        ))}
+      </Rows>
+    )}
+  </Section>
+);

@@ -1,0 +1,67 @@
+/** What needs action by staff, managers and providers. */
+import type { VNode } from "preact";
+import type { Start } from "../api/api.ts";
+import { usePerson, worksIn } from "../shell/person.ts";
+import { Empty } from "../ui/loaded.tsx";
+import { Badge, Row, Rows } from "../ui/page.tsx";
+import { Section } from "./section.tsx";
+import { kinds, t } from "./words.ts";
+
+type Entry = Start["work"][number];
+
+const PATHS: Readonly<Record<Entry["kind"], string>> = {
+  urgent_tickets: "/desk?everywhere=1&priority=urgent",
+  overdue_tickets: "/desk?everywhere=1&overdue=1&sort=due",
+  unassigned_tickets: "/desk?everywhere=1&assignee=none",
+  claims: "/people",
+  moderation_cases: "/moderation",
+  bookings: "/bookings?status=pending_approval",
+  transfers: "/money",
+  requests: "/quotes",
+  jobs: "/jobs",
+};
+const PRESSING: readonly Entry["kind"][] = ["urgent_tickets", "overdue_tickets"];
+/** A provider's two lists are offered even if they are empty. */
+const OF_PROVIDER = ["requests", "jobs"] as const;
+
+export function Work({ of: { work, incomplete } }: { of: Start }): VNode | null {
+  const { me, buildings, choose, isProvider } = usePerson();
+  if (!isProvider && !buildings.some(({ id }) => worksIn(me, id))) return null;
+  const idle =
+    isProvider && !incomplete
+      ? OF_PROVIDER.filter((kind) => !work.some((one) => one.kind === kind))
+      : [];
+  const entries: Entry[] = [
+    ...work,
+    ...idle.map((kind) => ({ kind, buildingId: null, count: 0, isMore: false })),
+  ];
+  if (entries.length === 0 && incomplete) return null;
+  return (
+    <Section title={t.work}>
+      {entries.length === 0 ? (
+        <Empty>{t.noWork}</Empty>
+      ) : (
+        <Rows>
+          {entries.map(({ kind, buildingId, count, isMore }) => (
+            <Row
+              key={`${kind} ${buildingId}`}
+              title={kinds[kind]}
+              href={`/app${PATHS[kind]}`}
+              onOpen={() => buildingId && choose(buildingId)}
+              aside={
+                <span class="fs-5">
+                  <Badge
+                    tone={PRESSING.includes(kind) ? "danger" : undefined}
+                  >{`${count}${isMore ? "+" : ""}`}</Badge>
+                </span>
+              }
+            >
+              {buildings.length > 1 &&
+                buildings.find(({ id }) => id === buildingId)?.name}
+            </Row>
+          ))}
+        </Rows>
+      )}
+    </Section>
+  );
+}

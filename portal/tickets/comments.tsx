@@ -1,0 +1,93 @@
+import type { VNode } from "preact";
+import { api, type Ticket } from "../api/api.ts";
+import { useList } from "../api/hooks.ts";
+import { ago } from "../language/format.ts";
+import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
+import { Check, TextArea } from "../ui/fields.tsx";
+import { Form, type Values } from "../ui/form.tsx";
+import { Loaded } from "../ui/loaded.tsx";
+import { Badge, Card } from "../ui/page.tsx";
+import { InputError } from "../ui/problem.tsx";
+import { common } from "../ui/words.ts";
+import { hasEnded } from "./terms.tsx";
+import { explain, t } from "./words.ts";
+
+export function Comments({
+  ticket,
+  isStaff,
+}: {
+  ticket: Ticket;
+  isStaff: boolean;
+}): VNode {
+  const path = { id: ticket.id };
+  const comments = useList("/tickets/{id}/comments", { path });
+  const photos = usePhotos();
+
+  async function send({ optional, has }: Values): Promise<void> {
+    const body = optional("body");
+    if (!body && photos.files.length === 0) throw new InputError(t.textOrPhoto);
+    if (has("internal") && photos.files.length > 0)
+      throw new InputError(t.noInternalPhotos);
+    // Photos first, because the comment tells the other side to look.
+    await photos.send((file) => api.post("/tickets/{id}/attachments", { path, file }));
+    const visibility = has("internal") ? "internal" : "public";
+    if (body)
+      await api.post("/tickets/{id}/comments", { path, body: { body, visibility } });
+    photos.set([]);
+  }
+
+  return (
+    <Card title={t.comments}>
+      {comments.more && (
+        <button
+          type="button"
+          class="btn btn-sm btn-secondary mb-3"
+          onClick={() => comments.more?.()}
+        >
+          {t.earlier}
+        </button>
+      )}
+      <Loaded from={comments}>
+        {(items) => (
+          <div role="log">
+            {items.length === 0 && <p class="text-body-secondary">{t.noComments}</p>}
+            {items.toReversed().map(({ id, authorName, createdAt, visibility, body }) => (
+              <div
+                key={id}
+                class={`border-start border-3 ps-3 mb-3 ${visibility === "internal" ? "border-warning" : ""}`}
+              >
+                <div class="small">
+                  <strong>{authorName}</strong>{" "}
+                  <span class="text-body-secondary">· {ago(createdAt)}</span>{" "}
+                  {visibility === "internal" && (
+                    <Badge tone="warning">{t.internal}</Badge>
+                  )}
+                </div>
+                <div class="prose">{body}</div>
+              </div>
+            ))}
+          </div>
+        )}
+      </Loaded>
+      {!hasEnded(ticket) && (
+        <Form
+          draft={`ticket/${ticket.id}/comment`}
+          submit={common.send}
+          onSubmit={send}
+          explain={explain}
+          clears
+        >
+          <TextArea
+            name="body"
+            label={t.comment}
+            rows={2}
+            maxLength={5_000}
+            optional={photos.files.length > 0}
+          />
+          {isStaff && <Check name="internal" label={t.asInternal} />}
+          <PhotoPicker of={photos} />
+        </Form>
+      )}
+    </Card>
+  );
+}

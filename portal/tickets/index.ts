@@ -1,0 +1,23 @@
+import { Wrench } from "lucide-preact";
+import { words } from "../language/language.ts";
+import type { Feature } from "../shell/feature.ts";
+
+const t = words({ tickets: ["My reports", "Meldungen", "Мої заявки"] });
+
+export const tickets: Feature = {
+  views: [
+    { path: "/tickets", load: () => import("./list.tsx") },
+    { path: "/tickets/new", load: () => import("./report.tsx"), inBuilding: true },
+    { path: "/tickets/:id", load: () => import("./ticket.tsx") },
+  ],
+  menu: [
+    {
+      path: "/tickets",
+      icon: Wrench,
+      text: () => t.tickets,
+      group: "home",
+      tab: 3,
+      isFor: ({ isResident }) => isResident,
+    },
+  ],
+};

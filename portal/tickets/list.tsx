@@ -1,0 +1,25 @@
+import type { VNode } from "preact";
+import { useList } from "../api/hooks.ts";
+import { Listed } from "../ui/loaded.tsx";
+import { Page } from "../ui/page.tsx";
+import { TicketRows } from "./rows.tsx";
+import { terms } from "./terms.tsx";
+import { t } from "./words.ts";
+
+export default function OwnTickets(): VNode {
+  const tickets = useList("/tickets", { query: { own: true } });
+  return (
+    <Page
+      title={terms.own}
+      actions={
+        <a class="btn btn-primary" href="/app/tickets/new">
+          {terms.report}
+        </a>
+      }
+    >
+      <Listed from={tickets} empty={t.none}>
+        {(items) => <TicketRows of={items} />}
+      </Listed>
+    </Page>
+  );
+}

@@ -1,0 +1,53 @@
+/** What residents and staff say about a new problem. */
+import type { VNode } from "preact";
+import type { Ticket } from "../api/api.ts";
+import { Field, TextArea } from "../ui/fields.tsx";
+import type { Values } from "../ui/form.tsx";
+import { categories } from "./terms.tsx";
+import { t } from "./words.ts";
+
+export const ProblemFields = (): VNode => (
+  <>
+    <Field name="title" label={t.title} maxLength={140} autocomplete="off" />
+    <fieldset class="mb-3">
+      <legend class="form-label fs-6">{t.category}</legend>
+      <div class="d-flex flex-wrap gap-2">
+        {Object.entries(categories).map(([value, text]) => (
+          <span key={value} class="position-relative">
+            <input
+              class="btn-check"
+              type="radio"
+              name="category"
+              id={`category-${value}`}
+              value={value}
+            />
+            <label
+              class="btn btn-sm btn-secondary rounded-pill py-2 px-3"
+              for={`category-${value}`}
+            >
+              {text}
+            </label>
+          </span>
+        ))}
+      </div>
+    </fieldset>
+    <TextArea
+      name="description"
+      label={t.details}
+      help={t.detailsHelp}
+      rows={2}
+      maxLength={5_000}
+      optional
+    />
+  </>
+);
+
+export const problemOf = ({
+  text,
+  optional,
+}: Values): Pick<Ticket, "title" | "description" | "category" | "unitId"> => ({
+  title: text("title"),
+  description: optional("description") ?? text("title"),
+  category: (optional("category") ?? "other") as Ticket["category"],
+  unitId: text("unitId"),
+});

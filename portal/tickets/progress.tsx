@@ -1,0 +1,57 @@
+/** Where a ticket stands, and what happens next. */
+import { CalendarClock } from "lucide-preact";
+import type { VNode } from "preact";
+import type { Ticket } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
+import { day, moment, time } from "../language/format.ts";
+import { Badge, Facts } from "../ui/page.tsx";
+import { isOverdue, Priority, Status } from "./terms.tsx";
+import { t } from "./words.ts";
+
+interface Props {
+  ticket: Ticket;
+  zone: string | undefined;
+  isStaff: boolean;
+}
+
+export function Progress({ ticket, zone, isStaff }: Props): VNode {
+  const { status, assigneeName, deferUntil, mergedInto } = ticket;
+  const isRunning = status === "open" || status === "in_progress";
+  const next = assigneeName ? t.takesCare(assigneeName) : !isStaff && t.waits;
+  return (
+    <div aria-live="polite">
+      <div class="d-flex flex-wrap gap-2 fs-5">
+        <Status of={status} />
+        {isStaff && <Priority of={ticket.priority} />}
+        {isStaff && isOverdue(ticket) && <Badge tone="danger">{t.overdue}</Badge>}
+      </div>
+      {isRunning && next && <p class="mt-2 mb-0">{next}</p>}
+      {isRunning && (ticket.jobId || mergedInto) && <Visit id={ticket.id} zone={zone} />}
+      {deferUntil && <p class="mt-2 mb-0">{t.deferredUntil(day(deferUntil, zone))}</p>}
+      {mergedInto && <p class="mt-2 mb-0">{t.merged(mergedInto.number)}</p>}
+      <Facts
+        of={[
+          [t.due, isStaff && isRunning && moment(ticket.dueAt, zone)],
+          [
+            t.resolution,
+            ticket.resolution && <span class="prose">{ticket.resolution}</span>,
+          ],
+          [t.reason, ticket.reason && <span class="prose">{ticket.reason}</span>],
+        ]}
+      />
+    </div>
+  );
+}
+
+function Visit({ id, zone }: { id: string; zone: string | undefined }): VNode | null {
+  const visit = useApi("/tickets/{id}/visit", { path: { id } }).data?.visit;
+  if (!visit) return null;
+  const { name, startsAt, endsAt } = visit;
+  const end = day(startsAt, zone) === day(endsAt, zone) ? time : moment;
+  return (
+    <p class="d-flex gap-2 fw-semibold mt-2 mb-0">
+      <CalendarClock aria-hidden="true" />
+      {t.comes(name ?? t.provider, `${moment(startsAt, zone)} – ${end(endsAt, zone)}`)}
+    </p>
+  );
+}

@@ -1,0 +1,88 @@
+/** One ticket, for its reporter, the building's staff and the provider who works on it. */
+import type { VNode } from "preact";
+import type { Ticket } from "../api/api.ts";
+import { useAll, useApi } from "../api/hooks.ts";
+import { deskAddress } from "../desk/address.ts";
+import { moment } from "../language/format.ts";
+import { Gallery } from "../photos/gallery.tsx";
+import { usePerson, worksIn } from "../shell/person.ts";
+import { Loaded } from "../ui/loaded.tsx";
+import { Card, Facts, Page } from "../ui/page.tsx";
+import { Comments } from "./comments.tsx";
+import { Danger } from "./danger.tsx";
+import { Handling } from "./handling.tsx";
+import { History } from "./history.tsx";
+import { Progress } from "./progress.tsx";
+import { ReporterSteps } from "./reporter-steps.tsx";
+import { categories, terms } from "./terms.tsx";
+import { t } from "./words.ts";
+
+export default function TicketView({ id }: { id: string }): VNode {
+  const ticket = useApi("/tickets/{id}", { path: { id } });
+  return <Loaded from={ticket}>{(found) => <Whole ticket={found} />}</Loaded>;
+}
+
+function Whole({ ticket }: { ticket: Ticket }): VNode {
+  const { me, buildings } = usePerson();
+  const zone = buildings.find(({ id }) => id === ticket.buildingId)?.timeZone;
+  const isStaff = worksIn(me, ticket.buildingId);
+  const isReporter = ticket.reporterId === me.id && !ticket.caller;
+  const above =
+    isReporter || !ticket.jobId ? "/app/tickets" : `/app/jobs/${ticket.jobId}`;
+  return (
+    <Page title={ticket.title} back={isStaff ? deskAddress() : above} wide={isStaff}>
+      <Danger of={ticket} />
+      <div class={isStaff ? "ticket-desk" : ""}>
+        <div>
+          <Card>
+            <Progress ticket={ticket} zone={zone} isStaff={isStaff} />
+            {isReporter && <ReporterSteps ticket={ticket} isStaff={isStaff} />}
+          </Card>
+          <Details ticket={ticket} zone={zone} isReporter={isReporter} />
+        </div>
+        {isStaff && (
+          <div class="ticket-side">
+            <Handling ticket={ticket} />
+            <History ticket={ticket} zone={zone} />
+          </div>
+        )}
+        <Comments ticket={ticket} isStaff={isStaff} />
+      </div>
+    </Page>
+  );
+}
+
+function Details({
+  ticket,
+  zone,
+  isReporter,
+}: {
+  ticket: Ticket;
+  zone: string | undefined;
+  isReporter: boolean;
+}): VNode {
+  const { caller, reporterContact } = ticket;
+  const photos = useAll("/tickets/{id}/attachments", { path: { id: ticket.id } });
+  const phone = caller?.phone ?? reporterContact?.phone;
+  const email = !caller && reporterContact?.email;
+  const reporter = `${caller?.name ?? ticket.reporterName}${ticket.reporterLeft ? ` (${t.movedOut})` : ""}`;
+  return (
+    <Card title={terms.numbered(ticket.number)}>
+      {ticket.description !== ticket.title && <p class="prose">{ticket.description}</p>}
+      <Loaded from={photos}>{(all) => <Gallery of={all.toReversed()} />}</Loaded>
+      <Facts
+        of={[
+          [t.place, `${ticket.unitName}, ${ticket.buildingName}`],
+          [t.category, categories[ticket.category]],
+          [t.incident, ticket.incident?.title],
+          [t.reported, moment(ticket.createdAt, zone)],
+          [t.reporter, !isReporter && reporter],
+          [t.phone, phone && <a href={`tel:${phone}`}>{phone}</a>],
+          [t.email, email && <a href={`mailto:${email}`}>{email}</a>],
+          [t.recordedBy, ticket.recordedByName ?? (caller && ticket.reporterName)],
+          [t.rating, ticket.rating && t.stars(ticket.rating)],
+        ]}
+      />
+    </Card>
+  );
+}

@@ -1,0 +1,565 @@
+/** Tickets, the desk, the start view, posts and messages, as residents and staff use them. */
+import { describe, expect, it } from "@jest/globals";
+import type { Locator, Page, Request } from "playwright-core";
+import sharp from "sharp";
+import { newId } from "#backbone/basics";
+import { line } from "../../../proof/world/market.ts";
+import type { Body, Person } from "../../../proof/world/product.ts";
+import { tickets } from "../../../services/tickets/repository.ts";
+import { setUpMarketplace } from "../../support/fixtures/marketplace.ts";
+import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
+import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";
+import { newStaff, soon } from "../../support/fixtures/product.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const {
+  clock,
+  world,
+  rest,
+  market,
+  admin,
+  buildingId,
+  manager,
+  olga,
+  bob,
+  pat,
+  provider,
+  listing,
+  time,
+} = await setUpMarketplace();
+const { open, logIn } = await setUp((defer) => openBrowser(defer, rest.url));
+const carl = await newStaff(rest, admin, "Carl", buildingId);
+
+const get = (person: Person, path: string): Promise<Body> =>
+  market.ok(200, rest.as(person).get(path));
+const create = (person: Person, path: string, body: object): Promise<Body> =>
+  market.ok(201, rest.as(person).post(path, body));
+const act = (person: Person, path: string, body: object): Promise<Body> =>
+  market.ok(200, rest.as(person).post(path, body));
+const unitId: string = (await get(manager, `/buildings/${buildingId}/units`)).items[0].id;
+await create(manager, `/buildings/${buildingId}/common-areas`, { name: "Stairwell" });
+const report = (person: Person, title: string, more: object = {}): Promise<Body> =>
+  create(person, "/tickets", {
+    unitId,
+    category: "heating",
+    title,
+    description: "Since Monday, in the bathroom.",
+    ...more,
+  });
+
+const MARKUP = `<img src=x onerror="alert(1)"><b>bold</b>`;
+/** Noise, so that it is as large as a camera's photo. */
+const photo = async (name: string, width: number) => ({
+  name,
+  mimeType: "image/jpeg",
+  buffer: await sharp({
+    create: {
+      width,
+      height: width * 0.75,
+      channels: 3,
+      background: "#468",
+      noise: { type: "gaussian", mean: 128, sigma: 30 },
+    },
+  })
+    .jpeg({ quality: 95 })
+    .toBuffer(),
+});
+
+const button = (within: Page | Locator, name: string | RegExp): Locator =>
+  within.getByRole("button", { name, exact: true });
+const link = (page: Page, name: string | RegExp): Locator =>
+  page.getByRole("main").getByRole("link", { name });
+const heading = (page: Page, name: string): Promise<void> =>
+  page.getByRole("heading", { name, level: 1 }).waitFor();
+const sees = (page: Page, text: string | RegExp): Promise<void> =>
+  page.getByRole("main").getByText(text).filter({ visible: true }).first().waitFor();
+async function press(target: Locator): Promise<void> {
+  await tabTo(target);
+  await target.page().keyboard.press("Enter");
+}
+async function confirm(page: Page, name: string): Promise<void> {
+  await button(page.getByRole("dialog"), name).click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+}
+/** The server does what these requests ask, but its answers get lost. */
+const loseAnswers = (page: Page, pattern: string) =>
+  page.route(pattern, async (route) => {
+    if (route.request().method() !== "POST") return route.continue();
+    await route.fetch();
+    await route.abort();
+  });
+const apiPath = (request: Request): string[] => {
+  const { pathname } = new URL(request.url());
+  return pathname.startsWith("/api/v1") ? [pathname.slice("/api/v1".length)] : [];
+};
+
+describeInChromium("everyday work in the portal", () => {
+  describe("a resident", () => {
+    it("gets from the invitation to a reported leak with a photo in at most 10 taps", async () => {
+      const email = "ida@example.com";
+      await create(manager, `/units/${unitId}/contacts`, {
+        email,
+        name: "Ida",
+        invite: true,
+      });
+      const mails = async () => (await get(admin, `/ops/deliveries?to=${email}`)).items;
+      await soon(async () => (await mails()).length > 0, "the invitation");
+      const mailed = new URL(
+        (await mails())[0].text
+          .split(/\s/)
+          .find((word: string) => word.includes("#token=")),
+      );
+      const page = await open(mailed.pathname + mailed.hash, {
+        hasTouch: true,
+        isMobile: true,
+      });
+      await page.evaluate(
+        "taps = 0; addEventListener('pointerdown', () => taps++, true)",
+      );
+      await page.getByLabel("New password").tap();
+      await page.keyboard.insertText("a long password of Ida");
+      await page.locator("[type=submit]").tap();
+      await link(page, "Report a problem").tap();
+      await page.getByLabel("What is wrong?").tap();
+      await page.keyboard.insertText("Burst pipe, water is flooding the kitchen");
+      await page.getByText("Water", { exact: true }).tap();
+      const [camera] = await Promise.all([
+        page.waitForEvent("filechooser"),
+        page.getByText("Take a photo").tap(),
+      ]);
+      expect(await camera.element().getAttribute("capture")).toBe("environment");
+      const large = await photo("leak.jpg", 2_800);
+      await camera.setFiles(large);
+      await page.getByRole("img", { name: "leak.jpg" }).waitFor();
+      await look(page, "report");
+
+      const slow = Promise.withResolvers<void>();
+      await page.route("**/attachments", (route) =>
+        slow.promise.then(() => route.continue()),
+      );
+      await button(page, "Send report").tap();
+      await page.getByRole("alert").getByText("Close the main water valve").waitFor();
+      await page.getByRole("progressbar", { name: "Sending photo 1 of 1" }).waitFor();
+      await look(page, "report-sending");
+      slow.resolve();
+      await heading(page, "Burst pipe");
+      await page.getByRole("img", { name: "leak.jpg" }).waitFor();
+      await page.getByRole("alert").getByText("Close the main water valve").waitFor();
+
+      const outside = ["the link in the mail", "the shutter", "keeping the photo"];
+      expect(Number(await page.evaluate("taps")) + outside.length).toBe(10);
+      const [ticket] = (await get(manager, "/tickets?text=burst")).items;
+      expect(ticket).toMatchObject({
+        reporterName: "Ida",
+        unitName: "A1",
+        category: "plumbing",
+        priority: "urgent",
+      });
+      const [sent] = (await get(manager, `/tickets/${ticket.id}/attachments`)).items;
+      expect(sent.bytes).toBeLessThan(large.buffer.length);
+      await look(page, "ticket-danger");
+    });
+
+    it("doubles nothing and loses no text by a double click, a lost connection or a lost answer", async () => {
+      const page = await logIn(bob, "/app/tickets/new");
+      const title = page.getByLabel("What is wrong?");
+      const noConnection = page.getByRole("alert").getByText("No connection");
+      await title.fill("The bell is silent");
+      await page.context().setOffline(true);
+      await button(page, "Send report").click();
+      await noConnection.waitFor();
+      await page.context().setOffline(false);
+      await loseAnswers(page, "**/api/v1/tickets");
+      await page.reload();
+      expect(await title.inputValue()).toBe("The bell is silent");
+      await button(page, "Send report").dblclick();
+      await noConnection.waitFor();
+      await page.unrouteAll();
+      await page.reload();
+      await page
+        .getByLabel("Add photos")
+        .setInputFiles([await photo("a.jpg", 80), await photo("b.jpg", 120)]);
+      await loseAnswers(page, "**/attachments");
+      await button(page, "Send report").click();
+      await noConnection.waitFor();
+      await page.unrouteAll();
+      await button(page, "Send photos").click();
+      await heading(page, "The bell is silent");
+      await page.getByLabel("Your comment").fill("Also at the back door.");
+      await button(page, "Send").dblclick();
+      await page.getByRole("log").getByText("Also at the back door.").waitFor();
+
+      const { items } = await get(bob, "/tickets");
+      expect(items).toHaveLength(1);
+      expect((await get(bob, `/tickets/${items[0].id}/attachments`)).items).toHaveLength(
+        2,
+      );
+      expect((await get(bob, `/tickets/${items[0].id}/comments`)).items).toHaveLength(1);
+      expect(await page.getByLabel("Your comment").inputValue()).toBe("");
+    });
+
+    it("follows a ticket live, sees who comes, reopens and rates it by keyboard; markup stays text", async () => {
+      const { id } = await report(olga, `Cold radiator ${MARKUP}`, {
+        description: MARKUP,
+      });
+      const page = await logIn(olga, "/app/tickets");
+      await link(page, "Cold radiator").waitFor();
+      await look(page, "tickets");
+      await press(link(page, "Cold radiator"));
+      await heading(page, MARKUP);
+      await page.getByLabel("Your comment").fill("Half a thought");
+      await act(manager, `/tickets/${id}/assign`, { assigneeId: carl.id });
+      await sees(page, "Carl takes care of it.");
+      await create(carl, `/tickets/${id}/comments`, {
+        body: "The valve is cheap.",
+        visibility: "internal",
+      });
+      await create(carl, `/tickets/${id}/comments`, {
+        body: `I will call a plumber. ${MARKUP}`,
+      });
+      await sees(page, `I will call a plumber. ${MARKUP}`);
+      expect(await page.locator("main b, main img").count()).toBe(0);
+      expect(await page.getByText("The valve is cheap.").count()).toBe(0);
+      expect(await page.getByLabel("Your comment").inputValue()).toBe("Half a thought");
+
+      const quote = await market.ok(
+        201,
+        market.request(manager, listing, { ticketId: id }),
+      );
+      await act(pat, `/quotes/${quote.id}/offers`, { lines: line(1_000), ...time() });
+      await market.ok(200, market.accept(manager, quote));
+      await market.paid(manager, { quoteId: quote.id });
+      await sees(page, `${provider.name} comes:`);
+      await look(page, "ticket-visit");
+
+      const resolve = () =>
+        act(carl, `/tickets/${id}/transitions`, {
+          to: "resolved",
+          resolution: "New valve.",
+        });
+      await resolve();
+      await sees(page, "New valve.");
+      await look(page, "ticket-resolved");
+      await press(button(page, "It is not fixed"));
+      await page.getByLabel("What is still wrong?").fill("Still cold.");
+      await confirm(page, "It is not fixed");
+      await act(carl, `/tickets/${id}/transitions`, { to: "in_progress" });
+      await resolve();
+      await press(button(page, "4 of 5 stars"));
+      await sees(page, "4 of 5 stars");
+      await press(button(page, "Yes, it is fixed"));
+      await sees(page, "Closed");
+      expect(await get(olga, `/tickets/${id}`)).toMatchObject({
+        status: "closed",
+        rating: 4,
+      });
+    });
+
+    it("gets the first view with at most 6 API calls and 200 KB, and goes from a notification to its subject", async () => {
+      await create(manager, "/posts", {
+        kind: "announcement",
+        title: "Water is off on Tuesday",
+        body: "From 9 to 12.",
+      });
+      const { id } = await report(olga, "The window does not close");
+      await market.offered(olga, pat, listing, time());
+      // Until then the announcement can be withdrawn. Its notification would make the view read again.
+      await clock.advance(20_000);
+      await rest.settled();
+      const before = await logIn(olga, "/app/menu");
+      const storageState = await before.context().storageState();
+      await before.close();
+      // A new profile has the login, and nothing in its cache.
+      const page = await open("/app/assets/icon.svg", { storageState });
+      const requests: Request[] = [];
+      page.on("request", (request) => requests.push(request));
+      const streaming = page.waitForResponse("**/api/v1/stream");
+      await page.goto(`${rest.url}/app/`);
+      await sees(page, "Water is off on Tuesday");
+      const stream = (await streaming).request();
+      const sizes = await Promise.all(
+        requests.filter((one) => one !== stream).map((one) => one.sizes()),
+      );
+      const bytes = sizes.reduce(
+        (sum, one) => sum + one.responseHeadersSize + one.responseBodySize,
+        0,
+      );
+      expect(requests.flatMap(apiPath).sort()).toEqual([
+        "/auth/refresh",
+        "/buildings",
+        "/start",
+        "/stream",
+        "/unread",
+        "/users/me",
+      ]);
+      expect(bytes).toBeGreaterThan(50_000);
+      expect(bytes).toBeLessThanOrEqual(200_000);
+      await sees(page, "The window does not close");
+      await sees(page, "Answer the offer");
+      await look(page, "start-resident");
+
+      const unread = async () => (await get(olga, "/unread")).notifications;
+      const all = await unread();
+      await link(page, `Notifications ${all} unread`).click();
+      await link(page, "The window does not close").waitFor();
+      await look(page, "notifications");
+      await link(page, "The window does not close").click();
+      await page.waitForURL(`**/app/tickets/${id}`);
+      await soon(async () => (await unread()) === all - 1, "one notification to be read");
+      await page.goBack();
+      await button(page, "Mark all as read").click();
+      await button(page, "Mark all as read").waitFor({ state: "detached" });
+      expect(await unread()).toBe(0);
+    });
+  });
+
+  describe("the start view", () => {
+    it("leads somebody without a building to a code, to offering services, and into an offered flat", async () => {
+      const nina = await rest.newPerson(admin, "Nina");
+      await create(manager, `/units/${unitId}/contacts`, { email: nina.email });
+      const page = await logIn(nina);
+      expect(await link(page, "Join your building").getAttribute("href")).toBe(
+        "/app/join",
+      );
+      expect(await link(page, "Offer your services").getAttribute("href")).toBe(
+        "/app/provider",
+      );
+      await look(page, "start-newcomer");
+      await button(page, "This is my flat").click();
+      await link(page, "Report a problem").waitFor();
+    });
+
+    it("leads a provider to requests and jobs", async () => {
+      await market.ok(201, market.request(bob, listing));
+      const page = await logIn(pat);
+      expect(await link(page, "Requests to answer").getAttribute("href")).toBe(
+        "/app/quotes",
+      );
+      expect(await link(page, "Jobs to do").getAttribute("href")).toBe("/app/jobs");
+      await look(page, "start-provider");
+    });
+  });
+
+  describe("the desk", () => {
+    it("takes a manager from what is urgent to a resolved ticket, and records one for a caller", async () => {
+      const { id } = await report(bob, "No heating at all", { priority: "urgent" });
+      await create(await rest.newPerson(admin, "Tom"), "/residencies", { unitId });
+      const page = await logIn(manager, "/app/", { viewport: DESK });
+      await link(page, "People who ask to join").waitFor();
+      await look(page, "start-manager");
+      await press(link(page, "Urgent tickets"));
+      await link(page, "No heating at all").waitFor();
+      expect(await page.getByLabel("Priority").inputValue()).toBe("urgent");
+      await page.getByLabel("Kind of problem").selectOption("Heating");
+      await page.reload();
+      await link(page, "No heating at all").waitFor();
+      expect(await page.locator("tbody tr").count()).toBe(1);
+      await press(link(page, "No heating at all"));
+
+      expect(await link(page, "Hand to a provider").getAttribute("href")).toBe(
+        `/app/quotes/new?ticketId=${id}`,
+      );
+      await page.getByLabel("Assigned to").selectOption("Carl");
+      await sees(page, "Carl takes care of it.");
+      await page.getByLabel("Priority").selectOption("High");
+      await page.getByLabel("Your comment").fill("The boiler is under warranty.");
+      await page.getByLabel("Internal note").check();
+      await button(page, "Send").click();
+      await page.getByRole("log").getByText("Internal note").waitFor();
+      await press(button(page, "Start work"));
+      await page.getByText("History").click();
+      await sees(page, "Status: In progress");
+      await sees(page, "Priority: High");
+      await look(page, "desk-ticket");
+      await button(page, "Mark as resolved").click();
+      await page.getByLabel("What was done").fill("Restarted the boiler.");
+      await confirm(page, "Mark as resolved");
+      expect(await get(bob, `/tickets/${id}`)).toMatchObject({
+        status: "resolved",
+        assigneeName: "Carl",
+        priority: "high",
+      });
+      expect((await get(bob, `/tickets/${id}/comments`)).items).toEqual([]);
+      await link(page, "Back").click();
+      await sees(page, "No ticket fits these filters.");
+
+      await link(page, "Record a ticket").click();
+      await page.getByLabel("Where", { exact: true }).selectOption("A1");
+      await page.getByLabel("Reported by").waitFor();
+      await page.getByLabel("Caller's name").fill("Mrs Brandt");
+      await page.getByLabel("Caller's phone").fill("030 1234567");
+      await page.getByLabel("What is wrong?").fill("The letter box is stuck");
+      await look(page, "desk-record");
+      await button(page, "Record a ticket").click();
+      await link(page, "030 1234567").waitFor();
+      await button(page, "Defer").click();
+      await page.getByLabel("Until").fill("2999-01-10");
+      await confirm(page, "Defer");
+      await sees(page, "Deferred until 10 Jan 2999.");
+      await page.goto(`${rest.url}/app/desk`);
+      await page.getByRole("searchbox").fill("letter");
+      await page.keyboard.press("Enter");
+      await link(page, "The letter box is stuck").waitFor();
+      await page.goto(`${rest.url}/app/desk?status=all`);
+      await link(page, "No heating at all").waitFor();
+      await look(page, "desk");
+    });
+
+    it("asks for the same and shows as much with 10,000 tickets as with 100", async () => {
+      const house = await rest.newBuilding(admin, "Tower");
+      const first = await report(house.manager, "Tap", { unitId: house.unitId });
+      const stored = tickets(world.client.db(`${world.env.DB_PREFIX}_tickets`));
+      const doc = await stored.findOne({ _id: first.id });
+      if (!doc) throw new Error("The ticket is not stored.");
+      const page = await logIn(house.manager, "/app/menu", { viewport: DESK });
+      let count = 1;
+      async function openWith(total: number) {
+        await stored.insertMany(
+          Array.from(
+            { length: total - count },
+            () =>
+              ({ ...doc, _id: newId(), number: ++count, title: `Tap ${count}` }) as never,
+          ),
+        );
+        await rest.settled();
+        const asked = new Set<string>();
+        page.on(
+          "request",
+          (request) =>
+            request.url().includes("/api/v1/tickets") && asked.add(request.url()),
+        );
+        await page.goto(`${rest.url}/app/desk`);
+        await link(page, "Next page").waitFor();
+        return { asked: [...asked], rows: await page.locator("tbody tr").count() };
+      }
+      const few = await openWith(100);
+      expect(few).toEqual({ asked: [expect.stringContaining("limit=25")], rows: 25 });
+      expect(await openWith(10_000)).toEqual(few);
+      await link(page, "Next page").click();
+      await link(page, "Tap 9975").waitFor();
+      await page.reload();
+      await link(page, "Tap 9951").waitFor();
+      await link(page, "First page").click();
+      await link(page, "Tap 10000").waitFor();
+    });
+  });
+
+  describe("neighbours", () => {
+    it("write, edit, comment and report; the manager announces and moderates", async () => {
+      const author = await logIn(bob, "/app/posts");
+      await press(link(author, "Write a post"));
+      await author.getByLabel("Title").fill("A bike for sale");
+      await author.getByLabel("Text").fill(`Hardly used. ${MARKUP}`);
+      await author.getByLabel("Add photos").setInputFiles(await photo("bike.jpg", 400));
+      await look(author, "post-write");
+      await button(author, "Publish").dblclick();
+      await heading(author, "A bike for sale");
+      await author.getByRole("img", { name: "bike.jpg" }).waitFor();
+      await sees(author, MARKUP);
+      await button(author, "Edit").click();
+      await author.getByLabel("Title").fill("A red bike for sale");
+      await confirm(author, "Save");
+      await heading(author, "A red bike for sale");
+
+      const reader = await logIn(olga, "/app/posts");
+      await link(reader, "A red bike for sale").click();
+      await reader.getByLabel("Your comment").fill("How much is it?");
+      await press(button(reader, "Send"));
+      const comment = reader.getByRole("article");
+      await button(comment, "Edit").click();
+      await reader.getByLabel("Text").fill("How much is the bell?");
+      await confirm(reader, "Save");
+      await comment.getByText("edited").waitFor();
+      await look(reader, "post");
+      await button(comment, "Delete").click();
+      await confirm(reader, "Delete");
+      await sees(reader, "This was deleted.");
+      await button(reader, "Report").click();
+      await confirm(reader, "Report");
+
+      const office = await logIn(manager, "/app/posts", { viewport: DESK });
+      await link(office, /^Announce$/).click();
+      await office.getByLabel("Title").fill("The lift is serviced on Friday");
+      await office.getByLabel("Text").fill("Please take the stairs between 8 and 11.");
+      await office.getByLabel("Pin to the top").check();
+      await look(office, "announce");
+      await button(office, "Publish").click();
+      await button(office, "Unpin").waitFor();
+      await link(office, "Back").click();
+      await office.getByRole("article").first().getByText("Pinned").waitFor();
+      await office.getByRole("img", { name: "bike.jpg" }).waitFor();
+      await look(office, "posts");
+      await office.goto(`${rest.url}/app/`);
+      await link(office, "Reported texts").click();
+      await sees(office, "Spam or advertising");
+      await button(office, "Stop from writing").click();
+      await office.getByLabel("Until").fill(time().from.slice(0, 10));
+      await office.getByLabel("Reason").fill("No advertising, please.");
+      await confirm(office, "Stop from writing");
+      await look(office, "moderation");
+      await button(office, "Hide").click();
+      await confirm(office, "Hide");
+      await sees(office, "There is nothing to check.");
+      await button(office, "Lift").click();
+      await button(office, "Lift").waitFor({ state: "detached" });
+      await sees(author, "or has hidden it");
+      await button(author, "Delete").first().click();
+      await confirm(author, "Delete");
+      await heading(author, "Posts");
+      expect(
+        (await get(olga, "/posts?kind=post")).items.map(({ status }: Body) => status),
+      ).not.toContain("visible");
+    });
+
+    it("write to the management, whose answer arrives live", async () => {
+      const [resident, caretaker] = [
+        await logIn(olga, "/app/conversations"),
+        await logIn(carl, "/app/conversations"),
+      ];
+      await press(link(resident, "New message"));
+      await resident.getByRole("searchbox").fill("bo");
+      await button(resident, "Write to Bob").waitFor();
+      await look(resident, "conversation-new");
+      await button(resident, "Write to Carl").click();
+      await resident
+        .getByLabel("Your message")
+        .fill(`May I have a second key? ${MARKUP}`);
+      await press(button(resident, "Send"));
+
+      const badge = caretaker.getByRole("link", { name: "Messages 1 unread" });
+      await badge.waitFor();
+      await sees(caretaker, "1 new");
+      await look(caretaker, "conversations");
+      await link(caretaker, "Olga").click();
+      await sees(caretaker, MARKUP);
+      await badge.waitFor({ state: "detached" });
+      await caretaker.getByLabel("Your message").fill("Yes, come by tomorrow.");
+      await button(caretaker, "Send").click();
+      await resident.getByRole("log").getByText("Yes, come by tomorrow.").waitFor();
+      await look(resident, "conversation");
+      await button(resident, "Block").click();
+      await confirm(resident, "Block");
+      await caretaker.getByLabel("Your message").fill("Or today.");
+      await button(caretaker, "Send").click();
+      await caretaker.getByRole("alert").getByText("can't exchange messages").waitFor();
+      expect(await caretaker.getByLabel("Your message").inputValue()).toBe("Or today.");
+    });
+  });
+
+  it("fits German and Ukrainian words", async () => {
+    const { id } = await report(bob, "Die Heizung gluckert");
+    await market.ok(200, rest.as(carl).patch("/users/me", { locale: "de" }));
+    await market.ok(200, rest.as(bob).patch("/users/me", { locale: "uk" }));
+    const caretaker = await logIn(carl, "/app/desk");
+    await link(caretaker, "Die Heizung gluckert").waitFor();
+    await look(caretaker, "desk-de");
+    await link(caretaker, "Die Heizung gluckert").click();
+    await button(caretaker, "Arbeit beginnen").click();
+    await sees(caretaker, "Carl kümmert sich darum.");
+    await look(caretaker, "desk-ticket-de");
+    const resident = await logIn(bob);
+    await sees(resident, "У роботі");
+    await look(resident, "start-uk");
+    expect((await get(bob, `/tickets/${id}`)).assigneeId).toBe(carl.id);
+  });
+});
