@@ -21,6 +21,12 @@ interface HandlerOptions {
    * validated. By default they are skipped.
    */
   readonly foreign?: boolean;
+  /**
+   * The handler is cheap, and does nothing but use `tx`, one operation at a time. Its inbox entry is then sent with its
+   * `later` writes instead of before it, which saves a command. It may run for a duplicate; what it writes or throws
+   * then is discarded.
+   */
+  readonly pure?: boolean;
 }
 
 /** A delay that nobody notices, but that allows several events to be handled together at little extra cost. */
@@ -88,7 +94,7 @@ export type HandlersOf<O extends string> = {
  */
 export function onTogether<K extends EventName, O extends string>(
   handleAll: HandleAll<K, O>,
-  options: Pick<HandlerOptions, "lingerMs" | "interactive" | "foreign"> = {},
+  options: Pick<HandlerOptions, "lingerMs" | "interactive" | "foreign" | "pure"> = {},
 ): EventHandler<K, O> {
   const handle: Handle<K, O> = (event, tx, tools) => handleAll([{ event, tx }], tools);
   return { handle, handleAll, ...options };

@@ -8,11 +8,10 @@ import type { EventName } from "../contracts/contract.ts";
 import { goneIn } from "../contracts/personal.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { erasePerson } from "../erasure/erase-person.ts";
-import { bookkeeping } from "../errors/failure.ts";
-import { claim, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
+import { bookkeeping, concernsAll, isWriteConflict } from "../errors/failure.ts";
+import { claim, type InboxEntry, inboxKey, isAlreadyDone } from "../idempotency/inbox.ts";
 import { withTransaction } from "../mongo/transaction.ts";
-import type { OutboxRow } from "../outbox/row.ts";
-import { insertRows, openTx } from "../outbox/transaction.ts";
+import { openTx } from "../outbox/transaction.ts";
 import { crashPoint } from "../process/crash-point.ts";
 import type { Arrival, EventHandler } from "./handler.ts";
 
@@ -48,28 +47,50 @@ export async function runTransaction<W extends Handled>(
   works: readonly W[],
   attempt: (work: W) => number,
 ): Promise<void> {
+  const mayClaimLast =
+    works.some(({ handler }) => handler) &&
+    works.every((work) => work.handler?.pure ?? !work.handler) &&
+    works.every((work) => attempt(work) === 1);
+  if (mayClaimLast) {
+    try {
+      return await transact(context, works, attempt, "last");
+    } catch (error) {
+      const isCertain =
+        isAlreadyDone(error, context.db) || concernsAll(error) || isWriteConflict(error);
+      // Several events are tried one by one anyway.
+      if (isCertain || works.length > 1) throw error;
+      // The handler may have failed only because the event is a duplicate, which a claim before it finds out.
+    }
+  }
+  await transact(context, works, attempt, "first");
+}
+
+async function transact<W extends Handled>(
+  context: WorkContext,
+  works: readonly W[],
+  attempt: (work: W) => number,
+  claims: "first" | "last",
+): Promise<void> {
   const { backbone, service, db, tools } = context;
   const { registry } = backbone;
   const goneOf = ({ event }: Handled) =>
     goneIn(registry.event(event.eventType)?.def, event.payload);
   const effective = works.filter((work) => work.handler ?? goneOf(work));
-  const committed = await withTransaction(backbone.client, async (session) => {
+  const committed = await withTransaction(backbone.client, async (session, collected) => {
     const hooks: (() => void)[] = [];
-    const rows: OutboxRow[] = [];
     const now = backbone.clock();
     const entries = works.map((work) => inboxEntry(service, work, attempt(work), now));
-    await bookkeeping("The inbox's claim", claim(db, session, entries));
+    claim(db, collected, entries);
+    if (claims === "first") await bookkeeping("The inbox's claim", collected.send());
     for (const group of groupsOf(effective)) {
       const { handler } = group[0];
       const gone = group.flatMap((work) => goneOf(work) ?? []);
-      // Write the events published in this transaction first, so that the person's data in them are erased too.
-      if (gone.length > 0) await insertRows({ db, session }, rows.splice(0));
       const arrivals = group.map(({ event }) => {
         const options = {
           ...backbone.transactionOptions(service, causeOf(event, service)),
           now,
         };
-        const { tx, committed } = openTx(options, session, rows, works.length > 1);
+        const { tx, committed } = openTx(options, session, collected, works.length > 1);
         hooks.push(committed);
         return { event, tx };
       }) as [Arrival<EventName, string>, ...Arrival<EventName, string>[]];
@@ -78,7 +99,7 @@ export async function runTransaction<W extends Handled>(
       else await handler?.handle(event, tx, tools);
       for (const personId of gone) await erasePerson(tx, registry, personId);
     }
-    await insertRows({ db, session }, rows);
+    await collected.send();
     crashPoint("consumer.mid-handler");
     return hooks;
   });

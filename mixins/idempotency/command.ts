@@ -132,7 +132,7 @@ export function storeOnce<O extends string>(
       const kept = seal
         ? { answer: ERASED_ANSWER, sealed: sealAnswer(answer, seal) }
         : { answer };
-      await answers.updateOne({ _id }, { $set: kept });
+      answers.later.updateOne({ _id }, { $set: kept });
       return result;
     }, options);
   };

@@ -3,8 +3,9 @@
  * delivery gets a duplicate-key error and does nothing. Of two simultaneous deliveries, the second waits for the first
  * (WriteConflict, retried by the driver's `withTransaction`).
  */
-import type { ClientSession, Db } from "mongodb";
+import type { Db } from "mongodb";
 import { isDuplicateKey } from "../errors/failure.ts";
+import type { CollectedWrites } from "../mongo/collected-writes.ts";
 
 export const INBOX = "inbox";
 
@@ -25,18 +26,10 @@ export interface InboxEntry {
 export const inboxKey = (consumer: string, eventId: string): string =>
   `${consumer}/${eventId}`;
 
-/**
- * Writes all entries at the beginning of the transaction. Throws a duplicate-key error if an event was already handled.
- */
-export async function claim(
-  db: Db,
-  session: ClientSession,
-  entries: InboxEntry[],
-): Promise<void> {
-  const inbox = db.collection<InboxEntry>(INBOX);
-  const [only] = entries;
-  if (entries.length === 1 && only) await inbox.insertOne(only, { session });
-  else await inbox.insertMany(entries, { session });
+/** Sending them fails with a duplicate key if an event was already handled. */
+export function claim(db: Db, collected: CollectedWrites, entries: InboxEntry[]): void {
+  const inbox = db.collection(INBOX);
+  for (const document of entries) collected.add(inbox, { name: "insertOne", document });
 }
 
 /**

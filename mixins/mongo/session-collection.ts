@@ -14,6 +14,9 @@ import type {
   UpdateOptions,
   WithId,
 } from "mongodb";
+import { afterCollected } from "./after-collected.ts";
+import { type CollectedWrites, collectedOf } from "./collected-writes.ts";
+import { Later } from "./later.ts";
 
 /** A document with a string as `_id`, usually a UUIDv7. */
 export interface Doc {
@@ -24,11 +27,23 @@ export class SessionCollection<T extends Document> {
   readonly #collection: Collection<T>;
   readonly #session: ClientSession;
   readonly #isShared: boolean;
+  readonly #collected: CollectedWrites | undefined;
   /** @param isShared several tasks share the transaction; if it fails, each runs again in its own */
-  constructor(collection: Collection<T>, session: ClientSession, isShared = false) {
-    this.#collection = collection;
+  constructor(
+    collection: Collection<T>,
+    session: ClientSession,
+    isShared = false,
+    collected = collectedOf(session),
+  ) {
+    this.#collection = afterCollected(collection);
+    this.#collected = collected;
     this.#session = session;
     this.#isShared = isShared;
+  }
+
+  /** For writes whose result is not needed. They cost no command of their own. */
+  get later(): Later<T> {
+    return new Later(this.#collection, this.#collected);
   }
 
   insertOne(document: T) {
@@ -45,12 +60,13 @@ export class SessionCollection<T extends Document> {
   /**
    * Inserts the missing documents with one command and leaves existing ones unchanged. In a shared transaction all are
    * expected to be new, because an insert costs MongoDB half as much as an upsert.
-   * @returns the inserted documents @throws a duplicate key if the transaction is shared
+   * @returns the inserted documents. A shared transaction fails with a duplicate key if one of them exists
    */
   async insertMissing(documents: readonly T[]): Promise<T[]> {
     if (documents.length === 0) return [];
     if (this.#isShared) {
-      await this.insertMany([...documents]);
+      if (this.#collected) this.later.insertMany(documents);
+      else await this.insertMany([...documents]);
       return [...documents];
     }
     const upserts = documents.map(({ _id, ...fields }) => ({

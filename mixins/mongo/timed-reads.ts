@@ -4,6 +4,7 @@
  * process a long backlog.
  */
 import type { Collection, CollectionOptions, Db } from "mongodb";
+import { afterCollected } from "./after-collected.ts";
 import { MAX_TIME_MS } from "./client.ts";
 
 /** Position of the options in each method. `findOne` and `countDocuments` use the first two methods. */
@@ -14,8 +15,8 @@ export function withTimedReads(db: Db): Db {
   // Cached, because creating a collection object parses its options again.
   const known = new Map<string, Collection>();
   const collection = (name: string, options?: CollectionOptions): Collection => {
-    if (options) return timed(make(name, options));
-    const found = known.get(name) ?? timed(make(name));
+    if (options) return afterCollected(timed(make(name, options)));
+    const found = known.get(name) ?? afterCollected(timed(make(name)));
     known.set(name, found);
     return found;
   };
@@ -31,7 +32,7 @@ function timed(collection: Collection): Collection {
       if (!options.session) args[place] = { maxTimeMS: MAX_TIME_MS, ...options };
       return Reflect.apply(read, collection, args);
     };
-    Object.defineProperty(collection, name, { value });
+    Object.defineProperty(collection, name, { value, configurable: true });
   }
   return collection;
 }

@@ -5,6 +5,7 @@
 import type { ClientSession, MongoClient } from "mongodb";
 import { isWriteConflict } from "../errors/failure.ts";
 import { TRANSACTION } from "./client.ts";
+import { CollectedWrites } from "./collected-writes.ts";
 import { endOrphans } from "./orphans.ts";
 
 /**
@@ -19,10 +20,12 @@ const CONFLICT_MS = 100;
 /** Must not be a MongoError, because the driver would retry. */
 class DeadlinePassed extends Error {}
 
+type Work<R> = (session: ClientSession, collected: CollectedWrites) => Promise<R>;
+
 /** `work` may run several times. @throws the error of the last attempt after the deadline */
 export async function withTransaction<R>(
   client: MongoClient,
-  work: (session: ClientSession) => Promise<R>,
+  work: Work<R>,
   deadlineMs = TRANSACTION_DEADLINE_MS,
 ): Promise<R> {
   const session = client.startSession();
@@ -34,7 +37,7 @@ export async function withTransaction<R>(
       if (last !== undefined && spent > deadlineMs) throw new DeadlinePassed();
       if (isWriteConflict(last) && spent > CONFLICT_MS) await endOrphans(client);
       try {
-        return await work(session);
+        return await attempt(client, session, work);
       } catch (error) {
         last = error;
         throw error;
@@ -44,5 +47,21 @@ export async function withTransaction<R>(
     throw error instanceof DeadlinePassed ? last : error;
   } finally {
     await session.endSession();
+  }
+}
+
+async function attempt<R>(
+  client: MongoClient,
+  session: ClientSession,
+  work: Work<R>,
+): Promise<R> {
+  const collected = new CollectedWrites(client, session);
+  try {
+    const result = await work(session, collected);
+    await collected.send();
+    return result;
+  } finally {
+    // The error of a collected write wins: `work` may have taken it for that of the operation which waited for it.
+    await collected.end();
   }
 }

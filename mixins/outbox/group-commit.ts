@@ -9,9 +9,8 @@ import { isPassing } from "../errors/failure.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import type { BackgroundSlots } from "../process/background-slots.ts";
 import { crashPoint } from "../process/crash-point.ts";
-import type { OutboxRow } from "./row.ts";
 import type { Member } from "./store.ts";
-import { insertRows, openTx, type TransactionOptions, type Tx } from "./transaction.ts";
+import { openTx, type TransactionOptions, type Tx } from "./transaction.ts";
 
 /** Maximum number of tasks in one transaction. Each has a few writes, so this is well below MongoDB's limits. */
 const GROUP = 25;
@@ -141,15 +140,14 @@ async function together(members: readonly QueuedWork[]): Promise<QueuedWork[]> {
   const [first] = members as [QueuedWork];
   const done = await withTransaction(
     first.options.client,
-    async (session) => {
-      const rows: OutboxRow[] = [];
+    async (session, collected) => {
       const isShared = members.length > 1;
       const open = members.map(({ options, item }) => ({
-        ...openTx<never>(options, session, rows, isShared),
+        ...openTx<never>(options, session, collected, isShared),
         item,
       }));
       const values = await first.runAll(open);
-      await insertRows({ db: first.options.db, session }, rows);
+      await collected.send();
       crashPoint("service.in-transaction");
       return open
         .slice(0, values.length)

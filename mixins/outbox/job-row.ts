@@ -85,33 +85,27 @@ function jobDoc(
  * If a job with the same key exists, it is left unchanged but counted. This write makes the transaction conflict with
  * the claim or end of the job, so that nobody relies on a job that has just ended.
  */
-export async function insertJobs(tx: JobWriter, jobs: readonly NewJob[]): Promise<void> {
-  if (jobs.length === 0) return;
-  if (jobs.every(({ hasNewKey }) => hasNewKey)) {
-    await tx.collection<JobDoc>(JOBS).insertMany(jobs.map((job) => jobDoc(tx, job)));
-    return;
-  }
-  const upserts = jobs.map((job) => {
+export function insertJobs(tx: JobWriter, jobs: readonly NewJob[]): void {
+  const { later } = tx.collection<JobDoc>(JOBS);
+  if (jobs.every(({ hasNewKey }) => hasNewKey))
+    return later.insertMany(jobs.map((job) => jobDoc(tx, job)));
+  for (const job of jobs) {
     const { _id, ...fields } = jobDoc(tx, job);
-    return {
-      updateOne: {
-        filter: { _id },
-        update: { $setOnInsert: fields, $inc: { asked: 1 } },
-        upsert: true,
-      },
-    };
-  });
-  await tx.collection<JobDoc>(JOBS).bulkWrite(upserts);
+    const update = { $setOnInsert: fields, $inc: { asked: 1 } };
+    later.updateOne({ _id }, update, { upsert: true });
+  }
 }
 
 /** Replaces the job with that key. A run in progress can no longer store its results. */
-export async function replaceJob(tx: JobWriter, job: NewJob): Promise<void> {
+export function replaceJob(tx: JobWriter, job: NewJob): void {
   const { _id, ...fields } = jobDoc(tx, job);
-  await tx
-    .collection<JobDoc>(JOBS)
-    .updateOne({ _id }, { $set: fields }, { upsert: true });
+  tx.collection<JobDoc>(JOBS).later.updateOne(
+    { _id },
+    { $set: fields },
+    { upsert: true },
+  );
 }
 
-export async function deleteJob(tx: JobWriter, { kind, key }: JobKey): Promise<void> {
-  await tx.collection<JobDoc>(JOBS).deleteOne({ _id: `${kind}/${key}` });
+export function deleteJob(tx: JobWriter, { kind, key }: JobKey): void {
+  tx.collection<JobDoc>(JOBS).later.deleteOne({ _id: `${kind}/${key}` });
 }

@@ -9,10 +9,10 @@ import type { EventMeta } from "../amqp/envelope.ts";
 import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { messageOfError } from "../errors/failure.ts";
+import type { CollectedWrites } from "../mongo/collected-writes.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { crashPoint } from "../process/crash-point.ts";
-import { inPieces } from "../time/turns.ts";
 import {
   DEFAULT_LANE,
   deleteJob,
@@ -46,7 +46,7 @@ export interface Tx<O extends string = string> {
     options?: FactOptions,
   ): string;
   /**
-   * Schedules jobs with a single write. They exist only if this transaction commits, and start afterwards or when they
+   * Schedules jobs. They exist only if this transaction commits, and start afterwards or when they
    * are due. An existing job with the same key is left unchanged.
    * @throws Error if no pool of the service has the lane
    */
@@ -81,20 +81,22 @@ export type WakerOf = (lane: string) => (() => void) | undefined;
 const nobody: WakerOf = () => undefined;
 
 /**
- * Runs `work` in a transaction with majority and journaled writes. Its outbox rows are inserted just before the commit.
+ * Runs `work` in a transaction with majority and journaled writes.
  */
 export async function inTransaction<O extends string, R>(
   options: TransactionOptions,
   work: (tx: Tx<O>) => Promise<R>,
 ): Promise<R> {
-  const { result, committed } = await withTransaction(options.client, async (session) => {
-    const rows: OutboxRow[] = [];
-    const { tx, committed } = openTx<O>(options, session, rows);
-    const result = await work(tx);
-    await insertRows(tx, rows);
-    crashPoint("service.in-transaction");
-    return { result, committed };
-  });
+  const { result, committed } = await withTransaction(
+    options.client,
+    async (session, collected) => {
+      const { tx, committed } = openTx<O>(options, session, collected);
+      const result = await work(tx);
+      await collected.send();
+      crashPoint("service.in-transaction");
+      return { result, committed };
+    },
+  );
   crashPoint("service.after-commit");
   committed();
   return result;
@@ -107,19 +109,19 @@ export interface OpenTx<O extends string> {
 }
 
 /**
- * Creates the transaction object for a session. Events are collected in `rows` and inserted just before the commit.
+ * Creates the transaction object for a session. Events and jobs join the collected writes.
  * @param isShared see `SessionCollection`
  */
 export function openTx<O extends string>(
   options: TransactionOptions,
   session: ClientSession,
-  rows: OutboxRow[],
+  collected: CollectedWrites,
   isShared = false,
 ): OpenTx<O> {
   const { db, service, registry, now, cause, wakerOf = nobody } = options;
   const hooks: (() => void)[] = [];
   const collection = <T extends Document>(name: string) =>
-    new SessionCollection<T>(db.collection<T>(name), session, isShared);
+    new SessionCollection<T>(db.collection<T>(name), session, isShared, collected);
   const writer = { now, cause, collection };
   /** Later jobs are found by polling. */
   const wakeWhenDue = ({ lane = DEFAULT_LANE, dueAt = now }: NewJob): void => {
@@ -127,7 +129,7 @@ export function openTx<O extends string>(
     if (wake && dueAt <= now) hooks.push(wake);
   };
   const enqueue = (row: OutboxRow): void => {
-    rows.push(row);
+    collected.add(db.collection(OUTBOX), { name: "insertOne", document: row });
     hooks.push(() => options.onCommitted?.(row));
   };
   const tx: Tx<O> = {
@@ -147,13 +149,13 @@ export function openTx<O extends string>(
     },
     schedule: async (...jobs) => {
       jobs.forEach(wakeWhenDue);
-      await insertJobs(writer, jobs);
+      insertJobs(writer, jobs);
     },
     reschedule: async (job) => {
       wakeWhenDue(job);
-      await replaceJob(writer, job);
+      replaceJob(writer, job);
     },
-    unschedule: (job) => deleteJob(writer, job),
+    unschedule: async (job) => deleteJob(writer, job),
     enqueue,
     afterCommit: (hook) => void hooks.push(hook),
   };
@@ -167,16 +169,4 @@ function runHook(hook: () => void): void {
   } catch (error) {
     process.emitWarning(`A hook after a commit has failed: ${messageOfError(error)}`);
   }
-}
-
-export async function insertRows(
-  { db, session }: Pick<Tx, "db" | "session">,
-  rows: OutboxRow[],
-): Promise<void> {
-  if (rows.length === 0) return;
-  const collection = db.collection<OutboxRow>(OUTBOX);
-  if (rows.length === 1) await collection.insertOne(rows[0] as OutboxRow, { session });
-  else
-    for await (const some of inPieces(rows))
-      await collection.insertMany(some, { session });
 }

@@ -86,13 +86,8 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "mixins/idempotency/inbox.ts",
-        find: "await inbox.insertOne(only, { session });",
-        replace: "await inbox.insertOne(only);",
-      },
-      {
-        file: "mixins/idempotency/inbox.ts",
-        find: "await inbox.insertMany(entries, { session });",
-        replace: "await inbox.insertMany(entries);",
+        find: 'collected.add(inbox, { name: "insertOne", document });',
+        replace: "if (collected) void inbox.insertOne(document).catch(() => {});",
       },
     ],
     noticedBy: { scenario: "consumer-killed" },

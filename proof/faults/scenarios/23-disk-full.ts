@@ -18,7 +18,7 @@ const LIMIT_S = 15;
 /** More than the free space of any disk: the alarm comes at once. */
 const ALL_SPACE = "100000GB";
 const OUT_OF_DISK_SPACE = 14_031;
-const WRITES = ["insert", "update", "delete", "findAndModify"];
+const WRITES = ["insert", "update", "delete", "findAndModify", "bulkWrite"];
 
 export default scenario({
   row: 23,

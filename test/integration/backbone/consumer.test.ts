@@ -63,7 +63,11 @@ describe("a consumer", () => {
   it("makes no dead letters of a stream that MongoDB refuses to write, with a code that is on no list", async () => {
     const { pauses, deadLettered } = consumer().counts;
     const events = Array.from({ length: 20 }, () => envelope(13));
-    const failing = { failCommands: ["insert"], errorCode: 371, appName: broker.nodeID };
+    const failing = {
+      failCommands: ["insert", "bulkWrite"],
+      errorCode: 371,
+      appName: broker.nodeID,
+    };
     await withFailCommand(world.client, "alwaysOn", failing, async () => {
       for (const event of events) publish(event);
       await waitFor(() => consumer().counts.pauses > pauses, { message: "the pause" });

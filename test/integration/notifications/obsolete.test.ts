@@ -256,7 +256,7 @@ it("a resident who has moved out gets neither the digest nor the rest of a broad
   };
   await broker.backbone
     .store("notifications", {})
-    .inTransaction((tx) =>
+    .inTransaction(async (tx) =>
       insertJobs(tx as never, [
         { kind: BROADCAST, key: `${eventId}/0`, data, lane: "broadcast:normal" },
       ]),

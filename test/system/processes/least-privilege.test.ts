@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { withTransaction } from "../../../mixins/mongo/transaction.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { READY_MS, startNode } from "../../../proof/world/node-process.ts";
 import { allServices } from "../../../proof/world/product.ts";
@@ -164,6 +165,20 @@ describe("with the least-privilege users", () => {
     },
     2 * READY_MS,
   );
+
+  it("a node may write to several collections with one command", async () => {
+    const client = new MongoClient(settingsOf("node", []).MONGO_URL);
+    afterTest(() => client.close());
+    const db = client.db(`${world.env.DB_PREFIX}_tickets`);
+    const [made, changed] = [db.collection("made"), db.collection("changed")];
+    await withTransaction(client, async (_, collected) => {
+      collected.add(made, { name: "insertOne", document: {} });
+      collected.add(changed, { name: "deleteMany", filter: {} });
+      const update = { $set: { n: 1 } };
+      collected.add(changed, { name: "updateOne", filter: {}, update, upsert: true });
+    });
+    expect([await made.countDocuments(), await changed.countDocuments()]).toEqual([1, 1]);
+  });
 
   it("a node can't read another program's database", async () => {
     const client = new MongoClient(settingsOf("node", []).MONGO_URL);

@@ -1,0 +1,64 @@
+/** `tx.collection(name).later`: writes without a result, which are sent together with the transaction's other ones. */
+import type { Collection, Document, Filter, UpdateFilter, UpdateOptions } from "mongodb";
+import type { CollectedWrites } from "./collected-writes.ts";
+import type { Write } from "./send-writes.ts";
+
+type Update<T> = UpdateFilter<T> | UpdateFilter<T>[];
+type Options = Pick<UpdateOptions, "upsert" | "arrayFilters">;
+
+/**
+ * Later operations of the transaction see these writes. If one of them fails, such as with a duplicate key, the whole
+ * transaction fails with that error.
+ */
+export class Later<T extends Document> {
+  readonly #collection: Collection;
+  readonly #collected: CollectedWrites | undefined;
+  constructor(collection: Collection<T>, collected: CollectedWrites | undefined) {
+    this.#collection = collection as unknown as Collection;
+    this.#collected = collected;
+  }
+
+  insertOne(document: T): void {
+    this.#add({ name: "insertOne", document });
+  }
+  insertMany(documents: readonly T[]): void {
+    for (const document of documents) this.insertOne(document);
+  }
+  updateOne(filter: Filter<T>, update: Update<T>, options: Options = {}): void {
+    this.#add({ ...options, name: "updateOne", filter, update });
+  }
+  updateMany(filter: Filter<T>, update: Update<T>, options: Options = {}): void {
+    this.#add({ ...options, name: "updateMany", filter, update });
+  }
+  deleteOne(filter: Filter<T>): void {
+    this.#add({ name: "deleteOne", filter });
+  }
+  deleteMany(filter: Filter<T>): void {
+    this.#add({ name: "deleteMany", filter });
+  }
+
+  #add(write: Write): void {
+    if (!this.#collected || this.#collected.hasEnded)
+      throw new Error(
+        `A write to ${this.#collection.collectionName} came outside of its transaction; remedy: await all work that uses tx.`,
+      );
+    this.#collected.add(this.#collection, copyOf(write) as Write);
+  }
+}
+
+/** The caller may change its objects before they are sent. Instances of other classes, such as ids, are values. */
+function copyOf(value: unknown): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map(copyOf);
+  if (value instanceof Date) return new Date(value);
+  if (!isPlain(value)) return value;
+  const copy: Record<string, unknown> = { ...value };
+  for (const key of Object.keys(copy)) copy[key] = copyOf(copy[key]);
+  return copy;
+}
+
+/** Also for objects of another realm, whose `Object.prototype` is not ours. */
+function isPlain(value: object): boolean {
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
+}

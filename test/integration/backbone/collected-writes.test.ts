@@ -1,0 +1,292 @@
+/** Writes whose result nobody reads share a command, and behave as if each had been sent at once. */
+import { beforeEach, describe, expect, it } from "@jest/globals";
+import { type Document, MongoClient } from "mongodb";
+import { consumerMixin, type Tx } from "#backbone";
+import { isDuplicateKey } from "#backbone/support";
+import { isolate } from "#backbone/testing";
+import { isInfrastructureFailure } from "../../../mixins/errors/failure.ts";
+import { withFailCommand } from "../../../proof/world/fail-point.ts";
+import { testServers } from "../../../proof/world/servers.ts";
+import { type Defer, setUp } from "../../support/fixtures/set-up.ts";
+
+interface Thing {
+  _id: string;
+  n?: number;
+  code?: string;
+}
+const things = (tx: Tx) => tx.collection<Thing>("things");
+
+const TRANSACTIONAL = new Set(["insert", "update", "delete", "bulkWrite", "find"]);
+let handle: (tx: Tx) => unknown = () => {};
+
+async function start(defer: Defer) {
+  const appName = `collected-${crypto.randomUUID()}`;
+  const { mongoUrl } = testServers();
+  const client = new MongoClient(mongoUrl, { monitorCommands: true, appName });
+  const admin = new MongoClient(mongoUrl);
+  defer(() => Promise.all([client.close(), admin.close()]).then(() => {}));
+  const commands: string[] = [];
+  client.on("commandStarted", ({ commandName, command }) => {
+    if (command.autocommit === false && TRANSACTIONAL.has(commandName))
+      commands.push(commandName);
+  });
+  const run = async (_event: unknown, tx: Tx) => handle(tx);
+  const consumes = { "plain.came": run, "pure.came": { handle: run, pure: true } };
+  const service = await isolate(
+    { name: "shop", mixins: [consumerMixin()], consumes },
+    { mongoClient: client },
+  );
+  defer(() => service.stop());
+  const { maxWireVersion } = await admin.db("admin").command({ hello: 1 });
+  const store = service.broker.backbone.store("shop" as string, {});
+  const failing = <T>(errorCode: number, work: () => Promise<T>): Promise<T> => {
+    const failCommands = ["bulkWrite", "insert"];
+    return withFailCommand(
+      admin,
+      { times: 1 },
+      { failCommands, errorCode, appName },
+      work,
+    );
+  };
+  return { service, store, commands, failing, isNew: maxWireVersion >= 25 };
+}
+
+const { service, store, commands, failing, isNew } = await setUp(start);
+const { db } = service;
+const stored = () => db.collection<Thing>("things").find().sort({ _id: 1 }).toArray();
+const count = (name: string) => db.collection(name).countDocuments();
+const job = (key: string, data: Document = {}) => ({ kind: "mail", key, data });
+
+beforeEach(async () => {
+  await db.collection("things").createIndex({ code: 1 }, { unique: true, sparse: true });
+  for (const name of ["things", "outbox", "jobs", "inbox"])
+    await db.collection(name).deleteMany({});
+  commands.length = 0;
+});
+
+describe("collected writes", () => {
+  it("are one command, or one for each collection before MongoDB 8", async () => {
+    await store.inTransaction(async (tx) => {
+      things(tx).later.insertMany([{ _id: "a" }, { _id: "b" }]);
+      await tx.schedule(job("1"));
+      tx.publish("thing.made", {});
+      tx.collection<Thing>("not_made_yet").later.insertOne({ _id: "c" });
+    });
+    expect(commands).toEqual(
+      isNew ? ["bulkWrite"] : ["insert", "update", "insert", "insert"],
+    );
+    expect(await Promise.all(["things", "jobs", "not_made_yet"].map(count))).toEqual([
+      2, 1, 1,
+    ]);
+    const row = await db.collection("outbox").findOne();
+    expect(row?.arrived.t).toBeGreaterThan(0);
+  });
+
+  it("keep their order, and the values that they had when they were made", async () => {
+    await store.inTransaction(async (tx) => {
+      const { later } = things(tx);
+      const data = { _id: "", n: 0 };
+      for (const _id of ["a", "b", "c"]) {
+        later.insertOne(Object.assign(data, { _id, n: data.n + 1 }));
+        await tx.schedule(job(_id, data));
+      }
+      later.updateMany({}, { $inc: { n: 10 } });
+      later.deleteOne({ _id: "b" });
+      later.updateOne({ _id: "b" }, [{ $set: { n: 0 } }], { upsert: true });
+      later.deleteMany({ n: 13 });
+      await tx.unschedule(job("c"));
+    });
+    expect(await stored()).toEqual([
+      { _id: "a", n: 11 },
+      { _id: "b", n: 0 },
+    ]);
+    const jobs = await db.collection("jobs").find().sort({ _id: 1 }).toArray();
+    expect(jobs.map(({ data }) => data.n)).toEqual([1, 2]);
+  });
+
+  it("are seen by every way to read their collection, also by several at once", async () => {
+    const direct = service.broker.backbone.database("shop").collection("things");
+    const joined = [
+      { $lookup: { from: "things", pipeline: [], as: "all" } },
+      { $unwind: "$all" },
+    ];
+    await db.collection("one").insertOne({});
+    await store.inTransaction(async (tx) => {
+      const { session } = tx;
+      const reads = [
+        () => things(tx).countDocuments({}),
+        async () => (await things(tx).find({}).sort({ _id: 1 }).toArray()).length,
+        async () => (await Array.fromAsync(things(tx).find({}))).length,
+        async () => (await things(tx).updateMany({}, { $inc: { n: 1 } })).matchedCount,
+        async () => (await direct.distinct("_id", {}, { session })).length,
+        async () =>
+          (await tx.db.collection("one").aggregate(joined, { session }).toArray()).length,
+      ];
+      for (const [index, read] of reads.entries()) {
+        things(tx).later.insertOne({ _id: String(index) });
+        expect(await Promise.all([read(), read()])).toEqual([index + 1, index + 1]);
+      }
+      await tx.schedule(job("1"));
+      expect(await tx.db.collection("jobs").findOne({}, { session })).not.toBeNull();
+    });
+  });
+
+  it("stay together during reads of other collections, and in a loop over a cursor", async () => {
+    await db.collection<Thing>("things").insertMany([{ _id: "a" }, { _id: "b" }]);
+    await store.inTransaction(async (tx) => {
+      for await (const { _id } of things(tx).find({})) {
+        things(tx).later.updateOne({ _id }, { $set: { n: 1 } });
+        await tx.collection("jobs").findOne({});
+      }
+    });
+    expect(commands).toEqual(["find", "find", "find", "update"]);
+  });
+
+  it("may be more than one command holds", async () => {
+    const text = "x".repeat(200_000);
+    await store.inTransaction(async (tx) => {
+      things(tx).later.insertMany(
+        Array.from({ length: 1_200 }, (_, n) => ({ _id: `${n}` })),
+      );
+      for (let n = 0; n < 90; n++) tx.publish("thing.made", { text });
+    });
+    expect([await count("things"), await count("outbox")]).toEqual([1_200, 90]);
+  });
+
+  it("are refused after the end of their transaction", async () => {
+    const tx = await store.inTransaction(async (tx) => tx);
+    expect(() => things(tx).later.insertOne({ _id: "a" })).toThrow("outside of its");
+    await expect(tx.schedule(job("1"))).rejects.toThrow("outside of its");
+  });
+});
+
+describe("a collected write that fails", () => {
+  const twice = (tx: Tx): void => {
+    tx.publish("thing.made", {});
+    things(tx).later.insertMany(["a", "b"].map((_id) => ({ _id, code: "same" })));
+  };
+  const once = async (tx: Tx): Promise<void> => {
+    tx.publish("thing.made", {});
+    things(tx).later.updateOne({ _id: "a" }, { $inc: { n: 1 } }, { upsert: true });
+  };
+
+  it("ends the transaction with a duplicate key that names its index", async () => {
+    const error = await store.inTransaction(async (tx) => twice(tx)).catch((e) => e);
+    expect([isDuplicateKey(error), isInfrastructureFailure(error)]).toEqual([
+      true,
+      false,
+    ]);
+    expect(error.keyPattern).toEqual({ code: 1 });
+    expect([await count("things"), await count("outbox")]).toEqual([0, 0]);
+  });
+
+  it.each([
+    ["swallows", () => null],
+    ["replaces", () => Promise.reject(new Error("The name is taken."))],
+  ])(
+    "does so even if the operation that waited for it %s the error",
+    async (_, react) => {
+      const ended = store.inTransaction(async (tx) => {
+        twice(tx);
+        await things(tx).insertOne({ _id: "c" }).catch(react);
+      });
+      await expect(ended).rejects.toMatchObject({ code: 11_000 });
+      expect(await count("things")).toBe(0);
+    },
+  );
+
+  it("commits nothing if the driver refuses it, which MongoDB does not notice", async () => {
+    const ended = store.inTransaction(async (tx) => {
+      await things(tx).insertOne({ _id: "a" });
+      tx.publish("thing.made", {});
+      things(tx).later.updateOne({ _id: "a" }, { n: 1 });
+      await things(tx)
+        .findOne({})
+        .catch(() => null);
+    });
+    await expect(ended).rejects.toThrow("atomic");
+    expect([await count("things"), await count("outbox")]).toEqual([0, 0]);
+  });
+
+  it("is tried again after a conflict", async () => {
+    await Promise.all(Array.from({ length: 6 }, () => store.inTransaction(once)));
+    expect([await stored(), await count("outbox")]).toEqual([[{ _id: "a", n: 6 }], 6]);
+  });
+
+  it("is tried again after a step-down, and is an outage on a full disk", async () => {
+    await failing(10_107, () => store.inTransaction(once));
+    const error = await failing(14_031, () => store.inTransaction(once).catch((e) => e));
+    expect([error.code, isInfrastructureFailure(error)]).toEqual([14_031, true]);
+    expect([await stored(), await count("outbox")]).toEqual([[{ _id: "a", n: 1 }], 1]);
+  });
+});
+
+const other = await setUp(start);
+
+(isNew ? it : it.skip)(
+  "a server that turns out to lack bulkWrite gets single commands",
+  async () => {
+    const write = async (tx: Tx): Promise<void> => {
+      tx.publish("thing.made", {});
+      await tx.schedule(job("1"));
+    };
+    await other.failing(59, () => other.store.inTransaction(write));
+    expect(other.commands).toEqual(["bulkWrite", "insert", "update"]);
+    expect(await other.service.published()).toHaveLength(1);
+  },
+);
+
+describe("the inbox entry", () => {
+  const eventId = "0198c0de-0000-7000-8000-000000000001";
+  const deliver = (eventType: string) => service.deliver(eventType, {}, { eventId });
+
+  it("comes before a handler, which therefore never runs for a duplicate", async () => {
+    let runs = 0;
+    handle = () => runs++;
+    expect([await deliver("plain.came"), await deliver("plain.came"), runs]).toEqual([
+      "handled",
+      "duplicate",
+      1,
+    ]);
+  });
+
+  it("goes with the writes of a pure handler, whose duplicate has no effect", async () => {
+    let hooks = 0;
+    handle = (tx) => {
+      things(tx).later.updateOne({ _id: "a" }, { $inc: { n: 1 } }, { upsert: true });
+      tx.publish("thing.made", {});
+      tx.afterCommit(() => hooks++);
+    };
+    expect(await deliver("pure.came")).toBe("handled");
+    expect(commands).toEqual(isNew ? ["bulkWrite"] : ["insert", "update", "insert"]);
+    expect(await deliver("pure.came")).toBe("duplicate");
+    expect([await stored(), await count("outbox"), hooks]).toEqual([
+      [{ _id: "a", n: 1 }],
+      1,
+      1,
+    ]);
+  });
+
+  it.each<[string, typeof handle]>([
+    ["its own duplicate key", (tx) => things(tx).insertOne({ _id: "a" })],
+    [
+      "what it finds",
+      async (tx) => {
+        if (await things(tx).findOne({})) throw new Error("It is there already.");
+        things(tx).later.insertOne({ _id: "a" });
+      },
+    ],
+  ])("shows a duplicate although a pure handler fails on %s", async (_, handler) => {
+    handle = handler;
+    expect([await deliver("pure.came"), await deliver("pure.came")]).toEqual([
+      "handled",
+      "duplicate",
+    ]);
+  });
+
+  it("is not written if a pure handler fails for a new event", async () => {
+    handle = (tx) => things(tx).later.insertMany([{ _id: "a" }, { _id: "a" }]);
+    await expect(deliver("pure.came")).rejects.toMatchObject({ code: 11_000 });
+    expect(await count("inbox")).toBe(0);
+  });
+});
