@@ -14,6 +14,7 @@ import { samplePool } from "./metrics/pool.ts";
 import { borrowed, createMongoClient } from "./mongo/client.ts";
 import { withTimedReads } from "./mongo/timed-reads.ts";
 import type { BackboneOptions, Settings } from "./options.ts";
+import { BlindCommits } from "./outbox/blind-commits.ts";
 import { GroupCommit } from "./outbox/group-commit.ts";
 import type { BackgroundStore, GroupOptions } from "./outbox/store.ts";
 import {
@@ -103,6 +104,12 @@ export function createBackbone(
     databases.set(service, known);
     return known;
   };
+  const blindCommits = new Map<string, BlindCommits>();
+  const blindCommitsOf = (service: string): BlindCommits => {
+    const known = blindCommits.get(service) ?? new BlindCommits(client);
+    blindCommits.set(service, known);
+    return known;
+  };
   const wakers = new Map<string, WakerOf[]>();
   const transactionOptions = (service: string, cause: EventMeta): TransactionOptions => ({
     client,
@@ -111,6 +118,7 @@ export function createBackbone(
     registry,
     now: clock(),
     cause,
+    blindCommits: blindCommitsOf(service),
     onCommitted: (row) => activity.committed(database(service).databaseName, row),
     wakerOf: (lane) => {
       const runners = wakers.get(service) ?? [];

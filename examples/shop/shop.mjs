@@ -6,11 +6,18 @@ import {
   outboxMixin,
 } from "@residents/backbone";
 import { ServiceBroker } from "moleculer";
+import { ObjectId } from "mongodb";
+
+const { MONGO_URL, AMQP_URL, DB_PREFIX = "app", LOG_LEVEL = "warn" } = process.env;
 
 export const broker = new ServiceBroker({
-  logLevel: process.env.LOG_LEVEL ?? "warn",
+  logLevel: LOG_LEVEL,
   middlewares: [
-    backbone({ mongoUrl: process.env.MONGO_URL, amqpUrl: process.env.AMQP_URL }),
+    backbone({
+      mongoUrl: MONGO_URL,
+      amqpUrl: AMQP_URL,
+      database: (service) => `${DB_PREFIX}_${service}`,
+    }),
   ],
 });
 
@@ -23,8 +30,10 @@ broker.createService({
       handler(ctx) {
         const { sku } = ctx.params;
         return this.transaction(ctx, async (tx) => {
-          const { insertedId } = await tx.collection("orders").insertOne({ sku });
-          const orderId = insertedId.toHexString();
+          const _id = new ObjectId();
+          const orderId = _id.toHexString();
+          // `later`: the order and its event go to MongoDB together.
+          tx.collection("orders").later.insertOne({ _id, sku });
           tx.publish("order.placed", { orderId, sku });
           return { orderId };
         });
@@ -37,9 +46,14 @@ broker.createService({
   name: "shipping",
   mixins: [consumerMixin()],
   consumes: {
-    async "order.*"({ payload: { orderId, sku } }, tx) {
-      if (!/^[A-Z]-\d+$/.test(sku)) throw new Error(`${sku} is not in the warehouse.`);
-      await tx.collection("shipments").insertOne({ orderId, sku });
+    "order.*": {
+      // It uses nothing but `tx`, so its inbox entry can go with its write.
+      pure: true,
+      handle({ payload: { orderId, sku } }, tx) {
+        if (!/^[A-Z]-\d+$/.test(sku)) throw new Error(`${sku} is not in the warehouse.`);
+        tx.collection("shipments").later.insertOne({ orderId, sku });
+        tx.afterCommit(() => broker.localBus.emit("shipped", orderId));
+      },
     },
   },
 });

@@ -44,6 +44,7 @@ export function afterCollected<C extends Pick<Collection, "namespace">>(
     const used = name === "aggregate" ? undefined : namespace;
     wrap(collection, name, (run, args) => {
       const collected = collectedOf(partOf(args[place], "session"));
+      collected?.noteUse();
       if (!collected?.holdsUp(used)) return run();
       return isCursor ? waiting(run() as object, collected) : collected.send().then(run);
     });

@@ -20,6 +20,7 @@ export class CollectedWrites {
   /** It stays after a failure, so that a transaction can't commit because somebody has caught the error. */
   #sending: Promise<void> | undefined;
   #hasEnded = false;
+  #isBlind = true;
 
   constructor(client: MongoClient, session: ClientSession) {
     this.#client = client;
@@ -37,6 +38,16 @@ export class CollectedWrites {
     const known = this.#waiting.get(namespace);
     if (known) known.writes.push(write);
     else this.#waiting.set(namespace, { collection, writes: [write] });
+  }
+
+  /** Says that the session is or may be used for more than these writes. */
+  noteUse(): void {
+    this.#isBlind = false;
+  }
+
+  /** Hands the writes over to be committed elsewhere, if they are the whole transaction. */
+  takeIfBlind(): WritesOf[] | undefined {
+    return this.#isBlind && this.#waiting.size > 0 ? this.#take() : undefined;
   }
 
   /** Whether an operation must wait for `send`. Without a namespace, it may use any collection. */
@@ -66,9 +77,14 @@ export class CollectedWrites {
   }
 
   async #sendWaiting(): Promise<void> {
+    this.noteUse();
+    await sendWrites(this.#client, this.#session, this.#take());
+    this.#sending = undefined;
+  }
+
+  #take(): WritesOf[] {
     const all = [...this.#waiting.values()];
     this.#waiting.clear();
-    await sendWrites(this.#client, this.#session, all);
-    this.#sending = undefined;
+    return all;
   }
 }

@@ -13,6 +13,7 @@ import type { CollectedWrites } from "../mongo/collected-writes.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { crashPoint } from "../process/crash-point.ts";
+import type { BlindCommits } from "./blind-commits.ts";
 import {
   DEFAULT_LANE,
   deleteJob,
@@ -71,6 +72,8 @@ export interface TransactionOptions {
   cause: EventMeta;
   /** Provides the function that wakes the service's job runner in this process. */
   wakerOf?: WakerOf;
+  /** Those of `db`. Absent: every transaction commits by itself. */
+  blindCommits?: BlindCommits;
   /** Called for each outbox row after the commit. */
   onCommitted?: (row: OutboxRow) => void;
 }
@@ -87,16 +90,21 @@ export async function inTransaction<O extends string, R>(
   options: TransactionOptions,
   work: (tx: Tx<O>) => Promise<R>,
 ): Promise<R> {
-  const { result, committed } = await withTransaction(
-    options.client,
+  const { client, blindCommits } = options;
+  const { result, committed, blind } = await withTransaction(
+    client,
     async (session, collected) => {
       const { tx, committed } = openTx<O>(options, session, collected);
       const result = await work(tx);
-      await collected.send();
-      crashPoint("service.in-transaction");
-      return { result, committed };
+      const blind = blindCommits && collected.takeIfBlind();
+      if (!blind) {
+        await collected.send();
+        crashPoint("service.in-transaction");
+      }
+      return { result, committed, blind };
     },
   );
+  if (blind) await blindCommits?.commit(blind);
   crashPoint("service.after-commit");
   committed();
   return result;
@@ -133,7 +141,10 @@ export function openTx<O extends string>(
     hooks.push(() => options.onCommitted?.(row));
   };
   const tx: Tx<O> = {
-    session,
+    get session() {
+      collected.noteUse();
+      return session;
+    },
     db,
     ...writer,
     publish: (eventType, payload, factOptions = {}) => {

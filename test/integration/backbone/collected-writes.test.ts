@@ -48,10 +48,21 @@ async function start(defer: Defer) {
       work,
     );
   };
-  return { service, store, commands, failing, isNew: maxWireVersion >= 25 };
+  const failingCommits = <T>(how: object, work: () => Promise<T>): Promise<T> => {
+    const data = { ...how, failCommands: ["commitTransaction"], appName };
+    return withFailCommand(admin, "alwaysOn", data, work);
+  };
+  return {
+    service,
+    store,
+    commands,
+    failingCommits,
+    failing,
+    isNew: maxWireVersion >= 25,
+  };
 }
 
-const { service, store, commands, failing, isNew } = await setUp(start);
+const { service, store, commands, failingCommits, failing, isNew } = await setUp(start);
 const { db } = service;
 const stored = () => db.collection<Thing>("things").find().sort({ _id: 1 }).toArray();
 const count = (name: string) => db.collection(name).countDocuments();
@@ -218,6 +229,69 @@ describe("a collected write that fails", () => {
     const error = await failing(14_031, () => store.inTransaction(once).catch((e) => e));
     expect([error.code, isInfrastructureFailure(error)]).toEqual([14_031, true]);
     expect([await stored(), await count("outbox")]).toEqual([[{ _id: "a", n: 1 }], 1]);
+  });
+});
+
+describe("simultaneous transactions that only collect writes", () => {
+  const make = (thing: Thing) =>
+    store.inTransaction(async (tx) => {
+      things(tx).later.insertOne(thing);
+      return tx.publish("thing.made", thing);
+    });
+  const twenty = Array.from({ length: 20 }, (_, n) => ({ _id: `${n}`, code: `${n}` }));
+  const published = async () =>
+    (await service.published()).map(({ payload }) => payload._id).sort();
+
+  it("share their commands", async () => {
+    await Promise.all(twenty.map(make));
+    expect(commands.length).toBeLessThan(20);
+    expect(await published()).toEqual(twenty.map(({ _id }) => _id).sort());
+  });
+
+  it("fail alone", async () => {
+    await make({ _id: "first", code: "7" });
+    const results = await Promise.allSettled(twenty.map(make));
+    expect(results.flatMap((one, n) => (one.status === "rejected" ? [n] : []))).toEqual([
+      7,
+    ]);
+    expect(results[7]).toMatchObject({ reason: { code: 11_000 } });
+    expect(await published()).toEqual((await stored()).map(({ _id }) => _id));
+    expect(await count("things")).toBe(20);
+  });
+
+  it("do not wait for one that meets a conflict", async () => {
+    await using session = db.client.startSession();
+    session.startTransaction();
+    await db.collection<Thing>("things").insertOne({ _id: "7" }, { session });
+    const all = twenty.map(make);
+    await Promise.all(all.toSpliced(7, 1));
+    await session.abortTransaction();
+    await all[7];
+    expect(await count("things")).toBe(20);
+  });
+
+  it("are not sent again after a commit whose result is unknown", async () => {
+    const unknown = { writeConcernError: { code: 100, errmsg: "Not enough nodes" } };
+    const results = await failingCommits(unknown, () =>
+      Promise.allSettled(
+        twenty.map(() => store.inTransaction(async (tx) => tx.publish("thing.made", {}))),
+      ),
+    );
+    expect(results.map((one) => one.status === "rejected" && one.reason.code)).toEqual(
+      twenty.map(() => 100),
+    );
+    expect(await count("outbox")).toBe(20);
+  });
+
+  it("do not include one that has used its session", async () => {
+    await make({ _id: "first" });
+    const own = db.client.db(db.databaseName).collection<Thing>("things");
+    const ended = store.inTransaction(async (tx) => {
+      await own.insertOne({ _id: "a" }, { session: tx.session });
+      things(tx).later.insertOne({ _id: "first" });
+    });
+    await expect(ended).rejects.toMatchObject({ code: 11_000 });
+    expect(await stored()).toEqual([{ _id: "first" }]);
   });
 });
 
