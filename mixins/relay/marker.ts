@@ -11,6 +11,8 @@ export interface MarkerOptions {
   epoch: () => number;
   /** Whether marks may still be written. Checked before each batch. */
   mayWrite: () => boolean;
+  /** Whether nothing waits for the marks, so that they may form larger batches. Default: no. */
+  mayLinger?: () => boolean;
   /** Called when a database starts to refuse marks, and then once a minute. */
   onError: (error: unknown, database: string) => void;
 }
@@ -46,11 +48,12 @@ export class Marker {
   }
 
   #open(database: string): MarksOfDatabase {
-    const { client, epoch, mayWrite, onError } = this.#options;
+    const { client, epoch, mayWrite, mayLinger = () => false, onError } = this.#options;
     const marks = new MarksOfDatabase({
       db: client.db(database),
       epoch,
       mayWrite,
+      mayLinger,
       onError: (error) => onError(error, database),
       beforeWrite: () => crashPoint("relay.before-mark"),
       afterWrite: () => crashPoint("relay.after-mark"),

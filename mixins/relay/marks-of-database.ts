@@ -12,8 +12,10 @@ import { inBulk, notPublished, nowPublished } from "./queries.ts";
 
 /** Maximum batch size. */
 const BATCH = 1_000;
-/** How long a smaller batch waits for more, in milliseconds. The checkpoint waits as well, and a short tenure has to get on. */
+/** How long a smaller batch waits for more, in milliseconds. The checkpoint waits as well. */
 const LINGER_MS = 50;
+/** How much longer it waits if nothing depends on it. A receipt costs MongoDB about as much as a transaction. */
+const UNHURRIED_MS = 200;
 /** A batch of this size is written immediately. It is well below the relay's window, which pending marks occupy. */
 const ENOUGH = 200;
 const RETRY_MS = 200;
@@ -34,6 +36,7 @@ export interface MarksOptions {
   db: Db;
   epoch: () => number;
   mayWrite: () => boolean;
+  mayLinger: () => boolean;
   /** Called when writes start to fail, and then once a minute. */
   onError: (error: unknown) => void;
   beforeWrite: () => void;
@@ -75,6 +78,8 @@ export class MarksOfDatabase {
     this.#running = true;
     while (this.#pending.length > 0) {
       if (this.#pending.length < ENOUGH) await this.#company.wait(LINGER_MS);
+      if (this.#pending.length < ENOUGH && this.#options.mayLinger())
+        await this.#company.wait(UNHURRIED_MS);
       if (!this.#options.mayWrite()) break;
       await this.#write(this.#pending.slice(0, BATCH));
       if (this.isStuck)

@@ -107,11 +107,18 @@ export class Tenure {
       window: settings.relay.window,
     });
     const mayGoOn = (): boolean => this.#mayGoOn;
+    const since = performance.now();
     this.#marker = new Marker({
       client,
       epoch: () => lease.epoch,
       // Also at the end of the tenure, so that confirmed rows are marked.
       mayWrite: () => lease.valid,
+      // A short tenure has to get on, a small window fills up, and `settled()` waits for the marks.
+      mayLinger: () =>
+        !this.#ended &&
+        performance.now() - since > SAVE_MS * 4 &&
+        this.#marker.pending < settings.relay.window / 8 &&
+        !backbone.activity.rows,
       onError: (error, database) => {
         logger.warn(
           `Relay: marks of ${database} are tried again (${messageOfError(error)}).`,
