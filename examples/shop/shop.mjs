@@ -49,6 +49,8 @@ broker.createService({
     "order.*": {
       // It uses nothing but `tx`, so its inbox entry can go with its write.
       pure: true,
+      // The customer is waiting, so it does not wait for a larger batch.
+      interactive: true,
       handle({ payload: { orderId, sku } }, tx) {
         if (!/^[A-Z]-\d+$/.test(sku)) throw new Error(`${sku} is not in the warehouse.`);
         tx.collection("shipments").later.insertOne({ orderId, sku });

@@ -11,7 +11,9 @@ export const IGNORED_LINGER_MS = 500;
 export interface Candidate {
   readonly event: { readonly meta: { readonly aggregateId?: string } };
   /** undefined: the event is ignored and only gets an inbox entry. */
-  readonly handler: Pick<EventHandler, "batch" | "handleAll" | "lingerMs"> | undefined;
+  readonly handler:
+    | Pick<EventHandler, "batch" | "handleAll" | "lingerMs" | "interactive">
+    | undefined;
   readonly state: { readonly deliveryCount: number };
 }
 
@@ -88,7 +90,7 @@ export function takeNext<W extends Candidate>(
     isBatchable(work) && (shared.length === 0 || !takesAll(work));
   const chunk = firstOf(buffer, isFree, limits.batch, canShare);
   const isFirst = shared.length === 0 && !taken;
-  return isFirst || chunk.length >= limits.beside
+  return isFirst || chunk.length >= limits.beside || chunk.some(isWatched)
     ? take(buffer, chunk, "shared")
     : undefined;
 }
@@ -137,6 +139,8 @@ function takeSuspect<W extends Candidate>(
 const isSuspect = ({ state }: Candidate): boolean => state.deliveryCount >= SUSPECT_AFTER;
 
 const aggregateOf = ({ event }: Candidate): string | undefined => event.meta.aggregateId;
+
+const isWatched = ({ handler }: Candidate): boolean => handler?.interactive === true;
 
 const takesAll = ({ handler }: Candidate): boolean => handler?.handleAll !== undefined;
 

@@ -14,7 +14,10 @@ interface HandlerOptions {
    * Nobody waits for the effect, so a message may wait this long for others to share its transaction, in milliseconds.
    */
   readonly lingerMs?: number;
-  /** Somebody is watching for the effect, so it does not wait for the transactions of the node's other services. */
+  /**
+   * Somebody is watching for the effect, so it does not wait for the transactions of the node's other services, and
+   * may start beside one of its own.
+   */
   readonly interactive?: boolean;
   /**
    * The handler of a wildcard also receives other teams' events that no contract declares. Their payloads are not

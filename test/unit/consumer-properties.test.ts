@@ -142,6 +142,9 @@ describe("the consumer", () => {
     expect(takeNext([...first.chunk], [], limits, taken)?.chunk).toHaveLength(5);
     const single = { ...(tooFew[0] as Candidate), handler: { batch: false } };
     expect(takeNext([single], [], limits, taken)?.kind).toBe("single");
+    const watched = { ...single, handler: { interactive: true } };
+    expect(takeNext([watched], [first], limits)?.chunk).toEqual([watched]);
+    expect(takeNext([watched], [first, second], limits)).toBeUndefined();
   });
 });
 
