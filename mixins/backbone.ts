@@ -125,8 +125,8 @@ export function createBackbone(
       const wakes = runners.flatMap((wakerOf) => wakerOf(lane) ?? []);
       if (runners.length > 0 && wakes.length === 0)
         throw new Error(`${service}: no pool has the lane ${lane}.`);
-      return () => {
-        for (const wake of wakes) wake();
+      return (dueAt, isDue) => {
+        for (const wake of wakes) wake(dueAt, isDue);
       };
     },
   });

@@ -163,14 +163,28 @@ export async function hasDueJob(
   return (await jobs.findOne(dueOf(lanes, claim), { projection: { _id: 1 } })) !== null;
 }
 
+/** The earliest due time in these lanes, including that of running jobs. */
+export async function firstDueAt(
+  jobs: Collection<JobDoc>,
+  lanes: readonly string[],
+  kinds: readonly string[],
+): Promise<Date | undefined> {
+  const options = { sort: { dueAt: 1 }, projection: { dueAt: 1 } } as const;
+  return (await jobs.findOne(jobsOf(lanes, kinds), options))?.dueAt;
+}
+
+const jobsOf = (lanes: readonly string[], kinds: readonly string[]): Filter<JobDoc> => ({
+  // Jobs in the default lane have no lane field.
+  lane: { $in: (lanes.includes(DEFAULT_LANE) ? [null, ...lanes] : lanes) as string[] },
+  kind: { $in: kinds },
+});
+
 const dueOf = (
   lanes: readonly string[],
   { kinds, now }: Omit<Claim, "lane">,
 ): Filter<JobDoc> => ({
-  // Jobs in the default lane have no lane field.
-  lane: { $in: (lanes.includes(DEFAULT_LANE) ? [null, ...lanes] : lanes) as string[] },
+  ...jobsOf(lanes, kinds),
   dueAt: { $lte: now },
-  kind: { $in: kinds },
   $expr: { $lte: ["$leasedUntil", "$$NOW"] },
 });
 

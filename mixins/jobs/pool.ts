@@ -96,7 +96,8 @@ export class JobPool {
    */
   async #pollIfDue(): Promise<void> {
     if (performance.now() < this.#pollAt) return;
-    this.#pollAt = performance.now() + POLL_MS;
+    // All pools poll at the same moment, so that an idle process wakes up once.
+    this.#pollAt = (Math.floor(performance.now() / POLL_MS) + 1) * POLL_MS;
     if (await this.#work.hasDue(this.#lanes.names)) this.#lanes.openAll();
   }
 

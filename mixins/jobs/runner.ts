@@ -18,12 +18,14 @@ import {
   awayPauseMs,
   claimJobs,
   ensureJobIndexes,
+  firstDueAt,
   hasDueJob,
   isAwayTooLong,
   type Retry,
   releaseJob,
   type Settle,
 } from "./job.ts";
+import { NextDue } from "./next-due.ts";
 import { JobPool, type PoolOptions } from "./pool.ts";
 import { jobSpan } from "./trace.ts";
 
@@ -62,6 +64,9 @@ export class JobRunner<O extends string> implements Worker {
   readonly #poolOf = new Map<string, JobPool>();
   /** The jobs that are running. */
   readonly #begun = new Set<JobDoc>();
+  readonly #nextDue = new NextDue(() =>
+    firstDueAt(this.#jobs, [...this.#poolOf.keys()], [...this.#kinds.keys()]),
+  );
   #running = false;
 
   constructor(options: JobRunnerOptions<O>) {
@@ -69,11 +74,15 @@ export class JobRunner<O extends string> implements Worker {
     const { tools, pools = [] } = options;
     const work = {
       logger: tools.logger,
-      hasDue: (lanes: readonly string[]) => hasDueJob(this.#jobs, lanes, this.#wanted()),
+      hasDue: async (lanes: readonly string[]) =>
+        (await this.#nextDue.isReached(options.backbone.clock())) &&
+        hasDueJob(this.#jobs, lanes, this.#wanted()),
       claim: (lane: string, most: number) =>
         claimJobs(this.#jobs, { lane, ...this.#wanted() }, most),
-      run: (job: JobDoc) => this.#run(job),
-      release: (job: JobDoc) => releaseJob(this.#jobs, job),
+      // After a failure, the job is still there.
+      run: (job: JobDoc) => this.#run(job).finally(() => this.#nextDue.expect(job.dueAt)),
+      release: (job: JobDoc) =>
+        releaseJob(this.#jobs, job).finally(() => this.#nextDue.expect(job.dueAt)),
     };
     this.#pools = [DEFAULT_POOL, ...pools].map((pool) => {
       const made = new JobPool(pool, work);
@@ -82,7 +91,11 @@ export class JobRunner<O extends string> implements Worker {
     });
     options.backbone.addWaker(options.service, (lane) => {
       const pool = this.#poolOf.get(lane);
-      return pool && (() => pool.add(lane));
+      if (!pool) return undefined;
+      return (dueAt, isDue) => {
+        this.#nextDue.expect(dueAt);
+        if (isDue) pool.add(lane);
+      };
     });
   }
 
@@ -109,7 +122,9 @@ export class JobRunner<O extends string> implements Worker {
 
   async waiting(): Promise<string | undefined> {
     const lanes = this.#pools.flatMap((pool) => pool.usableLanes);
-    if (!(await hasDueJob(this.#jobs, lanes, this.#wanted()))) return undefined;
+    const wanted = this.#wanted();
+    if (!(await hasDueJob(this.#jobs, lanes, wanted))) return undefined;
+    this.#nextDue.expect(wanted.now);
     for (const pool of this.#pools) pool.wake();
     return `${this.#options.service} has jobs that are due`;
   }
@@ -119,6 +134,7 @@ export class JobRunner<O extends string> implements Worker {
     this.#running = true;
     const { backbone, service } = this.#options;
     backbone.activity.workers.add(this);
+    this.#nextDue.expect(backbone.clock());
     await ensureJobIndexes(backbone.database(service));
     if (this.#running) for (const pool of this.#pools) pool.start();
   }

@@ -1,4 +1,5 @@
 /** The metrics of a node, and the samplers that keep its gauges up to date. `serveThrough` says where they go. */
+import { inTime } from "../time/in-time.ts";
 import type { Labels, MetricDef, MetricName, MetricTable } from "./metric-table.ts";
 import { METRICS } from "./table.ts";
 
@@ -9,6 +10,8 @@ export type Instrument = (
   labels: Readonly<Record<string, string>>,
 ) => void;
 const SAMPLE_MS = 5_000;
+/** A reader gets the previous values if a server takes longer, in milliseconds. */
+const PATIENCE_MS = 1_000;
 
 export interface MetricsOptions {
   /** The beginning of every name in Prometheus format. Default: `backbone_`. */
@@ -33,7 +36,11 @@ export class Metrics {
   readonly #prefix: string;
   readonly #instruments = new Map<string, Instrument>();
   readonly #samplers = new Set<Sampler>();
+  readonly #forReaders = new Set<Sampler>();
   readonly #running = new Set<Sampler>();
+  #readersRefresh = false;
+  #refreshedAt = Number.NEGATIVE_INFINITY;
+  #refreshing: Promise<void> = Promise.resolve();
   #timer: NodeJS.Timeout | undefined;
 
   /** @throws Error if the prefix is invalid or a metric is declared twice */
@@ -46,8 +53,16 @@ export class Metrics {
     this.table = merged([METRICS, ...tables]);
   }
 
-  /** Enables the metrics. @param create registers one under its full name */
-  serveThrough(create: (name: string, def: MetricDef) => Instrument): void {
+  /**
+   * Enables the metrics.
+   * @param create registers one under its full name
+   * @param readersRefresh whoever reads them calls `refresh` first
+   */
+  serveThrough(
+    create: (name: string, def: MetricDef) => Instrument,
+    { readersRefresh = false } = {},
+  ): void {
+    this.#readersRefresh = readersRefresh;
     for (const [name, def] of Object.entries(this.table))
       this.#instruments.set(name, create(this.prometheusName(name), def));
   }
@@ -88,10 +103,28 @@ export class Metrics {
     });
   }
 
+  /** For a sampler that asks a server. Where readers call `refresh`, it is called only then; elsewhere every 5 s. */
+  sampleForReaders(sampler: Sampler): () => void {
+    this.#forReaders.add(sampler);
+    return () => this.#forReaders.delete(sampler);
+  }
+
+  /** Call it before reading the metrics. Values younger than 5 s are kept. Never rejects. */
+  refresh(): Promise<void> {
+    if (this.#timer && performance.now() - this.#refreshedAt >= SAMPLE_MS) {
+      this.#refreshedAt = performance.now();
+      const sampling = this.#runAll(this.#forReaders);
+      this.#refreshing = inTime(PATIENCE_MS, sampling, Error).catch(() => {});
+    }
+    return this.#refreshing;
+  }
+
   /** Starts sampling. */
   start(): void {
     if (!this.isEnabled) return;
-    this.#timer ??= setInterval(() => void this.sampleNow(), SAMPLE_MS).unref();
+    const sample = () =>
+      void (this.#readersRefresh ? this.#runAll(this.#samplers) : this.sampleNow());
+    this.#timer ??= setInterval(sample, SAMPLE_MS).unref();
   }
 
   stop(): void {
@@ -110,7 +143,11 @@ export class Metrics {
     }
   }
 
-  async sampleNow(): Promise<void> {
-    await Promise.allSettled([...this.#samplers].map((sampler) => this.#run(sampler)));
+  async #runAll(samplers: Iterable<Sampler>): Promise<void> {
+    await Promise.allSettled([...samplers].map((sampler) => this.#run(sampler)));
+  }
+
+  sampleNow(): Promise<void> {
+    return this.#runAll([...this.#samplers, ...this.#forReaders]);
   }
 }

@@ -78,8 +78,10 @@ export interface TransactionOptions {
   onCommitted?: (row: OutboxRow) => void;
 }
 
-/** Returns a function that wakes the runner for a lane, or undefined if the lane does not exist. */
-export type WakerOf = (lane: string) => (() => void) | undefined;
+/** Returns a function that tells the runner of a job in this lane, or undefined if the lane does not exist. */
+export type WakerOf = (
+  lane: string,
+) => ((dueAt: Date, isDue: boolean) => void) | undefined;
 
 const nobody: WakerOf = () => undefined;
 
@@ -131,10 +133,9 @@ export function openTx<O extends string>(
   const collection = <T extends Document>(name: string) =>
     new SessionCollection<T>(db.collection<T>(name), session, isShared, collected);
   const writer = { now, cause, collection };
-  /** Later jobs are found by polling. */
   const wakeWhenDue = ({ lane = DEFAULT_LANE, dueAt = now }: NewJob): void => {
     const wake = wakerOf(lane);
-    if (wake && dueAt <= now) hooks.push(wake);
+    if (wake) hooks.push(() => wake(dueAt, dueAt <= now));
   };
   const enqueue = (row: OutboxRow): void => {
     collected.add(db.collection(OUTBOX), { name: "insertOne", document: row });

@@ -10,6 +10,9 @@ import type { Clock } from "../time/clock.ts";
 /** The relay is stalled if rows have waited this long and nothing was published in that time. Milliseconds. */
 export const STANDSTILL_MS = 15_000;
 
+/** Rows that the change stream has not shown are noticed after this long at most. Milliseconds. */
+export const ALL_AFTER_MS = 60_000;
+
 /** Stored with the lease, for operators. */
 export interface RelayReport {
   stalled: boolean;
@@ -28,9 +31,19 @@ export class BacklogMonitor {
   readonly #options: BacklogMonitorOptions;
   #progressAt = performance.now();
   #oldest: { at: Date; seenAt: number } | undefined;
+  /** Outboxes in which a row was waiting at the last look, or has arrived since. */
+  readonly #busy = new Set<string>();
+  readonly #noticedSinceLook = new Set<string>();
+  #allReadAt = Number.NEGATIVE_INFINITY;
 
   constructor(options: BacklogMonitorOptions) {
     this.#options = options;
+  }
+
+  /** The relay has come across a row. */
+  noticed(database: string): void {
+    this.#busy.add(database);
+    this.#noticedSinceLook.add(database);
   }
 
   /** The broker has answered for a row. */
@@ -56,13 +69,26 @@ export class BacklogMonitor {
     return { stalled: this.isStalled, oldestWaitingSeconds: this.oldestSeconds };
   }
 
-  /** Reads the oldest row of every outbox. If an outbox can't be read, its previous result is kept. */
-  async look(): Promise<void> {
+  /**
+   * Reads the oldest row of the outboxes. If one can't be read, the previous result is kept.
+   * @param hasNoticedAll the change stream is up to date, so quiet outboxes are read less often
+   */
+  async look(hasNoticedAll = false): Promise<void> {
     const { client, databases } = this.#options;
+    const isForAll =
+      !hasNoticedAll || performance.now() - this.#allReadAt >= ALL_AFTER_MS;
+    if (isForAll) this.#allReadAt = performance.now();
+    const read = async (database: string): Promise<Date | null> => {
+      // It stays busy if the read fails or hangs.
+      this.#busy.add(database);
+      const at = await oldestWaiting(client.db(database), REQUESTED);
+      if (at === null && !this.#noticedSinceLook.has(database))
+        this.#busy.delete(database);
+      return at;
+    };
+    this.#noticedSinceLook.clear();
     try {
-      const found = await Promise.all(
-        databases.map((database) => oldestWaiting(client.db(database), REQUESTED)),
-      );
+      const found = await Promise.all((isForAll ? databases : [...this.#busy]).map(read));
       const times = found.flatMap((at) => at?.getTime() ?? []);
       const at = new Date(Math.min(...times));
       const seenAt = this.#oldest?.seenAt ?? performance.now();

@@ -168,7 +168,7 @@ export class Tenure {
       setInterval(() => void this.#runSweep(), backbone.settings.relay.sweepMs),
       setInterval(() => void this.#sweepWhereStalled(), STALLED_MS / 2),
       setInterval(() => void this.#sweepWhereRefused(), REFUSED_MS),
-      setInterval(() => void this.#backlog.look(), WAITING_MS),
+      setInterval(() => void this.#backlog.look(this.#isUpToDate), WAITING_MS),
       setInterval(() => void this.#expiry.run(), EXPIRY_MS),
     ];
     if (this.#options.token === undefined) this.#pipeline.beginAnew();
@@ -232,6 +232,11 @@ export class Tenure {
     );
   }
 
+  /** The change stream has handed over every row that was committed. */
+  get #isUpToDate(): boolean {
+    return this.#live.idleToken !== undefined && this.#live.stalledMs < STALLED_MS / 2;
+  }
+
   /** If a window of marks is waiting for a database that refuses them, its further rows are left to a later sweep. */
   #isHeldBack(database: string): boolean {
     return (
@@ -264,6 +269,7 @@ export class Tenure {
   }
 
   #onRow(token: ResumeToken, database: string, row: OutboxRow): void {
+    this.#backlog.noticed(database);
     if (this.#isHeldBack(database)) return this.#pipeline.leaveToSweep();
     this.#carryOut(this.#pipeline.read(token, row._id), database, row);
   }
@@ -272,6 +278,7 @@ export class Tenure {
     database: string,
     row: OutboxRow,
   ): Promise<{ outcome: Promise<Outcome> } | undefined> {
+    this.#backlog.noticed(database);
     await this.#room();
     if (this.#isHeldBack(database)) {
       this.#sweepLeftOut = true;

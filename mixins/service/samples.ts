@@ -1,5 +1,6 @@
 /** Metrics of every service: outbox, queues, dead letters. */
 
+import type { Channel } from "amqplib";
 import type { Db } from "mongodb";
 import { deadLetterQueueOf, PARKED_QUEUE, queueOf, retryQueueOf } from "../amqp/names.ts";
 import type { Backbone } from "../backbone.ts";
@@ -19,13 +20,19 @@ export function sampleService(
   const { metrics } = backbone;
   const db = backbone.database(service);
   const ends = [
-    metrics.sample(() => sampleOutbox(metrics, db, service, backbone.clock())),
+    metrics.sampleForReaders(() => sampleOutbox(metrics, db, service, backbone.clock())),
   ];
-  if (consumes)
-    ends.push(
-      metrics.sample(() => sampleQueues(backbone, service)),
-      metrics.sample(() => sampleDeadLetters(metrics, db, service)),
+  if (consumes) {
+    const retries = backbone.settings.retryDelaysSeconds.map((seconds) =>
+      retryQueueOf(service, seconds),
     );
+    const others = [...retries, deadLetterQueueOf(service), PARKED_QUEUE];
+    ends.push(
+      sampleBacklog(backbone, queueOf(service)),
+      metrics.sampleForReaders(() => sampleQueues(backbone, others)),
+      metrics.sampleForReaders(() => sampleDeadLetters(metrics, db, service)),
+    );
+  }
   return () => {
     for (const end of ends) end();
   };
@@ -46,14 +53,36 @@ async function sampleOutbox(
   metrics.set("outbox.oldest.seconds", age, { service });
 }
 
+/**
+ * The service's own queue is sampled all the time, for those who keep its history. The channel stays open, because
+ * opening it costs more than the question.
+ */
+function sampleBacklog({ connection, metrics }: Backbone, queue: string): () => void {
+  let open: Channel | undefined;
+  let hasEnded = false;
+  const close = (): void => void open?.close().catch(() => {});
+  const end = metrics.sample(async () => {
+    if (!connection.connected) return;
+    open ??= (await connection.createChannel())
+      .on("error", () => {})
+      .once("close", () => {
+        open = undefined;
+      });
+    if (hasEnded) return close();
+    const { messageCount } = await open.checkQueue(queue);
+    metrics.set("queue.messages", messageCount, { queue });
+  });
+  return () => {
+    hasEnded = true;
+    end();
+    close();
+  };
+}
+
 async function sampleQueues(
-  { connection, metrics, settings, heldMessages }: Backbone,
-  service: string,
+  { connection, metrics, heldMessages }: Backbone,
+  queues: readonly string[],
 ): Promise<void> {
-  const retries = settings.retryDelaysSeconds.map((seconds) =>
-    retryQueueOf(service, seconds),
-  );
-  const queues = [queueOf(service), ...retries, deadLetterQueueOf(service), PARKED_QUEUE];
   if (!connection.connected) return;
   const held = await heldMessages();
   const channel = await connection.createChannel();

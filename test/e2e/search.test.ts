@@ -8,6 +8,7 @@ import { WORD_RULES } from "#shared/text/words";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { documentsOf, indexes, readIndex } from "../../services/search/generation.ts";
 import searchService from "../../services/search/search.service.ts";
+import { findJobs } from "../support/find-jobs.ts";
 import { soon } from "../support/fixtures/product.ts";
 import { setUpSearch } from "../support/fixtures/search.ts";
 
@@ -247,6 +248,7 @@ describe("search", () => {
       await soon(() => jobs.findOne(failing), "the first failure");
       expect(await now()).toMatchObject({ state: "running", failure: null });
       await jobs.updateOne(failing, { $set: { ...tries, dueAt: new Date(0) } });
+      await findJobs(broker);
       await soon(async () => (await now()).state === "failed", "the end");
       expect((await now()).failure).toMatch(reason);
       expect(await jobs.countDocuments({ kind: "rebuild" })).toBe(0);

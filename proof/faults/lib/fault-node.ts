@@ -197,7 +197,7 @@ export class FaultNode {
   ): Promise<number> {
     try {
       const answer = await fetch(`http://127.0.0.1:${this.#metricsPort}/metrics`, {
-        signal: AbortSignal.timeout(1_000),
+        signal: AbortSignal.timeout(2_000),
       });
       return sumOf(await answer.text(), name, labels);
     } catch {

@@ -26,7 +26,9 @@ export class PrometheusMetrics extends Metrics {
     registry.setDefaultLabels({ node });
     collectDefaultMetrics({ register: registry });
     for (const name of MISNAMED) registry.removeSingleMetric(name);
-    this.serveThrough((name, def) => instrumentIn(registry, name, def));
+    this.serveThrough((name, def) => instrumentIn(registry, name, def), {
+      readersRefresh: true,
+    });
     this.registry = registry;
   }
 }

@@ -16,6 +16,8 @@ export interface MetricsAddress {
 
 export interface MetricsServerOptions extends MetricsAddress {
   registry: Registry;
+  /** Brings the gauges up to date before the page is made. Must not reject. */
+  refresh?: () => Promise<void>;
   logger: Pick<Logger, "info" | "warn">;
   /** The setting is wrong, so waiting does not help. */
   onFatal: (message: string) => void;
@@ -41,6 +43,7 @@ export class MetricsServer {
       ];
       if (health !== undefined) return void response.writeHead(health ? 200 : 503).end();
       if (request.url !== "/metrics") return void response.writeHead(404).end();
+      await options.refresh?.();
       const page = await registry.metrics();
       response.writeHead(200, { "content-type": registry.contentType }).end(page);
     });

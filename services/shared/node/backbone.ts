@@ -54,7 +54,8 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
       if (!metricsAt || !registry || !traffic) return;
       const logger = broker.getLogger("METRICS");
       const onFatal = (message: string): void => broker.fatal(message);
-      page = new MetricsServer({ ...metricsAt, registry, logger, onFatal });
+      const refresh = (): Promise<void> => metrics.refresh();
+      page = new MetricsServer({ ...metricsAt, registry, refresh, logger, onFatal });
       serveClassicMetrics(broker, metrics, traffic);
     },
     async starting() {

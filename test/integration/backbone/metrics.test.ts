@@ -46,6 +46,13 @@ describe("metrics", () => {
     return Number(line?.split(" ").at(-1) ?? Number.NaN);
   };
 
+  it("looks at outboxes and dead letters because the page is read", async () => {
+    const page = async () => (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
+    const hasBoth = (text: string): boolean =>
+      text.includes("outbox_pending{") && text.includes("deadletters_open{");
+    await waitFor(async () => hasBoth(await page()), { message: "both gauges" });
+  });
+
   it("has every metric of the table, except those of failures, payments and providers, which did not happen", async () => {
     const page = await waitFor(
       async () => {

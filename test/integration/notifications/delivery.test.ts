@@ -6,6 +6,7 @@ import { JOBS, type JobDoc } from "#backbone/operations";
 import { facts, moveAllIn, neighbours } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import type { NotificationDoc } from "../../../services/notifications/model.ts";
+import { findJobs } from "../../support/find-jobs.ts";
 import { PER_SECOND, setUpDelivery } from "../../support/fixtures/delivery.ts";
 import { headerOf, type Mail, textOf } from "../../support/peers/smtp.ts";
 
@@ -87,6 +88,7 @@ describe("delivery", () => {
     await db()
       .collection<JobDoc>(JOBS)
       .updateOne({ _id: job._id }, { $set: { dueAt: new Date() } });
+    await findJobs(broker);
     expect((await ends(event, "email")).status).toBe("sent");
   });
 

@@ -1,4 +1,5 @@
 /** Notifications that arrive for a digest while it is being sent. */
+
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS } from "#backbone/operations";
@@ -22,6 +23,7 @@ import {
   preferencesOf,
   readsOf,
 } from "../../../services/notifications/repository.ts";
+import { findJobs } from "../../support/find-jobs.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 
 const BEFORE = new Date("2030-03-01T17:59:00Z");
@@ -114,6 +116,7 @@ describe("the digest", () => {
     await db()
       .collection(JOBS)
       .updateOne(waits, { $set: { dueAt: BEFORE } });
+    await findJobs(broker);
     const queued = () =>
       notifications(db()).countDocuments({ channel: "email", status: "queued" });
     await waitFor(async () => late.length === 0 && (await queued()) === 0, {

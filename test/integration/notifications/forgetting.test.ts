@@ -1,4 +1,5 @@
 /** A person who is deleted while others' transactions still write to them: nothing of it stays. */
+
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
@@ -13,6 +14,7 @@ import type {
 import notifications from "../../../services/notifications/notifications.service.ts";
 import { recordOutcome } from "../../../services/notifications/outcomes.ts";
 import relay from "../../../services/relay/relay.service.ts";
+import { findJobs } from "../../support/find-jobs.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const broker = await setUp(async (defer) => {
@@ -106,6 +108,7 @@ describe("forgetting a person", () => {
       createdAt: new Date(),
     } as never);
     await jobs().updateOne({ _id: job?._id ?? "" }, { $set: { dueAt: new Date(0) } });
+    await findJobs(broker);
     await waitFor(async () => (await told().countDocuments({ userId })) === 0, {
       message: "the late one's end",
     });

@@ -19,6 +19,7 @@ import {
   defaultPreferences,
   type PreferencesDoc,
 } from "../../../services/notifications/preferences.ts";
+import { findJobs } from "../../support/find-jobs.ts";
 import { setUpObsolete } from "../../support/fixtures/obsolete.ts";
 
 const {
@@ -82,6 +83,7 @@ it("a hidden post loses its e-mails and its text in the inboxes, and its author 
   const again = await jobs().findOne({ kind: "conceal", "data._id": postId } as object);
   expect((again?.dueAt.getTime() ?? 0) - Date.now()).toBeGreaterThan(60_000);
   await jobs().updateOne({ _id: again?._id ?? "" }, { $set: { dueAt: new Date(0) } });
+  await findJobs(broker);
   await waitFor(() => told().findOne({ _id: late._id, "variables.text": "" } as object), {
     message: "its end",
   });
@@ -233,6 +235,7 @@ it("a resident who has moved out gets neither the digest nor the rest of a broad
     "data.userId": { $in: [stays.id, leaves.id] },
   } as object;
   await jobs().updateMany(ofThem, { $set: { dueAt: new Date(0) } });
+  await findJobs(broker);
   await waitFor(
     async () => (await of(event, "email")).every(({ status }) => status !== "queued"),
     {

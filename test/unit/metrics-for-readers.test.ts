@@ -1,0 +1,56 @@
+/** Samplers that ask a server run only when somebody reads the metrics. */
+import { mock } from "node:test";
+import { setImmediate } from "node:timers/promises";
+import { afterEach, beforeEach, expect, it } from "@jest/globals";
+import { Metrics } from "#backbone/support";
+
+beforeEach(() => {
+  mock.timers.enable({ apis: ["setInterval", "setTimeout", "Date"] });
+  mock.method(performance, "now", () => Date.now());
+});
+afterEach(() => mock.reset());
+
+async function pass(seconds: number): Promise<void> {
+  for (let n = 0; n < seconds; n++) {
+    mock.timers.tick(1_000);
+    await setImmediate();
+  }
+}
+
+function started(readersRefresh: boolean) {
+  const metrics = new Metrics();
+  const calls = { always: 0, forReaders: 0 };
+  metrics.serveThrough(() => () => {}, { readersRefresh });
+  metrics.sample(() => void calls.always++);
+  metrics.sampleForReaders(() => void calls.forReaders++);
+  metrics.start();
+  return { metrics, calls };
+}
+
+it("asks nothing while nobody reads, and once for readers that follow each other", async () => {
+  const { metrics, calls } = started(true);
+  await pass(15);
+  expect(calls).toEqual({ always: 3, forReaders: 0 });
+  await metrics.refresh();
+  await metrics.refresh();
+  expect(calls.forReaders).toBe(1);
+  await pass(5);
+  await metrics.refresh();
+  expect(calls.forReaders).toBe(2);
+});
+
+it("asks every 5 s where readers do not announce themselves", async () => {
+  const { calls } = started(false);
+  await pass(15);
+  expect(calls).toEqual({ always: 3, forReaders: 3 });
+});
+
+it("does not keep a reader waiting for a server that hangs or fails", async () => {
+  const { metrics, calls } = started(true);
+  metrics.sampleForReaders(() => new Promise(() => {}));
+  metrics.sampleForReaders(() => Promise.reject(new Error("away")));
+  const refreshing = metrics.refresh();
+  await pass(1);
+  await expect(refreshing).resolves.toBeUndefined();
+  expect(calls.forReaders).toBe(1);
+});

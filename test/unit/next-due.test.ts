@@ -1,0 +1,71 @@
+/** A service without due jobs leaves MongoDB alone, and misses none. */
+import { expect, it } from "@jest/globals";
+import { NextDue, TRUSTED_MS } from "../../mixins/jobs/next-due.ts";
+import { deferred } from "../../mixins/values/deferred.ts";
+
+const at = (ms: number): Date => new Date(1_000_000 + ms);
+
+function watching(read: () => Promise<Date | undefined>) {
+  const state = { reads: 0, ms: 0 };
+  const next = new NextDue(
+    () => {
+      state.reads++;
+      return read();
+    },
+    () => state.ms,
+  );
+  const poll = (ms: number): Promise<boolean> => {
+    state.ms = ms;
+    return next.isReached(at(ms));
+  };
+  return { next, state, poll };
+}
+
+it("reads once for all pools, and not again until a job is due", async () => {
+  const { state, poll } = watching(async () => at(5_000));
+  expect(await Promise.all([poll(0), poll(0), poll(0)])).toEqual([false, false, false]);
+  expect(await poll(4_000)).toBe(false);
+  expect(state.reads).toBe(1);
+  expect(await poll(5_000)).toBe(true);
+});
+
+it("finds the job of another node by reading again", async () => {
+  const stored: Date[] = [];
+  const { poll } = watching(async () => stored[0]);
+  await poll(0);
+  stored.push(at(1));
+  expect([await poll(TRUSTED_MS - 1), await poll(TRUSTED_MS)]).toEqual([false, true]);
+});
+
+it("knows a job of this node at once, even if a running read misses it", async () => {
+  const answers = [deferred<Date | undefined>()];
+  const { next, poll } = watching(async () => answers.pop()?.promise ?? at(2_000));
+  const [first] = answers;
+  const polling = poll(0);
+  next.expect(at(2_000));
+  first?.resolve(undefined);
+  expect([await polling, await poll(1_000), await poll(2_000)]).toEqual([
+    false,
+    false,
+    true,
+  ]);
+});
+
+it("rests again when the job has gone", async () => {
+  const { next, state, poll } = watching(async () => undefined);
+  await poll(0);
+  next.expect(at(500));
+  expect([await poll(1_000), await poll(2_000)]).toEqual([false, false]);
+  expect(state.reads).toBe(2);
+});
+
+it("reads again at the next poll after a failure", async () => {
+  const failures = [new Error("away")];
+  const { poll } = watching(async () => {
+    const failure = failures.pop();
+    if (failure) throw failure;
+    return at(0);
+  });
+  await expect(poll(0)).rejects.toThrow("away");
+  expect(await poll(1_000)).toBe(true);
+});
