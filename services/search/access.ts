@@ -64,7 +64,8 @@ export function allowedTo(
     }));
   // Reporters can still find their tickets after moving out.
   const own = {
-    ownerId: actor.userId,
+    // The index is a partial one. Without its condition, MongoDB would read all of it.
+    ownerId: { $eq: actor.userId, $type: "string" as const },
     shelf: { $ne: null },
     $or: [
       { buildingId: { $in: mine } },

@@ -6,6 +6,7 @@ import type { Db, Filter } from "mongodb";
 import { editsIn, isSpelt, swappedIn } from "#shared/text/typos";
 import { type Asked, isPair } from "#shared/text/words";
 import type { Allowed } from "./access.ts";
+import { type Candidate, candidatesOf, wholeOf } from "./candidates.ts";
 import {
   BY_OWNER,
   BY_SHELF,
@@ -38,9 +39,6 @@ const ENOUGH = 20;
 /** Number of documents per word of a question. */
 const PER_WORD = 100;
 
-export type Found = Omit<SearchDoc, "readers">;
-const PROJECTION = { readers: 0 } as const;
-
 export interface Search {
   db: Db;
   allowed: Allowed;
@@ -50,11 +48,11 @@ export interface Search {
 }
 
 /** Documents with all words, or if there are none, with some of them. Best first. */
-export async function find(search: Search, query: string): Promise<Ranked<Found>[]> {
+export async function find(search: Search, query: string): Promise<Ranked<Candidate>[]> {
   const generation = (await readIndex(search.db)).live;
   const strong = await widened(search, generation, tellingWords(query));
-  const found = new Map<string, Found>();
-  const add = (docs: readonly Found[]): void => {
+  const found = new Map<string, Candidate>();
+  const add = (docs: readonly Candidate[]): void => {
     for (const doc of docs) found.set(doc._id, doc);
   };
   add(await withAll(search, generation, strong));
@@ -64,12 +62,15 @@ export async function find(search: Search, query: string): Promise<Ranked<Found>
     query,
     await misspelt(search, generation, strong),
   );
-  add(await withAll(search, generation, wide));
+  const widely = await withAll(search, generation, wide);
+  // Exact hits that are older than all the others have not been compared with the new terms yet.
+  if (widely.length >= MAX_CANDIDATES) add(await wholeOf(search, [...found.values()]));
+  add(widely);
   if (found.size > 0) return ranked([...found.values()], wide);
   // The synonyms of "open" or "new" would find half of the house, so such a word is looked up as it was written.
   const written = (one: Widened): Widened =>
     one.kind === "general" ? (strong.find(({ word }) => word === one.word) ?? one) : one;
-  return ranked(await withAny(search, generation, wide.map(written)), wide).filter(
+  return ranked(await withAny(search, generation, wide.map(written), wide), wide).filter(
     ({ matches }) => hasOne(wide, matches),
   );
 }
@@ -78,7 +79,7 @@ export async function find(search: Search, query: string): Promise<Ranked<Found>
 export async function findAbout(
   search: Search,
   question: string,
-): Promise<{ asked: Widened[]; found: Ranked<Found>[] }> {
+): Promise<{ asked: Widened[]; found: Ranked<Candidate>[] }> {
   const generation = (await readIndex(search.db)).live;
   const strong = await widened(search, generation, tellingWords(question));
   const related = await withRelated(
@@ -99,11 +100,14 @@ const scopeOf = ({ db, allowed }: Search, generation: number) => ({
 });
 
 /** Objects available in several of the caller's buildings are returned once. */
-function ranked(found: readonly Found[], query: readonly Widened[]): Ranked<Found>[] {
+function ranked(
+  found: readonly Candidate[],
+  query: readonly Widened[],
+): Ranked<Candidate>[] {
   const hits = found
     .map((doc) => rank(doc, query))
     .sort((a, b) => before(placeOf(a), placeOf(b)));
-  const firsts = new Map<string, Ranked<Found>>();
+  const firsts = new Map<string, Ranked<Candidate>>();
   for (const hit of hits) {
     const key = `${hit.doc.type}/${hit.doc.refId}`;
     if (!firsts.has(key)) firsts.set(key, hit);
@@ -193,7 +197,7 @@ async function withAll(
   search: Search,
   generation: number,
   query: readonly Widened[],
-): Promise<Found[]> {
+): Promise<Candidate[]> {
   const [first, ...others] = await rarestFirst(search, generation, query);
   if (!first) return [];
   // The double negation makes MongoDB use the index for the rarest word only.
@@ -204,6 +208,7 @@ async function withAll(
     first,
     without.length > 0 ? { $nor: without } : {},
     MAX_CANDIDATES,
+    query,
   );
 }
 
@@ -211,10 +216,11 @@ async function withAny(
   search: Search,
   generation: number,
   query: readonly Widened[],
-): Promise<Found[]> {
+  rankedBy = query,
+): Promise<Candidate[]> {
   const limit = query.length === 1 ? MAX_CANDIDATES : PER_WORD;
   const found = await Promise.all(
-    query.map((one) => lookUp(search, generation, one, {}, limit)),
+    query.map((one) => lookUp(search, generation, one, {}, limit, rankedBy)),
   );
   return [...new Map(found.flat().map((doc) => [doc._id, doc])).values()];
 }
@@ -225,23 +231,20 @@ async function lookUp(
   word: Widened,
   also: Filter<SearchDoc>,
   limit: number,
-): Promise<Found[]> {
-  const documents = documentsOf(db, generation);
+  rankedBy: readonly Widened[],
+): Promise<Candidate[]> {
   const terms = anyOf(word);
   const found = await Promise.all(
     portionsOf(allowed, terms.length).map((filter) =>
-      documents
-        .find(
-          { $and: [filter, { words: { $in: terms } }, where, also] },
-          { projection: PROJECTION, hint: hintOf(filter) },
-        )
-        .sort({ at: -1 })
-        .limit(limit)
-        .toArray(),
+      candidatesOf(db, generation, rankedBy, {
+        filter: { $and: [filter, { words: { $in: terms } }, where, also] },
+        hint: hintOf(filter),
+        limit,
+      }),
     ),
   );
   // The filters overlap: a document on one of the caller's shelves may also be their own.
-  return [...new Map(found.flat().map((doc) => [doc._id, doc as Found])).values()];
+  return [...new Map(found.flat().map((doc) => [doc._id, doc])).values()];
 }
 
 const hintOf = (filter: Filter<SearchDoc>) =>

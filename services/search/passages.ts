@@ -1,5 +1,6 @@
 /** The texts that a question is about, with what an answer needs to know about its words. */
 import type { ResultOf } from "#shared/contract";
+import { withTexts } from "./candidates.ts";
 import { findAbout, type Search } from "./find.ts";
 import { matchedIn, type Widened } from "./ranking.ts";
 import { snippetOf } from "./snippet.ts";
@@ -16,7 +17,7 @@ export async function passagesFor(
     asked: asked.map(({ word }) => word),
     subjects: wordsOf("subject"),
     general: wordsOf("general"),
-    items: found.slice(0, limit).map(({ doc, matches }) => ({
+    items: (await withTexts(search, found.slice(0, limit))).map(({ doc, matches }) => ({
       type: doc.type,
       id: doc.refId,
       title: doc.title,

@@ -131,12 +131,14 @@ describe("who finds what", () => {
         return (wanted as Record<string, unknown>[]).some((part) => fits(part, one));
       const value = one[field as keyof Doc];
       if (typeof wanted === "string") return [value].flat().includes(wanted);
-      const { $in, $ne, $gte, $exists } = wanted as {
+      const { $eq, $in, $ne, $gte, $exists } = wanted as {
+        $eq?: unknown;
         $in?: unknown[];
         $ne?: unknown;
         $gte?: Date | string;
         $exists?: boolean;
       };
+      if ($eq) return value === $eq;
       if ($gte) return (value as Date | string) >= $gte;
       if ($exists === false) return value === undefined;
       if ($in)

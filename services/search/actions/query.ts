@@ -4,7 +4,8 @@ import { DEFAULT_LIMIT, decodeCursor, encodeCursor } from "#backbone/contracts";
 import { homesOrNone } from "#shared/access/homes";
 import { implement } from "#shared/domain/implement";
 import { allowedTo } from "../access.ts";
-import { type Found, find } from "../find.ts";
+import { type Candidate, type Found, withTexts } from "../candidates.ts";
+import { find } from "../find.ts";
 import type { SearchDoc } from "../model.ts";
 import { before, matchedIn, type Place, placeOf, type Ranked } from "../ranking.ts";
 import { snippetOf } from "../snippet.ts";
@@ -22,13 +23,14 @@ export const query = implement(
     const allowed = allowedTo(actor, homes, waiting, buildingId);
     // The status filters the whole query; the type does not apply to its own facet, which counts the other types.
     const where: Filter<SearchDoc> = status === undefined ? {} : { status };
-    const found = await find({ db: store.db, allowed, languages, where }, q);
+    const search = { db: store.db, allowed, languages, where };
+    const found = await find(search, q);
     const wanted = found.filter(({ doc }) => type === undefined || doc.type === type);
     const rest = after ? wanted.filter((hit) => before(after, placeOf(hit)) < 0) : wanted;
     const page = rest.slice(0, limit);
     const last = page.at(-1);
     return {
-      items: page.map(viewHit),
+      items: (await withTexts(search, page)).map(viewHit),
       facets: {
         type: countBy(found, ({ doc }) => doc.type),
         status: countBy(wanted, ({ doc }) => doc.status),
@@ -52,8 +54,8 @@ const viewHit = ({ doc, score, matches }: Ranked<Found>) => ({
 
 /** Most frequent first. */
 function countBy<V extends string>(
-  found: readonly Ranked<Found>[],
-  of: (hit: Ranked<Found>) => V | null,
+  found: readonly Ranked<Candidate>[],
+  of: (hit: Ranked<Candidate>) => V | null,
 ): { value: V; count: number }[] {
   const values = found.flatMap((hit) => of(hit) ?? []);
   return [...Map.groupBy(values, (value) => value)]

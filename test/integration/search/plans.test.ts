@@ -1,6 +1,9 @@
 /** How MongoDB carries out what is searched for: by an index, in the order of the hits, and beginning with the rarest word. */
 import { describe, expect, it } from "@jest/globals";
+import type { Actor } from "#shared/actor";
 import { createWorld } from "../../../proof/world/cluster.ts";
+import { type Allowed, allowedTo } from "../../../services/search/access.ts";
+import { withTexts } from "../../../services/search/candidates.ts";
 import { find } from "../../../services/search/find.ts";
 import {
   documentsOf,
@@ -20,19 +23,21 @@ const BEGUN = Array.from(
 );
 const DOCUMENTS = 3_000;
 const RARE_EVERY = 60;
+const OWNERS = 100;
 
 interface Profile {
   planSummary: string;
   hasSortStage?: boolean;
   docsExamined: number;
-  nreturned: number;
+  keysExamined: number;
+  op: string;
 }
 
 function document(n: number): SearchDoc {
   const buildingId = BUILDINGS[n % BUILDINGS.length] as string;
   const title = `common usual ${BEGUN[n % BEGUN.length]}${n % RARE_EVERY === 0 ? " seldom" : ""}`;
   const text = {
-    ownerId: null,
+    ownerId: `owner${n % OWNERS}`,
     audience: "building",
     title,
     body: "",
@@ -73,7 +78,7 @@ describe("the plans of a search", () => {
 
   /** What was found, and how the documents were read. */
   async function searched(
-    allowed: typeof everywhere | typeof manyShelves,
+    allowed: typeof everywhere | typeof manyShelves | Allowed,
     query: string,
   ) {
     await db.command({ profile: 0 });
@@ -86,7 +91,10 @@ describe("the plans of a search", () => {
       query,
     );
     await db.command({ profile: 0 });
-    const where = { ns: `${db.databaseName}.documents_1`, op: "query" };
+    const where = {
+      ns: `${db.databaseName}.documents_1`,
+      op: { $in: ["query", "command"] },
+    };
     return {
       found,
       reads: await db.collection<Profile>("system.profile").find(where).toArray(),
@@ -107,6 +115,28 @@ describe("the plans of a search", () => {
     },
   );
 
+  it("somebody's own documents are found without reading the index of everybody's", async () => {
+    const actor = { userId: "owner7", roles: [], memberships: [{ buildingId: "b7" }] };
+    const { filters, vocabularies } = allowedTo(actor as unknown as Actor, []);
+    const own = { filters: filters.slice(-1), vocabularies };
+    const { found, reads } = await searched(own, "common");
+    expect(found).toHaveLength(10);
+    expect(reads.map(({ hasSortStage }) => hasSortStage)).toEqual([undefined]);
+    expect(reads[0]?.keysExamined).toBeLessThanOrEqual(DOCUMENTS / OWNERS + 1);
+  });
+
+  it("a hit that is hidden before its text is read is not shown", async () => {
+    const search = { db, allowed: everywhere, languages: LANGUAGES };
+    const hits = (await find(search, "usual")).slice(0, 2);
+    const [first, second] = await withTexts(search, hits);
+    expect(first?.doc.title).toContain("common usual");
+    const shelve = (shelf: string | null = null) =>
+      documentsOf(db, 1).updateOne({ _id: first?.doc._id ?? "" }, { $set: { shelf } });
+    await shelve(null);
+    const shown = await withTexts(search, hits).finally(() => shelve(first?.doc.shelf));
+    expect(shown).toEqual([second]);
+  });
+
   it.each(["common seldom", "seldom common", "usual common seldom"])(
     "of %p the rarest word is looked up",
     async (query) => {
@@ -115,9 +145,7 @@ describe("the plans of a search", () => {
       expect(found).toHaveLength(rare);
       expect(
         Math.max(
-          ...reads
-            .filter(({ nreturned }) => nreturned > 1)
-            .map((one) => one.docsExamined),
+          ...reads.filter(({ op }) => op === "command").map((one) => one.docsExamined),
         ),
       ).toBe(rare);
     },
