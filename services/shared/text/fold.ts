@@ -64,17 +64,23 @@ export const latinDigits = (text: string): string => text.replace(FOREIGN_DIGIT,
 export const visible = (text: string): string =>
   text.normalize("NFKC").replace(INVISIBLE, "");
 
+const PLAIN = /^[A-Za-z]+$/;
+/** Most words have only these letters, and nothing to fold but their case. */
+export const isPlain = (text: string): boolean => PLAIN.test(text);
+
 /** `Straße` -> `strasse`, `İSTANBUL` -> `istanbul`, `ﬁre` -> `fire`, `①` -> `1`, `Сім’я` -> `сім'я`. */
 export const fold = (text: string): string =>
-  latinDigits(
-    text
-      .normalize("NFC")
-      .replace(APOSTROPHE, "'")
-      .normalize("NFKD")
-      // Decomposing destroys one apostrophe (´) and produces another (ŉ).
-      .replace(APOSTROPHE, "'")
-      .toLowerCase()
-      .replace(INVISIBLE, "")
-      .replace(MARKS, "")
-      .replace(APART, (letter) => LETTERS[letter] ?? letter),
-  ).normalize("NFC");
+  isPlain(text)
+    ? text.toLowerCase()
+    : latinDigits(
+        text
+          .normalize("NFC")
+          .replace(APOSTROPHE, "'")
+          .normalize("NFKD")
+          // Decomposing destroys one apostrophe (´) and produces another (ŉ).
+          .replace(APOSTROPHE, "'")
+          .toLowerCase()
+          .replace(INVISIBLE, "")
+          .replace(MARKS, "")
+          .replace(APART, (letter) => LETTERS[letter] ?? letter),
+      ).normalize("NFC");

@@ -68,6 +68,8 @@ const formsOf = (slot: string): string[] => [
   ),
 ];
 
+const isPart = (form: string): boolean => form.includes("*");
+
 function testOf(form: string, spell: Spelling): Test {
   const part = spell(form.replaceAll("*", ""));
   if (form.startsWith("*"))
@@ -81,8 +83,12 @@ function stepsOf(slots: readonly string[], spell: Spelling): Step[] {
   return slots.flatMap((slot, at): Step[] => {
     if (slot === GAP) return [];
     if (slot === END) return [{ fits: undefined, skips: 0 }];
-    const tests = formsOf(slot).map((form) => testOf(form, spell));
-    const fits: Test = (word) => tests.some((test) => test(word));
+    const forms = formsOf(slot);
+    const whole = new Set(
+      forms.filter((form) => !isPart(form)).map((form) => spell(form)),
+    );
+    const parts = forms.filter(isPart).map((form) => testOf(form, spell));
+    const fits: Test = (word) => whole.has(word) || parts.some((test) => test(word));
     return [{ fits, skips: slots[at - 1] === GAP ? MOST_SKIPPED : 0 }];
   });
 }
@@ -132,16 +138,27 @@ function endOf(
 export function finderOf(list: string, spell: Spelling = plainly): Finder {
   const negations = new Set(NEGATIONS.split(/\s+/).map(spell));
   const index = indexOf(list, spell);
+  const anywhere = index.get("") ?? [];
+  // Plain loops, because dozens of finders look at every word of every report.
   return (words) => {
     const text = { words, negations };
-    return words.flatMap(({ spelt }, first) => {
-      let last = NOWHERE;
-      for (const key of [spelt.slice(0, KEY), ""])
-        for (const steps of index.get(key) ?? [])
-          last = Math.max(last, endOf(steps, 0, text, first));
-      return last === NOWHERE ? [] : [{ first, last }];
-    });
+    const spans: Span[] = [];
+    for (let first = 0; first < words.length; first++) {
+      const likely = index.get((words[first] as Word).spelt.slice(0, KEY));
+      const last = Math.max(
+        likely ? longest(likely, text, first) : NOWHERE,
+        longest(anywhere, text, first),
+      );
+      if (last !== NOWHERE) spans.push({ first, last });
+    }
+    return spans;
   };
+}
+
+function longest(wordings: readonly Step[][], text: Reading, first: number): number {
+  let last = NOWHERE;
+  for (const steps of wordings) last = Math.max(last, endOf(steps, 0, text, first));
+  return last;
 }
 
 /** Words that mean something only in the company of others. */

@@ -1,6 +1,6 @@
 /** Splits text into words, in the same way for indexing, queries and highlighting. */
 import { excerpt, trimmer } from "#backbone/basics";
-import { APOSTROPHES, fold } from "./fold.ts";
+import { APOSTROPHES, fold, isPlain } from "./fold.ts";
 
 /** Increase this when the same text gives other words than before. Indexes with older rules are then rebuilt. */
 export const WORD_RULES = 3;
@@ -105,6 +105,10 @@ function pairsOf(raw: string, start: number): Read[] {
 
 /** Wi-Fi -> wi fi wifi; O’Brien -> obrien brien; 24.12.2026 -> 24.12.2026 2026. */
 function wordOf(raw: string): Omit<Read, keyof Place> {
+  if (isPlain(raw)) {
+    const word = cut(raw.toLowerCase());
+    return { words: [word], asked: [{ word, also: spellingsOf(raw, word) }] };
+  }
   const pieces = raw.split(BETWEEN).flatMap(piecesOf);
   const whole = cut(pieces.map(({ word }) => word).join(""));
   const joined = pieces.length > 1 && /\p{L}/u.test(whole) ? [whole] : [];
