@@ -81,7 +81,11 @@ export class SessionCollection<T extends Document> {
   async idsAmong(ids: readonly string[]): Promise<Set<string>> {
     if (ids.length === 0) return new Set();
     const filter = { _id: { $in: [...new Set(ids)] } } as Document as Filter<T>;
-    const found = await this.find(filter, { projection: { _id: 1 } }).toArray();
+    const found = await this.find(filter, {
+      projection: { _id: 1 },
+      // One more, so that the first answer also says that it is complete.
+      batchSize: ids.length + 1,
+    }).toArray();
     return new Set(found.map(({ _id }) => String(_id)));
   }
   /** Ordered, with one command. */

@@ -30,6 +30,7 @@ export { WITHOUT_DEADLINE } from "../mongo/client.ts";
 export { dropIndexes } from "../mongo/drop-indexes.ts";
 export { FOR_EVER_S, lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
 export { type Migration, Migrations } from "../mongo/migrations.ts";
+export { matching, readTogether } from "../mongo/read-together.ts";
 export { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 export { upgradeDocuments } from "../mongo/upgrade.ts";
 export {

@@ -46,7 +46,6 @@ export async function ensureIndexes(db: Db): Promise<void> {
 
 export const findUser = (db: Db, id: string) => users(db).findOne({ _id: id });
 export const findUserByEmail = (db: Db, email: string) => users(db).findOne({ email });
-export const findSession = (db: Db, id: string) => sessions(db).findOne({ _id: id });
 
 /** @throws EmailTakenError */
 export async function insertUser(tx: Tx<"iam">, user: UserDoc): Promise<void> {

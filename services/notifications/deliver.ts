@@ -205,7 +205,10 @@ async function messageOf(
   variables: object,
 ): Promise<Draft> {
   const { topic, greets } = TEMPLATES[doc.template];
-  const found = doc.channel === "email" ? await detailsOf(tools, doc) : undefined;
+  const [found, house] =
+    doc.channel === "email"
+      ? await Promise.all([detailsOf(tools, doc), houseOf(tools.deps.read, doc.houseId)])
+      : [undefined, null];
   const { title, body } = render(
     doc.template,
     doc.channel,
@@ -224,8 +227,6 @@ async function messageOf(
   const text = found
     ? framed(doc.template, body, catalogueOf(person.locale), frame)
     : body;
-  const house =
-    doc.channel === "email" ? await houseOf(tools.deps.read, doc.houseId) : null;
   return {
     notificationId: doc._id,
     userId: person._id,

@@ -41,7 +41,7 @@ declare module "#shared/contract" {
 const CONCURRENCY = 5;
 /**
  * Without a provider, messages are stored in batches. A busy node finishes two or three batches a second, so
- * small ones fall behind the tickets that cause them (measured by B6).
+ * small ones fall behind the tickets that cause them (measured).
  */
 const KEPT_AT_A_TIME = 200;
 

@@ -1,7 +1,7 @@
 /** Residents and staff of each building, based on events of residency and iam. The highest version wins. */
 import type { Db, Filter, WithId } from "mongodb";
 import type { Tx } from "#backbone";
-import type { Doc } from "#backbone/support";
+import { type Doc, matching, readTogether } from "#backbone/support";
 
 export interface BuildingDoc {
   _id: string;
@@ -104,20 +104,27 @@ export async function managersIn(
   buildingIds: readonly string[],
 ): Promise<(buildingId: string) => string[]> {
   const ids = [...new Set(buildingIds)];
-  const roles = await tx
-    .collection<RoleDoc>(ROLES)
-    .find({ buildingId: { $in: ids }, role: MANAGER })
-    .toArray();
-  const buildings = await tx
-    .collection<BuildingDoc>(BUILDINGS)
-    .find({ _id: { $in: ids } })
-    .toArray();
-  return (buildingId) =>
+  return managersAmong(
+    await readTogether(tx, {
+      roles: matching<RoleDoc>(ROLES, { buildingId: { $in: ids }, role: MANAGER }),
+      buildings: matching<BuildingDoc>(BUILDINGS, { _id: { $in: ids } }),
+    }),
+  );
+}
+
+export const managersAmong =
+  ({
+    buildings,
+    roles,
+  }: {
+    buildings: readonly BuildingDoc[];
+    roles: readonly RoleDoc[];
+  }) =>
+  (buildingId: string): string[] =>
     managing(
       buildings.find(({ _id }) => _id === buildingId) ?? null,
       roles.filter((role) => role.buildingId === buildingId),
     );
-}
 
 /** The named manager counts until their role is known to be revoked. @param roles including revoked ones */
 export function managing(

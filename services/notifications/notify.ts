@@ -2,6 +2,7 @@
 
 import type { NewJob, Tx } from "#backbone";
 import { newId } from "#backbone/basics";
+import { matching, readTogether } from "#backbone/support";
 import { DELIVER, type DeliverData } from "./deliver.ts";
 import { digestJob } from "./digest.ts";
 import { publishSent } from "./facts.ts";
@@ -105,7 +106,7 @@ export async function notifyAll(announcements: readonly Announcement[]): Promise
   for (const { source, doc } of created)
     if (doc.status === "sent") publishSent(source, doc);
   const docs = created.map(({ doc }) => doc);
-  await tx.collection<NotificationDoc>(NOTIFICATIONS).insertMany(docs);
+  tx.collection<NotificationDoc>(NOTIFICATIONS).later.insertMany(docs);
   const jobs = created.flatMap(({ source, job }) =>
     job ? [{ ...job, cause: source.cause }] : [],
   );
@@ -205,22 +206,22 @@ function deliverJob(
   };
 }
 
-/** Loads the recipients' data with three queries, whatever their number. */
+/** Loads the recipients' data with one command, whatever their number. */
 async function recipientsOf(
   tx: Tx<"notifications">,
   userIds: readonly string[],
 ): Promise<(userId: string) => Recipient> {
   const ids = [...new Set(userIds)];
   const byId = { _id: { $in: ids } };
-  const people = await tx.collection<PersonDoc>(PEOPLE).find(byId).toArray();
-  const preferences = await tx
-    .collection<PreferencesDoc>(PREFERENCES)
-    .find(byId)
-    .toArray();
-  const devices = await tx
-    .collection<SubscriptionDoc>(SUBSCRIPTIONS)
-    .find({ userId: { $in: ids } }, { projection: { userId: 1 } })
-    .toArray();
+  const { people, preferences, devices } = await readTogether(tx, {
+    people: matching<PersonDoc>(PEOPLE, byId),
+    preferences: matching<PreferencesDoc>(PREFERENCES, byId),
+    devices: matching<SubscriptionDoc>(
+      SUBSCRIPTIONS,
+      { userId: { $in: ids } },
+      { userId: 1 },
+    ),
+  });
   const [known, chosen] = [
     new Map(people.map((one) => [one._id, one])),
     new Map(preferences.map((one) => [one._id, one])),

@@ -57,7 +57,7 @@ export const recordOutcomes: EndTogether<"notifications", Ending> = async (ends)
       $set: { status, settledAt: tx.now },
       $unset: { reached: 1, ...(status !== "failed" && { variables: 1 }) },
     };
-    await collection.updateMany({ _id: { $in: some.map(({ doc }) => doc._id) } }, change);
+    collection.later.updateMany({ _id: { $in: some.map(({ doc }) => doc._id) } }, change);
   }
   const failed = each.flatMap(({ doc, outcome }) =>
     outcome.status === "failed" ? failureOf(doc, outcome.reason, tx.now) : [],

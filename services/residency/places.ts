@@ -25,6 +25,7 @@ async function namesOf(
   name: string,
   ids: readonly string[],
 ): Promise<Map<string, string>> {
+  if (ids.length === 0) return new Map();
   const filter = { _id: { $in: [...new Set(ids)] } };
   const found = await reader
     .collection<Named>(name)

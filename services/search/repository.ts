@@ -82,15 +82,12 @@ async function write(
   const owned = docs.map((doc) =>
     doc.ownerId !== null && gone.has(doc.ownerId) ? { ...doc, ownerId: null } : doc,
   );
-  const isNew = ({ _id }: SearchDoc): boolean => !before.has(_id);
-  const inserts = owned.filter(isNew).map((document) => ({ insertOne: { document } }));
-  const known = owned.filter((doc) => !isNew(doc));
-  const updates = known.map(({ _id, ...fields }) => ({
-    updateOne: { filter: { _id }, update: { $set: fields } },
-  }));
-  await tx
-    .collection<SearchDoc>(documentsName(generation))
-    .bulkWrite([...inserts, ...updates]);
+  const { later } = tx.collection<SearchDoc>(documentsName(generation));
+  for (const doc of owned) {
+    const { _id, ...fields } = doc;
+    if (before.has(_id)) later.updateOne({ _id }, { $set: fields });
+    else later.insertOne(doc);
+  }
   await addWords(tx, vocabularyName(generation), docs, languages);
   const jobs = docs.flatMap((doc) => pruning(generation, before.get(doc._id), doc));
   if (jobs.length > 0) await tx.schedule(...jobs);

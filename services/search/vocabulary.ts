@@ -50,8 +50,7 @@ export async function addWords(
     ),
   );
   for (const known of await collection.idsAmong([...wanted.keys()])) wanted.delete(known);
-  if (wanted.size === 0) return;
-  await collection.insertMany(
+  collection.later.insertMany(
     [...wanted.values()].map(({ where, word }) => wordDoc(where, word, languages)),
   );
 }

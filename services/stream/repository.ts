@@ -60,7 +60,7 @@ export async function addEntries(
     ...entry,
     storedAt: tx.now,
   }));
-  await tx.collection<EntryDoc>("entries").insertMany(docs);
+  tx.collection<EntryDoc>("entries").later.insertMany(docs);
 }
 
 export async function lastPosition(db: Db): Promise<string> {

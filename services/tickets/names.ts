@@ -1,6 +1,7 @@
 /** Names of the people and places in tickets. */
 
 import type { Actor } from "#shared/actor";
+import type { NameDoc } from "#shared/directory/name";
 import { type Asking, type Names, namesOf } from "#shared/directory/names";
 import type { TicketDoc } from "./model.ts";
 import { findVisible } from "./repository.ts";
@@ -16,6 +17,7 @@ export const namesOfTickets = (
   context: Asking,
   tickets: readonly Named[],
   others: readonly (string | null)[] = [],
+  atHand: readonly NameDoc[] = [],
 ): Promise<Names> =>
   namesOf(context, {
     people: [
@@ -29,6 +31,7 @@ export const namesOfTickets = (
     units: tickets.map(({ unitId }) => unitId),
     own: tickets.map(({ teamId }) => teamId),
     buildings: tickets.map(({ buildingId }) => buildingId),
+    atHand,
   });
 
 /** Loads the names before a command's transaction, in which no other service may be called. @throws NotFoundError */

@@ -79,8 +79,8 @@ async function remember(
   if (entry) await tx.collection<HistoryDoc>(HISTORY).insertOne(entry);
 }
 
-export async function insertTicket(tx: Tx<"tickets">, ticket: TicketDoc): Promise<void> {
-  await tx.collection<TicketDoc>(TICKETS).insertOne(stored(ticket));
+export function insertTicket(tx: Tx<"tickets">, ticket: TicketDoc): void {
+  tx.collection<TicketDoc>(TICKETS).later.insertOne(stored(ticket));
 }
 
 /** Every change must use this function, which also updates the search fields and the history. */

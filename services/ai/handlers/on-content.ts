@@ -3,7 +3,6 @@
  * job.
  */
 import {
-  BRIEF,
   type HandlersOf,
   type IncomingEvent,
   onTogether,
@@ -12,6 +11,7 @@ import {
 } from "#backbone";
 import { namesOf, tableOf } from "#backbone/basics";
 import type { EventName, PayloadOf } from "#shared/contract";
+import { SOON } from "#shared/flow/lingering";
 import { ANALYSE, judge, keepAll } from "../analyse.ts";
 import { localProvider } from "../local/provider.ts";
 import { type Analysis, isLong, keyOf } from "../model.ts";
@@ -113,7 +113,7 @@ const onText = onTogether<TextEvent, "ai">(
       arrivals.map(({ event, tx }) => ({ tx, data: textIn(event) })),
       tools,
     ),
-  BRIEF,
+  SOON,
 );
 
 export const onContent = {

@@ -2,14 +2,13 @@ import { onTogether, type Tx } from "#backbone";
 import { goneIn, type Registry } from "#backbone/contracts";
 import { whoHasLeft } from "#backbone/support";
 import type { EventName } from "#shared/contract";
+import { UNHURRIED } from "#shared/flow/lingering";
 import { type AuditDoc, auditDocs } from "../audit.ts";
 import type { EventDoc } from "../event-doc.ts";
 import { type AnyEvent, countsOf, erasedPayload, eventDoc } from "../model.ts";
 import { AUDIT, COUNTS, type CountDoc, EVENTS } from "../repository.ts";
 import { moveSagas } from "../saga/stories.ts";
 
-/** Nobody waits for the event log, and it receives every event, so many are written together. */
-const LINGER_MS = 200;
 /** Number of events processed at once when a person's data are erased. Long-term residents have some thousands. */
 const PORTION = 1_000;
 
@@ -30,26 +29,18 @@ export const onAny = onTogether<EventName, "analytics">(
         doc.payload = erasedPayload(doc, registry);
     // A replay older than the inbox finds the event here and is not counted again.
     const fresh = await tx.collection<EventDoc>(EVENTS).insertMissing(docs);
-    await count(tx, fresh);
+    count(tx, fresh);
     await tx.collection<AuditDoc>(AUDIT).insertMissing(auditDocs(fresh));
     await moveSagas(tx, docs);
     await forget(tx, registry, gone);
   },
-  { lingerMs: LINGER_MS, foreign: true },
+  { ...UNHURRIED, foreign: true },
 );
 
-async function count(tx: Tx<"analytics">, docs: readonly EventDoc[]): Promise<void> {
-  const counts = countsOf(docs);
-  if (counts.length === 0) return;
-  await tx.collection<CountDoc>(COUNTS).bulkWrite(
-    counts.map(({ _id, count, ...fields }) => ({
-      updateOne: {
-        filter: { _id },
-        update: { $inc: { count }, $setOnInsert: fields },
-        upsert: true,
-      },
-    })),
-  );
+function count(tx: Tx<"analytics">, docs: readonly EventDoc[]): void {
+  const { later } = tx.collection<CountDoc>(COUNTS);
+  for (const { _id, count, ...fields } of countsOf(docs))
+    later.updateOne({ _id }, { $inc: { count }, $setOnInsert: fields }, { upsert: true });
 }
 
 async function forget(

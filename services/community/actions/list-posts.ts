@@ -65,10 +65,13 @@ async function countComments(
   of: readonly PostDoc[],
 ): Promise<Map<string, number>> {
   const counted = await comments(db)
-    .aggregate<{ _id: string; count: number }>([
-      { $match: { postId: { $in: of.map(({ _id }) => _id) }, status: "visible" } },
-      { $group: { _id: "$postId", count: { $sum: 1 } } },
-    ])
+    .aggregate<{ _id: string; count: number }>(
+      [
+        { $match: { postId: { $in: of.map(({ _id }) => _id) }, status: "visible" } },
+        { $group: { _id: "$postId", count: { $sum: 1 } } },
+      ],
+      { hint: { postId: 1, status: 1 } },
+    )
     .toArray();
   return new Map(counted.map(({ _id, count }) => [_id, count]));
 }

@@ -1,9 +1,10 @@
 import { implement } from "#shared/domain/implement";
+import { byId } from "#shared/mongo/by-id";
 import { SessionEndedError } from "../errors.ts";
 import { actorOf, asSecured } from "../model.ts";
-import { findSession, findUser } from "../repository.ts";
+import { sessions, users } from "../repository.ts";
 
-/** Runs for every request: a cached result, or one signature check and two reads by key. */
+/** Runs for every request: a cached result, or one signature check and one read, which simultaneous requests share. */
 export const authenticate = implement(
   "iam.authenticate",
   async ({ deps, params, store, now }) => {
@@ -16,8 +17,8 @@ export const authenticate = implement(
       now,
     );
     const [session, user] = await Promise.all([
-      findSession(store.db, sessionId),
-      findUser(store.db, userId),
+      byId(sessions(store.db))(sessionId),
+      byId(users(store.db))(userId),
     ]);
     const ended =
       !session ||

@@ -1,54 +1,47 @@
 import { onTogether } from "#backbone";
 import { newId, tableOf } from "#backbone/basics";
 import { personIn } from "#backbone/contracts";
+import { UNHURRIED } from "#shared/flow/lingering";
 import { sendJob } from "../deliver.ts";
 import type { DeliveryDoc, EndpointDoc } from "../model.ts";
 import { DELIVERIES, ENDPOINTS } from "../repository.ts";
 import { WEBHOOK_EVENTS, type WebhookEvent } from "../schemas.ts";
 
-/** No person waits for a webhook, and most buildings have no endpoint. */
-const LINGER_MS = 200;
-
 /** Creates a delivery with its job for each endpoint that has subscribed to the event. */
-const send = onTogether<WebhookEvent, "integrations">(
-  async (arrivals, { registry }) => {
-    const [{ tx }] = arrivals;
-    const buildingIds = [
-      ...new Set(arrivals.map(({ event }) => event.payload.buildingId)),
-    ];
-    const asking = await tx
-      .collection<EndpointDoc>(ENDPOINTS)
-      .find({ buildingIds: { $in: buildingIds }, status: "active" })
-      .toArray();
-    for (const { event, tx: own } of arrivals) {
-      const { eventId, eventType, timestamp, payload } = event;
-      const person = personIn(registry.event(eventType)?.def, payload);
-      const made = asking
-        .filter(
-          (one) =>
-            one.buildingIds.includes(payload.buildingId) &&
-            one.eventTypes.includes(eventType),
-        )
-        .map(
-          ({ _id: endpointId }): DeliveryDoc => ({
-            _id: newId(),
-            endpointId,
-            eventId,
-            eventType,
-            occurredAt: timestamp,
-            payload,
-            ...(person && { person }),
-            status: "waiting",
-            tries: [],
-            createdAt: tx.now,
-          }),
-        );
-      if (made.length === 0) continue;
-      await own.collection<DeliveryDoc>(DELIVERIES).insertMany(made);
-      await own.schedule(...made.map(({ _id }) => sendJob(_id)));
-    }
-  },
-  { lingerMs: LINGER_MS },
-);
+const send = onTogether<WebhookEvent, "integrations">(async (arrivals, { registry }) => {
+  const [{ tx }] = arrivals;
+  const buildingIds = [...new Set(arrivals.map(({ event }) => event.payload.buildingId))];
+  const asking = await tx
+    .collection<EndpointDoc>(ENDPOINTS)
+    .find({ buildingIds: { $in: buildingIds }, status: "active" })
+    .toArray();
+  for (const { event, tx: own } of arrivals) {
+    const { eventId, eventType, timestamp, payload } = event;
+    const person = personIn(registry.event(eventType)?.def, payload);
+    const made = asking
+      .filter(
+        (one) =>
+          one.buildingIds.includes(payload.buildingId) &&
+          one.eventTypes.includes(eventType),
+      )
+      .map(
+        ({ _id: endpointId }): DeliveryDoc => ({
+          _id: newId(),
+          endpointId,
+          eventId,
+          eventType,
+          occurredAt: timestamp,
+          payload,
+          ...(person && { person }),
+          status: "waiting",
+          tries: [],
+          createdAt: tx.now,
+        }),
+      );
+    if (made.length === 0) continue;
+    own.collection<DeliveryDoc>(DELIVERIES).later.insertMany(made);
+    await own.schedule(...made.map(({ _id }) => sendJob(_id)));
+  }
+}, UNHURRIED);
 
 export const onEvent = tableOf(WEBHOOK_EVENTS, () => send);

@@ -1,12 +1,7 @@
-import {
-  BRIEF,
-  type HandlersOf,
-  type IncomingEvent,
-  onTogether,
-  type Tx,
-} from "#backbone";
-import { caretakersFor } from "../caretakers.ts";
-import { findBuilding, managersIn, managersOf, staffOf } from "../directory.ts";
+import { type HandlersOf, type IncomingEvent, onTogether, type Tx } from "#backbone";
+import { SOON } from "#shared/flow/lingering";
+import { peopleOfTickets } from "../caretakers.ts";
+import { findBuilding, managersOf, staffOf } from "../directory.ts";
 import { type AddressedNotice, type Announcement, notify, notifyAll } from "../notify.ts";
 import { namesOf } from "../repository.ts";
 import { isBookingOfJob } from "./on-repair.ts";
@@ -51,15 +46,7 @@ async function caring(
 export const onTicket = {
   /** The most frequent notification, so several are written together. */
   "ticket.created": onTogether(async (arrivals) => {
-    const managersOf = await managersIn(
-      arrivals[0].tx,
-      arrivals.map(({ event }) => event.payload.buildingId),
-    );
-    const nameOf = await namesOf(
-      arrivals[0].tx,
-      arrivals.map(({ event }) => event.payload.reporterId),
-    );
-    const caretakersOf = await caretakersFor(
+    const { managersOf, caretakersOf, nameOf } = await peopleOfTickets(
       arrivals[0].tx,
       arrivals.map(({ event }) => event.payload),
     );
@@ -96,7 +83,7 @@ export const onTicket = {
       return { tx, event, notices };
     });
     await notifyAll(announced);
-  }, BRIEF),
+  }, SOON),
   "ticket.assigned": async (event, tx) => {
     const {
       ticketId,

@@ -1,5 +1,6 @@
-import { BRIEF, onTogether } from "#backbone";
+import { onTogether } from "#backbone";
 import { tableOf } from "#backbone/basics";
+import { SOON } from "#shared/flow/lingering";
 import { changesOf, READABLE, type Readable } from "../event-changes.ts";
 import { saveChanges } from "../repository.ts";
 
@@ -10,7 +11,7 @@ const change = onTogether<Readable, "search">(
       arrivals.flatMap(({ event }) => changesOf(event.eventType, event)),
       deps.languages,
     ),
-  BRIEF,
+  SOON,
 );
 
 /** All events about documents. */

@@ -4,6 +4,7 @@
  */
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
+import { matching } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { byId } from "#shared/mongo/by-id";
 import { NAMES, type NameDoc, putNewest } from "./name.ts";
@@ -15,6 +16,8 @@ export interface Asked {
   buildings?: Ids;
   /** Objects that belong to this service, which has stored their names with `keepName`. */
   own?: Ids;
+  /** What the caller has just read with `namesAmong`. */
+  atHand?: readonly NameDoc[];
 }
 
 /** The part of an action's context that is needed. */
@@ -49,12 +52,11 @@ export async function namesOf(
 ): Promise<Names> {
   const people = idsIn(asked.people);
   const places = { unitIds: idsIn(asked.units), buildingIds: idsIn(asked.buildings) };
-  const known = await read(db, [
-    ...people,
-    ...places.unitIds,
-    ...places.buildingIds,
-    ...idsIn(asked.own),
-  ]);
+  const known = await read(
+    db,
+    [...people, ...places.unitIds, ...places.buildingIds, ...idsIn(asked.own)],
+    asked.atHand,
+  );
   const missing = (ids: readonly string[]): string[] =>
     ids.filter((id) => !known.has(id));
   const learnt = await learn(db, call, {
@@ -76,15 +78,25 @@ const namesIn = (known: ReadonlyMap<string, string | null>, locale?: string): Na
 
 const idsIn = (ids: Ids = []): string[] => [...new Set(ids.flatMap((id) => id ?? []))];
 
-async function read(db: Db, ids: readonly string[]): Promise<Map<string, string | null>> {
-  const found = await Promise.all(ids.map(byId(db.collection<NameDoc>(NAMES))));
-  return new Map(found.filter((doc) => doc !== null).map(({ _id, name }) => [_id, name]));
+/** For `readTogether`. */
+export const namesAmong = (ids: Ids) =>
+  matching<NameDoc>(NAMES, { _id: { $in: idsIn(ids) } });
+
+async function read(
+  db: Db,
+  ids: readonly string[],
+  atHand: readonly NameDoc[] = [],
+): Promise<Map<string, string | null>> {
+  const others = ids.filter((id) => !atHand.some(({ _id }) => _id === id));
+  const found = await Promise.all(others.map(byId(db.collection<NameDoc>(NAMES))));
+  const all = [...atHand, ...found.filter((doc) => doc !== null)];
+  return new Map(all.map(({ _id, name }) => [_id, name]));
 }
 
 /** Maximum number of names per request to their owner. */
 const MOST_NAMES = 500;
 
-type Missing = Readonly<Record<Exclude<keyof Asked, "own">, string[]>>;
+type Missing = Readonly<Record<"people" | "units" | "buildings", string[]>>;
 
 /** A view without names is better than none. If the owner is unavailable, the next reader asks again. */
 async function learn(

@@ -1,4 +1,4 @@
-import { BRIEF, type HandlersOf, onTogether } from "#backbone";
+import { type HandlersOf, onTogether, SLOW } from "#backbone";
 import { tableOf } from "#backbone/basics";
 import { forgetOnceMore } from "#backbone/support";
 import { CHANGES } from "../contract.ts";
@@ -14,7 +14,7 @@ const add = onTogether<Streamed, "stream">(
     await addEntries(tx, added);
     tx.afterCommit(deps.tellGateways);
   },
-  { ...BRIEF, interactive: true },
+  { ...SLOW, interactive: true, pure: true },
 );
 
 export const onChange = {

@@ -1,18 +1,26 @@
 import type { Tx } from "#backbone";
 import { NotFoundError, newId } from "#backbone/basics";
+import { matching, readTogether } from "#backbone/support";
 import { type Actor, isKey, isStaffOf } from "#shared/actor";
+import { namesAmong } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { alertStaff } from "../alarm.ts";
 import { dangersOf } from "../danger.ts";
 import { NotYourStepError, ReporterNotResidentError } from "../errors.ts";
 import { publishAssigned, publishCreated } from "../facts.ts";
-import { calendarOf, serviceOf, targetsOf } from "../hours/service.ts";
+import {
+  calendarOf,
+  SERVICES,
+  type ServiceDoc,
+  targetsOf,
+  usualService,
+} from "../hours/service.ts";
 import { newTicket, type Origin } from "../model.ts";
 import { namesOfTickets } from "../names.ts";
 import { insertTicket, nextNumber } from "../repository.ts";
 import type { Caller, Source } from "../schemas.ts";
 import { type Site, siteOf } from "../site.ts";
-import { NO_DUTY, takeDuty, teams } from "../teams/team.ts";
+import { NO_DUTY, TEAMS, type TeamDoc, takeDuty } from "../teams/team.ts";
 import { setFirstTimers } from "../timers.ts";
 import { viewTicket } from "../views.ts";
 
@@ -25,10 +33,13 @@ export const create = implement("tickets.create", async (context) => {
   checkReporter(site, actor, { reporterId, caller, source });
   const { buildingId } = site;
   const recordedById = reporterId === actor.userId ? null : actor.userId;
-  const [service, team] = await Promise.all([
-    serviceOf(store.db, buildingId),
-    teams(store.db).findOne({ buildingId, categories: params.category }),
-  ]);
+  const { services, teams, named } = await readTogether(store, {
+    services: matching<ServiceDoc>(SERVICES, { _id: buildingId }),
+    teams: matching<TeamDoc>(TEAMS, { buildingId, categories: params.category }),
+    named: namesAmong([buildingId, params.unitId, reporterId, actor.userId]),
+  });
+  const [service = usualService(buildingId)] = services;
+  const [team] = teams;
   const about = {
     buildingId,
     unitId: params.unitId,
@@ -41,6 +52,7 @@ export const create = implement("tickets.create", async (context) => {
     context,
     [{ ...about, teamId: team?._id ?? null }],
     members,
+    named,
   );
   const dangers = dangersOf(asked);
   const isDanger = dangers.length > 0;
@@ -59,7 +71,7 @@ export const create = implement("tickets.create", async (context) => {
     const number = await nextNumber(tx, buildingId);
     const { watcherIds, ...duty } = team ? await takeDuty(tx, team._id) : NO_DUTY;
     const ticket = newTicket(newId(), number, report, { ...origin, ...duty }, now);
-    await insertTicket(tx, ticket);
+    insertTicket(tx, ticket);
     publishCreated(tx, ticket, reporterId, watcherIds);
     if (duty.assigneeId !== null) publishAssigned(tx, ticket, duty.assigneeId, SYSTEM);
     await alertStaff(tx, ticket, names);

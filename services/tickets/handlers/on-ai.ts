@@ -1,7 +1,8 @@
 /**
  * Stores AI hints for staff, without changing the ticket's status or version. Results for outdated texts are ignored.
  */
-import { type HandlersOf, onTogether, SLOW, type Tx } from "#backbone";
+import { type HandlersOf, onTogether, type Tx } from "#backbone";
+import { UNHURRIED } from "#shared/flow/lingering";
 import type { TicketDoc } from "../model.ts";
 import { TICKETS } from "../repository.ts";
 
@@ -17,17 +18,15 @@ async function keep<H extends "flagged" | "summary">(
   hints: Hint<H>[],
 ): Promise<void> {
   const known = `hintRevisions.${name}`;
-  const updates = hints
-    .filter(({ subject }) => subject.type === "ticket")
-    .map(({ subject, revision, value }) => {
-      const isNewer = {
-        $or: [{ [known]: { $exists: false } }, { [known]: { $lte: revision } }],
-      };
-      const update = { $set: { [name]: value, [known]: revision } };
-      return { updateOne: { filter: { _id: subject.id, ...isNewer }, update } };
-    });
-  if (updates.length > 0)
-    await tx.collection<TicketDoc>(TICKETS).bulkWrite(updates as never);
+  const { later } = tx.collection<TicketDoc>(TICKETS);
+  for (const { subject, revision, value } of hints) {
+    if (subject.type !== "ticket") continue;
+    const isNewer: object = {
+      $or: [{ [known]: { $exists: false } }, { [known]: { $lte: revision } }],
+    };
+    const $set: object = { [name]: value, [known]: revision };
+    later.updateOne({ _id: subject.id, ...isNewer }, { $set });
+  }
 }
 
 export const onAi = {
@@ -41,7 +40,7 @@ export const onAi = {
           value: payload.flagged,
         })),
       ),
-    SLOW,
+    UNHURRIED,
   ),
 
   "ai.summary_ready": onTogether(
@@ -54,6 +53,6 @@ export const onAi = {
           value: payload.summary,
         })),
       ),
-    SLOW,
+    UNHURRIED,
   ),
 } satisfies HandlersOf<"tickets">;

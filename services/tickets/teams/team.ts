@@ -88,7 +88,7 @@ export async function takeDuty(tx: Tx<"tickets">, teamId: string): Promise<Duty>
   if (!team) return NO_DUTY;
   const duty = dutyOf(team, tx.now);
   if (duty.assigneeId !== null)
-    await collection.updateOne({ _id: team._id }, { $inc: { given: 1 } });
+    collection.later.updateOne({ _id: team._id }, { $inc: { given: 1 } });
   return duty;
 }
 

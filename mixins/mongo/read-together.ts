@@ -1,0 +1,52 @@
+/** Reads from several collections with one command, which costs half as much as four separate ones (measured). */
+import type { ClientSession, Db, Document, Filter, WithId } from "mongodb";
+import { MAX_TIME_MS } from "./client.ts";
+import { collectedOf } from "./collected-writes.ts";
+
+export interface Query<T> {
+  readonly from: string;
+  readonly filter: Filter<T>;
+  readonly projection?: Document;
+}
+
+export const matching = <T extends Document>(
+  from: string,
+  filter: Filter<T>,
+  projection?: Document,
+): Query<T> => ({ from, filter, ...(projection && { projection }) });
+
+type Queries = Readonly<
+  Record<string, { from: string; filter: object; projection?: Document }>
+>;
+type Found<Q extends Queries> = {
+  [K in keyof Q]: Q[K] extends Query<infer T> ? WithId<T>[] : never;
+};
+
+/**
+ * The results are one document of at most 16 MB, so use it for few or small documents.
+ * @param source a store, or a transaction, whose own writes are then seen
+ * @example const { people } = await readTogether(tx, { people: matching<Person>("people", { _id }), ... })
+ */
+export async function readTogether<Q extends Queries>(
+  { db, session }: { readonly db: Db; readonly session?: ClientSession },
+  queries: Q,
+): Promise<Found<Q>> {
+  const all = Object.entries(queries);
+  const collected = collectedOf(session);
+  if (all.some(([, { from }]) => collected?.holdsUp(`${db.databaseName}.${from}`)))
+    await collected?.send();
+  const lookUps = all.map(([as, { from, filter, projection }]) => {
+    const pipeline = [
+      { $match: filter },
+      ...(projection ? [{ $project: projection }] : []),
+    ];
+    return { $lookup: { from, as, pipeline } };
+  });
+  const [found] = await db
+    .aggregate<Found<Q>>(
+      [{ $documents: [{}] }, ...lookUps],
+      session ? { session } : { maxTimeMS: MAX_TIME_MS },
+    )
+    .toArray();
+  return found as Found<Q>;
+}

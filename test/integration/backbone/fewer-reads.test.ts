@@ -1,0 +1,111 @@
+/** Reads of several collections share a command, and quiet outboxes are not read. */
+import { beforeEach, describe, expect, it } from "@jest/globals";
+import { MongoClient } from "mongodb";
+import { OUTBOX } from "#backbone/operations";
+import { matching, readTogether, SessionCollection } from "#backbone/support";
+import { byId } from "#shared/mongo/by-id";
+import { withTransaction } from "../../../mixins/mongo/transaction.ts";
+import { ON_ARRIVAL } from "../../../mixins/outbox/row.ts";
+import { BacklogMonitor } from "../../../mixins/relay/backlog-monitor.ts";
+import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+interface Thing {
+  _id: string;
+  n?: number;
+}
+
+const commands: string[] = [];
+const { client, db } = await setUp(async (defer) => {
+  const client = new MongoClient(testServers().mongoUrl, { monitorCommands: true });
+  const db = client.db(`${uniquePrefix()}_things`);
+  defer(() => db.dropDatabase().then(() => client.close()));
+  client.on("commandStarted", ({ commandName }) => commands.push(commandName));
+  const numbered = Array.from({ length: 150 }, (_, n) => ({ _id: `${n}`, n }));
+  await db.collection<Thing>("cups").insertMany(numbered);
+  await db.collection<Thing>("pots").insertOne({ _id: "1", n: -1 });
+  return { client, db };
+});
+const [cups, pots] = [db.collection<Thing>("cups"), db.collection<Thing>("pots")];
+beforeEach(() => void commands.splice(0));
+
+describe("readTogether", () => {
+  it("answers several queries with one command", async () => {
+    const found = await readTogether(
+      { db },
+      {
+        cups: matching<Thing>("cups", { n: { $lt: 2 } }, { _id: 1 }),
+        pots: matching<Thing>("pots", { _id: "1" }),
+        lids: matching<Thing>("lids", {}),
+      },
+    );
+    expect(found).toEqual({
+      cups: [{ _id: "0" }, { _id: "1" }],
+      pots: [{ _id: "1", n: -1 }],
+      lids: [],
+    });
+    expect(commands).toEqual(["aggregate"]);
+  });
+
+  it("sees what its transaction has collected, and leaves other collections' writes waiting", async () => {
+    await withTransaction(client, async (session) => {
+      const read = (name: string) =>
+        readTogether({ db, session }, { found: matching<Thing>(name, { _id: "new" }) });
+      new SessionCollection(pots, session).later.insertOne({ _id: "new" });
+      expect(await read("cups")).toEqual({ found: [] });
+      expect(commands).toEqual(["aggregate"]);
+      expect(await read("pots")).toEqual({ found: [{ _id: "new" }] });
+    });
+  });
+});
+
+describe("reads by id", () => {
+  it("share a command across collections, which keep their own documents", async () => {
+    const asked = [byId(cups)("1"), byId(pots)("1"), byId(pots)("2")];
+    expect(await Promise.all(asked)).toEqual([
+      { _id: "1", n: 1 },
+      { _id: "1", n: -1 },
+      null,
+    ]);
+    expect(commands).toEqual(["aggregate"]);
+  });
+
+  it("need no second command for more than a hundred", async () => {
+    const ids = Array.from({ length: 150 }, (_, n) => `${n}`);
+    const found = await Promise.all(ids.map(byId(cups)));
+    expect(found.map((doc) => doc?._id)).toEqual(ids);
+    expect(
+      await new SessionCollection(cups, client.startSession()).idsAmong(ids),
+    ).toEqual(new Set(ids));
+    expect(commands).toEqual(["find", "find"]);
+  });
+});
+
+it("the relay reads a quiet outbox only when a row came, or if it can't know", async () => {
+  const sentAt = new Date(0);
+  const databases = [db.databaseName];
+  const monitor = new BacklogMonitor({
+    client,
+    databases,
+    clock: () => new Date(20_000),
+  });
+  const outbox = db.collection(OUTBOX);
+  const send = () => outbox.insertOne({ timestamp: sentAt, arrived: ON_ARRIVAL });
+  const waited = async (hasNoticedAll: boolean): Promise<number> => {
+    await monitor.look(hasNoticedAll);
+    return monitor.oldestSeconds;
+  };
+  expect(await waited(true)).toBe(0);
+  commands.length = 0;
+  await waited(true);
+  expect(commands).toEqual([]);
+
+  await send();
+  monitor.noticed(db.databaseName);
+  expect([await waited(true), await waited(true)]).toEqual([20, 20]);
+  await outbox.deleteMany({});
+  expect(await waited(true)).toBe(0);
+
+  await send();
+  expect(await waited(false)).toBe(20);
+});
