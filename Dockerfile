@@ -17,8 +17,8 @@ RUN cd dist/scripts && for tool in *.js; do ln -s "$tool" "${tool%.js}.ts"; done
 
 FROM node:24-bookworm-slim
 ENV NODE_ENV=production HOST=0.0.0.0 PATH=$PATH:/app/scripts
-# These save a node 100 MB (scripts/lib/nodes.ts says why).
-ENV NODE_OPTIONS=--max-semi-space-size=4 MALLOC_ARENA_MAX=1
+# These limit a node's memory (scripts/lib/nodes.ts says why).
+ENV NODE_OPTIONS=--max-semi-space-size=16 MALLOC_ARENA_MAX=1
 WORKDIR /app
 COPY --from=packages /app/node_modules node_modules
 COPY --from=build /app/dist .

@@ -27,14 +27,14 @@ const GATEWAY = "gateway";
 
 /**
  * Node options for processes with many services. V8 sizes its heap by the machine's memory: on a large one, an idle node
- * kept 105 MB for young objects (B8). A heap that may grow to four times the live data took 100 MB more under load (B19).
- * These limits cost a few percent of processor time (B14).
+ * kept 105 MB for young objects, and a heap that may grow to four times the live data took 100 MB more under load. With
+ * 4 MB for young objects, collecting them took a fifth of a search's time.
  */
 export const NODE_FLAGS = [
   "--disable-warning=ExperimentalWarning",
   "--heap-growing-percent=50",
-  "--max-semi-space-size=4",
-  // Sharing so small a collection among threads costs more than it saves (B6).
+  "--max-semi-space-size=16",
+  // Sharing so small a collection among threads costs more than it saves (measured).
   "--no-parallel-scavenge",
 ] as const;
 
