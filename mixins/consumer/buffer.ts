@@ -61,7 +61,7 @@ export function lingerOf(
  *   order.
  * - While a shared transaction is committing, or other services of the node hold all slots (`taken`), another one
  *   starts only if enough messages are waiting. For a few messages, one larger transaction is cheaper than two
- *   (measured by B2, B4 and B6).
+ *   (measured).
  * - Handlers that take all events in one call write to the same documents, so their transactions never run in parallel.
  * - Healthy messages go first. Suspects run alone in random order, so that the one that kills the process affects no
  *   others.

@@ -1,6 +1,6 @@
 /**
  * The relay's receipts: which rows the broker has confirmed and routed. A receipt covers a whole batch, because marking
- * each row would cost MongoDB three times as much as inserting it (measured with 8.0; docs/performance.md, B1).
+ * each row would cost MongoDB three times as much as inserting it (measured with 8.0).
  */
 import type { Db, Timestamp } from "mongodb";
 

@@ -1,6 +1,6 @@
 /**
  * Limits the number of simultaneous background transactions on a node, so that requests always find a free CPU core. A
- * waiting transaction collects more work, which costs little extra (measured by B6). There is one instance per process.
+ * waiting transaction collects more work, which costs little extra (measured). There is one instance per process.
  */
 import { availableParallelism } from "node:os";
 

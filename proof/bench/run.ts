@@ -1,13 +1,14 @@
 /**
- * `npm run bench`: every benchmark, five alternating rounds, ratios within one run.
+ * `npm run bench`: the benchmarks of docs/performance.md, in five alternating rounds.
  *
- *   npm run bench -- B1 B4               only these
- *   npm run bench -- --quick             one short round, to see that everything runs
+ *   npm run bench -- ticket reads        only these; some run only when they are named
+ *   npm run bench -- --against 304b9017  the product beside another commit, or beside an installed folder
+ *   npm run bench -- --quick             one short round
  *   npm run bench -- --rounds 3          fewer rounds
- *   npm run bench -- --minutes 3         B6 holds its highest rate for so long (default 10)
- *   npm run bench -- --backlog 10000,1000000 --published 10000000    sizes of B7 (default 10 k, 100 k, 1 M; 1 M)
+ *   npm run bench -- --minutes 3         a steady load of tickets lasts so long (default 0.1)
  *   npm run bench -- --no-debezium       without Debezium Server as a peer
- *   npm run bench -- --save              keeps what it measures as the reference: docs/performance.*
+ *   npm run bench -- --save              writes docs/performance.md, its plots, and proof/bench/results.json
+ *   npm run bench -- backlog --backlog 10000,1000000 --published 10000000    (default 10 k, 100 k, 1 M; 1 M)
  */
 import { onInterrupt } from "../../scripts/lib/interrupt.ts";
 import { run } from "../../scripts/lib/say.ts";
@@ -15,60 +16,59 @@ import { commit, machine } from "../world/figures.ts";
 import { startOwnServers } from "../world/own-servers.ts";
 import { b1 } from "./b1-relay.ts";
 import { b2 } from "./b2-latency.ts";
-import { b3 } from "./b3-transaction.ts";
-import { b4 } from "./b4-consumer.ts";
-import { b5 } from "./b5-http.ts";
-import { b6 } from "./b6-journey.ts";
-import { b7 } from "./b7-growth.ts";
-import { b8 } from "./b8-start.ts";
-import { b9 } from "./b9-login.ts";
-import { b10 } from "./b10-search.ts";
-import { b11 } from "./b11-availability.ts";
-import { b12 } from "./b12-emergency.ts";
-import { b13 } from "./b13-leaving.ts";
-import { b14 } from "./b14-first-day.ts";
-import { b15 } from "./b15-money.ts";
-import { b16 } from "./b16-books.ts";
-import { b17 } from "./b17-scale.ts";
-import { b18 } from "./b18-gateways.ts";
-import { b19 } from "./b19-streams.ts";
+import { backlog } from "./backlog.ts";
+import { gateways } from "./gateways.ts";
 import type { Bench } from "./lib/bench.ts";
 import { busyRemark, serverVersions } from "./lib/machine.ts";
 import { readArguments } from "./lib/options.ts";
 import type { Report } from "./lib/report.ts";
 import { Session } from "./lib/session.ts";
+import { nodes } from "./nodes.ts";
+import { burst, commands, idle, memory, reads, ticket } from "./product/benches.ts";
+import { codeOf } from "./product/checkout.ts";
+import { streams } from "./streams.ts";
+import { tracing } from "./tracing.ts";
 
-const benches: readonly Bench[] = [
-  b1,
-  b2,
-  b3,
-  b4,
-  b5,
-  b6,
-  b7,
-  b8,
-  b9,
-  b10,
-  b11,
-  b12,
-  b13,
-  b14,
-  b15,
-  b16,
-  b17,
-  b18,
-  b19,
+const LIBRARY: readonly Bench[] = [
+  { ...b1, id: "relay" },
+  { ...b2, id: "latency" },
 ];
+/** They share installations that run until the end, so nothing follows them. */
+const PRODUCT: readonly Bench[] = [reads, ticket, commands, burst, memory, idle];
+/** They answer the questions of docs/scaling.md and docs/tracing.md. */
+const ON_REQUEST: readonly Bench[] = [backlog, nodes, gateways, streams, tracing];
+
+/** The names in earlier releases. */
+const FORMERLY = {
+  B1: "relay",
+  B2: "latency",
+  B5: "tracing",
+  B6: "ticket",
+  B7: "backlog",
+  B8: "memory",
+  B10: "reads",
+  B17: "nodes",
+  B18: "gateways",
+  B19: "streams",
+};
 
 run(async () => {
   const argv = process.argv.slice(2);
+  const all = [...LIBRARY, ...ON_REQUEST, ...PRODUCT];
   const asked = readArguments(
     argv,
-    benches.map(({ id }) => id),
+    all.map(({ id }) => id),
+    FORMERLY,
   );
+  const wanted = all.filter((bench) =>
+    asked.ids.length > 0 ? asked.ids.includes(bench.id) : !ON_REQUEST.includes(bench),
+  );
+  // A folder's path means nothing to the readers of the page.
+  const { against = "" } = asked;
+  const other = against && codeOf(against).name;
   const remark = busyRemark();
   const starting = startOwnServers();
-  const session = new Session(benches, asked);
+  const session = new Session(wanted, asked, all);
   onInterrupt(async () => {
     await session.interrupt();
     await (await starting)();
@@ -80,7 +80,9 @@ run(async () => {
       at: new Date().toISOString(),
       commit: commit(),
       machine: { ...machine(), ...(await serverVersions()) },
-      asked: ["npm run bench --", ...argv].join(" "),
+      asked: ["npm run bench --", ...argv.map((one) => shown(one, against, other))].join(
+        " ",
+      ),
       rounds: asked.rounds,
       remarks: remark ? [remark] : [],
       results: [],
@@ -92,3 +94,8 @@ run(async () => {
   }
   process.exit(complete ? 0 : 1);
 });
+
+const shown = (argument: string, against: string, other: string): string =>
+  [against, `--against=${against}`].includes(argument)
+    ? argument.slice(0, argument.length - against.length) + other
+    : argument;

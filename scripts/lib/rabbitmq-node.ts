@@ -29,6 +29,8 @@ export interface RabbitNodeSpec {
   password: string;
   /** Additional lines for rabbitmq.conf. */
   settings?: readonly string[];
+  /** For code of earlier commits, which uses features that RabbitMQ has deprecated. */
+  permitsDeprecated?: boolean | undefined;
 }
 
 export const RABBIT_USER = "residents";
@@ -52,6 +54,7 @@ export function writeRabbitFiles({
   ports,
   password,
   settings = [],
+  permitsDeprecated = false,
 }: RabbitNodeSpec): void {
   mkdirSync(dir, { recursive: true, mode: 0o700 });
   const lines = [
@@ -70,10 +73,12 @@ export function writeRabbitFiles({
   ];
   writeFileSync(join(dir, "rabbitmq.conf"), `${lines.join("\n")}\n`);
   // Not in rabbitmq.conf, where 3.10 refuses a key that it does not know.
-  const denied = DENIED_FEATURES.map((name) => `${name} => false`).join(", ");
+  const features = DENIED_FEATURES.map((name) => `${name} => ${permitsDeprecated}`).join(
+    ", ",
+  );
   writeFileSync(
     join(dir, "advanced.config"),
-    `[{rabbit, [{permit_deprecated_features, #{${denied}}}]}].\n`,
+    `[{rabbit, [{permit_deprecated_features, #{${features}}}]}].\n`,
   );
   writeFileSync(join(dir, "enabled_plugins"), "[rabbitmq_management].\n");
   const vhosts = ["events", "transporter"];

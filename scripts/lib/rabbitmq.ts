@@ -35,6 +35,8 @@ export interface RabbitOptions {
   port: number;
   /** Additional lines for rabbitmq.conf. */
   settings?: readonly string[];
+  /** For code of earlier commits, which uses features that RabbitMQ has deprecated. */
+  permitsDeprecated?: boolean | undefined;
   /** Called when its pid has changed. */
   onChange?: (() => void) | undefined;
 }
@@ -49,6 +51,7 @@ export async function startRabbit({
   binDir,
   port,
   settings = [],
+  permitsDeprecated,
   onChange,
 }: RabbitOptions): Promise<RunningRabbit> {
   const since = performance.now();
@@ -70,6 +73,7 @@ export async function startRabbit({
     ports,
     password,
     settings,
+    permitsDeprecated,
   };
   writeRabbitFiles(spec);
   say("RabbitMQ: starting (about 15 s)");

@@ -35,6 +35,8 @@ export interface ServersOptions {
   transporterUrl?: string | undefined;
   managementUrl?: string | null | undefined;
   forTests?: boolean;
+  /** For code of earlier commits, which uses features that RabbitMQ has deprecated. */
+  permitsDeprecated?: boolean | undefined;
   /** Called when a pid has changed. */
   onChange?: () => void;
 }
@@ -120,10 +122,17 @@ async function rabbitOf({
   dataDir,
   binDir,
   ports,
+  permitsDeprecated,
   onChange,
 }: ServersOptions): Promise<Rabbit> {
   if (!amqpUrl || !transporterUrl) {
-    const server = await startRabbit({ dataDir, binDir, port: ports.amqp, onChange });
+    const server = await startRabbit({
+      dataDir,
+      binDir,
+      port: ports.amqp,
+      permitsDeprecated,
+      onChange,
+    });
     const { url, transporterUrl, managementUrl } = server;
     return { urls: { amqpUrl: url, transporterUrl, managementUrl }, server };
   }

@@ -12,20 +12,34 @@ import {
   type Report,
   renewed,
 } from "../../proof/bench/lib/report.ts";
-import { type BenchResult, figure, median } from "../../proof/bench/lib/summary.ts";
+import {
+  type BenchResult,
+  figure,
+  median,
+  summary,
+} from "../../proof/bench/lib/summary.ts";
+import { codeOf } from "../../proof/bench/product/checkout.ts";
 import { percentile } from "../../proof/world/figures.ts";
 
 const OPTIONS = readArguments(["--rounds", "3"], ["B1"]);
 const known = ["B1", "B2"];
 
 describe("what the benchmarks are asked for", () => {
+  it("may name a benchmark as an earlier release did, and another commit", () => {
+    const asked = readArguments(["b5", "--against", "HEAD~1"], ["tracing"], {
+      B5: "tracing",
+    });
+    expect(asked).toMatchObject({ ids: ["tracing"], against: "HEAD~1" });
+  });
+
   it("is everything in full length unless told otherwise", () => {
     expect(readArguments([], known)).toEqual({
       ids: [],
       save: false,
       debezium: true,
       rounds: 5,
-      minutes: 10,
+      quick: false,
+      minutes: 0.1,
       backlog: [10_000, 100_000, 1_000_000],
       published: 1_000_000,
     });
@@ -39,7 +53,7 @@ describe("what the benchmarks are asked for", () => {
     expect({ ids, rounds, minutes, backlog }).toEqual({
       ids: ["B2"],
       rounds: 1,
-      minutes: 0.25,
+      minutes: 0.1,
       backlog: [5_000],
     });
   });
@@ -52,13 +66,19 @@ describe("what the benchmarks are asked for", () => {
     ],
     [
       ["--minutes", "soon"],
-      "--minutes must be a number from 0.05 to 1440; remedy: for example --minutes 10.",
+      "--minutes must be a number from 0.05 to 1440; remedy: for example --minutes 0.1.",
     ],
     [["--backlog", "10000,"], "--backlog must be a whole number from 1000 to 100000000"],
     [["--fast"], "Unknown option '--fast'"],
   ])("%j is refused with what would be right", (args, message) => {
     expect(() => readArguments(args, known)).toThrow(message);
   });
+});
+
+it("refuses to measure against what is neither a commit nor a copy of the product", () => {
+  expect(() => codeOf("no such thing")).toThrow(
+    "neither a commit of this repository nor",
+  );
 });
 
 describe("a load at a steady rate", () => {
@@ -174,45 +194,63 @@ describe("the report", () => {
     results: [await result()],
   });
 
-  it("tells figures, goals, what was left out, what limits, and where", async () => {
-    const text = asMarkdown(renewed([], await measured()));
+  it("tells figures, ratios, what was left out, what limits, and where, but no goals", async () => {
+    const text = asMarkdown(renewed([], await measured(), ["B1"]));
     for (const part of [
-      "0 of 1 goals are reached",
       "> The machine was busy.",
       "mongodb 6.0.5",
-      "| a | rate 3.00 events/s |",
-      "| b of a | 10.0 | ≥ 20 | missed | 10.0 to 10.0 |",
+      "|  | rate, events/s |",
+      "| a | 3.00 |",
+      "b of a: **10.0** (rounds: 10.0 to 10.0)",
       "![B1](performance/b1.svg)",
       "c was left out.",
-      "**What limits it now.** The counting.",
+      "**What limits it.** The counting.",
     ])
       expect(text).toContain(part);
+    for (const part of ["≥ 20", "missed"]) expect(text).not.toContain(part);
   });
 
   it("of some benchmarks renews these in the reference; the others stay with the run that measured them", async () => {
     const first = await measured();
     const [b1] = first.results as [BenchResult];
-    const all = renewed([], {
-      ...first,
-      results: [{ ...b1, id: "B10" }, b1, { ...b1, id: "B2" }],
-    });
-    const next = renewed(all, {
-      ...first,
-      commit: "def5678",
-      results: [{ ...b1, id: "B2", title: "anew" }],
-    });
+    const order = ["B1", "B2", "B10"];
+    const all = renewed(
+      [],
+      {
+        ...first,
+        results: [{ ...b1, id: "B10" }, b1, { ...b1, id: "B2" }, { ...b1, id: "gone" }],
+      },
+      [...order, "gone"],
+    );
+    const next = renewed(
+      all,
+      {
+        ...first,
+        commit: "def5678",
+        results: [{ ...b1, id: "B2", title: "anew" }],
+      },
+      order,
+    );
     expect(next.map(({ id, title, run }) => [id, title === "anew", run.commit])).toEqual([
       ["B1", false, "abc1234"],
       ["B2", true, "def5678"],
       ["B10", false, "abc1234"],
     ]);
-    expect(asMarkdown(next)).toContain("2026-01-02, commit def5678, up to 3 rounds");
+    expect(asMarkdown(next)).toContain("on 2026-01-02, at commit def5678 (B2)");
   });
 
   it("is shown in the terminal too", async () => {
     expect(asText(await result())).toContain(
       "✗ b of a: 10.0 (goal ≥ 20, missed; rounds 10.0 to 10.0)",
     );
+  });
+
+  it("has a breakdown in the terminal only, largest first; a part that a round lacks counts as 0", async () => {
+    const rounds = [{ a: { rate: 1, find: 2 } }, { a: { rate: 1, find: 2, insert: 8 } }];
+    const results = [summary(counting([]), rounds, [])];
+    expect(results.map(asText).join()).toContain("of which insert 4.00 · find 2.00");
+    const page = asMarkdown(renewed([], { ...(await measured()), results }, ["B1"]));
+    expect(page).not.toContain("insert");
   });
 
   it("has a picture: a bar a variant, a mark a round, nothing that could be taken for markup", async () => {

@@ -26,9 +26,10 @@ export interface Opened {
 }
 
 export interface Bench {
+  /** Its name on the command line. */
   readonly id: string;
   readonly title: string;
-  /** Each metric has a unit. The first metric is plotted. */
+  /** The first metric is plotted. Metrics that are not listed here are a breakdown, which the page leaves out. */
   readonly units: Readonly<Record<string, string>>;
   readonly goals: readonly Goal[];
   /** The bottleneck that profiles have shown is printed in docs/performance.md. */

@@ -4,7 +4,7 @@ import { startNode } from "../../world/node-process.ts";
 import { child } from "./children.ts";
 
 /** Rate limits are counted, as in production, but never reached. */
-const SETTINGS = {
+export const MEASURED_SETTINGS = {
   RATE_LIMIT_PER_MINUTE: "10000000",
   RATE_LIMIT_AUTH_PER_MINUTE: "100000",
   LOG_LEVEL: "warn",
@@ -20,7 +20,7 @@ export async function startMeasuredNode(
 ) {
   const node = await startNode(
     world,
-    { ...NODE_MALLOC, ...SETTINGS, ...settings },
+    { ...NODE_MALLOC, ...MEASURED_SETTINGS, ...settings },
     { flags: NODE_FLAGS },
   );
   return { ...node, pid: Number(node.child.pid), stop: child(node.stop) };

@@ -4,41 +4,48 @@ import { StartError } from "../../../scripts/lib/say.ts";
 
 export interface BenchOptions {
   readonly rounds: number;
-  /** B6 must hold its highest rate for this long. */
+  /** One short round is asked for. */
+  readonly quick: boolean;
+  /** A commit or an installed folder, whose product is measured beside this one. */
+  readonly against?: string;
+  /** A steady load of tickets lasts this long. */
   readonly minutes: number;
-  /** B7 starts the relay with these numbers of waiting rows. */
+  /** `backlog` starts the relay with these numbers of waiting rows. */
   readonly backlog: readonly number[];
-  /** B7 keeps this many published rows in the outbox. */
+  /** `backlog` keeps this many published rows in the outbox. */
   readonly published: number;
   /** Debezium is optional, because it needs Java. */
   readonly debezium: boolean;
 }
 
 export interface Arguments extends BenchOptions {
-  /** An empty list selects all benchmarks. */
+  /** An empty list selects the benchmarks of docs/performance.md. */
   readonly ids: readonly string[];
   readonly save: boolean;
 }
 
 const FULL = {
   rounds: "5",
-  minutes: "10",
+  minutes: "0.1",
   backlog: "10000,100000,1000000",
   published: "1000000",
 };
 /** A quick run only shows that everything works; its figures mean little. */
-const QUICK = { rounds: "1", minutes: "0.25", backlog: "1000,10000", published: "20000" };
+const QUICK = { rounds: "1", minutes: "0.1", backlog: "1000,10000", published: "20000" };
 
-/** @throws StartError that names the valid values */
+/** @param formerly the present name for each earlier one @throws StartError that names the valid values */
 export function readArguments(
   args: readonly string[],
   known: readonly string[],
+  formerly: Readonly<Record<string, string>> = {},
 ): Arguments {
   const { values, positionals } = parsed(args);
   const preset = values.quick ? QUICK : FULL;
   const given = { ...preset, ...values } as typeof FULL;
   return {
-    ids: positionals.map((name) => idOf(name, known)),
+    ids: positionals.map((name) => idOf(formerly[name.toUpperCase()] ?? name, known)),
+    quick: values.quick === true,
+    ...(values.against !== undefined && { against: values.against }),
     save: values.save === true,
     debezium: values["no-debezium"] !== true,
     rounds: numberOf("rounds", given.rounds, 1, 100, true),
@@ -56,6 +63,7 @@ function parsed(args: readonly string[]) {
       args: [...args],
       allowPositionals: true,
       options: {
+        against: { type: "string" },
         rounds: { type: "string" },
         minutes: { type: "string" },
         backlog: { type: "string" },

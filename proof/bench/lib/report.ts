@@ -21,14 +21,17 @@ export interface Kept extends BenchResult {
   run: Run;
 }
 
-/** Replaces the kept results of the benchmarks that this run measured, and leaves the others. */
-export function renewed(kept: readonly Kept[], { results, ...run }: Report): Kept[] {
-  const fresh = new Set(results.map(({ id }) => id));
-  const all = [
-    ...kept.filter(({ id }) => !fresh.has(id)),
-    ...results.map((result) => ({ ...result, run })),
-  ];
-  return all.sort((a, b) => a.id.localeCompare(b.id, "en", { numeric: true }));
+/**
+ * Replaces the kept results of the benchmarks that this run measured, and leaves the others.
+ * @param ids all benchmarks, in the order of the page
+ */
+export function renewed(
+  kept: readonly Kept[],
+  { results, ...run }: Report,
+  ids: readonly string[],
+): Kept[] {
+  const all = [...results.map((result) => ({ ...result, run })), ...kept];
+  return ids.flatMap((id) => all.find((one) => one.id === id) ?? []);
 }
 
 /** The path is relative to docs/. */
@@ -38,37 +41,35 @@ export const plotName = ({ id }: Pick<BenchResult, "id">): string =>
 const bound = ({ atLeast, atMost }: Verdict): string =>
   atLeast !== undefined ? `≥ ${atLeast}` : `≤ ${atMost}`;
 
-const figures = ({ medians, units }: BenchResult): string[][] =>
-  Object.entries(medians).map(([variant, metrics]) => [
-    variant,
-    Object.entries(metrics)
-      .map(([metric, value]) =>
-        `${metric} ${number(value)} ${units[metric] ?? ""}`.trim(),
-      )
-      .join(" · "),
-  ]);
+const range = ({ values }: Verdict): string =>
+  `${number(Math.min(...values))} to ${number(Math.max(...values))}`;
 
-const verdictRow = (verdict: Verdict): string[] => [
-  verdict.goal,
-  number(verdict.median),
-  bound(verdict),
-  verdict.reached ? "reached" : "missed",
-  `${number(Math.min(...verdict.values))} to ${number(Math.max(...verdict.values))}`,
-];
+/** Smaller parts of a breakdown are not printed. */
+const LEAST_PART = 0.05;
 
 export function asText(result: BenchResult): string {
-  const rows = figures(result);
-  const width = Math.max(...rows.map(([name]) => (name as string).length));
-  const lines = [`${result.id} ${result.title}`];
-  for (const [name, value] of rows)
-    lines.push(`  ${(name as string).padEnd(width)}  ${value}`);
-  for (const verdict of result.verdicts) {
-    const [goal, value, wanted, state, range] = verdictRow(verdict);
+  const { id, title, units, medians, verdicts, notes } = result;
+  const width = Math.max(...Object.keys(medians).map(({ length }) => length));
+  const lines = [`${id}: ${title}`];
+  for (const [variant, metrics] of Object.entries(medians)) {
+    const all = Object.entries(metrics);
+    const shown = ([metric, value]: [string, number]): string =>
+      `${metric} ${number(value)} ${units[metric] ?? ""}`.trim();
+    const main = all.filter(([metric]) => metric in units);
+    const parts = all
+      .filter(([metric, value]) => !(metric in units) && value >= LEAST_PART)
+      .sort(([, a], [, b]) => b - a);
+    lines.push(`  ${variant.padEnd(width)}  ${main.map(shown).join(" · ")}`);
+    if (parts.length > 0)
+      lines.push(`  ${" ".repeat(width)}  of which ${parts.map(shown).join(" · ")}`);
+  }
+  for (const verdict of verdicts) {
+    const [sign, state] = verdict.reached ? ["✓", "reached"] : ["✗", "missed"];
     lines.push(
-      `  ${verdict.reached ? "✓" : "✗"} ${goal}: ${value} (goal ${wanted}, ${state}; rounds ${range})`,
+      `  ${sign} ${verdict.goal}: ${number(verdict.median)} (goal ${bound(verdict)}, ${state}; rounds ${range(verdict)})`,
     );
   }
-  for (const note of result.notes) lines.push(`  ! ${note}`);
+  for (const note of notes) lines.push(`  ! ${note}`);
   return lines.join("\n");
 }
 
@@ -77,48 +78,68 @@ const table = (head: string[], rows: string[][]): string =>
     .map((cells) => `| ${cells.join(" | ")} |`)
     .join("\n");
 
+const METHOD = `## Method
+
+Everything runs on one machine, the load too, so compare figures only within one table. The variants of a benchmark take
+turns, and a figure is the median of the rounds. [results.json](../proof/bench/results.json) has every round, and the commands
+to MongoDB by collection.
+
+The product runs as one node with every service and the default settings, on a MongoDB and a RabbitMQ of its own. Processor time is that
+of these three processes, including what they use when idle. A ticket's effects are its notifications, e-mails, search entry, triage,
+event log and stream entries. E-mails are stored instead of sent, and nobody reads the metrics page.
+
+\`\`\`sh
+npm run bench                                # everything on this page, in at most 15 minutes
+npm run bench -- ticket reads --against HEAD~1   # some benchmarks, beside another commit or an installed folder
+npm run bench -- --quick                     # one short round
+\`\`\`
+
+[Scaling](scaling.md) and [tracing](tracing.md) name further benchmarks, which run only on request.`;
+
 export function asMarkdown(results: readonly Kept[]): string {
-  const verdicts = results.flatMap((result) =>
-    result.verdicts.map((verdict) => ({ id: result.id, verdict })),
-  );
-  const reached = verdicts.filter(({ verdict }) => verdict.reached).length;
+  const runs = [...Map.groupBy(results, ({ run }) => `${run.at} ${run.commit}`).values()];
   const parts = [
-    "# Performance: the reference",
-    "",
-    "Medians of alternating rounds, generated by `npm run bench -- --save`; each benchmark tells which run measured it. " +
-      "Raw figures belong to a machine and an hour; only the ratios within one run mean anything elsewhere.",
-    "",
-    `${reached} of ${verdicts.length} goals are reached.`,
-    "",
-    table(
-      ["", "Goal", "Median", "Wanted", ""],
-      verdicts.map(({ id, verdict }) => [id, ...verdictRow(verdict).slice(0, 4)]),
-    ),
-    "",
+    "# Performance",
+    ...runs.flatMap((some) => origin(some, runs.length > 1)),
+    ...results.flatMap(section),
+    METHOD,
   ];
-  for (const result of results) parts.push(...section(result));
-  return `${parts.join("\n").trimEnd()}\n`;
+  return `${parts.join("\n\n")}\n`;
+}
+
+/** @param results of one run */
+function origin(results: readonly Kept[], isOneOfSeveral: boolean): string[] {
+  const { at, commit, machine, asked, remarks } = (results[0] as Kept).run;
+  const where = Object.entries(machine).map(([name, value]) => `${name} ${value}`);
+  const which = isOneOfSeveral ? ` (${results.map(({ id }) => id).join(", ")})` : "";
+  return [
+    `Generated by \`${asked}\` on ${at.slice(0, 10)}, at commit ${commit}${which}: ${where.join(" · ")}.`,
+    ...remarks.map((remark) => `> ${remark}`),
+  ];
 }
 
 function section(result: Kept): string[] {
-  const { at, commit, machine, asked, rounds, remarks } = result.run;
-  const where = Object.entries(machine).map(([name, value]) => `${name} ${value}`);
-  const parts = [
-    `## ${result.id} ${result.title}`,
-    "",
-    `${at.slice(0, 10)}, commit ${commit}, up to ${rounds} rounds by \`${asked}\`: ${where.join(" · ")}`,
-    "",
-    ...remarks.flatMap((remark) => [`> ${remark}`, ""]),
-    `![${result.id}](${plotName(result)})`,
-    "",
+  const { id, title, units, medians, verdicts, notes, limit } = result;
+  const variants = Object.entries(medians);
+  const metrics = Object.keys(units).filter((metric) =>
+    variants.some(([, figures]) => metric in figures),
+  );
+  const head = metrics.map((name) => (units[name] ? `${name}, ${units[name]}` : name));
+  const rows = variants.map(([variant, figures]) => [
+    variant,
+    ...metrics.map((metric) => number(figures[metric] ?? Number.NaN)),
+  ]);
+  const findings = verdicts.map((verdict) => {
+    const rounds = verdict.values.length > 1 ? ` (rounds: ${range(verdict)})` : "";
+    return `- ${verdict.goal}: **${number(verdict.median)}**${rounds}`;
+  });
+  const remarks = [...findings, ...notes.map((note) => `- ${note}`)];
+  return [
+    `## ${id}`,
+    `${title}.`,
+    `![${id}](${plotName(result)})`,
+    table(["", ...head], rows),
+    ...(remarks.length > 0 ? [remarks.join("\n")] : []),
+    ...(limit ? [`**What limits it.** ${limit}`] : []),
   ];
-  parts.push(table(["Variant", "Median"], figures(result)), "");
-  if (result.verdicts.length > 0)
-    parts.push(
-      table(["Goal", "Median", "Wanted", "", "Rounds"], result.verdicts.map(verdictRow)),
-      "",
-    );
-  for (const note of result.notes) parts.push(`Note: ${note}`, "");
-  if (result.limit) parts.push(`**What limits it now.** ${result.limit}`, "");
-  return parts;
 }

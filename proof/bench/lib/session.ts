@@ -1,5 +1,5 @@
 /** A session measures, prints and saves one run. It can be interrupted at any time. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fail, say } from "../../../scripts/lib/say.ts";
@@ -19,25 +19,36 @@ import {
 } from "./report.ts";
 import type { BenchResult } from "./summary.ts";
 
-const TEAR_DOWN_MS = 15_000;
+const TEAR_DOWN_MS = 30_000;
+
+interface Place {
+  /** The file with the raw results. */
+  results: string;
+  /** The folder of the page and its plots. */
+  pages: string;
+}
+const LAST_RUN: Place = { results: ".data/bench/results.json", pages: ".data/bench" };
+const SAVED: Place = { results: "proof/bench/results.json", pages: "docs" };
 
 export class Session {
   readonly #benches: readonly Bench[];
   readonly #asked: Arguments;
+  readonly #known: readonly string[];
   #report: Report | undefined;
   #running: Running | undefined;
   #interrupted = false;
 
-  constructor(benches: readonly Bench[], asked: Arguments) {
+  /** @param benches those to measure @param known all, in the order of the page */
+  constructor(benches: readonly Bench[], asked: Arguments, known: readonly Bench[]) {
     this.#benches = benches;
     this.#asked = asked;
+    this.#known = known.map(({ id }) => id);
   }
 
   async measure(report: Report): Promise<void> {
     const { ids, save } = this.#asked;
     this.#report = report;
-    const wanted = this.#benches.filter(({ id }) => ids.length === 0 || ids.includes(id));
-    for (const bench of wanted) {
+    for (const bench of this.#benches) {
       const before = processorTimes();
       const result = await this.#result(bench, report);
       if (result) {
@@ -45,12 +56,16 @@ export class Session {
         report.results.push(result);
         console.log(asText(result));
       }
-      keep(report, ".data/bench");
+      this.#keep(report, LAST_RUN);
     }
-    if (save) keep(report, "docs", readKept("docs"));
-    say(
-      `written: ${save ? "docs" : ".data/bench"}/performance.json, performance.md and plots`,
-    );
+    await stopChildren();
+    if (save) this.#keep(report, SAVED, ids.length > 0 ? readKept(SAVED) : []);
+    const { results, pages } = save ? SAVED : LAST_RUN;
+    say(`written: ${results}, ${pages}/performance.md and plots`);
+  }
+
+  #keep(report: Report, place: Place, before: readonly Kept[] = []): void {
+    keep(renewed(before, report, this.#known), place);
   }
 
   /** A failing benchmark does not stop the others, and its completed rounds count. */
@@ -84,7 +99,7 @@ export class Session {
     }
     if (report && report.results.length > 0) {
       report.remarks.push("The run was interrupted.");
-      keep(report, ".data/bench");
+      this.#keep(report, LAST_RUN);
       say(
         `interrupted; measured ${report.results.map(({ id }) => id).join(", ")}, kept in .data/bench`,
       );
@@ -103,23 +118,27 @@ export class Session {
   }
 }
 
-const JSON_NAME = "performance.json";
-
-/** Saves a report. Every run goes to .data/bench; the reference is updated only on request. */
-function keep(report: Report, place: string, before: readonly Kept[] = []): void {
-  const folder = join(ROOT, place);
+function keep(kept: readonly Kept[], { results, pages }: Place): void {
+  const folder = join(ROOT, pages);
+  rmSync(join(folder, "performance"), { recursive: true, force: true });
   mkdirSync(join(folder, "performance"), { recursive: true });
-  const kept = renewed(before, report);
   writeFileSync(
-    join(folder, JSON_NAME),
-    `${JSON.stringify({ results: kept }, null, 2)}\n`,
+    join(ROOT, results),
+    `${JSON.stringify({ results: kept }, rounded, 2)}\n`,
   );
   writeFileSync(join(folder, "performance.md"), asMarkdown(kept));
-  for (const result of report.results)
-    writeFileSync(join(folder, plotName(result)), plot(result));
+  for (const result of kept) writeFileSync(join(folder, plotName(result)), plot(result));
 }
 
-function readKept(place: string): Kept[] {
-  const file = join(ROOT, place, JSON_NAME);
-  return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")).results : [];
+const rounded = (_: string, value: unknown): unknown =>
+  typeof value === "number" && !Number.isInteger(value)
+    ? Number(value.toPrecision(5))
+    : value;
+
+/** JSON stores a figure that was not measured as null. */
+function readKept({ results }: Place): Kept[] {
+  const file = join(ROOT, results);
+  if (!existsSync(file)) return [];
+  return JSON.parse(readFileSync(file, "utf8"), (_, value) => value ?? Number.NaN)
+    .results;
 }

@@ -50,13 +50,13 @@ export function summary(
   const names = Object.keys(rounds[0] ?? {});
   const medians = Object.fromEntries(
     names.map((name) => {
-      const metrics = Object.keys(rounds[0]?.[name] ?? {});
-      return [
-        name,
-        Object.fromEntries(
-          metrics.map((m) => [m, median(rounds.map((r) => figure(r, name, m)))]),
-        ),
-      ];
+      const metrics = new Set(rounds.flatMap((round) => Object.keys(round[name] ?? {})));
+      // A breakdown leaves out what did not happen in a round.
+      const of = (metric: string) =>
+        rounds.map((r) =>
+          metric in units ? figure(r, name, metric) : (r[name]?.[metric] ?? 0),
+        );
+      return [name, Object.fromEntries([...metrics].map((m) => [m, median(of(m))]))];
     }),
   );
   const verdicts = goals

@@ -37,8 +37,8 @@ const drains = (round: Round): string[] =>
 const over = (round: Round, metric: string): number[] =>
   drains(round).map((name) => figure(round, name, metric));
 
-export const b7: Bench = {
-  id: "B7",
+export const backlog: Bench = {
+  id: "backlog",
   title: "growth: backlogs of the relay, published rows that stay in the outbox",
   units: {
     rate: "events/s",

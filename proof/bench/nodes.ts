@@ -9,8 +9,8 @@ const nameOf = (nodes: number): string => `${nodes} ${nodes === 1 ? "node" : "no
 const ofOne = (round: Round, nodes: number, metric: string): number =>
   figure(round, nameOf(nodes), metric) / figure(round, nameOf(1), metric);
 
-export const b17: Bench = {
-  id: "B17",
+export const nodes: Bench = {
+  id: "nodes",
   title: "scale: one service (search) on 1, 2 and 4 nodes that share its queue",
   units: {
     rate: "events/s",

@@ -12,8 +12,8 @@ import { openWorld } from "./lib/world.ts";
 const STREAMS = 5_000;
 const OPEN_MS = 15_000;
 
-export const b19: Bench = {
-  id: "B19",
+export const streams: Bench = {
+  id: "streams",
   title: `${STREAMS.toLocaleString("en")} open event streams on one node with every service`,
   units: { rss: "MB", "rss before": "MB" },
   maxRounds: 3,

@@ -8,8 +8,8 @@ import { readAtFullSpeed, reportTickets } from "./lib/read-ticket.ts";
 import { figure } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
 
-export const b18: Bench = {
-  id: "B18",
+export const gateways: Bench = {
+  id: "gateways",
   title:
     "scale: GET one ticket through a balancer and 1 or 2 gateways; the services run on another node",
   units: {

@@ -9,8 +9,8 @@ import { type Reading, readAtFullSpeed, reportTickets } from "./lib/read-ticket.
 import { figure } from "./lib/summary.ts";
 import { openWorld } from "./lib/world.ts";
 
-export const b5: Bench = {
-  id: "B5",
+export const tracing: Bench = {
+  id: "tracing",
   title: "GET one ticket through gateway, authentication, service and MongoDB",
   units: { rate: "requests/s", p99: "ms", processor: "ms" },
   goals: [
