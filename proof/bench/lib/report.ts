@@ -90,7 +90,7 @@ event log and stream entries. E-mails are stored instead of sent, and nobody rea
 
 \`\`\`sh
 npm run bench                                # everything on this page, in at most 15 minutes
-npm run bench -- ticket reads --against HEAD~1   # some benchmarks, beside another commit or an installed folder
+npm run bench -- ticket --against HEAD~1     # one benchmark, beside another commit or an installed folder
 npm run bench -- --quick                     # one short round
 \`\`\`
 

@@ -40,7 +40,7 @@ export const reads: Bench = {
   units: { ...timesIn("ms"), commands: "" },
   goals: [
     {
-      name: "Processor time, of the other commit",
+      name: "Processor time, relative to the other commit",
       value: ofTheOther("all"),
       atMost: 0.6,
     },
@@ -64,7 +64,7 @@ export const ticket: Bench = {
   warmUp: false,
   goals: [
     {
-      name: "Processor time, of the other commit",
+      name: "Processor time, relative to the other commit",
       value: ofTheOther("all"),
       atMost: 0.65,
     },
@@ -100,10 +100,16 @@ export const burst: Bench = {
   title: `A burst of ${BURST} tickets from 16 clients, until the last effect`,
   units: { rate: "tickets/s", ...timesIn("ms"), commands: "" },
   warmUp: false,
-  goals: [{ name: "Rate, of the other commit", value: ofTheOther("rate"), atLeast: 1.8 }],
+  goals: [
+    {
+      name: "Rate, relative to the other commit",
+      value: ofTheOther("rate"),
+      atLeast: 1.8,
+    },
+  ],
   limit:
-    "Documents, not commands. A ticket inserts some fifty ([decision 15](adr/0015-every-delivery-has-an-inbox-" +
-    "entry.md) lists them), and each of its 40 words enters four indexes. The three processes and the clients share" +
+    "What tickets cannot share: the request, and some fifty documents ([decision 15](adr/0015-every-delivery-has-an-inbox-" +
+    "entry.md) lists them), and each of the text's 40 words enters four indexes. The three processes and the clients share" +
     " the cores.",
   open: (options) =>
     onEachSide(options, async (estate) => {
@@ -130,7 +136,7 @@ export const memory: Bench = {
       atMost: 400,
     },
     {
-      name: "RSS in the long burst, of the short one",
+      name: "RSS in the long burst, relative to the short one",
       value: (r) => figure(r, LONG, "most RSS") / figure(r, SHORT, "most RSS"),
       atMost: 1.1,
     },
@@ -164,7 +170,7 @@ export const idle: Bench = {
   warmUp: false,
   goals: [
     {
-      name: "Processor time, of the other commit",
+      name: "Processor time, relative to the other commit",
       value: ofTheOther("all"),
       atMost: 0.4,
     },
