@@ -89,11 +89,22 @@ function faultsOf(options: unknown, rules: Rules<object>, path = ""): string[] {
   });
 }
 
-function conflictsOf(options: BackboneOptions): string[] {
-  const { mongoUrl, mongoClient, amqpUrl, contracts, ordered = [] } = options;
-  const consuming = contracts?.flatMap(({ service, consumes }) =>
+/** Only a service with a queue can be ordered. @returns what the list must be, if it is not */
+export function orderedFault(
+  ordered: readonly string[],
+  contracts: NonNullable<BackboneOptions["contracts"]>,
+): string | undefined {
+  const consuming = contracts.flatMap(({ service, consumes }) =>
     consumes.length > 0 ? service : [],
   );
+  return ordered.every((service) => consuming.includes(service))
+    ? undefined
+    : `must be of ${consuming.join(", ")}`;
+}
+
+function conflictsOf(options: BackboneOptions): string[] {
+  const { mongoUrl, mongoClient, amqpUrl, contracts, ordered = [] } = options;
+  const unordered = contracts && orderedFault(ordered, contracts);
   return [
     !mongoUrl &&
       !mongoClient &&
@@ -102,9 +113,7 @@ function conflictsOf(options: BackboneOptions): string[] {
     amqpUrl === undefined &&
       "amqpUrl is missing; name RabbitMQ, such as amqp://localhost",
     amqpUrl === false && options.relay && "a relay needs amqpUrl",
-    consuming &&
-      !ordered.every((service) => consuming.includes(service)) &&
-      `ordered must be of ${consuming.join(", ")}`,
+    unordered && `ordered ${unordered}`,
   ].filter((fault) => typeof fault === "string" && fault !== "") as string[];
 }
 

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import {
+  type Document,
   type MongoClient,
   MongoServerError,
   type ServerHeartbeatSucceededEvent,
@@ -21,11 +22,9 @@ export async function waitForMongo(
   signal?: AbortSignal,
 ): Promise<void> {
   // With `replicaSet` in the URL, the driver forgets such a server and only reports that it found no primary.
-  let foreign: MongoNotReplicaSetError | undefined;
+  let foreign: Error | undefined;
   const look = ({ reply }: ServerHeartbeatSucceededEvent): void => {
-    // `isreplicaset`: it waits for rs.initiate().
-    if (!reply.setName && !reply.isreplicaset)
-      foreign = new MongoNotReplicaSetError(reply.msg === "isdbgrid");
+    foreign = refusalOf(reply) ?? foreign;
   };
   client.on("serverHeartbeatSucceeded", look);
   try {
@@ -45,10 +44,8 @@ async function untilPrimary(
     try {
       await client.connect();
       const hello = await client.db("admin").command({ hello: 1 });
-      if (!hello.setName) {
-        throw new MongoNotReplicaSetError(hello.msg === "isdbgrid");
-      }
-      return;
+      if (hello.setName) return;
+      throw refusalOf(hello) ?? new Error("its replica set waits for rs.initiate()");
     } catch (error) {
       signal?.throwIfAborted();
       const final = foreign() ?? finalErrorOf(error);
@@ -60,6 +57,10 @@ async function untilPrimary(
     }
   }
 }
+
+/** `isreplicaset`: the server waits for rs.initiate(). */
+const refusalOf = ({ setName, isreplicaset, msg }: Document): Error | undefined =>
+  setName || isreplicaset ? undefined : new MongoNotReplicaSetError(msg === "isdbgrid");
 
 /** The error to throw if waiting can't help. */
 function finalErrorOf(error: unknown): Error | undefined {

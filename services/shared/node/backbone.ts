@@ -3,7 +3,7 @@ import type { Context, Middleware, ServiceBroker } from "moleculer";
 import { type BackboneOptions, backbone, type Retention } from "#backbone";
 import type { Clock } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
-import { armCrashPoint, middlewareOf } from "#backbone/support";
+import { armCrashPoint, middlewareOf, orderedFault } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { metricOptionsOf, REQUESTS_OF_PEOPLE } from "#shared/metrics/app-metrics";
 import { serveClassicMetrics } from "#shared/metrics/classic/serve";
@@ -95,11 +95,8 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
 
 function optionsOf({ env, registry, clock }: NodeOptions): BackboneOptions {
   const { contracts, tenantField } = registry;
-  const consuming = contracts.flatMap(({ service, consumes }) =>
-    consumes.length > 0 ? service : [],
-  );
-  if (!env.ORDERED_SERVICES.every((service) => consuming.includes(service)))
-    throw new SettingsError([`ORDERED_SERVICES must be of ${consuming.join(", ")}`]);
+  const fault = orderedFault(env.ORDERED_SERVICES, contracts);
+  if (fault) throw new SettingsError([`ORDERED_SERVICES ${fault}`]);
   return {
     mongoUrl: env.MONGO_URL,
     amqpUrl: env.AMQP_URL,
