@@ -62,7 +62,9 @@ export const publishing = <P extends ProbePayload>(
     return store.inTransaction(async (tx) => {
       const about = { aggregateId: String(params.n), aggregateVersion: 1 };
       const id = tx.publish(eventType, payloadOf(params), about);
-      await tx.collection("things").insertOne({ _id: id });
+      // Odd numbers make blind transactions, which may share their commit.
+      if (params.n % 2 === 1) tx.collection("things").later.insertOne({ _id: id });
+      else await tx.collection("things").insertOne({ _id: id });
       if (params.failAfterWrite) throw new Error("after the write");
       return { id };
     });
@@ -91,6 +93,7 @@ interface ProbeOptions {
   batch?: boolean;
   lingerMs?: number;
   interactive?: boolean;
+  pure?: boolean;
   when?: (payload: ProbePayload) => boolean;
 }
 

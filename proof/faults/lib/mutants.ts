@@ -85,12 +85,36 @@ export const mutants: readonly Mutant[] = [
     what: "the inbox entry is written beside the handler's transaction",
     edits: [
       {
-        file: "mixins/idempotency/inbox.ts",
-        find: 'collected.add(inbox, { name: "insertOne", document });',
-        replace: "if (collected) void inbox.insertOne(document).catch(() => {});",
+        file: "mixins/consumer/work.ts",
+        find: "claim(db, collected, entries);",
+        replace: 'await db.collection<InboxEntry>("inbox").insertMany(entries);',
       },
     ],
     noticedBy: { scenario: "consumer-killed" },
+  },
+  {
+    name: "collected-error-forgotten",
+    what: "a transaction commits after its function has caught the error of a collected write",
+    edits: [
+      {
+        file: "mixins/mongo/collected-writes.ts",
+        find: "this.#take());\n    this.#sending = undefined;",
+        replace: "this.#take()).finally(() => (this.#sending = undefined));",
+      },
+    ],
+    noticedBy: { test: "test/integration/backbone/collected-writes.test.ts" },
+  },
+  {
+    name: "unknown-commit-repeated",
+    what: "the transactions of a shared commit whose result is unknown are committed again, one by one",
+    edits: [
+      {
+        file: "mixins/outbox/blind-commits.ts",
+        find: "if (error instanceof OneHasFailed)",
+        replace: "if (group.length > 1)",
+      },
+    ],
+    noticedBy: { test: "test/integration/backbone/collected-writes.test.ts" },
   },
   {
     name: "key-without-consumer",

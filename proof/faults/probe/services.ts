@@ -47,7 +47,9 @@ const effectOf =
       pid: process.pid,
       at: new Date(),
     };
-    await tx.collection<EffectDoc>(EFFECTS).insertOne(effect);
+    const effects = tx.collection<EffectDoc>(EFFECTS);
+    if (n % 2 === 1) effects.later.insertOne(effect);
+    else await effects.insertOne(effect);
     then?.(tx, n);
   };
 
@@ -55,7 +57,7 @@ const echo = (tx: LooseTx, n: number): void => void tx.publish(ECHOED, { n });
 const alphaHandlers = handler(effectOf("alpha", echo), { pattern: HAPPENED });
 const betaHandlers = {
   ...handler(effectOf("beta"), { pattern: HAPPENED }),
-  ...handler(effectOf("beta"), { pattern: ECHOED }),
+  ...handler(effectOf("beta"), { pattern: ECHOED, pure: true }),
 };
 const gammaHandlers = {
   ...handler(async () => {}, { pattern: FILLED }),
