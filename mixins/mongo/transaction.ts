@@ -3,7 +3,7 @@
  * no effect (driver 7.9). Requests would hang, and consumers would notice an outage two minutes late.
  */
 import type { ClientSession, MongoClient } from "mongodb";
-import { isWriteConflict } from "../errors/failure.ts";
+import { BookkeepingError, isWriteConflict } from "../errors/failure.ts";
 import { TRANSACTION } from "./client.ts";
 import { CollectedWrites } from "./collected-writes.ts";
 import { endOrphans } from "./orphans.ts";
@@ -59,9 +59,13 @@ async function attempt<R>(
   try {
     const result = await work(session, collected);
     await collected.send();
-    return result;
-  } finally {
-    // The error of a collected write wins: `work` may have taken it for that of the operation which waited for it.
     await collected.end();
+    return result;
+  } catch (error) {
+    // The error of a collected write wins: `work` may have taken it for that of the operation which waited for it.
+    await collected.end().catch((failure: unknown) => {
+      if (!(error instanceof BookkeepingError)) throw failure;
+    });
+    throw error;
   }
 }

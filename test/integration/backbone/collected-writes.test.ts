@@ -358,6 +358,15 @@ describe("the inbox entry", () => {
     ]);
   });
 
+  it("is an outage if MongoDB refuses it, whatever the code", async () => {
+    handle = () => {};
+    const error = await failing(2, () => deliver("plain.came").catch((e) => e));
+    expect([error.name, isInfrastructureFailure(error)]).toEqual([
+      "BookkeepingError",
+      true,
+    ]);
+  });
+
   it("is not written if a pure handler fails for a new event", async () => {
     handle = (tx) => things(tx).later.insertMany([{ _id: "a" }, { _id: "a" }]);
     await expect(deliver("pure.came")).rejects.toMatchObject({ code: 11_000 });
