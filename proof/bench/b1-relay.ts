@@ -1,6 +1,5 @@
 import { performance } from "node:perf_hooks";
 import type { ChangeStreamInsertDocument } from "mongodb";
-import { messageOf } from "../../mixins/amqp/message.ts";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import type { Relay } from "../../mixins/relay/relay.ts";
 import relayService from "../../services/relay/relay.service.ts";
@@ -11,46 +10,31 @@ import type { Bench, Figures, Variant } from "./lib/bench.ts";
 import { DEBEZIUM, DEBEZIUM_QUEUE, debeziumPeer } from "./lib/debezium.ts";
 import { insertRows } from "./lib/insert-worker.ts";
 import { type Lab, openLab, probeContracts, rate } from "./lib/lab.ts";
-import { pollOutbox } from "./lib/polling-outbox.ts";
 import { RawPublisher } from "./lib/raw-publish.ts";
 import { foreignMessage, outboxRows } from "./lib/rows.ts";
-import { figure, type Round } from "./lib/summary.ts";
+import { figure } from "./lib/summary.ts";
 
 const ROWS = 50_000;
 const WINDOW = 1_000;
 const FOREIGN = { isForeign: true } as const;
-/** Debezium was measured once on this kind of machine: 10.9k/s, where a raw publish reached 28.9k/s. */
-const DEBEZIUM_SHARE = 0.377;
 
-const ofDebezium = (r: Round): number => {
-  const measured = figure(r, "Debezium Server", "rate");
-  const debezium = Number.isNaN(measured)
-    ? figure(r, "raw publish", "rate") * DEBEZIUM_SHARE
-    : measured;
-  return figure(r, "relay", "rate") / debezium;
-};
+const RELAY = "relay (resumes, writes receipts)";
+const BARE = "bare change stream with confirms (keeps no position)";
+const BY_DEBEZIUM = "Debezium Server (resumes)";
+const BOUNDS = [
+  [BARE, 0.95],
+  [BY_DEBEZIUM, 1.3],
+] as const;
 
 export const b1: Bench = {
   id: "B1",
   title: `the relay drains ${ROWS.toLocaleString("en")} outbox rows, receipts included, while they are inserted`,
   units: { rate: "events/s" },
-  goals: [
-    {
-      name: "(a) of a raw confirmed publish",
-      value: (r) => figure(r, "relay", "rate") / figure(r, "raw publish", "rate"),
-      atLeast: 0.5,
-    },
-    {
-      name: "(b) of a bare change stream -> confirmed publish",
-      value: (r) => figure(r, "relay", "rate") / figure(r, "bare stream", "rate"),
-      atLeast: 0.92,
-    },
-    {
-      name: `of Debezium Server (where it was not run: of ${DEBEZIUM_SHARE} of a raw publish)`,
-      value: ofDebezium,
-      atLeast: 1.05,
-    },
-  ],
+  goals: BOUNDS.map(([peer, atLeast]) => ({
+    name: `relative to ${peer}`,
+    value: (r) => figure(r, RELAY, "rate") / figure(r, peer, "rate"),
+    atLeast,
+  })),
   limit:
     "mongod, RabbitMQ and Node on two cores that are all in use. Inserting a row and reading it from the change stream " +
     "costs MongoDB 8.0 some 65 µs of processor, its receipt 1 to 15 (in batches of 500 and 20); the mark in each row " +
@@ -66,15 +50,12 @@ export const b1: Bench = {
     await lab.bare();
     const debezium = await debeziumPeer(options, lab);
     const variants: Variant[] = [
-      { name: "relay", measure: () => drainByRelay(lab, relay) },
-      { name: "bare stream", measure: () => drainByHand(lab) },
-      { name: "raw publish", measure: () => publishRaw(lab) },
-      { name: "polling outbox, 100 ms", measure: () => drainByPolling(lab, 100) },
-      { name: "polling outbox, 1 s", measure: () => drainByPolling(lab, 1_000) },
+      { name: RELAY, measure: () => drainByRelay(lab, relay) },
+      { name: BARE, measure: () => drainByHand(lab) },
       ...(debezium.runs
         ? [
             {
-              name: "Debezium Server",
+              name: BY_DEBEZIUM,
               measure: () => debezium.awake(() => drainByDebezium(lab)),
             },
           ]
@@ -116,7 +97,7 @@ async function drainByRelay(lab: Lab, relay: Relay): Promise<Figures> {
   await relay.stop();
   const left = await unpublished(lab.database("tickets"));
   if (left.length > 0) throw new Error(`${left.length} rows have no receipt.`);
-  await outbox.deleteMany({});
+  await empty(lab, "tickets");
   await lab.purge();
   return { rate: result };
 }
@@ -141,39 +122,7 @@ async function drainByHand(lab: Lab): Promise<Figures> {
   await publisher.drained();
   const result = rate(ROWS, since);
   await Promise.all([inserted, stream.close()]);
-  await outbox.deleteMany({});
-  await lab.purge();
-  return { rate: result };
-}
-
-async function publishRaw(lab: Lab): Promise<Figures> {
-  const messages = outboxRows(ROWS).map((row) => messageOf(row));
-  const publisher = new RawPublisher(lab.channel, WINDOW);
-  const since = performance.now();
-  for (const message of messages) await publisher.publish(message);
-  await publisher.drained();
-  const result = rate(ROWS, since);
-  await lab.purge();
-  return { rate: result };
-}
-
-async function drainByPolling(lab: Lab, intervalMs: number): Promise<Figures> {
-  const db = lab.database("bare");
-  const polling = pollOutbox(db, new RawPublisher(lab.channel, WINDOW), { intervalMs });
-  const { inserted } = await insertRows(
-    lab.world.env.MONGO_URL,
-    db.databaseName,
-    ROWS,
-    FOREIGN,
-  );
-  const since = performance.now();
-  await waitFor(() => polling.published() >= ROWS, {
-    deadlineMs: 120_000,
-    message: "all rows polled",
-  });
-  const result = rate(ROWS, since);
-  await Promise.all([inserted, polling.stop()]);
-  await db.collection("outbox").deleteMany({});
+  await empty(lab, "bare");
   await lab.purge();
   return { rate: result };
 }
@@ -193,7 +142,13 @@ async function drainByDebezium(lab: Lab): Promise<Figures> {
   await waitFor(arrived, { deadlineMs: 120_000, message: "all rows from Debezium" });
   const result = rate(ROWS, since);
   await inserted;
-  await db.collection("outbox").deleteMany({});
+  await empty(lab, DEBEZIUM);
   await lab.channel.purgeQueue(DEBEZIUM_QUEUE);
   return { rate: result };
+}
+
+/** Deleting the rows would take as long as the measurement, and leave an oplog that the next variant has to read. */
+async function empty(lab: Lab, name: string): Promise<void> {
+  await lab.database(name).dropCollection("outbox");
+  await lab.bare(name);
 }

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { MongoClient } from "mongodb";
 import { management, testServers } from "../../world/servers.ts";
+import { waitFor } from "../../world/waits.ts";
 
 /** A higher load per core than our idle servers cause means that other programs use the machine. */
 const BUSY_LOAD = 0.5;
@@ -42,6 +43,10 @@ export async function serverVersions(): Promise<Record<string, string>> {
   const client = new MongoClient(testServers().mongoUrl);
   const { version: mongodb } = await client.db("admin").command({ buildInfo: 1 });
   await client.close();
-  const { rabbitmq_version, erlang_version } = await management("GET", "/api/overview");
+  // Right after its start, RabbitMQ may answer with 500.
+  const { rabbitmq_version, erlang_version } = await waitFor(
+    () => management("GET", "/api/overview").catch(() => undefined),
+    { message: "RabbitMQ's overview" },
+  );
   return { mongodb, rabbitmq: rabbitmq_version, erlang: erlang_version };
 }

@@ -1,0 +1,146 @@
+// The shop with a hand-written outbox and inbox. RELAY says what carries the events: `stream`, `polling` or `debezium`.
+import { randomUUID } from "node:crypto";
+import { setTimeout as delay } from "node:timers/promises";
+import amqp from "amqplib";
+import { ServiceBroker } from "moleculer";
+import { MongoClient, ObjectId } from "mongodb";
+import { drive, shipped } from "./drive.mjs";
+
+const { MONGO_URL, AMQP_URL, DB_PREFIX, RELAY } = process.env;
+const POLL_MS = 10;
+const POLL_BATCH = 500;
+const writeConcern = { w: "majority", journal: true };
+
+const client = await MongoClient.connect(MONGO_URL, { writeConcern });
+const orders = client.db(process.env.OUTBOX_DB ?? `${DB_PREFIX}_orders`);
+const shipping = client.db(`${DB_PREFIX}_shipping`);
+const outbox = orders.collection("outbox");
+const inbox = shipping.collection("inbox");
+await orders.createCollection("orders");
+await orders.createCollection("outbox");
+await shipping.createCollection("shipments");
+await inbox.createIndex({ at: 1 }, { expireAfterSeconds: 30 * 24 * 3_600 });
+
+const connect = () => amqp.connect(AMQP_URL, { noDelay: true });
+const publishing = await (await connect()).createConfirmChannel();
+const consuming = await (await connect()).createChannel();
+const [exchange, queue] = [`${RELAY}.events`, `${RELAY}.q`];
+await consuming.assertExchange(exchange, "topic");
+await consuming.assertQueue(queue, { arguments: { "x-queue-type": "quorum" } });
+await consuming.bindQueue(queue, exchange, "#");
+await consuming.prefetch(128);
+
+const { maxWireVersion } = await client.db("admin").command({ hello: 1 });
+
+/** One transaction, with as few commands as the server allows. */
+function insertTogether(...inserts) {
+  const models = inserts.map(([{ namespace }, document]) => ({
+    name: "insertOne",
+    namespace,
+    document,
+  }));
+  const write = async (session) => {
+    if (maxWireVersion >= 25) await client.bulkWrite(models, { session }).catch(unwrap);
+    else for (const [to, document] of inserts) await to.insertOne(document, { session });
+  };
+  return client.withSession((session) =>
+    session.withTransaction(write, { writeConcern }),
+  );
+}
+
+function unwrap(error) {
+  throw error.cause ?? error.writeErrors?.values().next().value ?? error;
+}
+
+const broker = new ServiceBroker({ logLevel: "error" });
+broker.createService({
+  name: "orders",
+  actions: {
+    place: {
+      params: { sku: "string" },
+      async handler({ params: { sku } }) {
+        const _id = new ObjectId();
+        const orderId = _id.toHexString();
+        const head = { eventId: randomUUID(), eventType: "order.placed" };
+        const body = JSON.stringify({ ...head, payload: { orderId, sku } });
+        const row = { _id: head.eventId, eventType: head.eventType, body };
+        await insertTogether([orders.collection("orders"), { _id, sku }], [outbox, row]);
+        return { orderId };
+      },
+    },
+  },
+});
+
+async function ship(message) {
+  const { eventId, payload } = JSON.parse(message.content.toString());
+  const { orderId, sku } = payload;
+  try {
+    // Others are the rows that show that Debezium has caught up.
+    if (orderId) {
+      await insertTogether(
+        [inbox, { _id: eventId, at: new Date() }],
+        [shipping.collection("shipments"), { orderId, sku }],
+      );
+      shipped(orderId);
+    }
+  } catch (error) {
+    if (error.code !== 11_000) throw error;
+  }
+  consuming.ack(message);
+}
+
+const publish = ({ _id, eventType, body }) =>
+  publishing.publish(exchange, eventType, Buffer.from(body), {
+    messageId: _id,
+    persistent: true,
+  });
+
+/** Each starts to carry events, and returns how to end that. */
+const relays = {
+  /** It keeps no position, so a restart loses events. */
+  async stream() {
+    const stream = outbox.watch([{ $match: { operationType: "insert" } }]);
+    const first = stream.tryNext();
+    const reading = (async () => {
+      await first;
+      for await (const { fullDocument } of stream) publish(fullDocument);
+    })().catch(() => {});
+    await first;
+    return () => Promise.all([stream.close(), reading]);
+  },
+  /** Deleting published rows is cheaper than marking them, and needs no index. */
+  async polling() {
+    let isRunning = true;
+    const polling = (async () => {
+      while (isRunning) {
+        const rows = await outbox.find().limit(POLL_BATCH).toArray();
+        if (rows.length > 0) {
+          rows.forEach(publish);
+          await publishing.waitForConfirms();
+          await outbox.deleteMany({ _id: { $in: rows.map(({ _id }) => _id) } });
+        }
+        if (rows.length < POLL_BATCH) await delay(POLL_MS);
+      }
+    })();
+    return () => {
+      isRunning = false;
+      return polling;
+    };
+  },
+  /** It is a process of its own. */
+  async debezium() {
+    return () => {};
+  },
+};
+
+let rest;
+await broker.start();
+drive({
+  broker,
+  async wake() {
+    const { consumerTag } = await consuming.consume(queue, ship);
+    const end = await relays[RELAY]();
+    rest = () => Promise.all([end(), consuming.cancel(consumerTag)]);
+  },
+  rest: () => rest(),
+});

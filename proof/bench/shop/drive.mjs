@@ -1,0 +1,89 @@
+// Places orders in a shop, and reports when their shipments are committed. Each shop has its own process, which includes this load.
+import { setTimeout as delay } from "node:timers/promises";
+
+/** By order: when it or its shipment was committed, whichever was reported first. */
+const placedAt = new Map();
+const shippedAt = new Map();
+let latencies = [];
+let onShipment = () => {};
+
+function sample(milliseconds) {
+  latencies.push(milliseconds);
+  onShipment();
+}
+
+/** A shop calls this after the commit of a shipment. */
+export function shipped(orderId) {
+  const at = placedAt.get(orderId);
+  if (placedAt.delete(orderId)) sample(performance.now() - at);
+  else shippedAt.set(orderId, performance.now());
+}
+
+function placed(orderId) {
+  // A shipment can be faster than the acknowledgement of its order.
+  if (shippedAt.delete(orderId)) sample(0);
+  else placedAt.set(orderId, performance.now());
+}
+
+/** The library's relay begins with a sweep of the last minutes, which a running one does not repeat. */
+async function quiet() {
+  for (let left = 20; left > 0; left--) {
+    const before = performance.eventLoopUtilization();
+    await delay(250);
+    if (performance.eventLoopUtilization(before).active < 8) return;
+  }
+}
+
+/** @param shop `wake` starts its background work and `rest` ends it, so that it does not slow down the other shops */
+export function drive({ broker, wake, rest }) {
+  let number = 0;
+  const order = async () =>
+    placed((await broker.call("orders.place", { sku: `A-${number++}` })).orderId);
+
+  async function untilShipped(count, place) {
+    latencies = [];
+    const all = new Promise((resolve) => {
+      onShipment = () => latencies.length === count && resolve();
+    });
+    const since = performance.now();
+    await Promise.all([place(), all]);
+    return { milliseconds: performance.now() - since, latencies };
+  }
+
+  function burst({ orders, customers }) {
+    let left = orders;
+    const customer = async () => {
+      while (left-- > 0) await order();
+    };
+    return untilShipped(orders, () =>
+      Promise.all(Array.from({ length: customers }, customer)),
+    );
+  }
+
+  /** An open loop: a late order does not delay the next one. */
+  function steady({ orders, perSecond }) {
+    return untilShipped(orders, async () => {
+      const since = performance.now();
+      const all = [];
+      while (all.length < orders) {
+        await delay(
+          Math.max(0, since + (all.length * 1_000) / perSecond - performance.now()),
+        );
+        all.push(order());
+      }
+      await Promise.all(all);
+    });
+  }
+
+  process.on("message", async (load) => {
+    await wake?.();
+    // Catching up with the oplog and opening connections are not timed.
+    await burst({ orders: 2 * (load.customers ?? 2), customers: load.customers ?? 2 });
+    await quiet();
+    const result = await (load.perSecond ? steady(load) : burst(load));
+    await rest?.();
+    process.send({ ...result, placed: number });
+  });
+  process.on("disconnect", () => process.exit());
+  process.send("ready");
+}

@@ -1,0 +1,40 @@
+/** A scratch folder with the packed library, its example and its peers, as a user would install them. */
+import { execFile } from "node:child_process";
+import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { buildLibrary } from "../../../scripts/lib/build-library.ts";
+import { ROOT } from "../../world/root.ts";
+
+export const CHANNELS = "@moleculer/channels@0.1.8";
+/** The same for all shops. Channels needs Moleculer 0.14, which needs amqplib 0.10. */
+const PACKAGES = [CHANNELS, "moleculer@0.14.36", "mongodb@7.9.0", "amqplib@0.10.9"];
+
+let installed: Promise<string> | undefined;
+
+/** @returns the folder */
+export function installShops(): Promise<string> {
+  installed ??= install(join(ROOT, ".data", "shops"));
+  return installed;
+}
+
+async function install(folder: string): Promise<string> {
+  const staged = join(folder, "staged");
+  const npm = (cwd: string, ...args: string[]) =>
+    promisify(execFile)("npm", [...args, "--ignore-scripts"], { cwd });
+  // The peers stay from run to run. npm would keep an earlier library of the same version too.
+  for (const old of ["staged", "package-lock.json", "node_modules/@residents"])
+    rmSync(join(folder, old), { recursive: true, force: true });
+  mkdirSync(staged, { recursive: true });
+  await buildLibrary(ROOT, join(staged, "dist"));
+  cpSync(join(ROOT, "mixins", "package.json"), join(staged, "package.json"));
+  const { stdout: tarball } = await npm(staged, "pack", "--silent");
+  writeFileSync(join(folder, "package.json"), "{}");
+  const quiet = ["--prefer-offline", "--no-audit", "--no-fund"];
+  await npm(folder, "install", ...quiet, ...PACKAGES, join(staged, tarball.trim()));
+  cpSync(join(ROOT, "examples", "shop", "shop.mjs"), join(folder, "shop.mjs"));
+  for (const file of readdirSync(import.meta.dirname))
+    if (file.endsWith(".mjs"))
+      cpSync(join(import.meta.dirname, file), join(folder, file));
+  return folder;
+}

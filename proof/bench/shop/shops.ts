@@ -1,0 +1,110 @@
+/** The same shop on the library and on its peers. Each is one process with both services and its customers. */
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { within } from "../../world/waits.ts";
+import type { Figures, Opened } from "../lib/bench.ts";
+import { child } from "../lib/children.ts";
+import { DEBEZIUM, debeziumPeer } from "../lib/debezium.ts";
+import { type Lab, openLab } from "../lib/lab.ts";
+import type { BenchOptions } from "../lib/options.ts";
+import { installShops } from "./install.ts";
+
+export const LIBRARY = "this library (exactly once)";
+export const CHANNELS = "@moleculer/channels (may lose or double)";
+export const BY_DEBEZIUM = "Debezium Server and an inbox (exactly once)";
+export const POLLING = "polling outbox and an inbox (exactly once)";
+export const BY_HAND = "change stream by hand and an inbox (a restart loses)";
+
+const PROGRAMS = {
+  [LIBRARY]: { file: "library.mjs", key: "library" },
+  [CHANNELS]: { file: "channels.mjs", key: "channels" },
+  [BY_DEBEZIUM]: { file: "by-hand.mjs", key: DEBEZIUM },
+  [POLLING]: { file: "by-hand.mjs", key: "polling" },
+  [BY_HAND]: { file: "by-hand.mjs", key: "stream" },
+};
+type Name = keyof typeof PROGRAMS;
+
+export type Load = { orders: number } & ({ customers: number } | { perSecond: number });
+
+export interface Measured {
+  /** From the first order to the last shipment. */
+  milliseconds: number;
+  /** From the commit of each order to that of its shipment, in milliseconds. */
+  latencies: number[];
+}
+
+/** Lets the compilers of Node and Java finish their work. */
+const WARM_UP: Load = { orders: 2_000, customers: 32 };
+const DEADLINE_MS = 120_000;
+
+export async function openShops(
+  options: BenchOptions,
+  names: readonly Name[],
+  load: Load,
+  figuresOf: (measured: Measured) => Figures,
+): Promise<Opened> {
+  const folder = await installShops();
+  const lab = await openLab();
+  const debezium = await debeziumPeer(options, lab);
+  const shops: Shop[] = [];
+  const variants = [];
+  for (const name of names) {
+    if (name === BY_DEBEZIUM && !debezium.runs) continue;
+    const shop = await startShop(folder, lab, name);
+    shops.push(shop);
+    const serve = (load: Load): Promise<Measured> =>
+      name === BY_DEBEZIUM ? debezium.awake(() => shop.serve(load)) : shop.serve(load);
+    await serve(WARM_UP);
+    variants.push({ name, measure: async () => figuresOf(await serve(load)) });
+  }
+  const close = async (): Promise<void> => {
+    for (const shop of shops) await shop.stop();
+    await debezium.close();
+    await lab.close();
+  };
+  return { variants, notes: debezium.notes, close };
+}
+
+interface Shop {
+  /** @throws unless the database has one shipment for each order afterwards */
+  serve(load: Load): Promise<Measured>;
+  stop(): Promise<void>;
+}
+
+async function startShop(folder: string, lab: Lab, name: Name): Promise<Shop> {
+  const { file, key } = PROGRAMS[name];
+  const { MONGO_URL, AMQP_URL, DB_PREFIX } = lab.world.env;
+  const env = {
+    MONGO_URL,
+    AMQP_URL,
+    DB_PREFIX: `${DB_PREFIX}_${key}`,
+    RELAY: key,
+    ...(key === DEBEZIUM && { OUTBOX_DB: lab.database(DEBEZIUM).databaseName }),
+  };
+  const shop = fork(join(folder, file), { cwd: folder, env, execArgv: [] });
+  const ended = once(shop, "exit");
+  const stop = child(async () => {
+    shop.kill("SIGKILL");
+    await ended;
+  });
+  const answer = async (): Promise<Measured & { placed: number }> => {
+    const [message] = await within(
+      DEADLINE_MS,
+      Promise.race([once(shop, "message"), ended.then(() => [])]),
+    );
+    if (!message) throw new Error(`The shop on ${name} has ended.`);
+    return message;
+  };
+  await answer();
+  const shipments = lab.database(`${key}_shipping`).collection("shipments");
+  const serve = async (load: Load): Promise<Measured> => {
+    shop.send(load);
+    const { placed, ...measured } = await answer();
+    const shipped = await shipments.countDocuments();
+    if (shipped !== placed)
+      throw new Error(`The shop on ${name} shipped ${shipped} of ${placed} orders.`);
+    return measured;
+  };
+  return { serve, stop };
+}
