@@ -24,6 +24,7 @@ import { readArguments } from "./lib/options.ts";
 import type { Report } from "./lib/report.ts";
 import { Session } from "./lib/session.ts";
 import { nodes } from "./nodes.ts";
+import { orders } from "./orders.ts";
 import { burst, commands, idle, memory, reads, ticket } from "./product/benches.ts";
 import { codeOf } from "./product/checkout.ts";
 import { streams } from "./streams.ts";
@@ -32,6 +33,7 @@ import { tracing } from "./tracing.ts";
 const LIBRARY: readonly Bench[] = [
   { ...b1, id: "relay" },
   { ...b2, id: "latency" },
+  orders,
 ];
 /** They share installations that run until the end, so nothing follows them. */
 const PRODUCT: readonly Bench[] = [reads, ticket, commands, burst, memory, idle];
