@@ -114,6 +114,7 @@ export function Check(props: {
   value?: string;
   type?: "checkbox" | "radio";
   initial?: boolean | undefined;
+  required?: boolean;
   onChange?: (isTicked: boolean) => void;
 }): VNode {
   const id = useId();
@@ -126,6 +127,7 @@ export function Check(props: {
         name={props.name}
         value={props.value ?? "on"}
         defaultChecked={props.initial}
+        required={props.required}
         onChange={({ currentTarget }) => props.onChange?.(currentTarget.checked)}
       />
       <label class="form-check-label" for={id}>
