@@ -51,9 +51,12 @@ describe("an export with unknown headings", () => {
       table: { columns: [{ readAs: "day" }, { readAs: "text" }, { readAs: "amount" }] },
     });
     expect([await countOf("statements"), await countOf("transfers")]).toEqual([0, 0]);
-    expect((await rest.ok(422, upload(file))).body.detail).toContain("columns=day:A");
+    const refused = (await rest.ok(422, upload(file))).body;
+    expect(refused.detail).toContain("columns=day:A");
+    expect(refused.table.columns[0]).toMatchObject({ samples: ["02.05.2025"] });
 
-    await rest.ok(201, upload(file, mapping));
+    const stored = (await rest.ok(201, upload(file, mapping))).body;
+    expect(stored.table.columns[0]).not.toHaveProperty("samples");
     await rest.settled();
     expect((await manager.get(`/invoices/${id}`)).body.status).toBe("paid");
     const longer = await rest.ok(201, upload([...file, "03.05.2025;Key;5,00"]));

@@ -208,13 +208,14 @@ describe("a CSV file", () => {
       { line: 6, values: { unit: "2", amount: 60000 } },
     ]);
     expect(report.headerLine).toBe(3);
-    expect(report.columns.map(Object.values)).toEqual([
+    expect(report.columns.map(({ samples: _, ...rest }) => Object.values(rest))).toEqual([
       ["A", "Wohnung", "unit", null],
       ["B", "Whg", null, "another column is read as unit"],
       ["C", "Betrag (€)", "amount", null],
       ["D", "Saldo", null, "its heading is not known"],
       ["E", "", null, "it has no heading"],
     ]);
+    expect(report.columns[0]?.samples).toEqual(["1", "2"]);
     expect(leftOut.map(({ path, reason }) => `${path} ${reason}`)).toEqual([
       "line 1 stands above the header",
       "line 5 repeats the header",

@@ -158,7 +158,13 @@ function reportOf(
       const reason =
         header.reasons.get(at) ??
         (heading ? "its heading is not known" : "it has no heading");
-      return { column: letterOf(at), heading, readAs, reason: readAs ? null : reason };
+      return {
+        column: letterOf(at),
+        heading,
+        readAs,
+        reason: readAs ? null : reason,
+        samples: samplesOf(data, at),
+      };
     });
   return {
     format,
@@ -168,6 +174,15 @@ function reportOf(
     headerLine: header.line,
     columns,
   };
+}
+
+const SAMPLES = 3;
+
+function samplesOf(data: readonly Line[], at: number): string[] {
+  const texts = data
+    .slice(0, TABLE_LIMITS.headLines)
+    .flatMap(({ cells }) => cells[at]?.text || []);
+  return [...new Set(texts)].slice(0, SAMPLES).map((text) => excerpt(text, 40));
 }
 
 function refuse(faults: readonly FieldError[], seen: () => TableReport): void {

@@ -84,6 +84,11 @@ const TableReportSchema = Type.Object(
         heading: Type.String(),
         readAs: nullable(Type.String()),
         reason: nullable(Type.String({ description: "Why it was left out." })),
+        samples: Type.Optional(
+          Type.Array(Type.String(), {
+            description: "Its first values. They are not stored.",
+          }),
+        ),
       }),
     ),
   },

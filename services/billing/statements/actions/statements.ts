@@ -11,6 +11,7 @@ import { isDuplicateKey } from "#backbone/support";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import type { TableReport } from "#shared/tables/schemas";
 import { viewOf } from "#shared/view";
 import { unpack } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
@@ -45,6 +46,12 @@ const previewOf = (fresh: readonly TransferDoc[]) => ({
       iban,
       text,
     })),
+});
+
+/** They may be cells of debits, of which nothing is kept. */
+const withoutSamples = (table: TableReport): TableReport => ({
+  ...table,
+  columns: table.columns.map(({ samples: _, ...column }) => column),
 });
 
 /** The transfers that were not imported from an earlier file. */
@@ -148,6 +155,7 @@ export const importStatement = implement("billing.importStatement", async (conte
       updatedAt: now,
     };
     if (dryRun) return viewStatement({ ...statement, ...previewOf(fresh) });
+    if (statement.table) statement.table = withoutSamples(statement.table);
     await collection.insertOne(statement);
     for await (const some of inPieces(fresh))
       await tx.collection<TransferDoc>(TRANSFERS).insertMany(some);

@@ -1,5 +1,5 @@
 /** Reads a bank's export, as CSV or .xlsx, into statements. */
-import { InvalidInputError } from "#backbone/basics";
+import { type AppError, InvalidInputError } from "#backbone/basics";
 import { MalformedBodyError } from "#shared/tables/errors";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { readTable } from "#shared/tables/read-table";
@@ -7,6 +7,7 @@ import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas"
 import { CurrencyMissingError } from "../../invoicing/errors.ts";
 import { isIban, plainIban } from "../../invoicing/iban.ts";
 import type { Statement } from "../credit.ts";
+import { StatementInvalidError } from "../errors.ts";
 import { balancesOf, checkOneExport, checkRivals, checkSigns } from "./checks.ts";
 import { EXPORT } from "./columns.ts";
 import { columnOf, type Export, fail, movementsOf } from "./rows.ts";
@@ -50,7 +51,7 @@ const layoutOf = ({ columns }: TableReport): string =>
     .sort()
     .join();
 
-const isRefusal = (error: unknown): error is Error =>
+const isRefusal = (error: unknown): error is AppError =>
   error instanceof InvalidInputError || error instanceof MalformedBodyError;
 
 /** @returns the table, and the options with which it was read */
@@ -103,43 +104,34 @@ function accountAbove({ lines, report }: Export, own: string): string {
   return ibans.includes(own) ? own : (ibans[0] ?? own);
 }
 
+/** With the columns, a screen can offer a mapping. */
+function withTable<T>(table: unknown, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    if (table && error instanceof StatementInvalidError) error.data.table = table;
+    throw error;
+  }
+}
+
 /** @throws StatementInvalidError, CurrencyMissingError, TooMuchWorkError */
 export async function readExport(
   bytes: Buffer,
   setting: ExportSetting,
 ): Promise<{ statements: Statement[]; table: ExportRead }> {
-  const { own, currency } = setting;
   const [table, { sheet: _, ...options }] = await open(bytes, setting).catch(
     (error: unknown) => {
       if (!isRefusal(error)) throw error;
       const [, line = 1] = /[Ll]ine (\d+)/.exec(error.message) ?? [];
-      return fail(
-        Number(line),
-        `It is not CAMT.052, CAMT.053, CAMT.054 or MT940. As a table: ${error.message}`,
+      return withTable(error.data.table, () =>
+        fail(
+          Number(line),
+          `It is not CAMT.052, CAMT.053, CAMT.054 or MT940. As a table: ${error.message}`,
+        ),
       );
     },
   );
-  checkAmounts(table);
-  checkRivals(table);
-  if (!currency) throw new CurrencyMissingError();
-  const movements = movementsOf(table, own, currency);
-  checkSigns(table, movements);
-  const above = accountAbove(table, own);
-  const byAccount = Map.groupBy(
-    movements,
-    ({ account }) => account?.replace(/^'/, "") ?? above,
-  );
-  if (byAccount.size === 0) byAccount.set(above, []);
-  const statements = [...byAccount].map(([account, some]): Statement => {
-    checkOneExport(table, some);
-    return {
-      message: "csv",
-      account,
-      entries: some.flatMap(({ entries }) => entries),
-      balances: balancesOf(some),
-      continues: false,
-    };
-  });
+  const statements = withTable(table.report, () => statementsOf(table, setting));
   const { report, leftOut } = table;
   return {
     statements,
@@ -153,4 +145,28 @@ export async function readExport(
       }),
     },
   };
+}
+
+function statementsOf(table: Export, { own, currency }: ExportSetting): Statement[] {
+  checkAmounts(table);
+  checkRivals(table);
+  if (!currency) throw new CurrencyMissingError();
+  const movements = movementsOf(table, own, currency);
+  checkSigns(table, movements);
+  const above = accountAbove(table, own);
+  const byAccount = Map.groupBy(
+    movements,
+    ({ account }) => account?.replace(/^'/, "") ?? above,
+  );
+  if (byAccount.size === 0) byAccount.set(above, []);
+  return [...byAccount].map(([account, some]): Statement => {
+    checkOneExport(table, some);
+    return {
+      message: "csv",
+      account,
+      entries: some.flatMap(({ entries }) => entries),
+      balances: balancesOf(some),
+      continues: false,
+    };
+  });
 }

@@ -1,0 +1,61 @@
+/** The errors of a file, and what is left out of it. */
+import type { VNode } from "preact";
+import type { ColumnNames, Told } from "./reading.ts";
+import { translated } from "./reasons.ts";
+import { t } from "./words.ts";
+
+/** `line 3, column email` as "Line 3, E-mail". A parameter's name is no place. */
+function placeOf(path: string, columns: ColumnNames): string {
+  if (path.startsWith("/lines/")) return t.line(path.slice("/lines/".length));
+  if (path.startsWith("/")) return "";
+  if (path.startsWith("sheet ")) return `${t.sheet} ${path.slice("sheet ".length)}`;
+  const part = (text: string): string => {
+    const [kind, name = ""] = text.split(" ");
+    if (kind === "line") return t.line(name);
+    return kind === "column" ? (columns[name] ?? t.column(name)) : text;
+  };
+  return path.split(", ").map(part).join(", ");
+}
+
+function Note(props: { path: string; text: string; columns: ColumnNames }): VNode {
+  const place = placeOf(props.path, props.columns);
+  return (
+    <li>
+      {place && <span class="fw-semibold">{place}: </span>}
+      {translated(props.text)}
+    </li>
+  );
+}
+
+export const Faults = (props: {
+  of: NonNullable<Told["rejected"]>;
+  columns: ColumnNames;
+}): VNode => (
+  <div class="alert alert-warning" role="alert">
+    <p class="mb-2">{t.faults}</p>
+    <ul class="mb-0">
+      {props.of.map(({ path, message }) => (
+        <Note key={path + message} path={path} text={message} columns={props.columns} />
+      ))}
+    </ul>
+  </div>
+);
+
+/** Up to this many are shown without a click. */
+const FEW = 5;
+
+export function LeftOut(props: { of: Told; columns: ColumnNames }): VNode | null {
+  const { leftOut = [], leftOutCount = leftOut.length } = props.of;
+  if (leftOutCount === 0) return null;
+  return (
+    <details class="card card-body d-block mb-3" open={leftOutCount <= FEW}>
+      <summary class="fw-semibold">{t.leftOut(leftOutCount)}</summary>
+      <ul class="mt-2 mb-0">
+        {leftOut.map(({ path, reason }) => (
+          <Note key={path + reason} path={path} text={reason} columns={props.columns} />
+        ))}
+        {leftOutCount > leftOut.length && <li>…</li>}
+      </ul>
+    </details>
+  );
+}

@@ -1,0 +1,91 @@
+/** What only the sender can know. The API asks by naming a parameter in an error. */
+import type { VNode } from "preact";
+import { type Choices, Field, Select } from "../ui/fields.tsx";
+import type { Answers, Told } from "./reading.ts";
+import { t } from "./words.ts";
+
+const NAMES = [
+  "sheet",
+  "encoding",
+  "decimalMark",
+  "dateOrder",
+  "country",
+  "shareFactor",
+] as const;
+type Name = (typeof NAMES)[number];
+
+interface Question {
+  name: Name;
+  initial: string;
+  /** undefined: the answer is typed. */
+  choices: Choices | undefined;
+}
+
+const SHEETS = "must name the sheet to import: ";
+const ENCODINGS: Choices = [
+  ["windows-1252", "Windows: Deutsch, English"],
+  ["windows-1250", "Windows: Polski, Čeština"],
+  ["windows-1251", "Windows: Українська"],
+  ["macintosh", "Macintosh"],
+];
+
+function sheetsOf({ rejected = [], leftOut = [], table }: Told): string[] {
+  for (const { path, message } of rejected) {
+    const names = message.split(SHEETS)[1];
+    // The import of statements quotes a whole sentence, with its full stop.
+    if (names) return (path === "/sheet" ? names : names.slice(0, -1)).split(", ");
+  }
+  const others = leftOut.filter(({ path }) => path.startsWith("sheet "));
+  if (!table?.sheet) return [];
+  return [table.sheet, ...others.map(({ path }) => path.slice("sheet ".length))];
+}
+
+/** Those that are asked, and those that were answered, so that an answer can be changed. */
+export function questionsOf(told: Told, answers: Answers): Question[] {
+  const sheets = sheetsOf(told);
+  const choices: Partial<Record<Name, Choices>> = {
+    sheet: sheets.map((name) => [name, name]),
+    encoding: ENCODINGS,
+    decimalMark: [
+      ["comma", "1.234,56"],
+      ["point", "1,234.56"],
+    ],
+    dateOrder: [
+      ["dmy", t.dayFirst],
+      ["mdy", t.monthFirst],
+    ],
+  };
+  const isAsked = (name: Name): boolean =>
+    (told.rejected ?? []).some(
+      ({ path, message }) =>
+        path === `/${name}` ||
+        (name === "country" && message.includes("country code")) ||
+        message.includes(`${name}=`) ||
+        message.includes(`/${name} `),
+    );
+  return NAMES.filter((name) =>
+    name === "sheet" ? sheets.length > 1 : name in answers || isAsked(name),
+  ).map((name) => ({
+    name,
+    initial: String(answers[name] ?? (name === "sheet" ? (told.table?.sheet ?? "") : "")),
+    choices: choices[name],
+  }));
+}
+
+const TYPED = {
+  country: { pattern: "[A-Z]{2}", autocapitalize: "characters" },
+  shareFactor: { type: "number", min: 1 },
+};
+
+export const Questions = ({ of }: { of: readonly Question[] }): VNode => (
+  <>
+    {of.map(({ name, initial, choices }) => {
+      const field = { name, initial, label: t[name] };
+      return choices ? (
+        <Select key={name} {...field} choices={[["", t.choose], ...choices]} />
+      ) : (
+        <Field key={name} {...field} {...(TYPED[name as keyof typeof TYPED] as object)} />
+      );
+    })}
+  </>
+);
