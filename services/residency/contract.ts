@@ -15,6 +15,7 @@ import { buildingActions } from "./contract-buildings.ts";
 import { events } from "./contract-events.ts";
 import { internalActions } from "./contract-internal.ts";
 import { listActions } from "./contract-list.ts";
+import { HouseholdSchema, peopleActions } from "./contract-people.ts";
 import { retirementActions } from "./contract-retirement.ts";
 import { timeZoneActions } from "./contract-time-zone.ts";
 import { documentActions } from "./documents/contract.ts";
@@ -63,6 +64,7 @@ export const residency = defineContract({
     UnitCode: CodeSchema,
     Residency: ResidencySchema,
     UnitContact: ContactSchema,
+    Household: HouseholdSchema,
     BuildingDocument: BuildingDocumentSchema,
     DocumentRevision: DocumentRevisionSchema,
   },
@@ -72,6 +74,7 @@ export const residency = defineContract({
   actions: {
     ...buildingActions,
     ...listActions,
+    ...peopleActions,
     ...retirementActions,
     ...timeZoneActions,
     ...documentActions,

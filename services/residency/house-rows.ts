@@ -1,5 +1,5 @@
 /** Exports a building in the format of the import: one row per person, and one for each empty unit. */
-import type { ContactDoc } from "./contacts.ts";
+import type { ContactDoc, ContactFields } from "./contacts.ts";
 import type { Column } from "./list-rows.ts";
 import type { ResidencyDoc, UnitDoc } from "./model.ts";
 
@@ -40,17 +40,25 @@ export function rowsOfHouse({
         accounts,
       );
       const unit = { unit: name, floor, share };
-      return people.length > 0 ? people.map((one) => ({ ...unit, ...one })) : [unit];
+      return people.length > 0 ? people.map(({ row }) => ({ ...unit, ...row })) : [unit];
     });
 }
 
+/** Somebody on the contact list, with a residency, or both. */
+export interface Occupant {
+  entry: ContactDoc | undefined;
+  residency?: ResidencyDoc;
+  row: { [K in keyof ContactFields]?: ContactFields[K] | undefined };
+}
+
 /** Combines residents with their contacts: the name and number come from the contact, the dates from the residency. */
-function peopleOf(
+export function peopleOf(
   entries: readonly ContactDoc[],
   residents: readonly ResidencyDoc[],
   accounts: KnownHouse["accounts"],
-): HouseRow[] {
-  const there = residents.map(({ userId, relation, from, to }) => {
+): Occupant[] {
+  const there = residents.map((residency) => {
+    const { userId, relation, from, to } = residency;
     const account = accounts.get(userId);
     const entry = entries.find(
       (one) =>
@@ -58,18 +66,18 @@ function peopleOf(
     );
     const name = entry?.name ?? account?.displayName;
     const email = entry?.email ?? account?.email;
-    return { entry, row: { name, email, phone: entry?.phone, relation, from, to } };
+    return {
+      entry,
+      residency,
+      row: { name, email, phone: entry?.phone, relation, from, to },
+    };
   });
   const others = entries.filter((one) => !there.some(({ entry }) => entry === one));
   return [
-    ...there.map(({ row }) => row),
-    ...others.map(({ name, email, phone, relation, from, to }) => ({
-      name,
-      email,
-      phone,
-      relation,
-      from,
-      to,
-    })),
+    ...there,
+    ...others.map((entry) => {
+      const { name, email, phone, relation, from, to } = entry;
+      return { entry, row: { name, email, phone, relation, from, to } };
+    }),
   ];
 }

@@ -25,6 +25,13 @@ const pauseLeft = ({ invitation }: Pick<ContactDoc, "invitation">, now: Date): n
     ? Math.max(0, invitation.sentAt.getTime() + AGAIN_AFTER_MS - now.getTime())
     : 0;
 
+/** A filter for the people on a building's list who have neither joined nor moved out. */
+export const awaitedIn = (buildingId: string, today: string) => ({
+  buildingId,
+  userId: null,
+  to: { $not: { $lt: today } },
+});
+
 export const isOpen = ({ expiresAt }: Invitation, now: Date): boolean => expiresAt > now;
 
 /** @throws ContactClaimedError, InvitationTooSoonError */

@@ -16,6 +16,9 @@ export const OPEN_STAY: Stay = { from: null, to: null };
 const dayIn = (day: string, timeZone: string): DateTime =>
   DateTime.fromISO(day, { zone: timeZone }).startOf("day");
 
+export const dayOf = (now: Date, timeZone: string): string =>
+  DateTime.fromJSDate(now, { zone: timeZone }).toISODate() ?? "";
+
 /** Start of the day. */
 export const beginningOf = (day: string, timeZone: string): Date =>
   dayIn(day, timeZone).toJSDate();

@@ -29,6 +29,7 @@ export * from "./invite-contact.ts";
 export * from "./list-buildings.ts";
 export * from "./list-codes.ts";
 export * from "./list-contacts.ts";
+export * from "./list-households.ts";
 export * from "./list-offers.ts";
 export * from "./list-residencies.ts";
 export * from "./list-units.ts";

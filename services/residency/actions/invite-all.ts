@@ -1,8 +1,9 @@
 import { earlier } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import type { ContactDoc } from "../contacts.ts";
-import { AGAIN_AFTER_MS, inviteEach } from "../invitations.ts";
+import { AGAIN_AFTER_MS, awaitedIn, inviteEach } from "../invitations.ts";
 import { CONTACTS, findManagedBuilding } from "../repository.ts";
+import { dayOf } from "../stay.ts";
 
 /** Maximum number of invitations per call, limited by the transaction's deadline. */
 const PORTION = 1_000;
@@ -11,7 +12,7 @@ export const inviteAll = implement(
   "residency.inviteAll",
   async ({ params, actor, store }) => {
     const { id, again = false, locale = null } = params;
-    const { _id: buildingId } = await findManagedBuilding(store.db, id, actor);
+    const { timeZone } = await findManagedBuilding(store.db, id, actor);
     return store.inTransaction(async (tx) => {
       const list = tx.collection<ContactDoc>(CONTACTS);
       const rested = {
@@ -19,8 +20,7 @@ export const inviteAll = implement(
       };
       const never = { invitation: { $exists: false } };
       const waiting = {
-        buildingId,
-        userId: null,
+        ...awaitedIn(id, dayOf(tx.now, timeZone)),
         email: { $ne: null },
         ...(again ? { $or: [never, rested] } : never),
       };

@@ -70,6 +70,7 @@ export const residencyRows: Record<string, Row> = {
     }),
   },
   "residency.listContacts": { gets: MANAGER, asks: building },
+  "residency.listHouseholds": { gets: MANAGER, asks: building },
   "residency.importHouse": {
     gets: MANAGER,
     asks: (house) => ({ ...building(house), rows: [{ unit: "A1" }] }),

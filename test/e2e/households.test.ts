@@ -1,0 +1,57 @@
+import { describe, expect, it } from "@jest/globals";
+import type { Body } from "../../proof/world/product.ts";
+import { openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { rest, manager, building } = await setUp(async (defer) => {
+  const { rest, admin, home } = await openHouse(defer);
+  const manager = rest.as(home.manager);
+  const building = `/buildings/${home.buildingId}`;
+  await rest.moveIn(await rest.newPerson(admin, "Zoe"), home.manager, home.unitId);
+  const rows = [
+    { unit: "W 10", name: "Jürgen Roth", email: "roth@example.com" },
+    { unit: "W 2", name: "Ann Lee" },
+    { unit: "W 3", name: "Bob Gone", email: "gone@example.com" },
+    { unit: "W 1" },
+  ];
+  await rest.ok(200, manager.post(`${building}/import`, { rows }));
+  const [{ id }] = (await manager.get(`${building}/contacts?q=gone`)).body.items;
+  await rest.ok(200, manager.patch(`/contacts/${id}`, { to: "2020-01-31" }));
+  return { rest, manager, building };
+});
+
+const read = async (query = ""): Promise<Body> =>
+  (await rest.ok(200, manager.get(`${building}/people?${query}`))).body;
+const namesOf = ({ items }: Body): string[] =>
+  items.map(({ unitName }: Body) => unitName);
+
+describe("the units of a building with their people", () => {
+  it("come in the order of their numbers, page by page", async () => {
+    const first = await read("limit=3");
+    expect(namesOf(first)).toEqual(["A1", "W 1", "W 2"]);
+    const second = await read(`limit=3&cursor=${first.nextCursor}`);
+    expect([namesOf(second), second.nextCursor]).toEqual([["W 3", "W 10"], null]);
+    await rest.ok(422, manager.get(`${building}/people?cursor=abc`));
+  });
+
+  it.each([
+    ["w1", ["W 1", "W 10"]],
+    ["JÜRGEN", ["W 10"]],
+    ["roth@", ["W 10"]],
+    ["zoe", ["A1"]],
+  ])("are found by %s", async (q, names) => {
+    expect(namesOf(await read(`q=${encodeURIComponent(q)}`))).toEqual(names);
+  });
+
+  it("tell who has joined, and nobody who has moved out is invited", async () => {
+    const totals = { units: 5, joined: 1, invited: 0, toInvite: 1, withoutEmail: 1 };
+    expect((await read()).totals).toEqual(totals);
+    const { body } = await rest.ok(200, manager.post(`${building}/invitations`, {}));
+    expect(body).toEqual({ invited: 1, left: 0 });
+    const after = await read();
+    expect(after.totals).toEqual({ ...totals, invited: 1, toInvite: 0 });
+    expect(
+      after.items.map(({ people }: Body) => people.map(({ status }: Body) => status)),
+    ).toEqual([["joined"], [], ["listed"], ["left"], ["invited"]]);
+  });
+});
