@@ -4,6 +4,7 @@ import { documents } from "./documents/index.ts";
 import { messages } from "./messages/index.ts";
 import { moderation } from "./moderation/index.ts";
 import { notifications } from "./notifications/index.ts";
+import { people } from "./people/index.ts";
 import { posts } from "./posts/index.ts";
 import { rooms } from "./rooms/index.ts";
 import { search } from "./search/index.ts";
@@ -18,6 +19,7 @@ export const features: readonly Feature[] = [
   desk,
   posts,
   messages,
+  people,
   moderation,
   rooms,
   documents,

@@ -78,6 +78,13 @@ function Accept(props: { token: string; invitation: Invitation }): VNode {
   );
 }
 
+const OtherWays = (): VNode => (
+  <div class="d-flex flex-wrap justify-content-between gap-3">
+    <a href="/app/claim">{t.noCode}</a>
+    <a href="/app/">{t.later}</a>
+  </div>
+);
+
 function ByCode(): VNode {
   const { route } = useLocation();
   const [initial] = useState(() => {
@@ -98,7 +105,7 @@ function ByCode(): VNode {
   }
 
   return (
-    <Door title={t.join} below={isLoggedIn() && <a href="/app/">{t.later}</a>}>
+    <Door title={t.join} below={isLoggedIn() && <OtherWays />}>
       <Form
         submit={isLoggedIn() ? t.join : t.register}
         onSubmit={join}

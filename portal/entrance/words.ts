@@ -83,6 +83,7 @@ export const t = words({
     "Це посилання неповне. Відкрийте його ще раз із листа.",
   ],
   goOn: ["Continue", "Weiter", "Далі"],
+  noCode: ["I have no code", "Ich habe keinen Code", "У мене немає коду"],
   later: ["Not now", "Nicht jetzt", "Не зараз"],
   invitation: ["Your invitation", "Ihre Einladung", "Ваше запрошення"],
   invitedToLive: [

@@ -1,0 +1,79 @@
+import type { VNode } from "preact";
+import { useEffect } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { api, type Building } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
+import { manages, usePerson } from "../shell/person.ts";
+import { DialogButton } from "../ui/dialog.tsx";
+import { Check, Field } from "../ui/fields.tsx";
+import type { Values } from "../ui/form.tsx";
+import { Loaded } from "../ui/loaded.tsx";
+import { Card, Facts, Page } from "../ui/page.tsx";
+import { common } from "../ui/words.ts";
+import { OwnFlats } from "./own-flats.tsx";
+import { t } from "./words.ts";
+
+/** Without `id`, the chosen building. */
+export default function OneBuilding({ id }: { id?: string }): VNode {
+  const { route } = useLocation();
+  const { me, building, buildings, choose } = usePerson();
+  const isTheirs = buildings.some((one) => one.id === id);
+  // The address loses its id, or it would undo every later choice of another building.
+  useEffect(() => {
+    if (!id || !isTheirs) return;
+    route("/app/buildings", true);
+    choose(id);
+  }, [id, isTheirs]);
+  const found = useApi("/buildings/{id}", { path: { id: id ?? building?.id ?? "" } });
+  const one = found.data;
+  const mayChange = one && !one.retiredAt && manages(me, one.id);
+  return (
+    <Page title={one?.name ?? t.building} actions={mayChange && <Change of={one} />}>
+      <Loaded from={found}>
+        {({ address, contact, findable, timeZone }) => (
+          <Card>
+            <Facts
+              of={[
+                [t.address, address],
+                [t.contact, contact ?? t.noContact],
+                [t.timeZone, mayChange && timeZone],
+                [t.searchable, mayChange && (findable ? t.yes : t.no)],
+              ]}
+            />
+          </Card>
+        )}
+      </Loaded>
+      <OwnFlats />
+      <a href="/app/join">{t.anotherFlat}</a>
+    </Page>
+  );
+}
+
+function Change({ of }: { of: Building }): VNode {
+  const save = ({ text, optional, has }: Values): Promise<unknown> =>
+    api.patch("/buildings/{id}", {
+      path: { id: of.id },
+      version: of.version,
+      body: {
+        name: text("name"),
+        address: text("address"),
+        contact: optional("contact") ?? null,
+        findable: has("findable"),
+      },
+    });
+  return (
+    <DialogButton title={common.edit} submit={common.save} onSubmit={save}>
+      <Field name="name" label={t.buildingName} initial={of.name} maxLength={120} />
+      <Field name="address" label={t.address} initial={of.address} maxLength={300} />
+      <Field
+        name="contact"
+        label={t.contact}
+        help={t.contactHelp}
+        initial={of.contact ?? ""}
+        maxLength={200}
+        optional
+      />
+      <Check name="findable" label={t.searchable} initial={of.findable} />
+    </DialogButton>
+  );
+}

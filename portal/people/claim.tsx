@@ -1,0 +1,127 @@
+/** The ways into a flat without a code: take an offer, or find the building and ask its management. */
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { api, type Input } from "../api/api.ts";
+import { useAll, useApi } from "../api/hooks.ts";
+import { ActionButton } from "../ui/button.tsx";
+import { DialogButton } from "../ui/dialog.tsx";
+import { Field } from "../ui/fields.tsx";
+import { Form } from "../ui/form.tsx";
+import { Empty, Loaded } from "../ui/loaded.tsx";
+import { Card, Page, Row, Rows } from "../ui/page.tsx";
+import { common } from "../ui/words.ts";
+import { explain } from "./explain.ts";
+import { OwnFlats } from "./own-flats.tsx";
+import { RelationField, relationOf } from "./parts.tsx";
+import { relations, t } from "./words.ts";
+
+type Ask = (body: NonNullable<Input<"post", "/residencies">["body"]>) => Promise<void>;
+
+export default function Claim(): VNode {
+  const { query, route } = useLocation();
+  const q = query.q ?? "";
+  const ask: Ask = async (body) => {
+    const { id } = await api.post("/residencies", { body });
+    route(`/app/residencies/${id}`);
+  };
+  return (
+    <Page title={t.find} back="/app/join">
+      <Offers ask={ask} />
+      <Card>
+        <Form
+          submit={t.searchBuilding}
+          onSubmit={({ text }) =>
+            route(`/app/claim?${new URLSearchParams({ q: text("q") })}`)
+          }
+        >
+          <Field
+            name="q"
+            label={t.buildingWords}
+            initial={q}
+            type="search"
+            minLength={3}
+            maxLength={100}
+          />
+        </Form>
+      </Card>
+      {q && <Found q={q} ask={ask} />}
+      <OwnFlats />
+    </Page>
+  );
+}
+
+function Offers({ ask }: { ask: Ask }): VNode | null {
+  const offers = useAll("/residencies/offers").data;
+  if (!offers?.length) return null;
+  return (
+    <>
+      <p>{t.offered}</p>
+      <Rows>
+        {offers.map(({ unitId, unitName, buildingName, relation }) => (
+          <Row
+            key={unitId}
+            title={`${unitName}, ${buildingName}`}
+            aside={
+              <ActionButton
+                kind="primary"
+                explain={explain}
+                onClick={() => ask({ unitId })}
+              >
+                {t.take}
+              </ActionButton>
+            }
+          >
+            {relations[relation]}
+          </Row>
+        ))}
+      </Rows>
+    </>
+  );
+}
+
+const Found = ({ q, ask }: { q: string; ask: Ask }): VNode => (
+  <Loaded from={useApi("/buildings/search", { query: { q } })}>
+    {({ items }) =>
+      items.length === 0 ? (
+        <Empty>{t.noBuilding}</Empty>
+      ) : (
+        <Rows>
+          {items.map(({ id, name, address, contact }) => (
+            <Row
+              key={id}
+              title={name}
+              aside={
+                <DialogButton
+                  title={t.liveHere}
+                  submit={common.send}
+                  opener="primary"
+                  draft={`claim/${id}`}
+                  explain={explain}
+                  onSubmit={(values) =>
+                    ask({
+                      buildingId: id,
+                      unitName: values.text("unitName"),
+                      relation: relationOf(values),
+                    })
+                  }
+                >
+                  <p>{t.claimHelp(name)}</p>
+                  <Field
+                    name="unitName"
+                    label={t.yourFlat}
+                    help={t.asInLease}
+                    maxLength={120}
+                  />
+                  <RelationField />
+                </DialogButton>
+              }
+            >
+              <div>{address}</div>
+              {contact}
+            </Row>
+          ))}
+        </Rows>
+      )
+    }
+  </Loaded>
+);

@@ -1,0 +1,55 @@
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { type Answer, api, download } from "../api/api.ts";
+import { useBuilding } from "../shell/person.ts";
+import { TableImport } from "../tables/table-import.tsx";
+import { ActionButton } from "../ui/button.tsx";
+import { Facts, Page } from "../ui/page.tsx";
+import { tell } from "../ui/toast.tsx";
+import { columns, importing } from "./import-words.ts";
+import { t } from "./words.ts";
+
+type Result = Answer<"post", "/buildings/{id}/import">;
+
+export default function Import(): VNode {
+  const { route } = useLocation();
+  const { id, name } = useBuilding();
+  const path = { id };
+  function done({ units, people }: Result): void {
+    tell(importing.done(units.added, people.added));
+    route("/app/people");
+  }
+  const save = (): Promise<void> =>
+    download(`${name}.csv`, "get", "/buildings/{id}/people.csv", { path });
+  return (
+    <Page
+      title={t.import}
+      back="/app/people"
+      actions={<ActionButton onClick={save}>{importing.export}</ActionButton>}
+    >
+      <p>{importing.intro(name)}</p>
+      <TableImport
+        request={(file, query) =>
+          api.post("/buildings/{id}/import", { path, query, file })
+        }
+        columns={columns}
+        several={["email", "phone"]}
+        help={importing.help}
+        submit={importing.submit}
+        canSkip
+        onDone={done}
+      >
+        {({ units, people, residenciesChanged, shareFactor }) => (
+          <Facts
+            of={[
+              [t.flats, importing.counts(units)],
+              [t.people, importing.counts(people)],
+              [importing.residencies, residenciesChanged || undefined],
+              [columns.share, shareFactor > 1 && importing.multiplied(shareFactor)],
+            ]}
+          />
+        )}
+      </TableImport>
+    </Page>
+  );
+}

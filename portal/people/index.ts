@@ -1,0 +1,38 @@
+import { Building2, Users } from "lucide-preact";
+import { words } from "../language/language.ts";
+import type { Feature } from "../shell/feature.ts";
+
+const menu = words({
+  people: ["People", "Personen", "Люди"],
+  building: ["Building", "Gebäude", "Будинок"],
+});
+
+export const people: Feature = {
+  views: [
+    { path: "/people", load: () => import("./flats.tsx"), inBuilding: true },
+    { path: "/people/claims", load: () => import("./claims.tsx"), inBuilding: true },
+    { path: "/people/staff", load: () => import("./staff.tsx"), inBuilding: true },
+    { path: "/people/import", load: () => import("./import.tsx"), inBuilding: true },
+    { path: "/people/:buildingId/:unitId", load: () => import("./flat.tsx") },
+    { path: "/residencies/:id", load: () => import("./residency.tsx") },
+    { path: "/buildings", load: () => import("./building.tsx"), inBuilding: true },
+    { path: "/buildings/:id", load: () => import("./building.tsx") },
+    { path: "/claim", load: () => import("./claim.tsx") },
+  ],
+  menu: [
+    {
+      path: "/buildings",
+      icon: Building2,
+      text: () => menu.building,
+      group: "home",
+      isFor: ({ isResident, isStaff }) => isResident || isStaff,
+    },
+    {
+      path: "/people",
+      icon: Users,
+      text: () => menu.people,
+      group: "office",
+      isFor: ({ isManager }) => isManager,
+    },
+  ],
+};

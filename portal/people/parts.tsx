@@ -1,0 +1,120 @@
+import type { ComponentChildren, VNode } from "preact";
+import type { Household, Residency } from "../api/api.ts";
+import { day } from "../language/format.ts";
+import { LANGUAGES, language } from "../language/language.ts";
+import { usePerson } from "../shell/person.ts";
+import { Field, Select } from "../ui/fields.tsx";
+import type { Values } from "../ui/form.tsx";
+import { Empty } from "../ui/loaded.tsx";
+import { Badge, Page, Tabs, type Tone } from "../ui/page.tsx";
+import { refusals } from "../ui/words.ts";
+import { relations, statuses, t } from "./words.ts";
+
+export type Occupant = Household["people"][number];
+type Status = Occupant["status"] | Residency["status"];
+
+export const flatHref = (buildingId: string, unitId: string): string =>
+  `/app/people/${buildingId}/${unitId}`;
+
+export const nameOf = ({ name, email }: Occupant): string => name ?? email ?? t.nameless;
+
+const TONES: Partial<Record<Status, Tone>> = {
+  joined: "success",
+  verified: "success",
+  upcoming: "info",
+  invited: "info",
+  pending: "warning",
+  rejected: "danger",
+};
+
+export const StatusBadge = ({ of }: { of: Status }): VNode => (
+  <Badge tone={TONES[of]}>{statuses[of]}</Badge>
+);
+
+export const stayOf = ({ relation, from, to }: Occupant | Residency): string =>
+  [relations[relation], from && t.since(day(from)), to && t.until(day(to))]
+    .filter(Boolean)
+    .join(" · ");
+
+/** The frame of the manager's three lists. */
+export function PeoplePage(props: {
+  actions?: ComponentChildren;
+  children: ComponentChildren;
+}): VNode {
+  if (!usePerson().isManager)
+    return (
+      <Page title={t.people}>
+        <Empty>{refusals[403]}</Empty>
+      </Page>
+    );
+  return (
+    <Page title={t.people} actions={props.actions}>
+      <Tabs
+        label={t.people}
+        of={[
+          ["/app/people", t.flats],
+          ["/app/people/claims", t.claims],
+          ["/app/people/staff", t.staff],
+        ]}
+      />
+      {props.children}
+    </Page>
+  );
+}
+
+export const RelationField = ({ initial }: { initial?: string | undefined }): VNode => (
+  <Select
+    name="relation"
+    label={t.relation}
+    initial={initial}
+    choices={Object.entries(relations)}
+  />
+);
+
+export const relationOf = ({ text }: Values): Residency["relation"] =>
+  text("relation") as Residency["relation"];
+
+export const LanguageField = (): VNode => (
+  <Select
+    name="language"
+    label={t.language}
+    initial={language()}
+    choices={Object.entries(LANGUAGES)}
+  />
+);
+
+export const FirstDayField = ({
+  initial,
+}: {
+  initial?: string | null | undefined;
+}): VNode => (
+  <Field name="from" label={t.firstDay} type="date" initial={initial ?? ""} optional />
+);
+
+export const LastDayField = ({ initial }: { initial: string | null }): VNode => (
+  <Field
+    name="to"
+    label={t.lastDay}
+    help={t.lastDayHelp}
+    type="date"
+    initial={initial ?? ""}
+  />
+);
+
+export const FlatFields = ({ of }: { of?: Household }): VNode => (
+  <>
+    <Field name="name" label={t.flatName} initial={of?.unitName} maxLength={120} />
+    <Field
+      name="floor"
+      label={t.floor}
+      initial={String(of?.floor ?? "")}
+      type="number"
+      min={-20}
+      max={300}
+      optional
+    />
+  </>
+);
+
+export const floorOf = ({ optional }: Values): number | undefined =>
+  optional("floor") === undefined ? undefined : Number(optional("floor"));

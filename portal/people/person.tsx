@@ -1,0 +1,139 @@
+/** A person of a flat. Until they have joined, they are an entry of the contact list. */
+import type { VNode } from "preact";
+import { api } from "../api/api.ts";
+import { day } from "../language/format.ts";
+import { ActionButton } from "../ui/button.tsx";
+import { DialogButton } from "../ui/dialog.tsx";
+import { Check, Field } from "../ui/fields.tsx";
+import type { Values } from "../ui/form.tsx";
+import { Row } from "../ui/page.tsx";
+import { tell } from "../ui/toast.tsx";
+import { common } from "../ui/words.ts";
+import { explain } from "./explain.ts";
+import {
+  FirstDayField,
+  LastDayField,
+  nameOf,
+  type Occupant,
+  RelationField,
+  relationOf,
+  StatusBadge,
+  stayOf,
+} from "./parts.tsx";
+import { t } from "./words.ts";
+
+const Fields = ({ of }: { of?: Occupant }): VNode => (
+  <>
+    <Field name="name" label={t.name} initial={of?.name ?? ""} maxLength={80} optional />
+    <Field name="email" label={t.email} initial={of?.email ?? ""} type="email" optional />
+    <Field
+      name="phone"
+      label={t.phone}
+      help={t.phoneHelp}
+      initial={of?.phone ?? ""}
+      type="tel"
+      pattern="\+[0-9 ]+"
+      optional
+    />
+    <RelationField initial={of?.relation} />
+    <FirstDayField initial={of?.from} />
+  </>
+);
+
+const personOf = (values: Values) => ({
+  name: values.optional("name") ?? null,
+  email: values.optional("email") ?? null,
+  phone: values.optional("phone")?.replaceAll(" ", "") ?? null,
+  relation: relationOf(values),
+  from: values.optional("from") ?? null,
+});
+
+export const AddPerson = ({ unitId: id }: { unitId: string }): VNode => (
+  <DialogButton
+    title={t.addPerson}
+    submit={common.save}
+    opener="primary"
+    draft={`person/${id}`}
+    explain={explain}
+    onSubmit={(values) =>
+      api.post("/units/{id}/contacts", {
+        path: { id },
+        body: { ...personOf(values), invite: values.has("invite") },
+      })
+    }
+  >
+    <Fields />
+    <Check name="invite" label={t.inviteNow} initial />
+  </DialogButton>
+);
+
+export function PersonRow({ of }: { of: Occupant }): VNode {
+  const { residencyId, contactId, email, phone, invitedAt, status } = of;
+  return (
+    <Row
+      title={
+        <>
+          {nameOf(of)} <StatusBadge of={status} />
+        </>
+      }
+      href={residencyId ? `/app/residencies/${residencyId}` : undefined}
+    >
+      <div>{stayOf(of)}</div>
+      <div>{[email ?? t.noEmail, phone].filter(Boolean).join(" · ")}</div>
+      {status === "invited" && invitedAt && <div>{t.invitedOn(day(invitedAt))}</div>}
+      {!residencyId && contactId && <Changes of={of} id={contactId} />}
+    </Row>
+  );
+}
+
+function Changes({ of, id }: { of: Occupant; id: string }): VNode {
+  const path = { id };
+  async function invite(): Promise<void> {
+    await api.post("/contacts/{id}/invite", { path, body: {} });
+    tell(t.sent(1));
+  }
+  return (
+    <div class="d-flex flex-wrap gap-2 mt-2 text-body fs-6">
+      {of.email && of.status !== "left" && (
+        <ActionButton
+          class="btn-sm"
+          kind={of.invitedAt ? "secondary" : "primary"}
+          onClick={invite}
+          explain={explain}
+        >
+          {of.invitedAt ? t.inviteAgain : t.invite}
+        </ActionButton>
+      )}
+      <DialogButton
+        class="btn-sm"
+        title={common.edit}
+        submit={common.save}
+        explain={explain}
+        onSubmit={(values) =>
+          api.patch("/contacts/{id}", { path, body: personOf(values) })
+        }
+      >
+        <Fields of={of} />
+      </DialogButton>
+      <DialogButton
+        class="btn-sm"
+        title={t.moveOut}
+        submit={common.save}
+        explain={explain}
+        onSubmit={({ text }) =>
+          api.patch("/contacts/{id}", { path, body: { to: text("to") } })
+        }
+      >
+        <LastDayField initial={of.to} />
+      </DialogButton>
+      <DialogButton
+        class="btn-sm"
+        title={common.remove}
+        kind="danger"
+        onSubmit={() => api.delete("/contacts/{id}", { path })}
+      >
+        <p>{t.removeHelp(nameOf(of))}</p>
+      </DialogButton>
+    </div>
+  );
+}

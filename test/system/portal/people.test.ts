@@ -1,0 +1,198 @@
+import { readFile } from "node:fs/promises";
+import { expect, it } from "@jest/globals";
+import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
+import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
+import { soon } from "../../support/fixtures/product.ts";
+import { workbook } from "../../support/xlsx.ts";
+
+const { rest, admin, manager, unitId, buildingId, open, logIn } = await setUpPortal();
+const building = `/buildings/${buildingId}`;
+
+const button = (page, name) => page.getByRole("button", { name, exact: true }).last();
+const link = (page, name) => page.getByRole("main").getByRole("link", { name });
+const row = (page, hasText) => page.getByRole("listitem").filter({ hasText });
+const upload = (page, name, buffer) =>
+  page.locator("[name=file]").setInputFiles({ name, mimeType: "text/csv", buffer });
+const flatsOf = async (q) =>
+  (await rest.as(manager).get(`${building}/people?q=${q}`)).body.items;
+const invitationTo = (email) =>
+  soon(async () => {
+    const { items } = (await rest.as(admin).get(`/ops/deliveries?to=${email}`)).body;
+    return items[0]?.text.match(/\/join#token=\S+/)?.[0];
+  }, `an invitation to ${email}`);
+
+const LIST = [
+  "Eigentümerliste Lindenstraße 1",
+  "Objekt;Etage;MEA;Vorname;Nachname;E-Mail;Rolle;Saldo",
+  "W 1;EG;285,32;Anna;Roth;anna@example.com;Eigentümerin;-250,00",
+  "W 2;1. OG;314,68;Jürgen;Weiß;juergen@example.com;Mieter;0,00",
+  "W 2;1. OG;314,68;Käthe;Weiß;;Familie;",
+  "W 10;DG;400,00;Olena;Bondar;olena(at)example.com;Eigentümerin;12,50",
+  "Summe;;1.000,00;;;;;",
+].join("\r\n");
+
+describeInChromium("a manager's first day", () => {
+  it("a German list is mapped and imported, everybody is invited, and one accepts", async () => {
+    const office = await logIn(manager, "/app/people", { viewport: DESK });
+    await link(office, "Import a list").click();
+    await upload(office, "Eigentümer.csv", Buffer.from(LIST, "latin1"));
+    await office.getByRole("alert").getByText("no column was found").waitFor();
+    await row(office, "Nachname").getByText("Roth · Weiß · Bondar").waitFor();
+    await look(office, "import-asks");
+    await office.getByLabel("Read “Objekt” as").selectOption("Flat");
+    await tabTo(button(office, "Check again"));
+    await office.keyboard.press("Enter");
+    await row(office, "Line 6, E-mail").getByText("is no e-mail address").waitFor();
+    await row(office, "Line 7").getByText("is a sum").waitFor();
+    await office.getByText("3 new, 0 changed").waitFor();
+    await look(office, "import-preview");
+    expect(await flatsOf("W")).toEqual([]);
+    await office.getByLabel("Skip the lines with errors").check();
+    await button(office, "Import").dblclick();
+    await row(office, "W 2").getByText("Käthe Weiß").waitFor();
+    await look(office, "people");
+
+    await button(office, "Invite everybody").click();
+    await look(office, "invite-all");
+    await button(office, "Send the invitations").click();
+    await row(office, "Anna Roth").getByText("Invited").waitFor();
+    await button(office, "Print codes").click();
+    const [saved] = await Promise.all([
+      office.waitForEvent("download"),
+      button(office, "Download the PDF").click(),
+    ]);
+    expect((await readFile(await saved.path())).toString("latin1", 0, 4)).toBe("%PDF");
+
+    const anna = await open(await invitationTo("anna@example.com"));
+    await anna.getByLabel("New password").fill("a long password for the flat");
+    await look(anna, "invitation");
+    await button(anna, "Accept the invitation").click();
+    await anna.getByRole("banner").getByText("Lime").waitFor();
+    await office.reload();
+    await office.getByText("1 of 3 joined").waitFor();
+    await office.getByRole("searchbox").fill("weiß");
+    await row(office, "Anna Roth").waitFor({ state: "detached" });
+
+    await link(office, "W 2").click();
+    await button(office, "Add a person").click();
+    await office.getByLabel("Name").fill("Max Weiß");
+    await office.getByLabel("E-mail").first().fill("max@example.com");
+    await office.getByLabel("Phone").fill("+49 30 901820");
+    await look(office, "person-new");
+    await button(office, "Save").click();
+    await row(office, "Max Weiß").getByText("+4930901820").waitFor();
+    await invitationTo("max@example.com");
+    await button(row(office, "Käthe"), "Record a move-out").click();
+    await office.getByLabel("Last day").fill("2024-03-31");
+    await button(office, "Save").click();
+    await row(office, "Käthe").getByText("Moved out").waitFor();
+    await look(office, "flat");
+  });
+
+  it("a newcomer finds the building, is confirmed, and moves out on a day that has passed", async () => {
+    const nina = await rest.newPerson(admin, "Nina");
+    const page = await logIn(nina, "/app/people");
+    await link(page, "Join").click();
+    await link(page, "I have no code").click();
+    await page.getByLabel("Address or name").fill("lime street");
+    await page.keyboard.press("Enter");
+    await button(page, "I live here").waitFor();
+    await look(page, "claim");
+    await button(page, "I live here").click();
+    await page.getByRole("dialog").getByLabel("Your flat").fill("Z 9");
+    await page.keyboard.press("Enter");
+    await page.getByRole("alert").getByText("no flat of this name").waitFor();
+    await page.getByRole("dialog").getByLabel("Your flat").fill("a 1");
+    await page.keyboard.press("Enter");
+    await page.getByText("The management has your request.").waitFor();
+    await look(page, "claim-waits");
+
+    const office = await logIn(manager, "/app/people", { viewport: DESK });
+    await link(office, "wait for you: 1").click();
+    await link(office, "Nina").waitFor();
+    await look(office, "claims");
+    await link(office, "Nina").click();
+    await office.getByText("nina@example.com").waitFor();
+    await look(office, "claim-decide");
+    await tabTo(button(office, "Confirm"));
+    await office.keyboard.press("Enter");
+    await button(office.getByRole("dialog"), "Confirm").click();
+    await button(page, "Go to your building").click();
+    await page.getByRole("banner").getByText("Lime").waitFor();
+
+    await button(office, "Record a move-out").click();
+    await office.getByLabel("Last day").fill("2024-06-30");
+    await button(office, "Save").click();
+    await button(office, "Correct the last day").waitFor();
+    const id = office.url().split("/").at(-1);
+    expect((await rest.as(manager).get(`/residencies/${id}`)).body).toMatchObject({
+      status: "ended",
+      to: "2024-06-30",
+    });
+  });
+
+  it("somebody on the list takes the flat that is offered, and sees how to reach the management", async () => {
+    const office = await logIn(manager, `/app${building}`, { viewport: DESK });
+    await office.waitForURL("**/app/buildings");
+    await button(office, "Edit").click();
+    await office.getByLabel("Management").fill("Rose & Co, +49 30 901820");
+    await button(office, "Save").click();
+    await office.getByText("Rose & Co").waitFor();
+    await look(office, "building");
+
+    const otto = await rest.newPerson(admin, "Otto");
+    await rest.ok(
+      201,
+      rest.as(manager).post(`/units/${unitId}/contacts`, { email: otto.email }),
+    );
+    const page = await logIn(otto, "/app/claim");
+    await button(page, "This is my flat").click();
+    await button(page, "Go to your building").click();
+    await page.getByRole("banner").getByText("Lime").waitFor();
+    await page.goto(`${rest.url}/app${building}`);
+    await page.getByText("Rose & Co").waitFor();
+    expect(await button(page, "Edit").count()).toBe(0);
+  });
+
+  it("a caretaker is invited, accepts, and is listed", async () => {
+    const office = await logIn(manager, "/app/people/staff", { viewport: DESK });
+    await button(office, "Invite a caretaker").click();
+    await office.getByLabel("E-mail").fill("carl@example.com");
+    await office.keyboard.press("Enter");
+    await button(row(office, "carl@example.com"), "Withdraw").waitFor();
+    await look(office, "staff");
+    const carl = await open(await invitationTo("carl@example.com"));
+    await carl.getByLabel("Your name").fill("Carl");
+    await carl.getByLabel("New password").fill("a long password for the work");
+    await carl.keyboard.press("Enter");
+    await carl.getByRole("banner").getByText("Lime").waitFor();
+    await office.reload();
+    await button(row(office, "Caretaker · carl@"), "Remove").waitFor();
+  });
+
+  it("the questions of a workbook are answered in German, and 500 flats come page by page", async () => {
+    const oak = await rest.newBuilding(admin, "Oak");
+    await rest.ok(200, rest.as(oak.manager).patch("/users/me", { locale: "de" }));
+    const flats = Array.from({ length: 500 }, (_, n) => [
+      `W ${n + 1}`,
+      `Person ${n + 1}`,
+    ]);
+    const file = workbook(
+      { name: "Alt", rows: [["Wohnung"], ["X 1"]] },
+      { name: "Neu", rows: [["Wohnung", "Name"], ...flats] },
+    );
+    const office = await logIn(oak.manager, "/app/people/import", { viewport: DESK });
+    await office.getByRole("heading", { name: "Liste importieren" }).waitFor();
+    await upload(office, "Liste.xlsx", file);
+    await office.getByLabel("Blatt").selectOption("Neu");
+    await button(office, "Erneut prüfen").click();
+    await office.getByText("500 neu").first().waitFor();
+    await look(office, "import-de");
+    await button(office, "Importieren").click();
+    await button(office, "Mehr anzeigen").waitFor();
+    expect(await office.getByRole("main").getByRole("listitem").count()).toBe(50);
+    await office.getByRole("searchbox").fill("Person 499");
+    await link(office, "W 499").waitFor();
+    await look(office, "people-de");
+  });
+});
