@@ -16,7 +16,7 @@ import { t } from "./words.ts";
 /** Without `id`, the chosen building. */
 export default function OneBuilding({ id }: { id?: string }): VNode {
   const { route } = useLocation();
-  const { me, building, buildings, choose } = usePerson();
+  const { me, building, buildings, choose, isResident } = usePerson();
   const isTheirs = buildings.some((one) => one.id === id);
   // The address loses its id, or it would undo every later choice of another building.
   useEffect(() => {
@@ -44,7 +44,7 @@ export default function OneBuilding({ id }: { id?: string }): VNode {
         )}
       </Loaded>
       <OwnFlats />
-      <a href="/app/join">{t.anotherFlat}</a>
+      {isResident && <a href="/app/join">{t.anotherFlat}</a>}
     </Page>
   );
 }

@@ -21,12 +21,12 @@ export const explain: Readonly<Record<string, string>> = words({
   ],
   RESIDENCY_EXISTS: [
     "You already live in this flat, or have asked to join it.",
-    "Sie wohnen schon in dieser Wohnung oder haben dafür angefragt.",
+    "Sie wohnen schon in dieser Wohnung oder haben es beantragt.",
     "Ви вже живете в цій квартирі або надіслали запит.",
   ],
   TOO_MANY_CLAIMS: [
     "Several of your requests were not confirmed. Please ask the management for a code.",
-    "Mehrere Ihrer Anfragen wurden nicht bestätigt. Bitten Sie die Verwaltung um einen Code.",
+    "Mehrere Ihrer Anträge wurden nicht bestätigt. Bitten Sie die Verwaltung um einen Code.",
     "Кілька ваших запитів не підтверджено. Попросіть в управителя код.",
   ],
   CONTACT_EXISTS: [

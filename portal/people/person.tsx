@@ -79,12 +79,21 @@ export function PersonRow({ of }: { of: Occupant }): VNode {
       href={residencyId ? `/app/residencies/${residencyId}` : undefined}
     >
       <div>{stayOf(of)}</div>
-      <div>{[email ?? t.noEmail, phone].filter(Boolean).join(" · ")}</div>
+      <div>
+        {[email ?? (status === "listed" && t.noEmail), phone].filter(Boolean).join(" · ")}
+      </div>
       {status === "invited" && invitedAt && <div>{t.invitedOn(day(invitedAt))}</div>}
       {!residencyId && contactId && <Changes of={of} id={contactId} />}
     </Row>
   );
 }
+
+const AGAIN_AFTER_MS = 24 * 3_600_000;
+
+const mayBeInvited = ({ email, status, invitedAt }: Occupant): boolean =>
+  email !== null &&
+  status !== "left" &&
+  (invitedAt === null || Date.parse(invitedAt) + AGAIN_AFTER_MS < Date.now());
 
 function Changes({ of, id }: { of: Occupant; id: string }): VNode {
   const path = { id };
@@ -94,7 +103,7 @@ function Changes({ of, id }: { of: Occupant; id: string }): VNode {
   }
   return (
     <div class="d-flex flex-wrap gap-2 mt-2 text-body fs-6">
-      {of.email && of.status !== "left" && (
+      {mayBeInvited(of) && (
         <ActionButton
           class="btn-sm"
           kind={of.invitedAt ? "secondary" : "primary"}

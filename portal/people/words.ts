@@ -4,7 +4,7 @@ export const t = words({
   people: ["People", "Personen", "Люди"],
   flats: ["Flats", "Wohnungen", "Квартири"],
   flat: ["Flat", "Wohnung", "Квартира"],
-  claims: ["Requests", "Anfragen", "Запити"],
+  claims: ["Requests", "Anträge", "Запити"],
   staff: ["Staff", "Personal", "Персонал"],
   import: ["Import a list", "Liste importieren", "Імпортувати список"],
   addFlat: ["Add a flat", "Wohnung hinzufügen", "Додати квартиру"],
@@ -26,7 +26,7 @@ export const t = words({
   nameless: ["Deleted account", "Gelöschtes Konto", "Видалений обліковий запис"],
   waiting: [
     (n: string) => `Requests to join that wait for you: ${n}`,
-    (n) => `Anfragen zum Beitritt, die auf Sie warten: ${n}`,
+    (n) => `Anträge auf Beitritt, die auf Sie warten: ${n}`,
     (n) => `Запити на приєднання, що чекають на вас: ${n}`,
   ],
   joined: [
@@ -102,7 +102,7 @@ export const t = words({
     "Mit Ländervorwahl: +49 30 901820",
     "З кодом країни: +380 44 1234567",
   ],
-  relation: ["Owner or tenant", "Eigentümer oder Mieter", "Власник чи орендар"],
+  relation: ["Role", "Rolle", "Роль"],
   firstDay: ["First day", "Erster Tag", "Перший день"],
   lastDay: ["Last day", "Letzter Tag", "Останній день"],
   lastDayHelp: [
@@ -155,7 +155,7 @@ export const t = words({
   ],
   others: [
     "Requests and former residents",
-    "Anfragen und frühere Bewohner",
+    "Anträge und frühere Bewohner",
     "Запити та колишні мешканці",
   ],
   noClaims: [
@@ -163,7 +163,7 @@ export const t = words({
     "Niemand wartet auf den Beitritt.",
     "Ніхто не чекає на приєднання.",
   ],
-  askedOn: ["Asked on", "Angefragt am", "Дата запиту"],
+  askedOn: ["Asked on", "Beantragt am", "Дата запиту"],
   known: [
     (flat: string) => `Already in ${flat}`,
     (flat) => `Bereits in ${flat}`,
@@ -249,7 +249,7 @@ export const t = words({
     "Name oder Nummer, wie in Ihrem Vertrag.",
     "Назва або номер, як у вашому договорі.",
   ],
-  withdraw: ["Withdraw the request", "Anfrage zurückziehen", "Відкликати запит"],
+  withdraw: ["Withdraw the request", "Antrag zurückziehen", "Відкликати запит"],
   enter: ["Go to your building", "Zu Ihrem Gebäude", "До вашого будинку"],
 });
 
@@ -282,7 +282,7 @@ export const statuses = words({
 export const next: Readonly<Record<string, string>> = words({
   pending: [
     "The management has your request. We will tell you its answer.",
-    "Ihre Anfrage liegt der Verwaltung vor. Wir teilen Ihnen die Antwort mit.",
+    "Ihr Antrag liegt der Verwaltung vor. Wir teilen Ihnen die Antwort mit.",
     "Управитель отримав ваш запит. Ми повідомимо вам відповідь.",
   ],
   upcoming: [

@@ -31,7 +31,7 @@ export const Faults = (props: {
   of: NonNullable<Told["rejected"]>;
   columns: ColumnNames;
 }): VNode => (
-  <div class="alert alert-warning" role="alert">
+  <div class="alert alert-warning" role="alert" tabIndex={-1} data-outcome>
     <p class="mb-2">{t.faults}</p>
     <ul class="mb-0">
       {props.of.map(({ path, message }) => (

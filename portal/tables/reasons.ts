@@ -117,6 +117,11 @@ const reasons: Readonly<Record<string, string>> = words({
     "Es wurde keine Spalte mit den Beträgen gefunden. Wählen Sie sie unten aus.",
     "Не знайдено стовпця із сумами. Оберіть його нижче.",
   ],
+  "No amount has a minus": [
+    "No amount has a minus, but a column may mark debits. Choose it below as the direction, or leave it out.",
+    "Kein Betrag hat ein Minus, aber eine Spalte könnte Abbuchungen kennzeichnen. Wählen Sie sie unten als Richtung, oder lassen Sie sie weg.",
+    "Жодна сума не має мінуса, але один стовпець може позначати списання. Оберіть його нижче як напрям або пропустіть.",
+  ],
   "must be owner, tenant or family": [
     "must be owner, tenant or family",
     "muss Eigentümer, Mieter oder Familie sein",

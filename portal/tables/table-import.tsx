@@ -56,6 +56,7 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
   const [isBusy, setBusy] = useState(false);
   const [isEdited, setEdited] = useState(false);
   const tries = useRef(0);
+  const whole = useRef<HTMLDivElement>(null);
 
   // Not a query, because the file must not be sent again with every change in the building.
   useEffect(() => {
@@ -74,6 +75,12 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
         setBusy(false);
       });
   }, [asked, props.dependsOn]);
+
+  // The button that has asked for the check is gone with it. The keyboard goes on at the errors, or at the preview.
+  useEffect(() => {
+    if (document.activeElement === document.body)
+      whole.current?.querySelector<HTMLElement>("[data-outcome]")?.focus();
+  }, [tried]);
 
   async function choose({ currentTarget }: Event): Promise<void> {
     const [chosen] = (currentTarget as HTMLInputElement).files ?? [];
@@ -96,7 +103,7 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
   const faults = told.rejected ?? [];
   const isExplained = Object(tried?.error).code in (explain ?? {});
   return (
-    <>
+    <div ref={whole}>
       <Card>
         <Field
           name="file"
@@ -142,7 +149,7 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
       {isBusy && <Loading />}
       {tried?.preview && !isBusy && !isEdited && (
         <Card title={t.preview(tried.file.name)}>
-          <div role="status" class="mb-3">
+          <div role="status" class="mb-3" tabIndex={-1} data-outcome>
             {props.children(tried.preview)}
           </div>
           {(faults.length === 0 || props.canSkip) && (
@@ -156,6 +163,6 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
           )}
         </Card>
       )}
-    </>
+    </div>
   );
 }

@@ -45,6 +45,7 @@ describeInChromium("a manager's first day", () => {
     await row(office, "Line 6, E-mail").getByText("is no e-mail address").waitFor();
     await row(office, "Line 7").getByText("is a sum").waitFor();
     await office.getByText("3 new, 0 changed").waitFor();
+    await office.locator("[role=alert]:focus").waitFor();
     await look(office, "import-preview");
     expect(await flatsOf("W")).toEqual([]);
     await office.getByLabel("Skip the lines with errors").check();
@@ -82,11 +83,22 @@ describeInChromium("a manager's first day", () => {
     await button(office, "Save").click();
     await row(office, "Max Weiß").getByText("+4930901820").waitFor();
     await invitationTo("max@example.com");
+    await button(row(office, "Käthe"), "Edit").click();
+    await office.getByLabel("E-mail").fill("kaethe@example.com");
+    await button(office, "Save").click();
+    await button(row(office, "Käthe"), "Invite").click();
+    await invitationTo("kaethe@example.com");
     await button(row(office, "Käthe"), "Record a move-out").click();
     await office.getByLabel("Last day").fill("2024-03-31");
     await button(office, "Save").click();
     await row(office, "Käthe").getByText("Moved out").waitFor();
     await look(office, "flat");
+
+    await link(office, "Back").click();
+    await button(office, "Add a flat").click();
+    await office.getByLabel("Name or number").fill("W 3");
+    await office.keyboard.press("Enter");
+    await office.getByRole("heading", { name: "W 3" }).waitFor();
   });
 
   it("a newcomer finds the building, is confirmed, and moves out on a day that has passed", async () => {
@@ -129,6 +141,20 @@ describeInChromium("a manager's first day", () => {
       status: "ended",
       to: "2024-06-30",
     });
+  });
+
+  it("whoever is rejected reads why", async () => {
+    const rolf = await rest.newPerson(admin, "Rolf");
+    const { id } = (await rest.ok(201, rest.as(rolf).post("/residencies", { unitId })))
+      .body;
+    const office = await logIn(manager, `/app/residencies/${id}`, { viewport: DESK });
+    await button(office, "Reject").click();
+    await office.getByLabel("Reason").fill("Not in the lease.");
+    await button(office, "Reject").click();
+    await office.getByText("Rejected").waitFor();
+    const page = await logIn(rolf, `/app/residencies/${id}`);
+    await page.getByText("Not in the lease.").waitFor();
+    await look(page, "claim-rejected");
   });
 
   it("somebody on the list takes the flat that is offered, and sees how to reach the management", async () => {
