@@ -1,6 +1,7 @@
 /**
  * Generates documentation from the code. `npm run docs` writes docs/api.md, docs/metrics.md, docs/privacy.md,
- * docs/limits.md, docs/domains/, docs/notifications/, .env.example, and the codes in docs/errors.md. `npm run contracts:release`
+ * docs/limits.md, docs/domains/, .env.example, the codes in docs/errors.md, and the snapshots of the notifications
+ * in test/unit/snapshots. `npm run contracts:release`
  * (--contracts) writes test/released/events/<event>.json unless there is a breaking change, and the OpenAPI and AsyncAPI
  * documents to release/, which is not committed. `npm run contracts:release -- <release>` also freezes everything else
  * that programs rely on, in test/released/programs/<release>.
@@ -27,6 +28,7 @@ import { run } from "./lib/say.ts";
 
 const DOCS = new URL("../docs/", import.meta.url);
 const DOMAINS = new URL("domains/", DOCS);
+const SNAPSHOTS = new URL("../test/unit/snapshots/notifications/", import.meta.url);
 const CONTRACTS = new URL("../test/released/events/", import.meta.url);
 const RELEASE = new URL("../release/", import.meta.url);
 
@@ -46,11 +48,11 @@ async function writeDocs(): Promise<void> {
   mkdirSync(DOMAINS);
   for (const [name, text] of domainPages(contracts))
     writeFileSync(new URL(name, DOMAINS), text);
-  mkdirSync(new URL("notifications/", DOCS), { recursive: true });
+  mkdirSync(SNAPSHOTS, { recursive: true });
   for (const locale of PREVIEW_LOCALES)
-    writeFileSync(new URL(`notifications/${locale}.md`, DOCS), previewPage(locale));
+    writeFileSync(new URL(`${locale}.md`, SNAPSHOTS), previewPage(locale));
   console.log(
-    "Written: .env.example, docs/api.md, docs/limits.md, docs/metrics.md, docs/privacy.md, docs/errors.md, docs/domains, docs/notifications",
+    "Written: .env.example, docs/api.md, docs/limits.md, docs/metrics.md, docs/privacy.md, docs/errors.md, docs/domains, test/unit/snapshots",
   );
 }
 

@@ -196,9 +196,12 @@ describe("templates", () => {
   });
 });
 
-describe("docs/notifications", () => {
-  it.each(PREVIEW_LOCALES)("%s.md is what the templates make it", (locale) => {
-    const file = new URL(`../../docs/notifications/${locale}.md`, import.meta.url);
-    expect(readFileSync(file, "utf8")).toBe(previewPage(locale));
-  });
+describe("the snapshot", () => {
+  it.each(PREVIEW_LOCALES)(
+    "%s.md is what the templates make it: else run npm run docs",
+    (locale) => {
+      const file = new URL(`snapshots/notifications/${locale}.md`, import.meta.url);
+      expect(readFileSync(file, "utf8")).toBe(previewPage(locale));
+    },
+  );
 });

@@ -1,4 +1,4 @@
-/** Generates docs/notifications/<locale>.md, which shows every template in a language. Pure. */
+/** Every template in a language: for /docs/mails, and as a snapshot that shows a change of wording in a review. Pure. */
 import { framed } from "./mail/compose.ts";
 import { sampleDetails } from "./mail/samples.ts";
 import { catalogueOf, LOCALES, render } from "./render.ts";
