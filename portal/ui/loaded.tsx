@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from "preact";
 import type { Loadable, Paged } from "../api/hooks.ts";
 import { isPassing } from "../api/problem.ts";
 import { Spinner } from "./button.tsx";
-import { Problem } from "./problem.tsx";
+import { type Explanations, Problem } from "./problem.tsx";
 import { common } from "./words.ts";
 
 export const Loading = (): VNode => (
@@ -18,9 +18,11 @@ export const Empty = ({ children }: { children: ComponentChildren }): VNode => (
 
 export function Loaded<T>({
   from: { data, error, refetch },
+  explain,
   children,
 }: {
   from: Loadable<T>;
+  explain?: Explanations;
   children: (data: T) => ComponentChildren;
 }): VNode {
   // What was read stays through an outage, with whatever is being typed into it.
@@ -28,7 +30,7 @@ export function Loaded<T>({
   if (!error) return <Loading />;
   return (
     <div class="mb-3">
-      <Problem error={error} />
+      <Problem error={error} explain={explain} />
       <button type="button" class="btn btn-secondary" onClick={() => refetch()}>
         {common.again}
       </button>
