@@ -21,7 +21,7 @@ const table = {
   },
   STRIPE_PUBLISHABLE_KEY: {
     read: pattern("", /^$|^pk_\w+$/, "a publishable key of Stripe: pk_..."),
-    help: "Passed on to browsers, which need it for Stripe's payment form.",
+    help: "Passed on to browsers, which need it for Stripe's payment form. Gateways need it too, to let the portal load that form.",
     example: "pk_live_...",
   },
   STRIPE_URL: {

@@ -3,6 +3,7 @@ import type { ServiceBroker } from "moleculer";
 import type { EventMeta, Store } from "#backbone";
 import type { Clock } from "#backbone/basics";
 import type { Metrics } from "#backbone/support";
+import { appUrl } from "#shared/settings/addresses";
 import { PaymentsOffError } from "./payments/errors.ts";
 import type { ProviderName } from "./payments/model.ts";
 import type { PaymentProvider } from "./payments/provider.ts";
@@ -34,8 +35,7 @@ declare module "#shared/contract" {
 export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): BillingDeps {
   const { env, clock, metrics } = backbone;
   const providers: PaymentProvider[] = [];
-  const returnUrlOf = (id: string): string | null =>
-    env.APP_URL === "" ? null : `${env.APP_URL}/payments/${id}`;
+  const returnUrlOf = (id: string): string => `${appUrl(env)}/payments/${id}`;
   if (env.SANDBOX_PAYMENTS_URL !== "")
     providers.push(
       sandboxProvider({
@@ -61,7 +61,7 @@ export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): Billi
     provider: () => known(providers[0]),
     providerOf: (name) => known(providers.find((one) => one.name === name)),
     storeWithoutKey: (cause) => backbone.store("billing", cause),
-    homeUrl: env.APP_URL || env.PUBLIC_URL || `http://127.0.0.1:${env.PORT}`,
+    homeUrl: appUrl(env),
     clock,
     metrics,
   };

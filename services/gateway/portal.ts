@@ -68,9 +68,11 @@ const redirect =
   };
 
 /** Nothing inline, and nothing from other hosts but what Stripe.js needs. */
-function policyOf({ STRIPE_SECRET_KEY }: Env): string {
+function policyOf({ STRIPE_SECRET_KEY, STRIPE_PUBLISHABLE_KEY }: Env): string {
+  // A gateway that runs apart from billing needs no secret key.
+  const hasStripe = STRIPE_SECRET_KEY || STRIPE_PUBLISHABLE_KEY;
   const stripe = (...hosts: string[]): string =>
-    STRIPE_SECRET_KEY ? hosts.map((host) => ` https://${host}.stripe.com`).join("") : "";
+    hasStripe ? hosts.map((host) => ` https://${host}.stripe.com`).join("") : "";
   return [
     "default-src 'none'",
     `script-src 'self'${stripe("js", "*.js")}`,
