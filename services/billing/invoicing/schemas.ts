@@ -256,6 +256,7 @@ export const searchParams = {
   unitId: Type.Optional(described(Id, "The flat for which house fees were charged.")),
   payerId: Type.Optional(Id),
   accountId: Type.Optional(described(Id, "The payer account.")),
+  runId: Type.Optional(described(Id, "The charge run that drafted them.")),
   number: Type.Optional(described(line(60), "The whole number, such as ROSE-2026-17.")),
   issuedFrom: From,
   issuedTo: To,

@@ -18,6 +18,7 @@ export const filtersOf = (
   ...given(asked.unitId, (unitId) => ({ unitId })),
   ...given(asked.payerId, (payerId) => ({ payerId })),
   ...given(asked.accountId, (accountId) => ({ accountId })),
+  ...given(asked.runId, (runId) => ({ runId })),
   ...given(asked.number, (number) => ({ number: number.trim().toUpperCase() })),
   ...given(asked.issuedFrom, (time) => ({ issuedAt: { $gte: new Date(time) } })),
   ...given(asked.issuedTo, (time) => ({ issuedAt: { $lt: new Date(time) } })),
