@@ -39,7 +39,12 @@ async function ofManager({ list }: Reader, managed: string[]): Promise<Work[]> {
   async function ofBuilding(buildingId: string): Promise<Work[]> {
     const [claims, transfers] = await Promise.all([
       list("residency.listResidencies", { buildingId, status: "pending", limit }),
-      list("billing.listTransfers", { id: buildingId, status: "open", limit }),
+      list("billing.listTransfers", {
+        id: buildingId,
+        status: "open",
+        direction: "both",
+        limit,
+      }),
     ]);
     const among = (kind: Work["kind"], page: { buildingId: string }[]): Work => ({
       kind,
