@@ -1,9 +1,12 @@
 /** All features, in the order of the menu. */
 import { desk } from "./desk/index.ts";
 import { documents } from "./documents/index.ts";
+import { invoices } from "./invoices/index.ts";
 import { messages } from "./messages/index.ts";
 import { moderation } from "./moderation/index.ts";
+import { money } from "./money/index.ts";
 import { notifications } from "./notifications/index.ts";
+import { payments } from "./payments/index.ts";
 import { people } from "./people/index.ts";
 import { posts } from "./posts/index.ts";
 import { rooms } from "./rooms/index.ts";
@@ -22,6 +25,9 @@ export const features: readonly Feature[] = [
   people,
   moderation,
   rooms,
+  invoices,
+  payments,
+  money,
   documents,
   search,
   notifications,

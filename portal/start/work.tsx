@@ -16,7 +16,7 @@ const PATHS: Readonly<Record<Entry["kind"], string>> = {
   claims: "/people",
   moderation_cases: "/moderation",
   bookings: "/bookings?status=pending_approval",
-  transfers: "/money",
+  transfers: "/money/transfers",
   requests: "/quotes",
   jobs: "/jobs",
 };

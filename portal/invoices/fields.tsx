@@ -1,0 +1,77 @@
+/** The fields with which managers record money. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { majorUnits, minorUnits } from "../language/format.ts";
+import { Check, Field, Select, TextArea } from "../ui/fields.tsx";
+import type { Values } from "../ui/form.tsx";
+import { t, ways } from "./words.ts";
+
+/** As `2027-03-01`, which is how Sweden writes it. */
+export const today = (timeZone: string | undefined): string =>
+  new Date().toLocaleDateString("sv-SE", timeZone ? { timeZone } : {});
+
+/** Its limits and its first value are minor units. */
+export function AmountField(props: {
+  name?: string;
+  label?: string;
+  currency: string;
+  initial?: number | undefined;
+  most?: number;
+}): VNode {
+  const { name = "amount", label = t.amount, currency, initial, most } = props;
+  const least = majorUnits(1, currency);
+  return (
+    <Field
+      name={name}
+      label={`${label} (${currency})`}
+      type="number"
+      inputMode="decimal"
+      step={least}
+      min={least}
+      max={most === undefined ? undefined : majorUnits(most, currency)}
+      initial={initial ? majorUnits(initial, currency) : undefined}
+    />
+  );
+}
+
+type Way = keyof typeof ways;
+
+export function MoneyFields(props: {
+  currency: string;
+  zone: string | undefined;
+  way?: Way;
+  initial?: number;
+  most?: number;
+}): VNode {
+  const { zone, way: first = "cash", ...amount } = props;
+  const [way, setWay] = useState<string>(first);
+  return (
+    <>
+      <AmountField {...amount} />
+      <Select
+        name="way"
+        label={t.way}
+        choices={Object.entries(ways)}
+        initial={first}
+        onChange={setWay}
+      />
+      <Field
+        name="day"
+        label={t.date}
+        type="date"
+        initial={today(zone)}
+        max={today(zone)}
+      />
+      <TextArea name="note" label={t.note} rows={1} optional />
+      {way === "transfer" && <Check name="separate" label={t.separate} />}
+    </>
+  );
+}
+
+export const moneyIn = ({ text, optional, has }: Values, currency: string) => ({
+  amount: minorUnits(text("amount"), currency),
+  way: text("way") as Way,
+  day: text("day"),
+  note: optional("note"),
+  separate: has("separate") || undefined,
+});

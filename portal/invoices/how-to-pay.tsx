@@ -1,0 +1,82 @@
+import { Copy } from "lucide-preact";
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { api, type Invoice } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
+import { money } from "../language/format.ts";
+import { t as paying } from "../payments/words.ts";
+import { ActionButton } from "../ui/button.tsx";
+import { Card } from "../ui/page.tsx";
+import { tell } from "../ui/toast.tsx";
+import { grouped } from "./parts.tsx";
+import { explain, t } from "./words.ts";
+
+export function HowToPay({
+  of: { id, seller, reference, rest, currency },
+}: {
+  of: Invoice;
+}): VNode {
+  const { route } = useLocation();
+  const underWay = useApi("/payments", {
+    query: { subjectId: id, status: "processing" },
+  });
+  if (underWay.data?.items.length)
+    return <p class="alert alert-info">{paying.processing}</p>;
+
+  async function pay(): Promise<void> {
+    const payment = await api.post("/invoices/{id}/pay", { path: { id } });
+    route(`/app/payments/${payment.id}`);
+  }
+
+  return (
+    <Card title={t.toPay(money(rest, currency))}>
+      <ActionButton kind="primary" explain={explain} onClick={pay}>
+        {t.byCard}
+      </ActionButton>
+      {seller.iban && (
+        <>
+          <h3 class="h6 mt-4">{t.byTransfer}</h3>
+          <ToCopy name={t.payee} value={seller.name} />
+          <ToCopy name="IBAN" value={seller.iban} shown={grouped(seller.iban)} />
+          {reference && (
+            <ToCopy name={t.reference} value={reference} shown={grouped(reference)} />
+          )}
+          <p class="form-text mb-0">{t.transferHelp}</p>
+        </>
+      )}
+    </Card>
+  );
+}
+
+const ToCopy = ({
+  name,
+  value,
+  shown = value,
+}: {
+  name: string;
+  value: string;
+  shown?: string;
+}): VNode => (
+  <div class="d-flex align-items-center justify-content-between gap-2 py-1">
+    <div>
+      <div class="small text-body-secondary">{name}</div>
+      <div class="user-select-all">{shown}</div>
+    </div>
+    {/* Plain http has no clipboard. */}
+    {navigator.clipboard && (
+      <button
+        type="button"
+        class="btn btn-secondary"
+        aria-label={t.copy(name)}
+        onClick={() =>
+          navigator.clipboard.writeText(value).then(
+            () => tell(t.copied),
+            () => tell(t.notCopied),
+          )
+        }
+      >
+        <Copy />
+      </button>
+    )}
+  </div>
+);

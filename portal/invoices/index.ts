@@ -1,0 +1,24 @@
+import { ReceiptText } from "lucide-preact";
+import { words } from "../language/language.ts";
+import type { Feature } from "../shell/feature.ts";
+
+const menu = words({ invoices: ["Invoices", "Rechnungen", "Рахунки"] });
+
+export const invoices: Feature = {
+  views: [
+    { path: "/invoices", load: () => import("./list.tsx") },
+    { path: "/invoices/statement", load: () => import("./own-statement.tsx") },
+    { path: "/invoices/:id", load: () => import("./invoice.tsx") },
+  ],
+  menu: [
+    {
+      path: "/invoices",
+      icon: ReceiptText,
+      text: () => menu.invoices,
+      group: "home",
+      // Whoever has moved out may still owe something.
+      isFor: ({ isResident, isStaff, isProvider }) =>
+        isResident || !(isStaff || isProvider),
+    },
+  ],
+};

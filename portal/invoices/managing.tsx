@@ -1,0 +1,74 @@
+/** What a manager can do with an invoice. */
+import type { VNode } from "preact";
+import { api, type Invoice } from "../api/api.ts";
+import { minorUnits } from "../language/format.ts";
+import { DialogButton } from "../ui/dialog.tsx";
+import { TextArea } from "../ui/fields.tsx";
+import { AmountField, MoneyFields, moneyIn } from "./fields.tsx";
+import { isOwed, useZones } from "./parts.tsx";
+import { explain, t } from "./words.ts";
+
+export function Managing({ of }: { of: Invoice }): VNode {
+  const { id, currency, accountId } = of;
+  const zone = useZones()(of.buildingId);
+  const path = { id };
+  const creditable = of.kind === "invoice" && of.number ? of.total - of.credited : 0;
+  return (
+    <div class="d-flex flex-wrap gap-2 mt-3">
+      {of.status === "draft" && (
+        <>
+          <DialogButton
+            title={t.issue}
+            opener="primary"
+            explain={explain}
+            onSubmit={() => api.post("/invoices/{id}/issue", { path })}
+          >
+            <p>{t.issueHelp}</p>
+          </DialogButton>
+          <DialogButton
+            title={t.discard}
+            kind="danger"
+            onSubmit={() => api.post("/invoices/{id}/discard", { path })}
+          >
+            <p>{t.discardHelp}</p>
+          </DialogButton>
+        </>
+      )}
+      {isOwed(of) && (
+        <DialogButton
+          title={t.record}
+          explain={explain}
+          onSubmit={(values) =>
+            api.post("/invoices/{id}/receipts", { path, body: moneyIn(values, currency) })
+          }
+        >
+          <MoneyFields currency={currency} zone={zone} initial={of.rest} most={of.rest} />
+        </DialogButton>
+      )}
+      {creditable > 0 && (
+        <DialogButton
+          title={t.credit}
+          explain={explain}
+          onSubmit={({ text }) =>
+            api.post("/invoices/{id}/credit-notes", {
+              path,
+              body: {
+                amount: minorUnits(text("amount"), currency),
+                reason: text("reason"),
+              },
+            })
+          }
+        >
+          <p>{t.creditHelp}</p>
+          <AmountField currency={currency} initial={creditable} most={creditable} />
+          <TextArea name="reason" label={t.reason} rows={2} />
+        </DialogButton>
+      )}
+      {accountId && (
+        <a class="btn btn-secondary" href={`/app/money/payers/${accountId}`}>
+          {t.toAccount}
+        </a>
+      )}
+    </div>
+  );
+}

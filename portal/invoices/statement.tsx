@@ -1,0 +1,143 @@
+/** Statements of account for the year in the address, or for all time. */
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { type AccountStatement, download, type PayerAccount } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
+import { day, money } from "../language/format.ts";
+import { language } from "../language/language.ts";
+import { ActionButton } from "../ui/button.tsx";
+import { Choice } from "../ui/choice.tsx";
+import { Loaded } from "../ui/loaded.tsx";
+import { Card } from "../ui/page.tsx";
+import { standing } from "./parts.tsx";
+import { explain, lineKinds, t } from "./words.ts";
+
+/** As long as invoices are usually kept. */
+const YEARS = 10;
+
+export function Statements({ of }: { of: readonly PayerAccount[] }): VNode {
+  const each = of.flatMap((account) =>
+    (account.balances.length > 1 ? account.balances : [account.balances[0]]).map(
+      (one) => ({ account, currency: one?.currency }),
+    ),
+  );
+  return (
+    <>
+      {each.map(({ account, currency }) => (
+        <Card
+          key={account.id + currency}
+          title={
+            each.length > 1
+              ? [account.address, currency].filter(Boolean).join(" · ")
+              : t.statement
+          }
+        >
+          <Statement id={account.id} currency={currency} />
+        </Card>
+      ))}
+    </>
+  );
+}
+
+function Statement({
+  id,
+  currency,
+}: {
+  id: string;
+  currency: string | undefined;
+}): VNode {
+  const {
+    path,
+    query: { year = "" },
+    route,
+  } = useLocation();
+  const query = { currency, ...(year && { from: `${year}-01-01`, to: `${year}-12-31` }) };
+  const found = useApi("/payer-accounts/{id}/statement", { path: { id }, query });
+  const years = Array.from({ length: YEARS }, (_, ago) =>
+    String(new Date().getFullYear() - ago),
+  );
+  return (
+    <>
+      <div class="d-flex flex-wrap align-items-end justify-content-between gap-2 mb-3">
+        <Choice
+          label={t.period}
+          value={year}
+          choices={[["", t.allTime], ...years.map((one) => [one, one] as const)]}
+          onChange={(next) => route(next ? `${path}?year=${next}` : path, true)}
+        />
+        <ActionButton
+          explain={explain}
+          onClick={() =>
+            download(
+              `${t.statement}${year && ` ${year}`}.pdf`,
+              "get",
+              "/payer-accounts/{id}/statement.pdf",
+              {
+                path: { id },
+                query: { ...query, language: language() },
+              },
+            )
+          }
+        >
+          {t.pdf}
+        </ActionButton>
+      </div>
+      <Loaded from={found}>
+        {(one) =>
+          one.lines.length === 0 && one.closing === 0 ? (
+            <p class="mb-0">{t.noLines}</p>
+          ) : (
+            <Lines of={one} />
+          )
+        }
+      </Loaded>
+    </>
+  );
+}
+
+const Lines = ({
+  of: { from, opening, lines, closing, currency },
+}: {
+  of: AccountStatement;
+}): VNode => (
+  <table class="table figures mb-0">
+    <thead>
+      <tr>
+        <th>{t.entry}</th>
+        <th class="figure-cell">{t.amount}</th>
+        <th class="figure-cell d-none d-sm-table-cell">{t.balance}</th>
+      </tr>
+    </thead>
+    <tbody>
+      {from && (
+        <tr>
+          <td>{t.broughtForward}</td>
+          <td class="figure-cell">{money(opening, currency)}</td>
+          <td class="figure-cell d-none d-sm-table-cell">{money(opening, currency)}</td>
+        </tr>
+      )}
+      {lines.map((line, at) => (
+        <tr key={at}>
+          <td>
+            {lineKinds[line.kind]}{" "}
+            {line.number && <a href={`/app/invoices/${line.invoiceId}`}>{line.number}</a>}
+            <div class="small text-body-secondary">
+              {[day(line.day), line.text].filter(Boolean).join(" · ")}
+            </div>
+          </td>
+          <td class="figure-cell">{money(line.amount, currency)}</td>
+          <td class="figure-cell d-none d-sm-table-cell">
+            {money(line.balance, currency)}
+          </td>
+        </tr>
+      ))}
+    </tbody>
+    <tfoot>
+      <tr>
+        <td colSpan={3} class="text-end fw-semibold border-0">
+          {standing(closing, currency)}
+        </td>
+      </tr>
+    </tfoot>
+  </table>
+);

@@ -1,0 +1,134 @@
+/** Closing the month, and the journal for the accountant. */
+import type { VNode } from "preact";
+import { api, download } from "../../api/api.ts";
+import { useApi, useList } from "../../api/hooks.ts";
+import { today } from "../../invoices/fields.tsx";
+import { day } from "../../language/format.ts";
+import { useBuilding } from "../../shell/person.ts";
+import { ActionButton } from "../../ui/button.tsx";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Field } from "../../ui/fields.tsx";
+import { Form } from "../../ui/form.tsx";
+import { Listed } from "../../ui/loaded.tsx";
+import { Card, Row, Rows } from "../../ui/page.tsx";
+import { daysLater, endOfLastMonth, firstOfMonth } from "../calendar.ts";
+import { Frame, Heading } from "../frame.tsx";
+import { t as all, steps } from "../words.ts";
+import { explain, t } from "./words.ts";
+
+/** The first closed period has no first day. */
+const BEGINNING = "1970-01-01";
+
+export default function Books(): VNode {
+  return <Frame>{() => <Periods />}</Frame>;
+}
+
+function Periods(): VNode {
+  const { id, timeZone } = useBuilding();
+  const path = { id };
+  const periods = useList("/buildings/{id}/periods", { path });
+  const monthEnd = endOfLastMonth(today(timeZone));
+  const journal = (from: string | null, to: string): Promise<void> =>
+    download(
+      `${["journal", from, to].filter(Boolean).join("_")}.csv`,
+      "get",
+      "/buildings/{id}/journal.csv",
+      {
+        path,
+        query: { from: from ?? BEGINNING, to },
+      },
+    );
+  return (
+    <>
+      <Heading text={t.closed}>
+        {periods.data && <Close after={periods.data[0]?.until} />}
+      </Heading>
+      <Listed from={periods} empty={all.neverClosed}>
+        {(items) => (
+          <Rows>
+            {items.map(({ id, from, until }) => (
+              <Row
+                key={id}
+                title={
+                  from ? `${day(from)} – ${day(until)}` : all.closedUntil(day(until))
+                }
+                aside={
+                  <ActionButton
+                    class="btn-sm"
+                    explain={explain}
+                    onClick={() => journal(from, until)}
+                  >
+                    {t.journal}
+                  </ActionButton>
+                }
+              />
+            ))}
+          </Rows>
+        )}
+      </Listed>
+      <Card title={t.anyDays}>
+        <Form
+          submit={t.export}
+          kind="secondary"
+          explain={explain}
+          onSubmit={({ text }) => journal(text("from"), text("to"))}
+        >
+          <div class="row row-cols-1 row-cols-sm-2 gx-3">
+            <Field
+              name="from"
+              label={t.from}
+              type="date"
+              initial={firstOfMonth(monthEnd)}
+            />
+            <Field name="to" label={t.to} type="date" initial={monthEnd} />
+          </div>
+        </Form>
+      </Card>
+    </>
+  );
+}
+
+function Close({ after }: { after: string | undefined }): VNode | null {
+  const { id, timeZone } = useBuilding();
+  const path = { id };
+  const open = useApi("/buildings/{id}/transfers", {
+    path,
+    query: { status: "open", direction: "both", limit: 1 },
+  });
+  const [yesterday, monthEnd] = [
+    daysLater(today(timeZone), -1),
+    endOfLastMonth(today(timeZone)),
+  ];
+  if (after && after >= yesterday) return null;
+  const isDue = !after || after < monthEnd;
+  return (
+    <DialogButton
+      title={isDue ? steps.books : t.closeMore}
+      opener={isDue ? "primary" : "secondary"}
+      submit={t.forGood}
+      kind="danger"
+      explain={explain}
+      onSubmit={({ text }) =>
+        api.post("/buildings/{id}/periods", { path, body: { until: text("until") } })
+      }
+    >
+      <p>{t.closeHelp}</p>
+      {open.data?.items.length ? (
+        <p class="alert alert-warning">
+          {t.stillOpen}{" "}
+          <a class="alert-link" href="/app/money/transfers">
+            {steps.transfers}
+          </a>
+        </p>
+      ) : null}
+      <Field
+        name="until"
+        label={t.until}
+        type="date"
+        initial={isDue ? monthEnd : undefined}
+        min={after && daysLater(after, 1)}
+        max={yesterday}
+      />
+    </DialogButton>
+  );
+}

@@ -1,0 +1,87 @@
+/** Charges from a spreadsheet, such as the heating costs. They become drafts. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { api, type ChargePlan } from "../../api/api.ts";
+import { day, money } from "../../language/format.ts";
+import { useBuilding } from "../../shell/person.ts";
+import { TableImport } from "../../tables/table-import.tsx";
+import { Choice } from "../../ui/choice.tsx";
+import { Loaded } from "../../ui/loaded.tsx";
+import { Page } from "../../ui/page.tsx";
+import { tell } from "../../ui/toast.tsx";
+import { SetUpFirst, useSettings } from "../frame.tsx";
+import { t as all } from "../words.ts";
+import { ChargeTable } from "./parts.tsx";
+import { columns, payers, t } from "./words.ts";
+
+export default function Charges(): VNode {
+  return (
+    <Page title={t.importCharges} back="/app/money/fees">
+      <Loaded from={useSettings(useBuilding().id)}>
+        {({ currency }) =>
+          currency ? (
+            <Import currency={currency} />
+          ) : (
+            <SetUpFirst>{all.needsCurrency}</SetUpFirst>
+          )
+        }
+      </Loaded>
+    </Page>
+  );
+}
+
+function Import({ currency }: { currency: string }): VNode {
+  const path = { id: useBuilding().id };
+  const { route } = useLocation();
+  const [payer, setPayer] = useState<ChargePlan["payer"]>("owner");
+  return (
+    <>
+      <div class="d-flex mb-3">
+        <Choice
+          label={t.whoPays}
+          value={payer}
+          choices={Object.entries(payers)}
+          onChange={(next) => setPayer(next as typeof payer)}
+        />
+      </div>
+      <TableImport
+        request={(file, query) =>
+          api.post("/buildings/{id}/charges/import", {
+            path,
+            file,
+            query: { ...query, payer },
+          })
+        }
+        dependsOn={payer}
+        columns={columns}
+        help={t.importHelp}
+        submit={t.draft}
+        canSkip
+        onDone={({ runId }) =>
+          runId ? route(`/app/money/runs/${runId}`) : tell(t.nothingNew)
+        }
+      >
+        {({ added, unchanged, total, charges }) => (
+          <>
+            <p>
+              {added > 0
+                ? t.missing(t.invoices(added), money(total, currency))
+                : t.nothingNew}{" "}
+              {unchanged > 0 && t.unchanged(unchanged)}
+            </p>
+            {charges.length > 0 && (
+              <ChargeTable
+                currency={currency}
+                of={charges.map((one) => ({
+                  ...one,
+                  detail: `${one.text} · ${day(one.due)}`,
+                }))}
+              />
+            )}
+          </>
+        )}
+      </TableImport>
+    </>
+  );
+}

@@ -1,0 +1,74 @@
+/** The plans, what they have charged, and what must be corrected. */
+import type { VNode } from "preact";
+import { useAll, useList } from "../../api/hooks.ts";
+import { useBuilding } from "../../shell/person.ts";
+import { Listed } from "../../ui/loaded.tsx";
+import { Row, Rows } from "../../ui/page.tsx";
+import { Frame, Heading, SetUpFirst } from "../frame.tsx";
+import { t as all } from "../words.ts";
+import { Corrections } from "./corrections.tsx";
+import { RunStatus, runName, termsOf } from "./parts.tsx";
+import { NewPlan } from "./plan-forms.tsx";
+import { t } from "./words.ts";
+
+export default function Fees(): VNode {
+  return (
+    <Frame>
+      {({ currency }) =>
+        currency ? (
+          <Lists currency={currency} />
+        ) : (
+          <SetUpFirst>{all.needsCurrency}</SetUpFirst>
+        )
+      }
+    </Frame>
+  );
+}
+
+function Lists({ currency }: { currency: string }): VNode {
+  const path = { id: useBuilding().id };
+  const plans = useAll("/buildings/{id}/charge-plans", { path });
+  const runs = useList("/buildings/{id}/charge-runs", { path });
+  return (
+    <>
+      <Corrections currency={currency} />
+      <Heading text={t.plans}>
+        <NewPlan currency={currency} />
+        <a class="btn btn-secondary" href="/app/money/fees/import">
+          {t.importCharges}
+        </a>
+      </Heading>
+      <Listed from={plans} empty={t.noPlans}>
+        {(items) => (
+          <Rows>
+            {items.map((plan) => (
+              <Row key={plan.id} title={plan.name} href={`/app/money/plans/${plan.id}`}>
+                {termsOf(plan, currency)}
+              </Row>
+            ))}
+          </Rows>
+        )}
+      </Listed>
+      <Heading text={t.runs} />
+      <Listed from={runs} empty={all.neverCharged}>
+        {(items) => (
+          <Rows>
+            {items.map((run) => (
+              <Row
+                key={run.id}
+                title={runName(
+                  run,
+                  plans.data?.find(({ id }) => id === run.planId),
+                )}
+                href={`/app/money/runs/${run.id}`}
+                aside={<RunStatus of={run} />}
+              >
+                {t.invoices(run.drafts + run.issued)}
+              </Row>
+            ))}
+          </Rows>
+        )}
+      </Listed>
+    </>
+  );
+}

@@ -1,0 +1,77 @@
+import type { VNode } from "preact";
+import type { ChargePlan, ChargeRun } from "../../api/api.ts";
+import { day, money } from "../../language/format.ts";
+import { Badge } from "../../ui/page.tsx";
+import { periodName } from "../calendar.ts";
+import { bases, intervals, t } from "./words.ts";
+
+export const termsOf = (
+  { amount, basis, interval, to }: ChargePlan,
+  currency: string,
+): string =>
+  [
+    `${money(amount, currency)} ${bases[basis]}`,
+    intervals[interval],
+    to && t.until(day(to)),
+  ]
+    .filter(Boolean)
+    .join(" · ");
+
+export const runName = (run: ChargeRun, plan: ChargePlan | undefined): string =>
+  [run.imported ? t.imported : plan?.name, periodName(run.period)]
+    .filter(Boolean)
+    .join(", ");
+
+export function RunStatus({
+  of: { status, drafts, issued },
+}: {
+  of: ChargeRun;
+}): VNode | null {
+  if (status === "issuing") return <Badge tone="info">{t.issuing}</Badge>;
+  if (drafts > 0) return <Badge tone="warning">{t.toIssue}</Badge>;
+  return issued > 0 ? <Badge tone="success">{t.issued}</Badge> : null;
+}
+
+export const WithoutPayer = ({ of }: { of: ChargeRun["open"] }): VNode | null =>
+  of.length === 0 ? null : (
+    <p class="alert alert-warning">
+      {t.withoutPayer(
+        of.map(({ unitName, days }) => `${unitName} (${t.days(days)})`).join(", "),
+      )}{" "}
+      <a class="alert-link" href="/app/people">
+        {t.toPeople}
+      </a>
+    </p>
+  );
+
+export const ChargeTable = (props: {
+  of: readonly {
+    unitName: string;
+    name: string | null;
+    detail: string;
+    amount: number;
+  }[];
+  currency: string;
+}): VNode => (
+  <table class="table figures">
+    <thead>
+      <tr>
+        <th>{t.unit}</th>
+        <th>{t.payer}</th>
+        <th class="figure-cell">{t.amount}</th>
+      </tr>
+    </thead>
+    <tbody>
+      {props.of.map(({ unitName, name, detail, amount }, at) => (
+        <tr key={at}>
+          <td>{unitName}</td>
+          <td>
+            {name}
+            <div class="small text-body-secondary">{detail}</div>
+          </td>
+          <td class="figure-cell">{money(amount, props.currency)}</td>
+        </tr>
+      ))}
+    </tbody>
+  </table>
+);

@@ -1,0 +1,143 @@
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { api, type ChargePlan } from "../../api/api.ts";
+import { AmountField, today } from "../../invoices/fields.tsx";
+import { minorUnits } from "../../language/format.ts";
+import { useBuilding } from "../../shell/person.ts";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Field, Select } from "../../ui/fields.tsx";
+import type { Values } from "../../ui/form.tsx";
+import { common } from "../../ui/words.ts";
+import { firstOfMonth } from "../calendar.ts";
+import { automatic, bases, intervals, payers, t } from "./words.ts";
+
+const NameAndAmount = ({
+  of,
+  currency,
+}: {
+  of?: ChargePlan;
+  currency: string;
+}): VNode => (
+  <>
+    <Field
+      name="name"
+      label={t.name}
+      help={t.nameHelp}
+      initial={of?.name}
+      maxLength={120}
+    />
+    <AmountField currency={currency} initial={of?.amount} />
+  </>
+);
+
+const Automatic = ({ of }: { of?: ChargePlan }): VNode => (
+  <Select
+    name="automatic"
+    label={t.automatic}
+    choices={Object.entries(automatic)}
+    initial={of?.automatic ?? "none"}
+  />
+);
+
+const changeableIn = ({ text }: Values, currency: string) => ({
+  name: text("name"),
+  amount: minorUnits(text("amount"), currency),
+  automatic:
+    text("automatic") === "none" ? null : (text("automatic") as ChargePlan["automatic"]),
+});
+
+export function NewPlan({ currency }: { currency: string }): VNode {
+  const { id, timeZone } = useBuilding();
+  const { route } = useLocation();
+
+  async function create(values: Values): Promise<void> {
+    const { text } = values;
+    const taxRate = Math.round(Number(text("tax")) * 100);
+    const plan = await api.post("/buildings/{id}/charge-plans", {
+      path: { id },
+      body: {
+        ...changeableIn(values, currency),
+        basis: text("basis") as ChargePlan["basis"],
+        interval: text("interval") as ChargePlan["interval"],
+        payer: text("payer") as ChargePlan["payer"],
+        from: text("from"),
+        dueDay: Number(text("dueDay")),
+        ...(taxRate > 0 && { taxRate, taxCategory: "S" }),
+      },
+    });
+    route(`/app/money/plans/${plan.id}`);
+  }
+
+  return (
+    <DialogButton
+      title={t.newPlan}
+      submit={common.save}
+      opener="primary"
+      draft={`plan/${id}`}
+      onSubmit={create}
+    >
+      <NameAndAmount currency={currency} />
+      <Select name="basis" label={t.basis} choices={Object.entries(bases)} />
+      <div class="row row-cols-1 row-cols-sm-2 gx-3">
+        <Select name="interval" label={t.interval} choices={Object.entries(intervals)} />
+        <Select name="payer" label={t.whoPays} choices={Object.entries(payers)} />
+        <Field
+          name="from"
+          label={t.firstDay}
+          type="date"
+          initial={firstOfMonth(today(timeZone))}
+        />
+        <Field
+          name="dueDay"
+          label={t.dueDay}
+          type="number"
+          min={1}
+          max={28}
+          initial="3"
+        />
+      </div>
+      <Field
+        name="tax"
+        label={t.tax}
+        type="number"
+        min={0}
+        max={100}
+        step="0.01"
+        optional
+      />
+      <Automatic />
+    </DialogButton>
+  );
+}
+
+export const EditPlan = ({
+  of,
+  currency,
+}: {
+  of: ChargePlan;
+  currency: string;
+}): VNode => (
+  <DialogButton
+    title={t.editPlan}
+    submit={common.save}
+    onSubmit={(values) =>
+      api.patch("/charge-plans/{id}", {
+        path: { id: of.id },
+        version: of.version,
+        body: { ...changeableIn(values, currency), to: values.optional("to") ?? null },
+      })
+    }
+  >
+    <p>{t.editHelp}</p>
+    <NameAndAmount of={of} currency={currency} />
+    <Field
+      name="to"
+      label={t.lastDay}
+      type="date"
+      min={of.from}
+      initial={of.to ?? undefined}
+      optional
+    />
+    <Automatic of={of} />
+  </DialogButton>
+);

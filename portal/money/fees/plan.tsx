@@ -1,0 +1,122 @@
+/** Who would owe what for a period, before the invoices are drafted. */
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { type Answer, api, type ChargePlan } from "../../api/api.ts";
+import { useApi } from "../../api/hooks.ts";
+import { today } from "../../invoices/fields.tsx";
+import { useZones } from "../../invoices/parts.tsx";
+import { day, money } from "../../language/format.ts";
+import { ActionButton } from "../../ui/button.tsx";
+import { Choice } from "../../ui/choice.tsx";
+import { Loaded } from "../../ui/loaded.tsx";
+import { Card, Facts, Page } from "../../ui/page.tsx";
+import { periodName, periodsOf } from "../calendar.ts";
+import { useSettings } from "../frame.tsx";
+import { ChargeTable, termsOf, WithoutPayer } from "./parts.tsx";
+import { EditPlan } from "./plan-forms.tsx";
+import { automatic, explain, payers, t } from "./words.ts";
+
+export default function Plan({ id }: { id: string }): VNode {
+  const found = useApi("/charge-plans/{id}", { path: { id } });
+  const settings = useSettings(found.data?.buildingId);
+  return (
+    <Page title={found.data?.name ?? t.plans} back="/app/money/fees">
+      <Loaded from={found}>
+        {(plan) => (
+          <Loaded from={settings}>
+            {({ currency }) =>
+              currency && (
+                <>
+                  <Card>
+                    <Facts
+                      of={[
+                        [t.amount, termsOf(plan, currency)],
+                        [t.whoPays, payers[plan.payer]],
+                        [t.automatic, automatic[plan.automatic ?? "none"]],
+                      ]}
+                    />
+                    <div class="mt-2">
+                      <EditPlan of={plan} currency={currency} />
+                    </div>
+                  </Card>
+                  <Period of={plan} currency={currency} />
+                </>
+              )
+            }
+          </Loaded>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+function Period({ of, currency }: { of: ChargePlan; currency: string }): VNode {
+  const { path: address, query, route } = useLocation();
+  const { current, all } = periodsOf(of, today(useZones()(of.buildingId)));
+  const period = query.period ?? current;
+  const path = { id: of.id };
+  const preview = useApi("/charge-plans/{id}/preview", { path, query: { period } });
+
+  async function draft(): Promise<void> {
+    const run = await api.post("/charge-plans/{id}/runs", { path, body: { period } });
+    route(`/app/money/runs/${run.id}`);
+  }
+
+  return (
+    <Card title={t.preview}>
+      <div class="d-flex mb-3">
+        <Choice
+          label={t.period}
+          value={period}
+          choices={all.map((one) => [one, periodName(one)])}
+          onChange={(next) => route(`${address}?period=${next}`, true)}
+        />
+      </div>
+      <Loaded from={preview} explain={explain}>
+        {(one) => <Preview of={one} currency={currency} onDraft={draft} />}
+      </Loaded>
+    </Card>
+  );
+}
+
+function Preview(props: {
+  of: Answer<"get", "/charge-plans/{id}/preview">;
+  currency: string;
+  onDraft: () => unknown;
+}): VNode {
+  const {
+    of: { from, to, charges, missing, open, wrong },
+    currency,
+  } = props;
+  const shown = (missing.length > 0 ? missing : charges).map((one) => ({
+    ...one,
+    detail: one.from === from && one.to === to ? "" : `${day(one.from)} – ${day(one.to)}`,
+  }));
+  const sum = money(
+    shown.reduce((so, { amount }) => so + amount, 0),
+    currency,
+  );
+  return (
+    <>
+      <WithoutPayer of={open} />
+      {wrong > 0 && (
+        <p class="alert alert-warning">
+          <a class="alert-link" href="/app/money/fees">
+            {t.corrections}: {t.invoices(wrong)}
+          </a>
+        </p>
+      )}
+      {missing.length > 0 ? (
+        <div class="d-flex flex-wrap align-items-center justify-content-between gap-2 mb-3">
+          <span>{t.missing(t.invoices(missing.length), sum)}</span>
+          <ActionButton kind="primary" explain={explain} onClick={props.onDraft}>
+            {t.draft}
+          </ActionButton>
+        </div>
+      ) : (
+        <p>{charges.length > 0 ? t.allCharged(sum) : t.nobodyOwes}</p>
+      )}
+      {shown.length > 0 && <ChargeTable of={shown} currency={currency} />}
+    </>
+  );
+}

@@ -1,0 +1,52 @@
+/** What is around each step of the month. */
+import type { ComponentChildren, VNode } from "preact";
+import type { BillingSettings } from "../api/api.ts";
+import { type Loadable, useApi } from "../api/hooks.ts";
+import { useBuilding } from "../shell/person.ts";
+import { Empty, Loaded } from "../ui/loaded.tsx";
+import { Page, Tabs } from "../ui/page.tsx";
+import { t, tabs } from "./words.ts";
+
+export const useSettings = (id: string | undefined): Loadable<BillingSettings> =>
+  useApi(
+    "/buildings/{id}/billing",
+    { path: { id: id ?? "" } },
+    { enabled: id !== undefined },
+  );
+
+/** The settings are for managers only, so anybody else sees one refusal and no form. */
+export function Frame({
+  children,
+}: {
+  children: (settings: BillingSettings) => ComponentChildren;
+}): VNode {
+  const settings = useSettings(useBuilding().id);
+  return (
+    <Page title={t.money} wide>
+      <Tabs
+        label={t.money}
+        of={Object.entries(tabs).map(([name, text]) => [
+          name === "month" ? "/app/money" : `/app/money/${name}`,
+          text,
+        ])}
+      />
+      <div class="page">
+        <Loaded from={settings}>{children}</Loaded>
+      </div>
+    </Page>
+  );
+}
+
+export const SetUpFirst = ({ children }: { children: string }): VNode => (
+  <Empty>
+    <p>{children}</p>
+    <a href="/app/money/settings">{t.toSettings}</a>
+  </Empty>
+);
+
+export const Heading = (props: { text: string; children?: ComponentChildren }): VNode => (
+  <div class="d-flex flex-wrap align-items-center justify-content-between gap-2 mt-4 mb-2">
+    <h2 class="h5 mb-0">{props.text}</h2>
+    <div class="d-flex flex-wrap gap-2">{props.children}</div>
+  </div>
+);

@@ -1,0 +1,50 @@
+import { Landmark } from "lucide-preact";
+import { words } from "../language/language.ts";
+import type { Feature } from "../shell/feature.ts";
+
+const menu = words({ money: ["Money", "Finanzen", "Фінанси"] });
+
+export const money: Feature = {
+  views: [
+    { path: "/money", load: () => import("./month.tsx"), inBuilding: true },
+    { path: "/money/fees", load: () => import("./fees/fees.tsx"), inBuilding: true },
+    {
+      path: "/money/fees/import",
+      load: () => import("./fees/charges.tsx"),
+      inBuilding: true,
+    },
+    { path: "/money/plans/:id", load: () => import("./fees/plan.tsx") },
+    { path: "/money/runs/:id", load: () => import("./fees/run.tsx") },
+    {
+      path: "/money/bank",
+      load: () => import("./bank/statements.tsx"),
+      inBuilding: true,
+    },
+    {
+      path: "/money/transfers",
+      load: () => import("./bank/transfers.tsx"),
+      inBuilding: true,
+    },
+    {
+      path: "/money/payers",
+      load: () => import("./payers/payers.tsx"),
+      inBuilding: true,
+    },
+    { path: "/money/payers/:id", load: () => import("./payers/account.tsx") },
+    { path: "/money/books", load: () => import("./books/books.tsx"), inBuilding: true },
+    {
+      path: "/money/settings",
+      load: () => import("./settings/settings.tsx"),
+      inBuilding: true,
+    },
+  ],
+  menu: [
+    {
+      path: "/money",
+      icon: Landmark,
+      text: () => menu.money,
+      group: "office",
+      isFor: ({ isManager }) => isManager,
+    },
+  ],
+};

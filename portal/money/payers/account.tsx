@@ -1,0 +1,54 @@
+/** One payer's account, for managers. */
+import type { VNode } from "preact";
+import { useAll, useApi } from "../../api/hooks.ts";
+import { Balance, grouped, InvoiceRows, UNPAID } from "../../invoices/parts.tsx";
+import { Statements } from "../../invoices/statement.tsx";
+import { t as invoices } from "../../invoices/words.ts";
+import { manages, usePerson } from "../../shell/person.ts";
+import { Loaded } from "../../ui/loaded.tsx";
+import { Card, Facts, Page } from "../../ui/page.tsx";
+import { tabs } from "../words.ts";
+import { Recorded, Recording } from "./recording.tsx";
+import { t } from "./words.ts";
+
+export default function Account({ id }: { id: string }): VNode {
+  const found = useApi("/payer-accounts/{id}", { path: { id } });
+  const unpaid = useAll("/invoices", {
+    query: { accountId: id, kind: "invoice", status: UNPAID },
+  });
+  const { me } = usePerson();
+  return (
+    <Page title={found.data?.name ?? tabs.payers} back="/app/money/payers">
+      <Loaded from={found}>
+        {(one) => (
+          <>
+            <Card>
+              <Balance of={one} />
+              <Facts
+                of={[
+                  [t.address, one.address],
+                  [t.login, one.payerId ? t.hasLogin : t.hasNoLogin],
+                  [t.email, one.email],
+                  ["IBAN", one.ibans.map(grouped).join(", ")],
+                ]}
+              />
+              {manages(me, one.buildingId) && <Recording of={one} />}
+            </Card>
+            <Loaded from={unpaid}>
+              {(items) =>
+                items.length > 0 && (
+                  <>
+                    <h2 class="h5">{invoices.open}</h2>
+                    <InvoiceRows of={items} />
+                  </>
+                )
+              }
+            </Loaded>
+            <Statements of={[one]} />
+            {manages(me, one.buildingId) && <Recorded of={one} />}
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,172 @@
+import { readFile } from "node:fs/promises";
+import { expect, it } from "@jest/globals";
+import { openCourt } from "../../../proof/world/court.ts";
+import { CARD, startTill } from "../../../proof/world/paying.ts";
+import { createProductWorld } from "../../../proof/world/product.ts";
+import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
+import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const { rest, house, sandbox, logIn } = await setUp(async (defer) => {
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  const till = await startTill(world);
+  defer(() => till.close());
+  const { rest, sandbox } = till;
+  const house = await openCourt(till);
+  const settings = {
+    ownerName: "Lime Street Owners",
+    country: "DE",
+    currency: "EUR",
+    iban: "DE89370400440532013000",
+  };
+  await rest.ok(
+    200,
+    rest.as(house.manager).patch(`/buildings/${house.buildingId}/billing`, settings),
+  );
+  return { rest, house, sandbox, ...(await openBrowser(defer, rest.url, [sandbox.url])) };
+});
+const { manager, buildingId } = house;
+
+const button = (page, name) => page.getByRole("button", { name, exact: true }).last();
+const link = (page, name) => page.getByRole("main").getByRole("link", { name });
+
+async function charge(person, text, unitPrice, quantity = 1_000) {
+  const lines = [{ text, unitPrice, quantity, taxRate: 1_900, taxCategory: "S" }];
+  const office = rest.as(manager);
+  const draft = await rest.ok(
+    201,
+    office.post("/invoices", { buildingId, payerId: person.id, lines }),
+  );
+  return (await rest.ok(200, office.post(`/invoices/${draft.body.id}/issue`))).body;
+}
+async function payWith(page, number) {
+  await button(page, "Continue to payment").click();
+  await page.locator("[name=number]").fill(number);
+  await button(page, "Pay").click();
+}
+async function saved(page, name) {
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    button(page, name).click(),
+  ]);
+  return readFile(await file.path(), "latin1");
+}
+
+describeInChromium("paying", () => {
+  it("a resident books a room, pays after a declined card, cancels, and sees the refund", async () => {
+    const { id } = await house.newCourt({ name: "Party room" });
+    const page = await logIn(await house.moveIn("Ann"), `/app/rooms/${id}`);
+    await button(page, "The week after").click();
+    await page.locator("[aria-label='The week before']:enabled").waitFor();
+    await page.getByRole("button", { name: "18:00" }).click();
+    await page.getByRole("button", { name: /^Book/ }).click();
+    await link(page, "Pay").click();
+    await page.getByText("Please pay by").waitFor();
+    const payment = page.url();
+    await look(page, "payment");
+
+    await payWith(page, CARD.declined);
+    await button(page, "Leave").click();
+    await page.getByText("The payment was declined.").waitFor();
+    await payWith(page, CARD.good);
+    await page.getByText("Thank you.").waitFor();
+    await link(page, "To the booking").click();
+    await page.getByText("Confirmed").waitFor();
+
+    await button(page, "Cancel the booking").click();
+    await page.getByRole("dialog").getByText("€12.00").waitFor();
+    await button(page, "Cancel the booking").click();
+    await page.getByText("Cancelled").waitFor();
+    await house.until(
+      `/payments/${payment.split("/").at(-1)}/refunds`,
+      ({ items }) => items[0]?.status === "succeeded",
+      "to have the refund",
+    );
+    await rest.settled();
+    await page.goto(payment);
+    await page.getByText("€12.00 was refunded.").waitFor();
+    await look(page, "payment-refunded");
+    await page.goto(`${rest.url}/app/invoices/statement`);
+    await page.getByRole("row", { name: /^Refund/ }).waitFor();
+    await page.getByText("Nothing to pay").waitFor();
+    await look(page, "own-statement");
+    expect(await saved(page, "Download PDF")).toMatch(/^%PDF/);
+  });
+
+  it("a resident finds what is open, and pays an invoice by keyboard", async () => {
+    const bob = await house.moveIn("Bob");
+    const keys = await charge(bob, "Spare key", 2_380, 2_000);
+    await charge(bob, "Name plate", 1_190);
+    const page = await logIn(bob, "/app/invoices");
+    await page.getByText("€59.50 to pay").waitFor();
+    const press = async (target) => {
+      await tabTo(target);
+      await page.keyboard.press("Enter");
+    };
+    await press(link(page, "Spare key"));
+    await page.getByText("DE89 3704 0044 0532 0130 00").waitFor();
+    expect((await page.getByText(/^RF\d\d /).textContent()).replaceAll(" ", "")).toBe(
+      keys.reference,
+    );
+    await page.getByRole("row", { name: "2 × Spare key €47.60" }).waitFor();
+    await look(page, "invoice");
+    expect(await saved(page, "Download PDF")).toMatch(/^%PDF/);
+
+    await press(button(page, "Pay by card"));
+    await press(button(page, "Continue to payment"));
+    await button(page, "Pay").click();
+    await page.getByText("Thank you.").waitFor();
+    await house.becomes(`/invoices/${keys.id}`, "paid");
+    await press(link(page, "To the invoice"));
+    await page.getByText("Paid", { exact: true }).waitFor();
+    expect(await button(page, "Pay by card").count()).toBe(0);
+    await link(page, "Back").click();
+    await page.getByText("€11.90 to pay").waitFor();
+    await look(page, "invoices");
+  });
+
+  it("a return address is no proof of payment, and a debit that fails leaves the invoice open", async () => {
+    const cleo = await house.moveIn("Cleo");
+    const { id } = await charge(cleo, "Parking", 3_000);
+    const page = await logIn(cleo, `/app/invoices/${id}`);
+    await button(page, "Pay by card").click();
+    await button(page, "Continue to payment").waitFor();
+    const payment = page.url();
+    await page.goto(`${payment}?redirect_status=succeeded`);
+    await page.getByText("Your payment is being confirmed").waitFor();
+    await page.goto(payment);
+    await payWith(page, CARD.debitFails);
+    await page.waitForURL(/redirect_status=processing/);
+    await house.until(
+      new URL(payment).pathname.slice("/app".length),
+      ({ failure }) => failure,
+      "to be declined",
+    );
+    await page.goto(payment);
+    await page.getByText("declined").waitFor();
+    await look(page, "payment-failed");
+    await page.goto(`${rest.url}/app/invoices/${id}`);
+    await page.getByText("€30.00 to pay").waitFor();
+  });
+
+  it("the provider leads back to the portal, unless a client names another address", async () => {
+    const dan = await house.moveIn("Dan");
+    const { id } = await charge(dan, "Cellar", 2_000);
+    const payment = (await rest.as(dan).post(`/invoices/${id}/pay`)).body;
+    await rest.ok(200, rest.as(dan).post(`/payments/${payment.id}/confirm`));
+    const there = sandbox.book.all.find(({ reference }) => reference === payment.id);
+    expect(new URL(there.returnUrl).pathname).toBe(`/app/payments/${payment.id}`);
+  });
+
+  it("a manager opens the building's own account at the provider", async () => {
+    const page = await logIn(manager, "/app/money/settings", { viewport: DESK });
+    await button(page, "Open an account at Stripe").click();
+    await button(page, "Later").click();
+    await page.getByText("Not finished").waitFor();
+    await button(page, "Continue at Stripe").click();
+    await button(page, "Submit").click();
+    await page.getByText("Card payments go to the building's own account.").waitFor();
+    await look(page, "money-connected");
+  });
+});
