@@ -41,6 +41,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
         { key: { openIn: 1, category: 1, _id: -1 } },
         { key: { openIn: 1, _id: -1 } },
         { key: { providerId: 1, _id: -1 } },
+        { key: { hidden: 1, _id: -1 }, partialFilterExpression: { hidden: true } },
       ]),
     db.collection<QuoteDoc>(QUOTES).createIndexes([
       // Ensures that a request goes to a limited number of providers.

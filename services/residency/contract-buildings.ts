@@ -49,7 +49,15 @@ export const buildingActions = {
     summary:
       "Find a building to move into, by words of its name and address. Returns up to 20, without their residents and units",
     access: "user",
-    params: { q: Type.String({ minLength: 3, maxLength: 100 }) },
+    params: {
+      q: Type.Optional(Type.String({ minLength: 3, maxLength: 100 })),
+      ids: Type.Optional(
+        Type.Array(Id, {
+          maxItems: 20,
+          description: "Instead of `q`: buildings that were found before.",
+        }),
+      ),
+    },
     result: Type.Object({
       items: Type.Array(
         Type.Object({

@@ -3,14 +3,19 @@ import { NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { type JobDoc, viewJob } from "../jobs/model.ts";
+import { type JobDoc, type JobStatus, viewJob } from "../jobs/model.ts";
 import { JOBS } from "../repository.ts";
 
+const ENDED: readonly JobStatus[] = ["completed", "cancelled"];
+
 export const listJobs = implement("marketplace.listJobs", ({ params, actor, store }) => {
-  const { buildingId, status } = params;
+  const { buildingId, status, open } = params;
   const filter: Filter<JobDoc> = {
     ...visible(actor, buildingId),
     ...(status !== undefined && { status }),
+    ...(open !== undefined && {
+      $and: [{ status: open ? { $nin: ENDED } : { $in: ENDED } }],
+    }),
   };
   return findPage(store.db.collection<JobDoc>(JOBS), filter, params, (job) =>
     viewJob(job),

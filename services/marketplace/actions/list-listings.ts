@@ -1,6 +1,6 @@
 import type { Filter } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
-import { type Actor, isResidentOf, isStaffOf } from "#shared/actor";
+import { type Actor, isManagerOf, isResidentOf, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { type ListingDoc, placesOf, viewListing } from "../listings/model.ts";
@@ -10,11 +10,13 @@ import { LISTINGS } from "../repository.ts";
 export const listListings = implement(
   "marketplace.listListings",
   async ({ params, actor, store: { db }, now }) => {
-    const { buildingId, category, providerId } = params;
+    const { buildingId, category, providerId, hidden } = params;
     const filter: Filter<ListingDoc> = {
       ...(category !== undefined && { category }),
       ...(providerId !== undefined && { providerId }),
-      ...visible(actor, buildingId, providerId !== undefined),
+      ...(hidden
+        ? toApprove(actor, buildingId)
+        : visible(actor, buildingId, providerId !== undefined)),
     };
     const { items, ...page } = await findPage(
       db.collection<ListingDoc>(LISTINGS),
@@ -48,4 +50,16 @@ function visible(
       ? { "openIn.0": { $exists: true } }
       : { openIn: { $in: places } };
   return ofProvider ? { $or: [open, { userId: actor.userId }] } : open;
+}
+
+/** For anybody but managers and administrators, nothing fits. */
+function toApprove(actor: Actor, buildingId: string | undefined): Filter<ListingDoc> {
+  const places = buildingId === undefined ? placesOf(actor) : [buildingId];
+  return {
+    hidden: true,
+    status: { $ne: "closed" },
+    ...(places && {
+      buildingIds: { $in: places.filter((id) => isManagerOf(actor, id)) },
+    }),
+  };
 }

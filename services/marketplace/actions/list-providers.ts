@@ -10,11 +10,12 @@ import type { ProviderDoc } from "../providers/provider.ts";
 export const listProviders = implement(
   "marketplace.listProviders",
   async ({ params, actor, reads }) => {
-    const { buildingId, status } = params;
+    const { buildingId, status, mine } = params;
     const managed = (placesOf(actor) ?? []).filter((id) => isManagerOf(actor, id));
     const filter = {
       $and: [
         visible(actor, buildingId),
+        mine ? { userId: actor.userId } : {},
         status === undefined ? {} : havingStatus(status, actor, managed),
       ],
     };

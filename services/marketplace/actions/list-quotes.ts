@@ -1,16 +1,19 @@
 import type { Filter } from "mongodb";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { type QuoteDoc, viewQuote } from "../quotes/model.ts";
+import { OPEN, type QuoteDoc, viewQuote } from "../quotes/model.ts";
 import { QUOTES } from "../repository.ts";
 
 export const listQuotes = implement(
   "marketplace.listQuotes",
   ({ params, actor, store }) => {
-    const { status, requestId, ticketId } = params;
+    const { status, open, requestId, ticketId } = params;
     const filter: Filter<QuoteDoc> = {
       $or: [{ customerId: actor.userId }, { providerUserId: actor.userId }],
       ...(status !== undefined && { status }),
+      ...(open !== undefined && {
+        $and: [{ status: open ? { $in: OPEN } : { $nin: OPEN } }],
+      }),
       ...(requestId !== undefined && { requestId }),
       ...(ticketId !== undefined && { ticketId }),
     };

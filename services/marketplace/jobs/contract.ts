@@ -123,6 +123,12 @@ export const jobActions = {
     params: {
       buildingId: Type.Optional(Id),
       status: Type.Optional(JobStatusSchema),
+      open: Type.Optional(
+        Type.Boolean({
+          description:
+            "false: only those that are completed or cancelled. true: the others.",
+        }),
+      ),
       ...pagingParams,
     },
     result: pageOf(JobSchema),

@@ -101,6 +101,12 @@ export const listingActions = {
       buildingId: Type.Optional(Id),
       category: Type.Optional(CategorySchema),
       providerId: Type.Optional(Id),
+      hidden: Type.Optional(
+        Type.Boolean({
+          description:
+            "true: instead, those that AI moderation has hidden in the buildings that the caller manages.",
+        }),
+      ),
       ...pagingParams,
     },
     result: pageOf(CatalogueSchema),

@@ -142,6 +142,9 @@ export const providerActions = {
     params: {
       buildingId: Type.Optional(Id),
       status: Type.Optional(ProviderStatusSchema),
+      mine: Type.Optional(
+        Type.Boolean({ description: "true: only the caller's own profile." }),
+      ),
       ...pagingParams,
     },
     result: pageOf(ProviderSchema),

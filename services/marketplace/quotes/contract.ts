@@ -123,6 +123,12 @@ export const quoteActions = {
     access: "user",
     params: {
       status: Type.Optional(QuoteStatusSchema),
+      open: Type.Optional(
+        Type.Boolean({
+          description:
+            "true: only those that are requested, offered or countered. false: the others.",
+        }),
+      ),
       requestId: Type.Optional(Id),
       ticketId: Type.Optional(Id),
       ...pagingParams,

@@ -1,0 +1,69 @@
+/** The filters with which an app shows what waits for somebody. */
+
+import { describe, expect, it } from "@jest/globals";
+import { WINDOWS } from "../../proof/world/market.ts";
+import type { Body, Person } from "../../proof/world/product.ts";
+import { waitFor } from "../../proof/world/waits.ts";
+import { setUpMarketplace } from "../support/fixtures/marketplace.ts";
+
+const { rest, market, admin, buildingId, manager, olga, pat, provider, listing, time } =
+  await setUpMarketplace();
+const other = await rest.newBuilding(admin, "Oak");
+
+const ids = async (person: Person, path: string): Promise<string[]> =>
+  (await market.ok(200, rest.as(person).get(path))).items.map(({ id }: Body) => id);
+
+describe("the lists of the marketplace", () => {
+  it("separate open quotes and jobs from the others", async () => {
+    const asked = await market.ok(201, market.request(olga, listing));
+    const done = await market.booked(olga, pat, listing, time());
+    await market.completed(olga, pat, done.id);
+    const coming = await market.booked(olga, pat, listing, time());
+
+    expect(await ids(pat, "/quotes?open=true")).toEqual([asked.id]);
+    expect(await ids(olga, "/quotes?open=false")).toEqual([coming.quoteId, done.quoteId]);
+    expect(await ids(olga, "/quotes?open=true&status=accepted")).toEqual([]);
+    expect(await ids(pat, "/jobs?open=true")).toEqual([coming.id]);
+    expect(await ids(manager, `/jobs?open=false&buildingId=${buildingId}`)).toEqual([
+      done.id,
+    ]);
+    expect(await ids(pat, "/jobs?open=true&status=completed")).toEqual([]);
+  });
+
+  it("find the caller's own profile", async () => {
+    expect(await ids(pat, "/providers?mine=true")).toEqual([provider.id]);
+    for (const person of [olga, manager, admin])
+      expect(await ids(person, "/providers?mine=true")).toEqual([]);
+  });
+
+  it("show a hidden service only to those who can approve it, until they have", async () => {
+    const description = "You stupid idiots, I will kill you.";
+    const rude = await market.ok(
+      201,
+      rest.as(pat).post("/listings", { ...WINDOWS, description }),
+    );
+    const path = "/listings?hidden=true";
+    await waitFor(async () => (await ids(manager, path)).length > 0, {
+      message: "the listing to be hidden",
+    });
+    for (const asked of [path, `${path}&buildingId=${buildingId}`]) {
+      for (const person of [manager, admin])
+        expect(await ids(person, asked)).toEqual([rude.id]);
+      for (const person of [olga, other.manager])
+        expect(await ids(person, asked)).toEqual([]);
+    }
+    await market.ok(200, rest.as(manager).post(`/listings/${rude.id}/approve`));
+    expect(await ids(manager, path)).toEqual([]);
+  });
+
+  it("name the buildings that an applicant has chosen, unless they are not to be found", async () => {
+    const path = `/buildings/search?ids=${buildingId},${other.buildingId}`;
+    expect(await ids(pat, path)).toEqual([buildingId, other.buildingId]);
+    await market.ok(
+      200,
+      rest.as(other.manager).patch(`/buildings/${other.buildingId}`, { findable: false }),
+    );
+    expect(await ids(pat, path)).toEqual([buildingId]);
+    expect(await ids(pat, "/buildings/search")).toEqual([]);
+  });
+});
