@@ -146,8 +146,9 @@ export const internalActions = {
     summary:
       "Return how to reach a resident: by their account, or by the contact list of the building",
     access: "internal",
-    params: { userId: Id, buildingId: Id },
+    params: { userId: Id, buildingId: Id, unitId: Type.Optional(Id) },
     result: Type.Object({
+      unitName: Type.Optional(Type.String({ description: "If `unitId` was given." })),
       contact: nullable(
         Type.Object({
           name: Type.String(),

@@ -74,6 +74,7 @@ describe("the marketplace", () => {
     expect((await market.job(pat, waiting.id)).contact).toMatchObject({
       name: "Olga",
       email: olga.email,
+      unitName: "A1",
     });
 
     const later = time();

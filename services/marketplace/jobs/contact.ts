@@ -21,7 +21,14 @@ export async function contactFor(
   if (job.providerUserId !== actor.userId) return contactOfProvider(job, call, store);
   if (job.customerId === null) return null;
   const { customerId: userId, buildingId } = job;
-  return (await call("residency.contactOf", { userId, buildingId })).contact;
+  // Work for the building is not in the home of whoever has ordered it.
+  const unitId = job.ticketId === null && !job.onAccount ? job.unitId : null;
+  const { contact, unitName } = await call("residency.contactOf", {
+    userId,
+    buildingId,
+    ...(unitId && { unitId }),
+  });
+  return contact && { ...contact, ...(unitName && { unitName }) };
 }
 
 async function contactOfProvider(

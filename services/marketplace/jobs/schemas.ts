@@ -16,7 +16,16 @@ export const JobStatusSchema = oneOf(
 );
 
 export const ContactSchema = Type.Object(
-  { name: Type.String(), email: nullable(Type.String()), phone: nullable(Type.String()) },
+  {
+    name: Type.String(),
+    email: nullable(Type.String()),
+    phone: nullable(Type.String()),
+    unitName: Type.Optional(
+      Type.String({
+        description: "For the provider: the home of a resident who has ordered the work.",
+      }),
+    ),
+  },
   { description: "Contact details of the other side." },
 );
 

@@ -1,10 +1,10 @@
 import { implement } from "#shared/domain/implement";
 import { accountsOf } from "../claimants.ts";
-import { contacts } from "../repository.ts";
+import { contacts, units } from "../repository.ts";
 
 export const contactOf = implement(
   "residency.contactOf",
-  async ({ params: { userId, buildingId }, call, store: { db } }) => {
+  async ({ params: { userId, buildingId, unitId }, call, store: { db } }) => {
     const account = (await accountsOf(call, [userId])).get(userId);
     if (!account) return { contact: null };
     const { displayName: name, email, phone } = account;
@@ -13,6 +13,10 @@ export const contactOf = implement(
       buildingId,
       phone: { $ne: null },
     });
-    return { contact: { name, email, phone: phone ?? listed?.phone ?? null } };
+    const unit = unitId && (await units(db).findOne({ _id: unitId, buildingId }));
+    return {
+      contact: { name, email, phone: phone ?? listed?.phone ?? null },
+      ...(unit && { unitName: unit.name }),
+    };
   },
 );
