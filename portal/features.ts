@@ -2,6 +2,7 @@
 import { desk } from "./desk/index.ts";
 import { documents } from "./documents/index.ts";
 import { invoices } from "./invoices/index.ts";
+import { marketplace } from "./marketplace/index.ts";
 import { messages } from "./messages/index.ts";
 import { moderation } from "./moderation/index.ts";
 import { money } from "./money/index.ts";
@@ -25,6 +26,7 @@ export const features: readonly Feature[] = [
   people,
   moderation,
   rooms,
+  marketplace,
   invoices,
   payments,
   money,

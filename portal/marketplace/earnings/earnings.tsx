@@ -1,0 +1,112 @@
+import type { VNode } from "preact";
+import { type Answer, download } from "../../api/api.ts";
+import { useAll, useList } from "../../api/hooks.ts";
+import { day, money } from "../../language/format.ts";
+import { language } from "../../language/language.ts";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Field, Select } from "../../ui/fields.tsx";
+import type { Values } from "../../ui/form.tsx";
+import { Listed, Loaded } from "../../ui/loaded.tsx";
+import { Badge, Page, Row, Rows, type Tone } from "../../ui/page.tsx";
+import { dotted } from "../parts.tsx";
+import { terms } from "../words.ts";
+import { PayoutAccount } from "./account.tsx";
+import { statuses, t } from "./words.ts";
+
+type Earning = Answer<"get", "/earnings">["items"][number];
+
+const TONES: Partial<Record<Earning["status"], Tone>> = {
+  payable: "info",
+  stopped: "danger",
+  paid_out: "success",
+};
+
+export default function Earnings(): VNode {
+  const earnings = useList("/earnings");
+  return (
+    <Page title={terms.earnings} actions={<Statement />}>
+      <div class="row gx-3">
+        <Sum status="payable" />
+        <Sum status="held" />
+      </div>
+      <PayoutAccount />
+      <Listed from={earnings} empty={t.none}>
+        {(all) => (
+          <Rows>
+            {all.map((one) => (
+              <EarningRow key={one.id} of={one} />
+            ))}
+          </Rows>
+        )}
+      </Listed>
+      <p class="form-text">{t.onAccount}</p>
+    </Page>
+  );
+}
+
+function sums(earnings: readonly Earning[]): string {
+  const totals = new Map<string, number>();
+  for (const { currency, net } of earnings)
+    totals.set(currency, (totals.get(currency) ?? 0) + net);
+  return dotted(...[...totals].map(([currency, net]) => money(net, currency))) || "–";
+}
+
+const Sum = ({ status }: { status: Earning["status"] }): VNode => (
+  <div class="col-6 d-flex">
+    <div class="card card-body mb-3">
+      <div class="small text-body-secondary">{statuses[status]}</div>
+      <Loaded from={useAll("/earnings", { query: { status } })}>
+        {(all) => <div class="fs-4 fw-semibold">{sums(all)}</div>}
+      </Loaded>
+    </div>
+  </div>
+);
+
+const EarningRow = ({ of }: { of: Earning }): VNode => (
+  <Row
+    href={`/app/jobs/${of.id}`}
+    title={of.title}
+    aside={
+      <>
+        <span class="fw-semibold">{money(of.net, of.currency)}</span>
+        <Badge tone={TONES[of.status]}>{statuses[of.status]}</Badge>
+      </>
+    }
+  >
+    {dotted(
+      day(of.createdAt),
+      of.commission > 0 &&
+        t.less(money(of.amount, of.currency), money(of.commission, of.currency)),
+      of.status === "payable" && of.dueAt && t.due(day(of.dueAt)),
+    )}
+  </Row>
+);
+
+function Statement(): VNode {
+  function save({ text, optional }: Values): Promise<void> {
+    const at = (name: string, time: string) =>
+      optional(name) && new Date(`${text(name)}T${time}`).toISOString();
+    const period = { from: at("from", "00:00"), to: at("to", "24:00") };
+    return text("format") === "pdf"
+      ? download("earnings.pdf", "get", "/earnings.pdf", {
+          query: { ...period, language: language() },
+        })
+      : download("earnings.csv", "get", "/earnings.csv", {
+          query: { ...period, acceptLanguage: language() },
+        });
+  }
+  return (
+    <DialogButton title={t.statement} submit={t.download} onSubmit={save}>
+      <Field name="from" label={terms.from} type="date" optional />
+      <Field name="to" label={terms.to} type="date" optional />
+      <Select
+        name="format"
+        label={t.format}
+        choices={[
+          ["pdf", "PDF"],
+          ["csv", t.csv],
+        ]}
+      />
+    </DialogButton>
+  );
+}

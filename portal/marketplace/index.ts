@@ -1,0 +1,97 @@
+import { BadgeCheck, Hammer, HandCoins, Handshake, Inbox, Store } from "lucide-preact";
+import { words } from "../language/language.ts";
+import type { Feature } from "../shell/feature.ts";
+import type { Person } from "../shell/person.ts";
+
+const menu = words({
+  services: ["Services", "Dienstleistungen", "Послуги"],
+  providers: ["Providers", "Dienstleister", "Виконавці"],
+  requests: ["Requests", "Anfragen", "Запити"],
+  jobs: ["Jobs", "Aufträge", "Замовлення"],
+  profile: ["Profile and services", "Profil und Leistungen", "Профіль і послуги"],
+  earnings: ["Earnings", "Einnahmen", "Доходи"],
+  apply: ["Offer services", "Leistungen anbieten", "Пропонувати послуги"],
+});
+
+const isFor = ({ isProvider }: Person): boolean => isProvider;
+
+export const marketplace: Feature = {
+  views: [
+    {
+      path: "/services",
+      load: () => import("./services/catalogue.tsx"),
+      inBuilding: true,
+    },
+    { path: "/services/new", load: () => import("./services/edit.tsx") },
+    { path: "/services/:id", load: () => import("./services/service.tsx") },
+    { path: "/services/:id/edit", load: () => import("./services/edit.tsx") },
+    {
+      path: "/providers",
+      load: () => import("./providers/office.tsx"),
+      inBuilding: true,
+    },
+    { path: "/providers/:id", load: () => import("./providers/provider.tsx") },
+    { path: "/provider", load: () => import("./providers/own.tsx") },
+    { path: "/provider/edit", load: () => import("./providers/edit.tsx") },
+    { path: "/quotes", load: () => import("./quotes/quotes.tsx") },
+    { path: "/quotes/new", load: () => import("./quotes/ask.tsx"), inBuilding: true },
+    { path: "/quotes/:id", load: () => import("./quotes/quote.tsx") },
+    { path: "/quotes/:id/offer", load: () => import("./quotes/make-offer.tsx") },
+    { path: "/jobs", load: () => import("./jobs/jobs.tsx") },
+    { path: "/jobs/:id", load: () => import("./jobs/job.tsx") },
+    { path: "/earnings", load: () => import("./earnings/earnings.tsx") },
+  ],
+  menu: [
+    {
+      path: "/services",
+      icon: Handshake,
+      text: () => menu.services,
+      group: "home",
+      isFor: ({ isResident, isStaff }) => isResident || isStaff,
+    },
+    {
+      path: "/providers",
+      icon: BadgeCheck,
+      text: () => menu.providers,
+      group: "office",
+      isFor: ({ isManager }) => isManager,
+    },
+    {
+      path: "/quotes",
+      icon: Inbox,
+      text: () => menu.requests,
+      group: "provider",
+      tab: 2,
+      isFor,
+    },
+    {
+      path: "/jobs",
+      icon: Hammer,
+      text: () => menu.jobs,
+      group: "provider",
+      tab: 3,
+      isFor,
+    },
+    {
+      path: "/provider",
+      icon: Store,
+      text: () => menu.profile,
+      group: "provider",
+      isFor,
+    },
+    {
+      path: "/earnings",
+      icon: HandCoins,
+      text: () => menu.earnings,
+      group: "provider",
+      isFor,
+    },
+    {
+      path: "/provider",
+      icon: Store,
+      text: () => menu.apply,
+      group: "me",
+      isFor: ({ isProvider, isManager }) => !isProvider && !isManager,
+    },
+  ],
+};

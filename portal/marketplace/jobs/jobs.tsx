@@ -1,0 +1,46 @@
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { useAll, useList } from "../../api/hooks.ts";
+import { usePerson } from "../../shell/person.ts";
+import { Listed } from "../../ui/loaded.tsx";
+import { Page, Tabs } from "../../ui/page.tsx";
+import { MarketTabs } from "../parts.tsx";
+import { terms } from "../words.ts";
+import { JobRows } from "./rows.tsx";
+import { t } from "./words.ts";
+
+export default function Jobs(): VNode {
+  const { query } = useLocation();
+  const { building, isManager } = usePerson();
+  const buildingId = isManager && query.of === "building" ? building?.id : undefined;
+  const isOpen = query.when !== "past" && !buildingId;
+  // All open ones, because the next one must be on top.
+  const open = useAll("/jobs", { query: { open: true } }, { enabled: isOpen });
+  const others = useList(
+    "/jobs",
+    { query: buildingId ? { buildingId } : { open: false } },
+    { enabled: !isOpen },
+  );
+  return (
+    <Page title={terms.jobs}>
+      <MarketTabs />
+      <div class="small">
+        <Tabs
+          label={terms.shown}
+          of={[
+            ["/app/jobs", terms.open],
+            ["/app/jobs?when=past", terms.ended],
+            ...(isManager ? [["/app/jobs?of=building", t.ofBuilding] as const] : []),
+          ]}
+        />
+      </div>
+      <Listed from={isOpen ? open : others} empty={isOpen ? t.noneOpen : t.none}>
+        {(all) => (
+          <JobRows
+            of={isOpen ? [...all].sort((a, b) => a.from.localeCompare(b.from)) : all}
+          />
+        )}
+      </Listed>
+    </Page>
+  );
+}

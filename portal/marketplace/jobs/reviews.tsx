@@ -1,0 +1,91 @@
+import type { VNode } from "preact";
+import { api, type Job } from "../../api/api.ts";
+import { useAll } from "../../api/hooks.ts";
+import { Check, TextArea } from "../../ui/fields.tsx";
+import { Form, type Values } from "../../ui/form.tsx";
+import { Loaded } from "../../ui/loaded.tsx";
+import { Card } from "../../ui/page.tsx";
+import { InputError } from "../../ui/problem.tsx";
+import type { Party } from "../hooks.ts";
+import { ReviewText } from "../parts.tsx";
+import { terms } from "../words.ts";
+import { grades, hints, t } from "./words.ts";
+
+export function JobReviews({
+  of: { id },
+  party,
+}: {
+  of: Job;
+  party: Party;
+}): VNode | null {
+  const reviews = useAll("/jobs/{id}/reviews", { path: { id } });
+  if (party === "manager" && !reviews.data?.length) return null;
+  return (
+    <Card title={terms.reviews}>
+      <Loaded from={reviews}>
+        {(all) => (
+          <div class="vstack gap-3">
+            {all.map((one) => (
+              <ReviewText
+                key={one.id}
+                of={one}
+                by={
+                  one.side === party
+                    ? t.you
+                    : one.side === "customer"
+                      ? t.customer
+                      : terms.provider
+                }
+              >
+                {one.status !== "shown" && (
+                  <div class="form-text">
+                    {one.status === "waiting" ? hints.reviewWaits : hints.reviewHidden}
+                  </div>
+                )}
+              </ReviewText>
+            ))}
+            {party !== "manager" && !all.some(({ side }) => side === party) && (
+              <Write jobId={id} />
+            )}
+          </div>
+        )}
+      </Loaded>
+    </Card>
+  );
+}
+
+function Write({ jobId: id }: { jobId: string }): VNode {
+  function send({ has, text, optional }: Values): Promise<unknown> {
+    if (!has("stars")) throw new InputError(t.noGrade);
+    return api.post("/jobs/{id}/reviews", {
+      path: { id },
+      body: { stars: Number(text("stars")), text: optional("text") },
+    });
+  }
+  return (
+    <Form draft={`job/${id}/review`} submit={t.review} onSubmit={send}>
+      <fieldset class="mb-2">
+        <legend class="fs-6">{t.howWasIt}</legend>
+        {Object.entries(grades)
+          .reverse()
+          .map(([stars, text]) => (
+            <Check
+              key={stars}
+              type="radio"
+              name="stars"
+              value={stars}
+              label={`${stars} ★ ${text}`}
+            />
+          ))}
+      </fieldset>
+      <TextArea
+        name="text"
+        label={t.comment}
+        help={hints.reviewWaits}
+        rows={3}
+        maxLength={2_000}
+        optional
+      />
+    </Form>
+  );
+}

@@ -1,0 +1,44 @@
+import type { VNode } from "preact";
+import type { Job } from "../../api/api.ts";
+import { money } from "../../language/format.ts";
+import { Badge, Row, Rows, type Tone } from "../../ui/page.tsx";
+import { useParty, usePlace } from "../hooks.ts";
+import { dotted, span } from "../parts.tsx";
+import { statuses } from "./words.ts";
+
+const TONES: Readonly<Record<Job["status"], Tone>> = {
+  payment_pending: "warning",
+  booked: "info",
+  in_progress: "info",
+  delivered: "warning",
+  changes_requested: "warning",
+  completed: "success",
+  disputed: "danger",
+  cancelled: "secondary",
+};
+
+export const JobStatus = ({ of: { status } }: { of: Job }): VNode => (
+  <Badge tone={TONES[status]}>{statuses[status]}</Badge>
+);
+
+function JobRow({ of }: { of: Job }): VNode {
+  const place = usePlace(of.buildingId);
+  const party = useParty(of);
+  return (
+    <Row href={`/app/jobs/${of.id}`} title={of.title} aside={<JobStatus of={of} />}>
+      <div>{span(of, place?.timeZone)}</div>
+      {dotted(
+        party === "provider" ? place?.name : of.providerName,
+        money(of.amount, of.currency),
+      )}
+    </Row>
+  );
+}
+
+export const JobRows = ({ of }: { of: readonly Job[] }): VNode => (
+  <Rows>
+    {of.map((one) => (
+      <JobRow key={one.id} of={one} />
+    ))}
+  </Rows>
+);

@@ -1,0 +1,106 @@
+import { Star } from "lucide-preact";
+import type { ComponentChildren, VNode } from "preact";
+import type { Provider, Quote, Review } from "../api/api.ts";
+import { day } from "../language/format.ts";
+import { locale } from "../language/language.ts";
+import { usePerson } from "../shell/person.ts";
+import { Tabs } from "../ui/page.tsx";
+import type { Span } from "./fields.tsx";
+import { terms } from "./words.ts";
+
+/** A customer has one entry in the menu for all three lists. */
+export function MarketTabs(): VNode | null {
+  const { isResident, isStaff } = usePerson();
+  if (!isResident && !isStaff) return null;
+  return (
+    <Tabs
+      label={terms.market}
+      of={[
+        ["/app/services", terms.find],
+        ["/app/quotes", terms.requests],
+        ["/app/jobs", terms.jobs],
+      ]}
+    />
+  );
+}
+
+export const span = ({ from, to }: Span, timeZone: string | undefined): string =>
+  new Intl.DateTimeFormat(locale(), {
+    weekday: "short",
+    day: "numeric",
+    month: "short",
+    hour: "numeric",
+    minute: "2-digit",
+    ...(timeZone && { timeZone }),
+  }).formatRange(new Date(from), new Date(to));
+
+export const dotted = (...parts: unknown[]): string => parts.filter(Boolean).join(" · ");
+
+/** The API puts an English note in the place of contact details. */
+export const unmasked = (text: string): string =>
+  text.replaceAll("[hidden until a job is booked]", terms.masked);
+
+export function Stars({ of }: { of: number }): VNode {
+  const number = of.toLocaleString(locale());
+  return (
+    <span
+      class="d-inline-flex align-items-center gap-1"
+      role="img"
+      aria-label={terms.stars(number)}
+    >
+      <Star class="text-warning-emphasis" fill="currentColor" aria-hidden="true" />
+      {number}
+    </span>
+  );
+}
+
+export const Rating = ({ of }: { of: Provider["rating"] }): VNode =>
+  of.average === null ? (
+    <span class="text-body-secondary">{terms.noReviews}</span>
+  ) : (
+    <span class="d-inline-flex flex-wrap align-items-center gap-2">
+      <Stars of={of.average} />
+      <span class="text-body-secondary">({terms.reviewCount(of.count)})</span>
+    </span>
+  );
+
+/** What a customer gets back after cancelling. */
+export function policyText(tiers: Quote["cancellation"]): string {
+  const refunds = tiers
+    .filter(({ refundPercent }) => refundPercent > 0)
+    .sort((a, b) => b.hoursBefore - a.hoursBefore)
+    .map(({ hoursBefore, refundPercent }) =>
+      hoursBefore === 0
+        ? terms.untilStart(refundPercent)
+        : terms.tier(refundPercent, hoursBefore),
+    );
+  return refunds.length === 0 ? terms.noRefund : refunds.join("; ");
+}
+
+export const ProviderLink = ({
+  of,
+}: {
+  of: Pick<Quote, "providerId" | "providerName">;
+}): VNode =>
+  of.providerName ? (
+    <a href={`/app/providers/${of.providerId}`}>{of.providerName}</a>
+  ) : (
+    <span>{terms.gone}</span>
+  );
+
+export const ReviewText = (props: {
+  of: Review;
+  by?: string;
+  children?: ComponentChildren;
+}): VNode => (
+  <div>
+    <div class="d-flex align-items-center gap-2">
+      <Stars of={props.of.stars} />
+      <span class="small text-body-secondary">
+        {dotted(props.by, day(props.of.createdAt))}
+      </span>
+    </div>
+    {props.of.text && <div class="prose">{props.of.text}</div>}
+    {props.children}
+  </div>
+);

@@ -1,0 +1,111 @@
+/** What a provider shows to the managers, such as a trade licence. */
+import type { VNode } from "preact";
+import { api, download, type ProviderDocument } from "../../api/api.ts";
+import { useAll } from "../../api/hooks.ts";
+import { day } from "../../language/format.ts";
+import { ActionButton } from "../../ui/button.tsx";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Field, Select } from "../../ui/fields.tsx";
+import type { Values } from "../../ui/form.tsx";
+import { Listed } from "../../ui/loaded.tsx";
+import { Row, Rows } from "../../ui/page.tsx";
+import { common } from "../../ui/words.ts";
+import { dotted } from "../parts.tsx";
+import { explain } from "../refusals.ts";
+import { kinds, t } from "./words.ts";
+
+export function Documents({
+  providerId: id,
+  isOwn,
+}: {
+  providerId: string;
+  isOwn: boolean;
+}): VNode {
+  const documents = useAll("/providers/{id}/documents", { path: { id } });
+  function upload({ text, optional, files }: Values): Promise<unknown> {
+    const file = files("file")[0] as File;
+    const lastDay = optional("lastDay");
+    return api.post("/providers/{id}/documents", {
+      path: { id },
+      query: {
+        kind: text("kind") as ProviderDocument["kind"],
+        name: file.name,
+        expiresAt: lastDay && `${lastDay}T23:59:59Z`,
+      },
+      file,
+    });
+  }
+  return (
+    <section>
+      <div class="d-flex flex-wrap align-items-center justify-content-between gap-2 mb-2">
+        <h2 class="h5 mb-0">{t.documents}</h2>
+        {isOwn && (
+          <DialogButton
+            title={t.addDocument}
+            submit={common.save}
+            explain={explain}
+            onSubmit={upload}
+          >
+            <Select name="kind" label={t.kind} choices={Object.entries(kinds)} />
+            <Field
+              name="file"
+              label={t.file}
+              help={t.fileHelp}
+              type="file"
+              accept="application/pdf,image/*"
+            />
+            <Field
+              name="lastDay"
+              label={t.validUntil}
+              help={t.expiryHelp}
+              type="date"
+              optional
+            />
+          </DialogButton>
+        )}
+      </div>
+      <Listed from={documents} empty={isOwn ? t.noOwnDocuments : t.noDocuments}>
+        {(all) => (
+          <Rows>
+            {all.map((one) => (
+              <DocumentRow key={one.id} of={one} isOwn={isOwn} />
+            ))}
+          </Rows>
+        )}
+      </Listed>
+    </section>
+  );
+}
+
+function DocumentRow({ of, isOwn }: { of: ProviderDocument; isOwn: boolean }): VNode {
+  const route = "/providers/{id}/documents/{documentId}";
+  const path = { id: of.providerId, documentId: of.id };
+  return (
+    <Row
+      title={kinds[of.kind]}
+      aside={
+        <>
+          <ActionButton
+            class="btn-sm"
+            label={`${t.download}: ${of.name}`}
+            onClick={() => download(of.name, "get", route, { path })}
+          >
+            {t.download}
+          </ActionButton>
+          {isOwn && (
+            <DialogButton
+              title={common.remove}
+              class="btn-sm"
+              kind="danger"
+              onSubmit={() => api.delete(route, { path })}
+            >
+              <p>{of.name}</p>
+            </DialogButton>
+          )}
+        </>
+      }
+    >
+      {dotted(of.name, of.expiresAt && `${t.validUntil} ${day(of.expiresAt, "UTC")}`)}
+    </Row>
+  );
+}

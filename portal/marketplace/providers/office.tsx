@@ -1,0 +1,93 @@
+/** A manager's view of a building's providers, with whatever waits for a decision on top. */
+import type { ComponentChildren, VNode } from "preact";
+import type { Provider } from "../../api/api.ts";
+import { type Loadable, useAll } from "../../api/hooks.ts";
+import { useBuilding, usePerson } from "../../shell/person.ts";
+import { Listed } from "../../ui/loaded.tsx";
+import { Page, Row, Rows } from "../../ui/page.tsx";
+import { JobRows } from "../jobs/rows.tsx";
+import { Rating } from "../parts.tsx";
+import { ServiceCards } from "../services/cards.tsx";
+import { categories } from "../words.ts";
+import { ProviderStatus, standingIn } from "./admissions.tsx";
+import { t } from "./words.ts";
+
+export default function Office(): VNode {
+  const { id: buildingId } = useBuilding();
+  const { isManager: enabled } = usePerson();
+  const disputes = useAll(
+    "/jobs",
+    { query: { buildingId, status: "disputed" } },
+    { enabled },
+  );
+  const hidden = useAll(
+    "/listings",
+    { query: { buildingId, hidden: true } },
+    { enabled },
+  );
+  const found = useAll("/providers", { query: { buildingId } });
+  const waits = (one: Provider): number =>
+    Number(["pending_review", "applied"].includes(standingIn(one, buildingId)));
+  const providers = found.data
+    ?.filter(({ status }) => status !== "draft" && status !== "closed")
+    .sort((a, b) => waits(b) - waits(a) || a.name.localeCompare(b.name));
+  return (
+    <Page
+      title={t.providers}
+      actions={
+        enabled && (
+          <a class="btn btn-secondary" href="/app/jobs?of=building">
+            {t.allJobs}
+          </a>
+        )
+      }
+    >
+      <Waiting title={t.disputes} from={disputes}>
+        {(all) => <JobRows of={all} />}
+      </Waiting>
+      <Waiting title={t.hiddenServices} from={hidden}>
+        {(all) => <ServiceCards of={all} />}
+      </Waiting>
+      <h2 class="h5">{t.inBuilding}</h2>
+      <Listed from={{ ...found, data: providers }} empty={t.noProviders}>
+        {(all) => (
+          <Rows>
+            {all.map((one) => (
+              <Row
+                key={one.id}
+                href={`/app/providers/${one.id}`}
+                title={one.name}
+                aside={<ProviderStatus of={standingIn(one, buildingId)} />}
+              >
+                <div>
+                  {one.categories.map((category) => categories[category]).join(", ")}
+                </div>
+                <Rating of={one.rating} />
+              </Row>
+            ))}
+          </Rows>
+        )}
+      </Listed>
+    </Page>
+  );
+}
+
+function Waiting<T>({
+  title,
+  from,
+  children,
+}: {
+  title: string;
+  from: Loadable<T[]>;
+  children: (items: T[]) => ComponentChildren;
+}): VNode | null {
+  if (!from.error && !from.data?.length) return null;
+  return (
+    <section>
+      <h2 class="h5">{title}</h2>
+      <Listed from={from} empty={null}>
+        {children}
+      </Listed>
+    </section>
+  );
+}

@@ -1,0 +1,32 @@
+import type { VNode } from "preact";
+import { Loaded } from "../../ui/loaded.tsx";
+import { Card, Page } from "../../ui/page.tsx";
+import { useOwnProvider } from "../hooks.ts";
+import { Profile } from "./profile.tsx";
+import { t } from "./words.ts";
+
+export default function Own(): VNode {
+  const own = useOwnProvider();
+  return (
+    <Page title={own.data?.name ?? t.offerServices}>
+      <Loaded from={own}>
+        {(one) =>
+          one ? (
+            <Profile of={one} />
+          ) : (
+            <Card>
+              <ol class="vstack gap-2">
+                <li>{t.firstStep}</li>
+                <li>{t.secondStep}</li>
+                <li>{t.thirdStep}</li>
+              </ol>
+              <a class="btn btn-primary" href="/app/provider/edit">
+                {t.create}
+              </a>
+            </Card>
+          )
+        }
+      </Loaded>
+    </Page>
+  );
+}

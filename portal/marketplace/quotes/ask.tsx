@@ -1,0 +1,162 @@
+/** One request to one or several providers: for a service that was chosen, or for a ticket. */
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { api, type CatalogueListing } from "../../api/api.ts";
+import { useAll, useApi } from "../../api/hooks.ts";
+import { useBuilding, usePerson } from "../../shell/person.ts";
+import { Check, TextArea } from "../../ui/fields.tsx";
+import { Form, type Values } from "../../ui/form.tsx";
+import { Listed, Loaded } from "../../ui/loaded.tsx";
+import { Card, Page } from "../../ui/page.tsx";
+import { InputError } from "../../ui/problem.tsx";
+import { dotted } from "../parts.tsx";
+import { explain } from "../refusals.ts";
+import { priceOf } from "../services/cards.tsx";
+import { isOpen, QuoteRows } from "./rows.tsx";
+import { t } from "./words.ts";
+
+const MOST_PROVIDERS = 5;
+const MOST_LETTERS = 5_000;
+
+export default function Ask(): VNode {
+  const { ticketId, listingId } = useLocation().query;
+  const { id: buildingId } = useBuilding();
+  if (ticketId) return <ForTicket id={ticketId} />;
+  return (
+    <Page title={t.ask} back={`/app/services${listingId ? `/${listingId}` : ""}`}>
+      {listingId ? <ForService id={listingId} /> : <Request buildingId={buildingId} />}
+    </Page>
+  );
+}
+
+function ForService({ id }: { id: string }): VNode {
+  const { id: here } = useBuilding();
+  return (
+    <Loaded from={useApi("/listings/{id}", { path: { id } })}>
+      {(one) => (
+        <Request
+          buildingId={
+            one.buildingIds.includes(here) ? here : (one.buildingIds[0] ?? here)
+          }
+          chosen={one}
+        />
+      )}
+    </Loaded>
+  );
+}
+
+function ForTicket({ id }: { id: string }): VNode {
+  const ticket = useApi("/tickets/{id}", { path: { id } });
+  const all = useAll("/quotes", { query: { ticketId: id } }).data ?? [];
+  const requestId = all.find(isOpen)?.requestId;
+  const asked = all.filter((one) => one.requestId === requestId);
+  return (
+    <Page title={t.handOver} back={`/app/tickets/${id}`}>
+      {asked.length > 0 && (
+        <>
+          <h2 class="h5">{t.askedAlready}</h2>
+          <QuoteRows of={asked} />
+        </>
+      )}
+      <Loaded from={ticket}>
+        {({ buildingId, title, description, category }) => (
+          <Request
+            buildingId={buildingId}
+            ticket={{
+              id,
+              category,
+              text: `${title}\n\n${description}`.trim().slice(0, MOST_LETTERS),
+            }}
+            requestId={requestId}
+            askedIds={asked.map(({ providerId }) => providerId)}
+          />
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+interface Props {
+  buildingId: string;
+  /** Its competitors are offered beside it. */
+  chosen?: CatalogueListing;
+  ticket?: { id: string; category: string; text: string };
+  /** An earlier request for the same work, so that accepting one offer closes all others. */
+  requestId?: string | undefined;
+  /** The providers who have that request. */
+  askedIds?: readonly string[];
+}
+
+function Request({
+  buildingId,
+  chosen,
+  ticket,
+  requestId: earlier,
+  askedIds = [],
+}: Props): VNode {
+  const { route } = useLocation();
+  const { me } = usePerson();
+  const listings = useAll("/listings", {
+    query: { buildingId, category: chosen?.category },
+  });
+  const fits = (one: CatalogueListing): number =>
+    Number(one.id === chosen?.id || one.category === ticket?.category);
+  const offered = listings.data
+    ?.filter(
+      ({ userId, providerId }) => userId !== me.id && !askedIds.includes(providerId),
+    )
+    .sort((a, b) => fits(b) - fits(a));
+
+  async function send({ text, all }: Values): Promise<void> {
+    const ticked = offered?.filter(({ id }) => all("listingIds").includes(id)) ?? [];
+    const providers = new Set(ticked.map(({ providerId }) => providerId)).size;
+    const most = MOST_PROVIDERS - askedIds.length;
+    if (providers === 0 || providers > most || providers < ticked.length)
+      throw new InputError(t.choose(MOST_PROVIDERS));
+    const asked = { description: text("description"), buildingId, ticketId: ticket?.id };
+    let first: { id: string; requestId: string } | undefined;
+    for (const { id: listingId } of ticked) {
+      const quote = await api.post("/quotes", {
+        body: { ...asked, listingId, requestId: earlier ?? first?.requestId },
+      });
+      first ??= quote;
+    }
+    route(`/app/quotes/${first?.id}`, true);
+  }
+
+  return (
+    <Listed from={{ ...listings, data: offered }} empty={t.nobody}>
+      {(all) => (
+        <Card>
+          <Form
+            draft={`request/${ticket?.id ?? chosen?.id ?? buildingId}`}
+            submit={t.send}
+            explain={explain}
+            onSubmit={send}
+          >
+            <TextArea
+              name="description"
+              label={t.what}
+              help={t.whatHelp}
+              initial={ticket?.text}
+              rows={5}
+              maxLength={MOST_LETTERS}
+            />
+            <fieldset class="mb-3">
+              <legend class="fs-6">{t.whom}</legend>
+              {all.map((one) => (
+                <Check
+                  key={one.id}
+                  name="listingIds"
+                  value={one.id}
+                  label={dotted(one.providerName, one.title, priceOf(one))}
+                  initial={one.id === chosen?.id || all.length === 1}
+                />
+              ))}
+            </fieldset>
+          </Form>
+        </Card>
+      )}
+    </Listed>
+  );
+}

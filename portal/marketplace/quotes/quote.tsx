@@ -1,0 +1,86 @@
+/** A request with its offers, for both sides. */
+import type { VNode } from "preact";
+import type { Quote } from "../../api/api.ts";
+import { useAll, useApi } from "../../api/hooks.ts";
+import { moment } from "../../language/format.ts";
+import { Loaded } from "../../ui/loaded.tsx";
+import { Card, Facts, Page } from "../../ui/page.tsx";
+import { type Party, useParty, usePlace } from "../hooks.ts";
+import { dotted, ProviderLink, unmasked } from "../parts.tsx";
+import { terms } from "../words.ts";
+import { Counters, History, OfferTerms } from "./offer.tsx";
+import { QuoteRows, QuoteStatus } from "./rows.tsx";
+import { Steps } from "./steps.tsx";
+import { t } from "./words.ts";
+
+export default function OneQuote({ id }: { id: string }): VNode {
+  const found = useApi("/quotes/{id}", { path: { id } });
+  return (
+    <Page title={found.data?.title || terms.requests} back="/app/quotes">
+      <Loaded from={found}>{(one) => <Details of={one} />}</Loaded>
+    </Page>
+  );
+}
+
+function hintOf({ status }: Quote, party: Party | undefined): string | undefined {
+  if (party === "provider") return status === "offered" ? t.customerDecides : undefined;
+  return status === "requested" || status === "countered" ? t.providerAnswers : undefined;
+}
+
+function Details({ of }: { of: Quote }): VNode {
+  const party = useParty(of);
+  const place = usePlace(of.buildingId);
+  const offer = of.offers.at(-1);
+  const hint = hintOf(of, party);
+  const steps = (
+    <>
+      {hint && <p class="alert alert-info mt-3 mb-0">{hint}</p>}
+      {party && <Steps of={of} party={party} />}
+    </>
+  );
+  return (
+    <>
+      <Card>
+        <p class="prose">{unmasked(of.description)}</p>
+        <Facts
+          of={[
+            [terms.status, <QuoteStatus key="status" of={of} />],
+            [terms.reason, of.status !== "expired" && of.reason && unmasked(of.reason)],
+            [terms.provider, party !== "provider" && <ProviderLink of={of} />],
+            [terms.where, dotted(place?.name, place?.address)],
+            [t.asked, moment(of.createdAt, place?.timeZone)],
+            [
+              terms.ticket,
+              party !== "provider" && of.ticketId && (
+                <a href={`/app/tickets/${of.ticketId}`}>{terms.toTicket}</a>
+              ),
+            ],
+          ]}
+        />
+        {!offer && steps}
+      </Card>
+      {offer && (
+        <Card title={t.offer}>
+          <OfferTerms of={of} offer={offer} />
+          <Counters of={of} version={offer.version} />
+          {steps}
+        </Card>
+      )}
+      <History of={of} />
+      {party === "customer" && <Rivals of={of} />}
+    </>
+  );
+}
+
+function Rivals({ of }: { of: Quote }): VNode | null {
+  const others = useAll("/quotes", { query: { requestId: of.requestId } }).data?.filter(
+    ({ id }) => id !== of.id,
+  );
+  if (!others?.length) return null;
+  return (
+    <>
+      <h2 class="h5">{t.rivals}</h2>
+      <QuoteRows of={others} />
+    </>
+  );
+}

@@ -1,0 +1,122 @@
+/** What each side can do with a quote now. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { api, type Quote } from "../../api/api.ts";
+import { minorUnits } from "../../language/format.ts";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Check, TextArea } from "../../ui/fields.tsx";
+import type { Values } from "../../ui/form.tsx";
+import { InputError } from "../../ui/problem.tsx";
+import { common } from "../../ui/words.ts";
+import { HoursFields, hoursOf, PriceField } from "../fields.tsx";
+import { type Party, usePlace } from "../hooks.ts";
+import { explain } from "../refusals.ts";
+import { terms } from "../words.ts";
+import { Accept } from "./accept.tsx";
+import type { Offer } from "./offer.tsx";
+import { isOpen } from "./rows.tsx";
+import { t } from "./words.ts";
+
+export function Steps({ of, party }: { of: Quote; party: Party }): VNode {
+  const { id, status, jobId } = of;
+  const offer = of.offers.at(-1);
+
+  return (
+    <div class="market-steps d-flex flex-wrap gap-2">
+      {jobId && (
+        <a class="btn btn-primary" href={`/app/jobs/${jobId}`}>
+          {t.toJob}
+        </a>
+      )}
+      {isOpen(of) && party === "provider" && (
+        <>
+          <a
+            class={`btn btn-${status === "offered" ? "secondary" : "primary"}`}
+            href={`/app/quotes/${id}/offer`}
+          >
+            {offer ? t.changeOffer : t.makeOffer}
+          </a>
+          {status === "offered" ? (
+            <End id={id} how="withdraw" title={t.withdrawOffer} />
+          ) : (
+            <End id={id} how="decline" title={t.decline} />
+          )}
+        </>
+      )}
+      {isOpen(of) &&
+        party === "customer" &&
+        (offer ? (
+          <>
+            <Accept of={of} offer={offer} />
+            <Counter of={of} offer={offer} />
+            <End id={id} how="decline" title={t.decline} />
+          </>
+        ) : (
+          <End id={id} how="withdraw" title={t.withdraw} />
+        ))}
+    </div>
+  );
+}
+
+const End = ({
+  id,
+  how,
+  title,
+}: {
+  id: string;
+  how: "decline" | "withdraw";
+  title: string;
+}): VNode => (
+  <DialogButton
+    title={title}
+    kind="danger"
+    draft={`quote/${id}/end`}
+    explain={explain}
+    onSubmit={({ optional }) =>
+      api.post(`/quotes/{id}/${how}`, {
+        path: { id },
+        body: { reason: optional("reason") },
+      })
+    }
+  >
+    <p>{t.ends}</p>
+    <TextArea name="reason" label={terms.reason} rows={2} maxLength={500} optional />
+  </DialogButton>
+);
+
+function Counter({
+  of: { id, buildingId, currency },
+  offer,
+}: {
+  of: Quote;
+  offer: Offer;
+}): VNode {
+  const timeZone = usePlace(buildingId)?.timeZone;
+  const [hasTime, setHasTime] = useState(false);
+  function send(values: Values): Promise<unknown> {
+    const [price, message] = [values.optional("price"), values.optional("message")];
+    if (!price && !message && !hasTime) throw new InputError(t.counterEmpty);
+    const amount = price === undefined ? undefined : minorUnits(price, currency);
+    return api.post("/quotes/{id}/counter", {
+      path: { id },
+      body: { amount, message, ...(hasTime && hoursOf(values, timeZone)) },
+    });
+  }
+  return (
+    <DialogButton
+      title={t.propose}
+      submit={common.send}
+      draft={`quote/${id}/counter`}
+      explain={explain}
+      onSubmit={send}
+      onDone={() => setHasTime(false)}
+    >
+      <p>{t.counterHelp}</p>
+      <PriceField name="price" label={terms.price} currency={currency} optional />
+      {/* Without a name, so that a draft does not tick it. */}
+      <Check name="" label={t.otherTime} initial={hasTime} onChange={setHasTime} />
+      {hasTime && <HoursFields timeZone={timeZone} initial={offer} />}
+      <TextArea name="message" label={t.message} rows={3} maxLength={2_000} optional />
+    </DialogButton>
+  );
+}

@@ -1,0 +1,43 @@
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { useList } from "../../api/hooks.ts";
+import { useBuilding } from "../../shell/person.ts";
+import { Listed } from "../../ui/loaded.tsx";
+import { Page } from "../../ui/page.tsx";
+import { MarketTabs } from "../parts.tsx";
+import { type Category, categories, terms } from "../words.ts";
+import { ServiceCards } from "./cards.tsx";
+import { t } from "./words.ts";
+
+export default function Catalogue(): VNode {
+  const { path, query, route } = useLocation();
+  const category = Object.keys(categories).find((one) => one === query.category) as
+    | Category
+    | undefined;
+  const listings = useList("/listings", {
+    query: { buildingId: useBuilding().id, category },
+  });
+  return (
+    <Page title={terms.market}>
+      <MarketTabs />
+      <select
+        class="form-select w-auto mw-100 mb-3"
+        aria-label={t.category}
+        value={category ?? ""}
+        onChange={({ currentTarget: { value } }) =>
+          route(value ? `${path}?category=${value}` : path, true)
+        }
+      >
+        <option value="">{t.allCategories}</option>
+        {Object.entries(categories).map(([value, text]) => (
+          <option key={value} value={value}>
+            {text}
+          </option>
+        ))}
+      </select>
+      <Listed from={listings} empty={category ? t.noneOfKind : t.none}>
+        {(all) => <ServiceCards of={all} />}
+      </Listed>
+    </Page>
+  );
+}

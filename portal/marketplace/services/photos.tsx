@@ -1,0 +1,98 @@
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { api } from "../../api/api.ts";
+import { useAll } from "../../api/hooks.ts";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Field } from "../../ui/fields.tsx";
+import type { Values } from "../../ui/form.tsx";
+import { Loaded } from "../../ui/loaded.tsx";
+import { Card } from "../../ui/page.tsx";
+import { common } from "../../ui/words.ts";
+import { explain } from "../refusals.ts";
+import { t } from "./words.ts";
+
+export function Photos({
+  listingId: id,
+  canChange,
+}: {
+  listingId: string;
+  canChange: boolean;
+}): VNode | null {
+  const photos = useAll("/listings/{id}/photos", { path: { id } });
+  if (!canChange && !photos.error && !photos.data?.length) return null;
+  return (
+    <Card title={t.photos}>
+      <Loaded from={photos}>
+        {(all) => (
+          <div
+            class={`d-flex flex-wrap gap-2 ${canChange && all.length > 0 ? "mb-3" : ""}`}
+          >
+            {all.map((photo) => (
+              <div key={photo.id} class="d-flex flex-column gap-1">
+                <a href={photo.url} target="_blank" rel="noreferrer">
+                  <img
+                    class="service-photo rounded border"
+                    src={photo.thumbnailUrl ?? photo.url}
+                    alt={photo.name}
+                  />
+                </a>
+                {canChange && (
+                  <DialogButton
+                    title={common.remove}
+                    class="btn-sm"
+                    kind="danger"
+                    onSubmit={() =>
+                      api.delete("/listings/{id}/photos/{photoId}", {
+                        path: { id, photoId: photo.id },
+                      })
+                    }
+                  >
+                    <p>{photo.name}</p>
+                  </DialogButton>
+                )}
+              </div>
+            ))}
+          </div>
+        )}
+      </Loaded>
+      {canChange && <Upload listingId={id} />}
+    </Card>
+  );
+}
+
+function Upload({ listingId: id }: { listingId: string }): VNode {
+  const [progress, setProgress] = useState("");
+  async function send({ files }: Values): Promise<void> {
+    const all = files("photos");
+    try {
+      for (const [index, file] of all.entries()) {
+        setProgress(t.sending(index + 1, all.length));
+        await api.post("/listings/{id}/photos", {
+          path: { id },
+          query: { name: file.name },
+          file,
+        });
+      }
+    } finally {
+      setProgress("");
+    }
+  }
+  return (
+    <DialogButton
+      title={t.addPhotos}
+      submit={common.save}
+      explain={explain}
+      onSubmit={send}
+    >
+      <Field
+        name="photos"
+        label={t.photos}
+        help={t.photosHelp}
+        type="file"
+        accept="image/*"
+        multiple
+      />
+      <p role="status">{progress}</p>
+    </DialogButton>
+  );
+}
