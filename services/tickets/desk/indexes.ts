@@ -39,6 +39,14 @@ const keyOf = (order: Order, isOfBuilding: boolean): Record<string, 1> =>
 
 export const deskIndex = (order: Order, isOfBuilding: boolean): string =>
   `desk_${order}${isOfBuilding ? "_in_building" : ""}`;
+/** Over the years, nearly all tickets are closed or cancelled. The others have smaller indexes of their own. */
+export const UNFINISHED: readonly TicketDoc["status"][] = [
+  "open",
+  "in_progress",
+  "deferred",
+  "resolved",
+];
+export const unfinishedIndex = (order: Order): string => `desk_${order}_unfinished`;
 export const WORDS_INDEX = "desk_words";
 /** A person has few tickets, so these are sorted after reading. */
 export const REPORTER_INDEX = "reporterId_1__id_-1";
@@ -51,6 +59,11 @@ export const deskIndexes: IndexDescription[] = [
       name: deskIndex(order, isOfBuilding),
     })),
   ),
+  ...namesOf(ORDERS).map((order) => ({
+    key: keyOf(order, true),
+    name: unfinishedIndex(order),
+    partialFilterExpression: { status: { $in: UNFINISHED } },
+  })),
   { key: { "desk.words": 1, buildingId: 1 }, name: WORDS_INDEX },
   { key: { reporterId: 1, _id: -1 }, name: REPORTER_INDEX },
   { key: { "work.contractorId": 1, _id: -1 }, name: CONTRACTOR_INDEX },

@@ -12,6 +12,7 @@ import {
   ORDERS,
   type Order,
   REPORTER_INDEX,
+  unfinishedIndex,
   WORDS_INDEX,
 } from "./indexes.ts";
 import type { Sort } from "./schemas.ts";
@@ -90,7 +91,9 @@ function parts({ order, way }: Direction, place: Place | undefined): Filter<Tick
 export function hintOf(scope: Scope, order: Order, byWords: boolean): { hint: string } {
   if (scope.by === "reporter") return { hint: REPORTER_INDEX };
   if (scope.by === "contractor") return { hint: CONTRACTOR_INDEX };
-  return { hint: byWords ? WORDS_INDEX : deskIndex(order, scope.by === "building") };
+  if (byWords) return { hint: WORDS_INDEX };
+  if (scope.isUnfinished) return { hint: unfinishedIndex(order) };
+  return { hint: deskIndex(order, scope.by === "building") };
 }
 
 const LOWEST = {

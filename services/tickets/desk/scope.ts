@@ -15,6 +15,8 @@ export interface Scope {
   filter: Filter<TicketDoc>;
   /** First field of the index: buildings, all tickets, the reporter, or the contractor. */
   by: "building" | "all" | "reporter" | "contractor";
+  /** The filter admits only unfinished tickets. */
+  isUnfinished?: true;
 }
 
 /** Duplicates are visible to their reporters only; the desk shows the main ticket. */
