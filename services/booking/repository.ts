@@ -26,6 +26,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
     resources(db).createIndex({ buildingId: 1, _id: -1 }),
     bookings(db).createIndexes([
       { key: { userId: 1, _id: -1 } },
+      { key: { userId: 1, status: 1, _id: -1 } },
       { key: { buildingId: 1, status: 1, _id: -1 } },
       { key: { buildingId: 1, _id: -1 } },
       { key: { userId: 1, updatedAt: 1, _id: 1 } },

@@ -60,7 +60,14 @@ export async function ensureIndexes(db: Db): Promise<void> {
   const unique = { unique: true, sparse: true } as const;
   await Promise.all([
     posts(db).createIndexes([
+      { key: { place: -1 } },
       { key: { buildingId: 1, place: -1 } },
+      { key: { buildingId: 1, kind: 1, place: -1 } },
+      ...["publishAt", "expired"].map((field) => ({
+        name: `with_${field}`,
+        key: { buildingId: 1, place: -1, [field]: 1 },
+        partialFilterExpression: { [field]: { $exists: true } },
+      })),
       { key: { buildingId: 1, updatedAt: 1, _id: 1 } },
       { key: { authorId: 1, place: -1 } },
       { key: { mentions: 1 } },

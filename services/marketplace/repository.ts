@@ -1,7 +1,6 @@
-import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
-import { checkVersion, DAY_S, NotFoundError } from "#backbone/basics";
-import { type Doc, makeIndexes } from "#backbone/support";
+import { DAY_S, NotFoundError, checkVersion } from "#backbone/basics";
+import { makeIndexes, type Doc } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { storedFiles } from "#shared/files/stored-files";
 import type { DocumentDoc } from "./documents/model.ts";
@@ -12,6 +11,7 @@ import { photos } from "./listings/photos.ts";
 import type { ProviderDoc } from "./providers/provider.ts";
 import type { QuoteDoc } from "./quotes/model.ts";
 import type { ReviewDoc } from "./reviews/model.ts";
+import type { Db } from "mongodb";
 
 export const PROVIDERS = "providers";
 export const LISTINGS = "listings";
@@ -42,6 +42,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
         { key: { openIn: 1, _id: -1 } },
         { key: { providerId: 1, _id: -1 } },
         { key: { hidden: 1, _id: -1 }, partialFilterExpression: { hidden: true } },
+        { key: { userId: 1, _id: -1 } },
       ]),
     db.collection<QuoteDoc>(QUOTES).createIndexes([
       // Ensures that a request goes to a limited number of providers.
@@ -49,6 +50,9 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { requestId: 1, providerId: 1 }, unique: true },
       { key: { customerId: 1, _id: -1 } },
       { key: { providerUserId: 1, _id: -1 } },
+      { key: { customerId: 1, status: 1, _id: -1 } },
+      { key: { providerUserId: 1, status: 1, _id: -1 } },
+      { key: { ticketId: 1, _id: -1 } },
       { key: { providerId: 1, status: 1 } },
       { key: { status: 1 } },
       { key: { buildingId: 1, ticketId: 1, _id: -1 } },
@@ -58,6 +62,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       .createIndexes([
         { key: { customerId: 1, _id: -1 } },
         { key: { providerUserId: 1, _id: -1 } },
+        { key: { buildingId: 1, _id: -1 } },
         { key: { buildingId: 1, status: 1, _id: -1 } },
         { key: { quoteId: 1 } },
         { key: { status: 1, stepAt: 1 } },

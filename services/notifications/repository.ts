@@ -40,7 +40,7 @@ export const subscriptionsOf = (db: Db) => db.collection<SubscriptionDoc>(SUBSCR
 export async function ensureIndexes(db: Db, days: number): Promise<void> {
   const expireAfterSeconds = lifeOf(days);
   // A notification can have several deliveries, one per device.
-  await dropIndexes(deliveries(db), ["notificationId_1"]);
+  await dropIndexes(deliveries(db), ["notificationId_1", "userId_1"]);
   await dropIndexes(notifications(db), ["namedId_1", "userId_1_digestAt_1"]);
   await Promise.all([
     makeIndexes(notifications(db), [
@@ -48,6 +48,11 @@ export async function ensureIndexes(db: Db, days: number): Promise<void> {
       // Messages that are waiting to be sent do not have this field, so they do not expire.
       { key: { settledAt: 1 }, expireAfterSeconds },
       { key: { userId: 1, channel: 1, _id: -1 } },
+      {
+        name: "unread",
+        key: { userId: 1, readAt: 1, _id: -1 },
+        partialFilterExpression: { channel: "in_app", readAt: null },
+      },
       // The filter uses a comparison, because no query uses a partial index with `$type`.
       {
         name: "named",
@@ -70,6 +75,14 @@ export async function ensureIndexes(db: Db, days: number): Promise<void> {
         partialFilterExpression: { buildingId: { $gt: "" } },
       },
       {
+        name: "building_not_sent",
+        key: { buildingId: 1, status: 1, _id: -1 },
+        partialFilterExpression: {
+          buildingId: { $gt: "" },
+          status: { $in: ["queued", "failed", "dropped"] },
+        },
+      },
+      {
         name: "comment",
         key: { commentId: 1 },
         partialFilterExpression: { commentId: { $gt: "" } },
@@ -90,7 +103,13 @@ export async function ensureIndexes(db: Db, days: number): Promise<void> {
       { key: { to: 1, _id: -1 } },
       // One delivery per address of a notification.
       { key: { notificationId: 1, to: 1 }, unique: true },
-      { key: { userId: 1 } },
+      { key: { userId: 1, _id: 1 } },
+      // Most are e-mails, which the newest deliveries show soon enough.
+      {
+        name: "other_channels",
+        key: { channel: 1, _id: -1 },
+        partialFilterExpression: { channel: { $in: ["sms", "push"] } },
+      },
       {
         name: "named",
         key: { namedId: 1 },

@@ -41,6 +41,8 @@ export async function ensureIndexes(db: Db): Promise<void> {
   await Promise.all([
     ensureDocumentIndexes(db),
     buildings(db).createIndexes([{ key: { words: 1 } }]),
+    // The index of names is a partial one, which a question for all units can't use.
+    db.collection("units").createIndex({ buildingId: 1, _id: -1 }),
     contacts(db).createIndexes([
       { key: { buildingId: 1, _id: -1 } },
       { key: { userId: 1 }, sparse: true },

@@ -15,6 +15,8 @@ const countBy = async <S extends string>(
   collection: string,
 ): Promise<{ status: S; count: number }[]> => {
   const steps = [
+    // Makes MongoDB count in an index.
+    { $sort: { status: 1 } },
     { $group: { _id: "$status", count: { $sum: 1 } } },
     { $sort: { _id: 1 } },
   ];
