@@ -1,0 +1,183 @@
+/** The demo building, and one month of its life, through the API. What the month begins it also ends, as in a real past. */
+import { DAY_MS, HOUR_MS } from "#backbone/basics";
+import { demoAccounts, seedDemo } from "../../../scripts/lib/demo.ts";
+import type { TestClock } from "../clock.ts";
+import { Market, workTime } from "../market.ts";
+import type { Till } from "../paying.ts";
+import { ADMIN, type Body, type Person } from "../product.ts";
+
+const PASSWORD = "a password of the demo";
+const IBAN = "DE89370400440532013000";
+
+type Role = "admin" | "manager" | "staff" | "resident" | "neighbour" | "provider";
+
+export interface Home {
+  readonly till: Till;
+  readonly people: Readonly<Record<Role, Person>>;
+  readonly buildingId: string;
+  /** The resident's. */
+  readonly unitId: string;
+  readonly resourceId: string;
+  readonly planId: string;
+  readonly listing: Body;
+}
+
+type Send = (role: Role, request: string, body?: unknown) => Promise<Body>;
+
+const sender =
+  ({ till: { rest }, people }: Pick<Home, "till" | "people">): Send =>
+  async (role, request, body) => {
+    const [method = "", path = ""] = request.split(" ");
+    const sent = body ?? (method === "GET" ? undefined : {});
+    const answer = await rest.as(people[role]).call(method, path, sent);
+    if (answer.status >= 300)
+      throw new Error(`${request}: ${answer.status} ${JSON.stringify(answer.body)}`);
+    return answer.body;
+  };
+
+const today = (): string =>
+  new Intl.DateTimeFormat("en-CA", { timeZone: "Europe/Berlin" }).format(Date.now());
+
+/** Creates what lasts: people, units, resources, providers and a charge plan. The installation must be empty. */
+export async function moveIn(till: Till): Promise<Home> {
+  const { rest } = till;
+  await seedDemo({ url: rest.url, admin: ADMIN, password: PASSWORD });
+  const people = { admin: await rest.admin() } as Record<Role, Person>;
+  for (const { role, email } of demoAccounts)
+    if (role !== "handyman") people[role as Role] = await rest.login(email, PASSWORD);
+  const send = sender({ till, people });
+  const [{ buildingId, unitId }] = (await send("resident", "GET /residencies")).items;
+  const building = `/buildings/${buildingId}`;
+  await send("manager", `PATCH ${building}/billing`, {
+    country: "DE",
+    taxId: "DE123456789",
+    iban: IBAN,
+    currency: "EUR",
+    prefix: "LINDEN",
+    taxRate: 1_900,
+    taxCategory: "S",
+    ownerName: "Linden Street Owners",
+  });
+  const plan = await send("manager", `POST ${building}/charge-plans`, {
+    name: "House fee",
+    basis: "unit",
+    amount: 25_000,
+    interval: "month",
+    from: `${today().slice(0, 7)}-01`,
+  });
+  const room = await send("manager", `POST ${building}/resources`, {
+    name: "Guest room",
+    kind: "room",
+    unit: "hour",
+    openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }],
+    price: 1_200,
+  });
+  await send("provider", "PUT /payout-account", { holder: "Clara Clean", iban: IBAN });
+  const { items } = await send("resident", "GET /listings");
+  const listing = items.find(({ category }: Body) => category === "cleaning");
+  await rest.settled();
+  return {
+    till,
+    people,
+    buildingId,
+    unitId,
+    resourceId: room.id,
+    planId: plan.id,
+    listing,
+  };
+}
+
+export async function liveAMonth(home: Home, clock: TestClock): Promise<void> {
+  const send = sender(home);
+  for (const part of [repairs, talk, bookings, job, fees]) await part(send, home);
+  // Tickets close, bookings pass and earnings become payable.
+  await clock.advance(30 * DAY_MS);
+  await home.till.rest.renew(...Object.values(home.people));
+  await home.till.rest.settled();
+  for (const role of Object.keys(home.people) as Role[])
+    await send(role, "POST /notifications/read-all");
+}
+
+const FAULTS = [
+  ["plumbing", "The tap drips", "Water runs down the pipe under the sink."],
+  ["heating", "No warm water", "The shower stays cold in the morning."],
+  ["electrical", "A dead socket", "The socket beside the stove gives nothing."],
+] as const;
+
+async function repairs(send: Send, { buildingId, unitId, people }: Home): Promise<void> {
+  const ticketIds: string[] = [];
+  for (const [category, title, description] of FAULTS) {
+    const fault = { unitId, category, title, description };
+    const { id } = await send("resident", "POST /tickets", fault);
+    await send("manager", `POST /tickets/${id}/assign`, { assigneeId: people.staff.id });
+    await send("staff", `POST /tickets/${id}/transitions`, { to: "in_progress" });
+    await send("staff", `POST /tickets/${id}/comments`, { body: "On my way." });
+    ticketIds.push(id);
+  }
+  const incident = { title: "Work in the cellar", text: "We are at it.", ticketIds };
+  const { id } = await send("staff", `POST /buildings/${buildingId}/incidents`, incident);
+  await send("staff", `POST /incidents/${id}/resolve`, {
+    resolution: "All works again.",
+  });
+  await send("resident", `POST /tickets/${ticketIds[0]}/rating`, { rating: 5 });
+}
+
+async function talk(send: Send, { people }: Home): Promise<void> {
+  const notice = { kind: "announcement", title: "Bins", body: "They go out on Monday." };
+  await send("manager", "POST /posts", notice);
+  const post = { title: "A parcel", body: "Who has taken it in?" };
+  const { id } = await send("neighbour", "POST /posts", post);
+  await send("resident", `POST /posts/${id}/comments`, { body: "I have." });
+  await send("resident", `POST /posts/${id}/flags`, { reason: "spam" });
+  const { items } = await send("manager", "GET /moderation/cases?status=pending");
+  for (const one of items.filter((one: Body) => JSON.stringify(one).includes(id)))
+    await send("manager", `POST /moderation/cases/${one.id}/decision`, {
+      decision: "approved",
+    });
+  const participantIds = [people.neighbour.id];
+  const chat = await send("resident", "POST /conversations", { participantIds });
+  for (const role of ["resident", "neighbour"] as const)
+    await send(role, `POST /conversations/${chat.id}/messages`, { body: "Good day." });
+  for (const role of ["resident", "neighbour"] as const)
+    await send(role, `POST /conversations/${chat.id}/read`);
+}
+
+async function bookings(send: Send, { resourceId, till, people }: Home): Promise<void> {
+  const book = (inDays: number): Promise<Body> => {
+    const from = Math.floor(Date.now() / HOUR_MS) * HOUR_MS + inDays * DAY_MS;
+    const span = { from: new Date(from), to: new Date(from + HOUR_MS) };
+    return send("resident", "POST /bookings", { resourceId, ...span });
+  };
+  const paymentId = await till.payFor(people.resident, (await book(3)).id);
+  await till.rest.settled();
+  const refund = { amount: 200, reason: "goodwill" };
+  await send("manager", `POST /payments/${paymentId}/refunds`, refund);
+  await send("resident", `POST /bookings/${(await book(4)).id}/cancel`);
+}
+
+async function job(send: Send, { till, people, listing }: Home): Promise<void> {
+  const { resident, provider } = people;
+  const market = new Market(till);
+  const time = workTime(new Date(), 7 * 24);
+  const { id } = await market.booked(resident, provider, listing, time);
+  await market.completed(resident, provider, id);
+  for (const role of ["resident", "provider"] as const)
+    await send(role, `POST /jobs/${id}/reviews`, { stars: 5 });
+}
+
+async function fees(send: Send, { till, planId, buildingId }: Home): Promise<void> {
+  const period = today().slice(0, 7);
+  const run = await send("manager", `POST /charge-plans/${planId}/runs`, { period });
+  await till.rest.settled();
+  await send("manager", `POST /charge-runs/${run.id}/issue`);
+  await till.rest.settled();
+  const { items } = await send("manager", `GET /invoices?buildingId=${buildingId}`);
+  const isOpen = ({ kind, status, rest }: Body): boolean =>
+    kind === "invoice" && status !== "draft" && rest > 0;
+  for (const { id, rest } of items.filter(isOpen))
+    await send("manager", `POST /invoices/${id}/receipts`, {
+      way: "cash",
+      day: today(),
+      amount: rest,
+    });
+}

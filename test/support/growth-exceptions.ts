@@ -1,0 +1,124 @@
+/** The requests that test/system/growth.test.ts allows to read more as data grow, each with its reason. */
+import { nameOf, type Question } from "../../proof/world/history/questions.ts";
+
+export type Fault = "buildings" | "years" | "scan" | "sort";
+
+interface Exception {
+  /** Matches `/path?filter as asker`. */
+  readonly asked: RegExp;
+  /** A collection, or the beginning of its name. */
+  readonly reads: string;
+  readonly growsWith: readonly Fault[];
+  readonly why: string;
+}
+
+const EXCEPTIONS: readonly Exception[] = [
+  {
+    asked: /^\/(users\/me\/export|tickets\/export|earnings\.csv) /,
+    reads: "",
+    growsWith: ["years"],
+    why: "An export holds everything of its person or building.",
+  },
+  {
+    asked: /^\/tickets(\/totals)?(\?\S+)? as resident$/,
+    reads: "tickets.tickets",
+    growsWith: ["years"],
+    why: "A person's own tickets are a few a year. Indexes for each order would cost every ticket more.",
+  },
+  {
+    asked:
+      /^\/tickets\/totals(?!\?(status=(open|in_progress|deferred|resolved)|overdue))/,
+    reads: "tickets.tickets",
+    growsWith: ["years"],
+    why: "Finished tickets are counted too, by their index keys.",
+  },
+  {
+    asked: /^\/tickets\/totals as admin$/,
+    reads: "tickets.tickets",
+    growsWith: ["buildings"],
+    why: "It counts the tickets of all buildings.",
+  },
+  {
+    asked: /^\/tickets\?(status=cancelled|priority|category|teamId|breached|text)/,
+    reads: "tickets.tickets",
+    growsWith: ["years"],
+    why: "It looks for rare tickets among the finished ones too: in the building's index keys, or in 500 hits of a word.",
+  },
+  {
+    asked: /^\/search\b/,
+    reads: "search.documents",
+    growsWith: ["years"],
+    why: "Old texts are hits too. The newest 500 are ranked.",
+  },
+  {
+    asked: /^\/search(\?cursor)? as admin$/,
+    reads: "search.documents",
+    growsWith: ["buildings"],
+    why: "The same, in all buildings.",
+  },
+  {
+    asked: /^\/search\b/,
+    reads: "search.vocabulary",
+    growsWith: ["buildings"],
+    why: "Word forms come from a text index, which has one entry for each building that uses the word, however often.",
+  },
+  {
+    asked: /^\/ops\/(retention|marketplace\/state|billing\/(state|trial-balance))\b/,
+    reads: "",
+    growsWith: ["buildings", "years"],
+    why: "These are totals of the whole installation.",
+  },
+  {
+    asked: /^\/ops\/sagas\b/,
+    reads: "analytics.sagas",
+    growsWith: ["buildings"],
+    why: "It sorts the sagas that are overdue, and reads no others.",
+  },
+  {
+    asked: /^\/buildings\/\{id\}\/debtors /,
+    reads: "billing.invoices",
+    growsWith: ["years"],
+    why: "It sums up the unpaid invoices, and every month of the history leaves one.",
+  },
+  {
+    asked: /^\/(invoices|earnings)\?\S+ as (resident|provider)$/,
+    reads: "billing.",
+    growsWith: ["years"],
+    why: "A filter goes through the person's own invoices or earnings, which are a few a month.",
+  },
+  {
+    asked: /^\/buildings\/\{id\}\/balances\?date /,
+    reads: "billing.balances",
+    growsWith: ["years"],
+    why: "The balance of a day is the sum of the building's days up to it.",
+  },
+  {
+    asked: /^\/buildings\/\{id\}\/fee-corrections\b/,
+    reads: "billing.",
+    growsWith: ["years"],
+    why: "A change of owner may be dated back, so every fee of the building is compared with its payer.",
+  },
+];
+
+/** Lists and reports for which the month leaves nothing to ask about. */
+export const UNANSWERED: readonly string[] = [
+  "/bookings/{id}/cancellation-preview",
+  "/comments/{id}/revisions",
+  "/jobs/{id}/cancellation-preview",
+  "/ops/billing/reconciliation",
+  "/ops/replays/{id}/letters",
+  "/webhook-endpoints/{id}/deliveries",
+];
+
+/** What may grow may be sorted. Nothing may scan a collection. */
+export const isExcused = (
+  question: Question,
+  collection: string,
+  fault: Fault,
+): boolean =>
+  EXCEPTIONS.some(
+    ({ asked, reads, growsWith }) =>
+      asked.test(nameOf(question)) &&
+      collection.startsWith(reads) &&
+      (fault === "sort" || growsWith.includes(fault)),
+  );
