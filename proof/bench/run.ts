@@ -18,6 +18,7 @@ import { b1 } from "./b1-relay.ts";
 import { b2 } from "./b2-latency.ts";
 import { backlog } from "./backlog.ts";
 import { gateways } from "./gateways.ts";
+import { desk, growth, growthAtFullSize } from "./growth.ts";
 import type { Bench } from "./lib/bench.ts";
 import { busyRemark, serverVersions } from "./lib/machine.ts";
 import { readArguments } from "./lib/options.ts";
@@ -38,7 +39,14 @@ const LIBRARY: readonly Bench[] = [
 /** They share installations that run until the end, so nothing follows them. */
 const PRODUCT: readonly Bench[] = [reads, ticket, commands, burst, memory, idle];
 /** They answer the questions of docs/scaling.md and docs/tracing.md. */
-const ON_REQUEST: readonly Bench[] = [backlog, nodes, gateways, streams, tracing];
+const ON_REQUEST: readonly Bench[] = [
+  backlog,
+  nodes,
+  gateways,
+  streams,
+  tracing,
+  growthAtFullSize,
+];
 
 /** The names in earlier releases. */
 const FORMERLY = {
@@ -56,7 +64,7 @@ const FORMERLY = {
 
 run(async () => {
   const argv = process.argv.slice(2);
-  const all = [...LIBRARY, ...ON_REQUEST, ...PRODUCT];
+  const all = [...LIBRARY, growth, desk, ...ON_REQUEST, ...PRODUCT];
   const asked = readArguments(
     argv,
     all.map(({ id }) => id),
