@@ -153,13 +153,14 @@ export class Rest {
   }
 
   async mailedToken(admin: { token: string }, email: string): Promise<string> {
-    const mail = await waitFor(
-      async () =>
-        (await this.as(admin).get(`/ops/deliveries?to=${encodeURIComponent(email)}`)).body
-          .items[0],
-      { message: `an e-mail to ${email}` },
+    const path = `/ops/deliveries?to=${encodeURIComponent(email)}`;
+    // An address may have got invoices before it has a login.
+    const tokenIn = ({ text }: Body): string[] =>
+      /^(ey[\w-]+\.[\w-]+\.[\w-]+)$/m.exec(text)?.slice(1) ?? [];
+    return waitFor<string>(
+      async () => (await this.as(admin).get(path)).body.items.flatMap(tokenIn)[0],
+      { message: `an e-mail with a token to ${email}` },
     );
-    return /^(ey[\w-]+\.[\w-]+\.[\w-]+)$/m.exec(mail.text)?.[1] ?? "";
   }
 
   /** A building with a manager of its own and one unit. */
