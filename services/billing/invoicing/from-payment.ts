@@ -1,6 +1,8 @@
 /** Issues an invoice, already paid, for a successful payment. For a marketplace job, this happens on completion. */
 import { type JobKind, type JobTools, type Settle, type Tx, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
+import { reopenAsReturned } from "../payers/cards.ts";
+import { stillOwed } from "../payers/sales.ts";
 import type { PaymentDoc, RefundDoc } from "../payments/model.ts";
 import { PAYMENTS, REFUNDS } from "../payments/repository.ts";
 import { knownSettings } from "./house.ts";
@@ -98,7 +100,13 @@ async function issuePaid(
     },
     tx.now,
   );
-  const kept = left - (payment.returnedAmount ?? 0);
+  const kept = left - (payment.returnedAmount ? await stillOwed(tx, paymentId) : 0);
   const settle = (invoice: InvoiceDoc) => receive(invoice, kept, tx.now);
-  await issueAll(tx, { settings, kind: "invoice", drafts: [draft], settle });
+  const [issued] = await issueAll(tx, {
+    settings,
+    kind: "invoice",
+    drafts: [draft],
+    settle,
+  });
+  if (issued && payment.returnedAmount) await reopenAsReturned(tx, issued, paymentId);
 }

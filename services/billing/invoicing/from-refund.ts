@@ -7,7 +7,7 @@ import { addReturn, loadCard } from "../payers/cards.ts";
 import { closeBook } from "../payers/close.ts";
 import { bookOf } from "../payers/open.ts";
 import type { PaymentDoc, RefundDoc } from "../payments/model.ts";
-import { PAYMENTS } from "../payments/repository.ts";
+import { PAYMENTS, REFUNDS } from "../payments/repository.ts";
 import { newCreditNote } from "./credit-note.ts";
 import { InvoiceComingError } from "./errors.ts";
 import { invoiceJob, sourceOfPayment } from "./from-payment.ts";
@@ -43,19 +43,23 @@ async function takeRefund(
   tx: Tx<"billing">,
   book: Book,
   invoice: InvoiceDoc,
-  { paymentId, amount }: RefundJob,
+  { refundId, paymentId, amount }: RefundJob,
 ): Promise<number> {
   const { _id, soldBy, total, credited, paid } = invoice;
-  // A provider's sale is on no account.
-  if (soldBy) {
+  const { receipt } = await loadCard(tx, book, paymentId);
+  // The first payment of a provider's sale is on no account.
+  if (soldBy && !receipt) {
     book.invoices.put(receive(invoice, -amount, tx.now));
     const tooMuch = Math.max(0, -restOf(invoice));
     return Math.min(Math.max(0, amount - tooMuch), total - credited);
   }
-  const { receipt } = await loadCard(tx, book, paymentId);
   const taken = receipt ? book.takeBack(receipt._id, amount, _id) : 0;
   const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: paymentId });
   if (payment) await addReturn(tx, book, payment, amount - taken);
+  const refund = await tx.collection<RefundDoc>(REFUNDS).findOne({ _id: refundId });
+  // A cancelled booking is not owed, whichever money has paid its invoice by now.
+  if (refund?.subject.type === "booking" && refund.reason === "cancellation")
+    return Math.min(amount, total - credited);
   return paid - book.invoices.get(_id).paid;
 }
 

@@ -12,7 +12,9 @@ import { closeBook } from "./close.ts";
 import { accountOf, loadPayers } from "./find.ts";
 import { type ItemDoc, newItem } from "./item.ts";
 import { loadAllocations, loadItems } from "./load.ts";
+import { nameJob } from "./name.ts";
 import { bookOf } from "./open.ts";
+import { debtsOf } from "./sales.ts";
 
 const settingsOf = (tx: Tx<"billing">, { buildingId }: PaymentDoc) =>
   tx.collection<SettingsDoc>(SETTINGS).findOne({ _id: buildingId });
@@ -30,14 +32,12 @@ export async function receiveCard(tx: Tx<"billing">, payment: PaymentDoc): Promi
   const stored = await invoiceOf(tx, payment);
   if (!stored) return;
   const { book, invoice } = await bookOf(tx, stored);
-  const { accountId } = invoice;
+  const { accountId, debtIds } = await debtsOf(tx, book, invoice);
   if (!accountId) return;
   const timeZone = (await settingsOf(tx, payment))?.house.timeZone ?? "UTC";
   const day = dayIn(paidAt ?? tx.now, timeZone);
   const about = { buildingId, accountId, currency, amount, day };
-  book.add(newItem({ _id, way: "card", paymentId: _id, ...about }, tx.now), [
-    invoice._id,
-  ]);
+  book.add(newItem({ _id, way: "card", paymentId: _id, ...about }, tx.now), debtIds);
   await closeBook(tx, book);
 }
 
@@ -59,7 +59,10 @@ export async function loadCard(
   };
 }
 
-/** Adds the debt for money that has left and reopens no invoice: that of a job, or more than was left of a receipt. */
+/**
+ * Adds the debt for money that has left and reopens no invoice of the account: that of a job, of a booking that is not
+ * invoiced yet, or more than was left of a receipt.
+ */
 export async function addReturn(
   tx: Tx<"billing">,
   book: Book,
@@ -69,11 +72,14 @@ export async function addReturn(
   if (amount <= 0) return;
   const { _id: paymentId, payerId, account: ledger, buildingId, currency } = payment;
   const settings = await settingsOf(tx, payment);
-  const { name = WORDS[settings?.language ?? "en"].formerResident, address = "" } =
+  const placeholder = WORDS[settings?.language ?? "en"].formerResident;
+  const { name = placeholder, address = "" } =
     (await invoiceOf(tx, payment))?.buyer ?? {};
   const payer = { payerId, ledger, name, address, email: null, unitId: null };
   await loadPayers(tx, book, buildingId, [payer]);
-  const { _id: accountId } = accountOf(book, buildingId, payer);
+  const { _id: accountId, name: known } = accountOf(book, buildingId, payer);
+  if (payerId && known === placeholder)
+    await tx.schedule(nameJob({ accountId, userId: payerId, placeholder }));
   const day = dayIn(tx.now, settings?.house.timeZone ?? "UTC");
   const about = { buildingId, accountId, currency, amount, day, paymentId };
   book.add(
@@ -82,6 +88,19 @@ export async function addReturn(
       tx.now,
     ),
   );
+}
+
+/** For a booking that was just invoiced: what was returned before is open on its invoice, and no longer beside it. */
+export async function reopenAsReturned(
+  tx: Tx<"billing">,
+  invoice: InvoiceDoc,
+  paymentId: string,
+): Promise<void> {
+  const { book } = await bookOf(tx, invoice);
+  const { receipt, returns } = await loadCard(tx, book, paymentId);
+  if (!receipt) return;
+  for (const { _id } of returns) book.takeBack(receipt._id, book.takeBack(_id));
+  await closeBook(tx, book);
 }
 
 /** @param amount below 0 if returned money has come back */

@@ -3,6 +3,7 @@ import type { Tx } from "#backbone";
 import { saveSettled } from "../invoicing/save-settled.ts";
 import type { Book } from "./book.ts";
 import { loadCredits, loadDebts, saveBook } from "./load.ts";
+import { followSales } from "./sales.ts";
 
 /** Lets new credit and new debts find each other, and saves everything. */
 export async function closeBook(tx: Tx<"billing">, book: Book): Promise<void> {
@@ -10,6 +11,7 @@ export async function closeBook(tx: Tx<"billing">, book: Book): Promise<void> {
   await loadDebts(tx, book, debts);
   await loadCredits(tx, book, credits);
   book.settle();
+  await followSales(tx, book);
   await saveBook(tx, book);
   await saveSettled(tx, ...book.invoices.changed);
 }

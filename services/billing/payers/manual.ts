@@ -16,6 +16,7 @@ import { InStatementError, NotManualError } from "./errors.ts";
 import { entryOfManual, type ItemDoc, netOf, signed } from "./item.ts";
 import { loadAccounts, loadAllocations, loadItems } from "./load.ts";
 import { ITEMS } from "./repository.ts";
+import { debtsOf } from "./sales.ts";
 
 /** @throws DayAheadError */
 export function checkDay(day: string, { house }: SettingsDoc, now: Date): void {
@@ -55,6 +56,10 @@ export async function checkNotInStatement(
   if (twin) throw new InStatementError(twin.day);
 }
 
+/** The entries about a provider's job are on no account, so a receipt for it is about its invoice, as a card payment is. */
+const subjectOf = (invoice?: InvoiceDoc): InvoiceDoc["subject"] | undefined =>
+  invoice?.soldBy ? { type: "invoice", id: invoice._id } : invoice?.subject;
+
 /** @param invoice what a receipt pays first; the book has it, and the item's account */
 export async function bookManual(
   tx: Tx<"billing">,
@@ -63,9 +68,9 @@ export async function bookManual(
   invoice?: InvoiceDoc,
 ): Promise<ItemDoc> {
   const account = book.accounts.get(item.accountId);
-  book.add(item, invoice ? [invoice._id] : []);
+  book.add(item, invoice ? (await debtsOf(tx, book, invoice)).debtIds : []);
   await closeBook(tx, book);
-  await postEntry(tx, entryOfManual(item, account, "booked", invoice?.subject));
+  await postEntry(tx, entryOfManual(item, account, "booked", subjectOf(invoice)));
   return book.items.get(item._id);
 }
 
@@ -89,6 +94,6 @@ export async function reverseManual(
   await closeBook(tx, book);
   await reverseReceipts(tx, [_id], { note });
   const account = book.accounts.get(accountId);
-  await postEntry(tx, entryOfManual(item, account, "reversed", invoice?.subject));
+  await postEntry(tx, entryOfManual(item, account, "reversed", subjectOf(invoice)));
   return item;
 }

@@ -1,9 +1,7 @@
 /** Decides from where each earning is paid: from where the customer's money is. */
 import type { Tx } from "#backbone";
 import { activeAccounts } from "../connect/accounts.ts";
-import { sourceOfPayment } from "../invoicing/from-payment.ts";
-import type { InvoiceDoc } from "../invoicing/model.ts";
-import { INVOICES } from "../invoicing/repository.ts";
+import { stillOwed } from "../payers/sales.ts";
 import type { PaymentDoc } from "../payments/model.ts";
 import { PAYMENTS } from "../payments/repository.ts";
 import { type EarningDoc, netOf } from "./model.ts";
@@ -15,7 +13,7 @@ export interface Sources {
 }
 
 /**
- * An earning whose payment was taken back is in neither list until the customer has paid its invoice again.
+ * An earning whose payment was taken back is in neither list until the customer has paid again.
  * Nor is one that was charged for a transfer, while the provider's account takes none: the building never got that money.
  */
 export async function bySource(
@@ -38,15 +36,10 @@ export async function bySource(
         _id === earning.providerUserId && provider === payment?.provider?.name,
     );
     if (payment?.returnedAmount) {
-      if (await isPaidAgain(tx, payment)) sources.byBank.push(earning);
+      if ((await stillOwed(tx, payment._id)) === 0) sources.byBank.push(earning);
     } else if (account && payment?.provider?.account === undefined && netOf(earning) > 0)
       sources.byTransfer.push({ earning, destination: account.ref });
     else if (!payment?.isForTransfer) sources.byBank.push(earning);
   }
   return sources;
 }
-
-const isPaidAgain = async (tx: Tx<"billing">, { _id }: PaymentDoc): Promise<boolean> =>
-  (await tx
-    .collection<InvoiceDoc>(INVOICES)
-    .findOne({ source: sourceOfPayment(_id), status: "paid" })) !== null;

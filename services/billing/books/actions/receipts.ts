@@ -14,6 +14,7 @@ import {
 } from "../../payers/manual.ts";
 import { bookOf } from "../../payers/open.ts";
 import { ITEMS } from "../../payers/repository.ts";
+import { debtsOf } from "../../payers/sales.ts";
 import { ReceiptReversedError } from "../errors.ts";
 import { newReceipt, type ReceiptDoc, viewReceipt } from "../receipt.ts";
 import { RECEIPTS, receipts } from "../repository.ts";
@@ -35,7 +36,7 @@ export const createReceipt = implement(
       };
       const receipt = newReceipt(newId(), invoice, received, tx.now);
       const { _id, buildingId, currency, amount } = receipt;
-      const { accountId } = invoice;
+      const { accountId } = await debtsOf(tx, book, invoice);
       if (!accountId) throw new NothingToPayError();
       const about = { _id, buildingId, accountId, currency, amount, way, day, note };
       const item = newItem({ ...about, isManual: true }, tx.now);
