@@ -44,7 +44,7 @@ export const billing = defineContract({
       "What costs money is paid, invoiced and kept in the books, as the law wants it.",
     data: ["who has sent money to a building's bank account"],
     afterDeletion:
-      "Sums in the books, with the name, flat and text of their invoice or bank transfer. Issued invoices, payouts and bank transfers with name, address and bank account, which nothing leads to from the account any more, and the payer account with its balance. Drafts and the days of fees, without the person.",
+      "Sums in the books, with the name, flat and text of their invoice, bank transfer or payer account. Issued invoices, payouts and bank transfers with name, address and bank account, which nothing leads to from the account any more, and the payer account with its balance. Drafts and the days of fees, without the person.",
     sentTo: [
       {
         who: "Stripe",

@@ -3,16 +3,17 @@
  * unique index over (cause, account); balances are kept beside it in the same transaction. Everything that the
  * journal shows of an entry is stored with it, so that it never changes.
  */
+
+import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { Account, Line } from "./accounts.ts";
 import { addToBalances, ensureBalanceIndexes, slotOf } from "./balances.ts";
 import { isBankDebit, pairJob } from "./bills/debits.ts";
-import { captionsOf, ensureCaptionIndexes, type Caption } from "./books/captions.ts";
+import { type Caption, captionsOf, ensureCaptionIndexes } from "./books/captions.ts";
 import type { Subject } from "./payments/model.ts";
-import { dated, type Dated } from "./periods/calendar.ts";
+import { type Dated, dated } from "./periods/calendar.ts";
 import { holdCalendar } from "./periods/repository.ts";
-import type { Db } from "mongodb";
 
 export const POSTINGS = "postings";
 
@@ -50,6 +51,8 @@ export interface Entry {
   buildingId: string;
   /** When the money moved, if not now: a day (`2026-12-01`) in the building's time zone, or an instant. */
   movedOn?: string | Date;
+  /** The name of the payer's `receivable`, for an entry that concerns them and has no line on it. */
+  payer?: string | undefined;
   /** Replaces what the ledger finds by the cause, the subject and the payer's account. */
   caption?: Partial<Caption>;
 }

@@ -139,5 +139,7 @@ describe("the journal", () => {
   it("refuses an account number for something that is no account", async () => {
     const accountNumbers = { "Bank account": "1800" };
     await rest.ok(422, manager.patch(`${building}/billing`, { accountNumbers }));
+    const connected = { accountNumbers: { "provider_clearing:connected": "1461" } };
+    await rest.ok(200, manager.patch(`${building}/billing`, connected));
   });
 });

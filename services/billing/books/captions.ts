@@ -1,6 +1,6 @@
 /**
  * Finds what the journal says about an entry. It copies only from issued invoices and bank transfers, which the law keeps
- * after a person's erasure too, and never from a draft.
+ * after a person's erasure too, and never from a draft. The caller may add the name of a payer account.
  */
 import type { ClientSession, Db, Document } from "mongodb";
 import { excerpt } from "#backbone/basics";
@@ -8,12 +8,13 @@ import type { Line } from "../accounts.ts";
 import type { InvoiceDoc } from "../invoicing/model.ts";
 import { invoices, settingsOf } from "../invoicing/repository.ts";
 import { transfers } from "../statements/repository.ts";
+import { labelOf } from "./labels.ts";
 
 /** What is not known is empty. */
 export interface Caption {
   /** The number of an invoice or credit note. */
   document: string;
-  /** The payer, or the other side of a bank transfer. */
+  /** The payer, the other side of a bank transfer, or the payment provider. */
   name: string;
   flat: string;
   text: string;
@@ -23,6 +24,7 @@ interface Captioned {
   cause: string;
   subject: { type: string; id: string };
   lines: readonly Line[];
+  payer?: string | undefined;
   caption?: Partial<Caption>;
 }
 
@@ -33,14 +35,13 @@ interface Reading {
 
 /** Characters: the length of a bank transfer's text. */
 const MAX_TEXT = 140;
-const RECEIVABLE = "receivable:";
 
 /** `invoice.issued/{id}` names its own document. */
 const idIn = ({ cause }: Captioned): string => cause.split("/")[1] ?? "";
-const payerOf = ({ lines }: Captioned): string | undefined =>
-  lines
-    .find(({ account }) => account.startsWith(RECEIVABLE))
-    ?.account.slice(RECEIVABLE.length);
+const holderOf = ({ lines }: Captioned, kind: string): string | undefined =>
+  lines.find(({ account }) => account.startsWith(`${kind}:`))?.account.split(":")[1];
+const payerOf = (entry: Captioned): string | undefined =>
+  entry.payer ?? holderOf(entry, "receivable");
 
 const projection = {
   kind: 1,
@@ -98,7 +99,9 @@ export async function captionsOf(
   const placeless = entries.filter(({ subject }) => !bySubject.get(subject.id)?.unitId);
   const homes = await homesOf(reading, buildingId, payersOf(placeless));
   const settings =
-    homes.size > 0 || placeless.length < entries.length
+    homes.size > 0 ||
+    placeless.length < entries.length ||
+    entries.some(({ cause }) => labelOf(cause))
       ? await settingsOf(db).findOne({ _id: buildingId }, options)
       : null;
 
@@ -108,11 +111,15 @@ export async function captionsOf(
     const payer = payerOf(entry) ?? "";
     const charged = bySubject.get(entry.subject.id);
     const home = charged?.unitId ? charged : homes.get(payer);
+    const provider = payer ? undefined : holderOf(entry, "provider_clearing");
+    const label = labelOf(entry.cause)?.[settings?.language ?? "en"];
     const caption = {
       document: document?.number ?? "",
-      name: document?.buyer.name ?? names.get(payer) ?? transfer?.name ?? "",
+      name: document?.buyer.name ?? names.get(payer) ?? transfer?.name ?? provider ?? "",
       flat: flatOf(home, settings?.house.address ?? ""),
-      text: document?.lines[0]?.text ?? transfer?.text ?? "",
+      text: [label, document?.lines[0]?.text ?? transfer?.text]
+        .filter(Boolean)
+        .join(": "),
       ...entry.caption,
     };
     return { ...caption, text: excerpt(caption.text, MAX_TEXT) };

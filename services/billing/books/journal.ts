@@ -9,8 +9,8 @@ export function journalRow(
   accountNumbers: Readonly<Record<string, string>>,
 ) {
   const { day, movedOn, cause, amount, currency, subject } = posting;
-  // Without the id of the person or building. Only tax accounts have a rate.
-  const [account = "", , rate] = posting.account.split(":");
+  // Without the id of the person or building. Tax accounts have a rate, and a clearing account may be `connected`.
+  const [account = "", , variant] = posting.account.split(":");
   return {
     day,
     document: posting.document,
@@ -24,7 +24,8 @@ export function journalRow(
     entry: posting.entryId,
     flat: posting.flat,
     text: posting.text,
-    accountNumber: accountNumbers[`${account}:${rate}`] ?? accountNumbers[account] ?? "",
+    accountNumber:
+      accountNumbers[`${account}:${variant}`] ?? accountNumbers[account] ?? "",
     movedOn: movedOn ?? day,
     late: movedOn === undefined ? "" : "yes",
     subject: `${subject.type}/${subject.id}`,

@@ -56,6 +56,7 @@ export function entriesOf(purse: Purse, home: string, owned: Owned): Entry[] {
     subject,
     currency,
     buildingId,
+    payer: payment?.account,
     movedOn: at,
   });
   const feeAs = (cause: string): Entry => taken(cause, fees(purse.name), fee);

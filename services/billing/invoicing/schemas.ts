@@ -178,9 +178,9 @@ export const Reason = text(300);
 
 export const AccountNumbersSchema = Type.Record(Type.String(), line(20), {
   maxProperties: 50,
-  propertyNames: { pattern: "^[a-z_]{1,30}(:[0-9]{1,5})?$" },
+  propertyNames: { pattern: "^[a-z_]{1,30}(:([0-9]{1,5}|connected))?$" },
   description:
-    "The firm's own account numbers, by the journal's column `account`. `tax:1900` is tax at 19 %; `tax` is any other rate.",
+    "The firm's own account numbers, by the journal's column `account`. `tax:1900` is tax at 19 %; `tax` is any other rate. `provider_clearing:connected` is the building's own account at the payment provider.",
   examples: [{ receivable: "1200", bank: "1800", revenue: "4000", "tax:1900": "3806" }],
 });
 

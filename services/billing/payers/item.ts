@@ -63,9 +63,7 @@ export function entryOfManual(
     subject,
     currency,
     buildingId,
-    ...(subject.type === "account" && {
-      caption: { name: account.name, text: item.note ?? "" },
-    }),
+    ...(subject.type === "account" && { caption: { name: account.name } }),
     ...(step === "booked" && { movedOn: day }),
   };
 }

@@ -32,7 +32,7 @@ export const clearingOf = ({ name, account }: Purse): Account =>
   providerClearing(account === undefined ? name : `${name}:connected`);
 
 export const entryOf = (
-  { subject, currency, buildingId }: PaymentDoc,
+  { subject, currency, buildingId, account }: PaymentDoc,
   cause: string,
   lines: Entry["lines"],
   movedOn?: Date,
@@ -42,6 +42,7 @@ export const entryOf = (
   subject,
   currency,
   buildingId,
+  payer: account,
   ...(movedOn && { movedOn }),
 });
 

@@ -26,6 +26,8 @@ export interface Decided {
   /** Tells apart the parts of one decision. */
   part?: number;
   subject?: Entry["subject"] | undefined;
+  /** Of the payer's account. It counts if there is no invoice to name them. */
+  name?: string;
 }
 
 /** The transfer's version distinguishes repeated decisions. Only taking one back happens today. */
@@ -44,6 +46,7 @@ export function entryOfDecision(transfer: TransferDoc, decided: Decided): Entry 
     subject,
     currency,
     buildingId,
+    ...(decided.name && !decided.subject && { caption: { name: decided.name } }),
     ...(what !== "released" && { movedOn: day }),
   };
 }

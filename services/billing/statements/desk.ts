@@ -100,9 +100,13 @@ export class Desk {
         book.now,
       );
       book.add(item, invoiceIds);
-      const account = receivableOf(book.accounts.get(accountId));
       const what = isCredit ? "matched" : "repaid";
-      const decided = { what, account, amount: signed(item), part } as const;
+      const decided = {
+        what,
+        ...this.#payerOf(item),
+        amount: signed(item),
+        part,
+      } as const;
       this.#decisions.push({ transfer, decided, itemId: item._id });
       this.#learn(accountId, iban);
     }
@@ -229,9 +233,19 @@ export class Desk {
     const { subject } =
       book.invoices.find(book.allocationsOf(item._id).at(-1)?.target.id ?? "") ?? {};
     book.takeBack(item._id);
-    const account = receivableOf(book.accounts.get(item.accountId));
-    const decided = { what, account, amount: -signed(item), part: index, subject };
+    const decided = {
+      what,
+      ...this.#payerOf(item),
+      amount: -signed(item),
+      part: index,
+      subject,
+    };
     this.#decisions.push({ transfer, decided });
+  }
+
+  #payerOf({ accountId }: ItemDoc): { account: Decided["account"]; name: string } {
+    const payer = this.book.accounts.get(accountId);
+    return { account: receivableOf(payer), name: payer.name };
   }
 
   #learn(accountId: string, iban: string | null): void {
