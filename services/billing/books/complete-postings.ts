@@ -1,7 +1,7 @@
 /** Gives the postings of earlier releases their day and caption. They keep the day on which they were posted. */
 import type { Db, Filter } from "mongodb";
 import type { Logger } from "#backbone";
-import { upgradeDocuments } from "#backbone/support";
+import { upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
 import { POSTINGS, type PostingDoc } from "../ledger.ts";
 import { dated, dayIn } from "../periods/calendar.ts";
 import { readCalendar } from "../periods/repository.ts";
@@ -38,7 +38,9 @@ export async function completePostings(
   only: Filter<PostingDoc> = {},
 ): Promise<void> {
   await upgradeDocuments(
-    db.collection<PostingDoc>(POSTINGS).find({ ...only, ...INCOMPLETE }),
+    db
+      .collection<PostingDoc>(POSTINGS)
+      .find({ ...only, ...INCOMPLETE }, WITHOUT_DEADLINE),
     (old) => complete(db, old),
     logger,
   );
