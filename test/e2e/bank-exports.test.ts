@@ -70,6 +70,17 @@ describe("an export with unknown headings", () => {
 });
 
 describe("a CAMT file", () => {
+  it("shows its debits in a dry run, however many credits it has", async () => {
+    const credits = Array.from({ length: 21 }, (_, index) => entry(index + 1));
+    const file = [message(53, [...credits, entry(-9, { text: "Gas" })])];
+    const { body } = await rest.ok(200, upload(file, "&dryRun=true"));
+    expect(body).toMatchObject({ fresh: 21, freshDebits: 1 });
+    expect(body.preview.slice(19)).toMatchObject([
+      { amount: 2_000 },
+      { amount: -900, text: "Gas" },
+    ]);
+  });
+
   it("has a dry run too, and its days can't come again as CSV", async () => {
     const file = [message(53, [entry(7)])];
     const { preview } = (await rest.ok(200, upload(file, "&dryRun=true"))).body;

@@ -87,7 +87,10 @@ export const StatementSchema = Type.Object({
         iban: nullable(Type.String()),
         text: Type.String(),
       }),
-      { description: "In a dry run: the first 20 payments that would be booked." },
+      {
+        description:
+          "In a dry run: the first 20 credits and the first 20 debits (below 0) that would be booked.",
+      },
     ),
   ),
 });

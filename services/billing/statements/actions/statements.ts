@@ -36,8 +36,10 @@ const readFile = inWorker<typeof transfersInFile>(
 const MAX_PREVIEWED = 20;
 const previewOf = (fresh: readonly TransferDoc[]) => ({
   dryRun: true,
-  preview: fresh
-    .slice(0, MAX_PREVIEWED)
+  preview: [1, -1]
+    .flatMap((sign) =>
+      fresh.filter(({ amount }) => amount * sign > 0).slice(0, MAX_PREVIEWED),
+    )
     .map(({ day, amount, currency, name, iban, text }) => ({
       day,
       amount,
