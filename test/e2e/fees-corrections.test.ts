@@ -134,6 +134,22 @@ describe("a payer without a login", () => {
     });
   });
 
+  it("gets an invoice that is written by hand at the address of their account", async () => {
+    const { path } = await newHouse("Fir");
+    const cafe = { name: "Cafe Ltd", email: "cafe@example.com" };
+    const { id: accountId, buildingId } = await post(201, `${path}/payer-accounts`, cafe);
+    const lines = [{ text: "Terrace", unitPrice: 9_000 }];
+    const { id } = await post(201, "/invoices", { buildingId, accountId, lines });
+    const { number } = await post(200, `/invoices/${id}/issue`);
+    await rest.settled();
+    expect(await mailsTo(cafe.email)).toMatchObject([
+      {
+        subject: expect.stringContaining(number),
+        text: expect.stringContaining("Terrace"),
+      },
+    ]);
+  });
+
   it("gets invoice, credit note and reminder by e-mail, or else on paper", async () => {
     const house = await newHouse("Elm");
     const unit = async (name: string) =>

@@ -1,20 +1,40 @@
 /**
- * Finds the e-mail address of a payer without a login, by the unit and the name on the invoice. Invoices keep no copy of
- * it, so a corrected address counts at once, and an erased one is gone.
+ * Finds the e-mail address of a payer without a login, by the unit and the name on the invoice, else on their account.
+ * Invoices keep no copy of it, so a corrected address counts at once, and an erased one is gone.
  */
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { nameKey } from "#shared/text/name-key";
 import type { InvoiceDoc } from "../invoicing/model.ts";
+import { accounts } from "../payers/repository.ts";
 import { feeUnits } from "./repository.ts";
 
-type Charged = Pick<InvoiceDoc, "unitId" | "buyer">;
+type Charged = Pick<InvoiceDoc, "unitId" | "buyer" | "accountId">;
+type AddressOf = (invoice: Charged) => string | undefined;
+interface Tools {
+  db: Db;
+  call: Call;
+}
 
 export async function addressBook(
-  { db, call }: { db: Db; call: Call },
+  tools: Tools,
   buildingId: string,
   charged: readonly Charged[],
-): Promise<(invoice: Charged) => string | undefined> {
+): Promise<AddressOf> {
+  const listed = await listedAddresses(tools, buildingId, charged);
+  const _id = { $in: charged.flatMap(({ accountId }) => accountId ?? []) };
+  const found = await accounts(tools.db)
+    .find({ _id }, { projection: { email: 1 } })
+    .toArray();
+  const emails = new Map(found.map((account) => [account._id, account.email]));
+  return (invoice) => listed(invoice) ?? emails.get(invoice.accountId ?? "") ?? undefined;
+}
+
+async function listedAddresses(
+  { db, call }: Tools,
+  buildingId: string,
+  charged: readonly Charged[],
+): Promise<AddressOf> {
   const unitIds = [...new Set(charged.flatMap(({ unitId }) => unitId ?? []))];
   if (unitIds.length === 0) return () => undefined;
   const [units, { people }] = await Promise.all([
