@@ -5,6 +5,7 @@ import { expectBooksToBalance } from "../../proof/world/court.ts";
 import { Market, workTime } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { PAYOUT_TEXT } from "../../sandbox/funds.ts";
+import { entry, message, payee, payment } from "../support/bank-files.ts";
 import { camt } from "../support/camt.ts";
 import { setUpProviderMoney } from "../support/fixtures/provider-money.ts";
 
@@ -36,6 +37,7 @@ const [SHARED, OWN, TRANSIT] = [
   "provider_clearing:sandbox:connected",
   "payouts_in_transit",
 ];
+const PATS_IBAN = "DE75512108001245126199";
 sandbox.book.funds.pageSize = 2;
 
 /** Imports a statement with one credit. @returns its transfer */
@@ -176,7 +178,10 @@ describe("a building's connected account", () => {
     await wait(DAY_MS);
     expect((await payouts())[0]).toMatchObject({ amount: 4_950, status: "arrived" });
     expect((await get(`${HOUSE}/transfers`)).items[0].status).toBe("ignored");
-    expect((await balances())(OWN)).toBe(0);
+    expect([OWN, `unallocated:${buildingId}`].map(await balances())).toEqual([
+      0, -34_000,
+    ]);
+    await expectBooksToBalance(world, rest, admin);
   });
 
   it("refuses payments while it is restricted, so that they are not pooled", async () => {
@@ -237,7 +242,7 @@ describe("a provider", () => {
       200,
       rest.as(pat).call("PUT", "/payout-account", {
         holder: "Pat",
-        iban: "DE75512108001245126199",
+        iban: PATS_IBAN,
       }),
     );
     expect((await rest.ok(201, run())).body).toMatchObject({
@@ -253,6 +258,26 @@ describe("a provider", () => {
     await till.pay(await till.confirm(ann, await askToPay(reopened)));
     await quiet();
     expect((await rest.ok(201, run())).body).toMatchObject({ amount: 5_400 });
+
+    const bank = (await balances())(`bank:${buildingId}`);
+    const day = clock().toISOString().slice(0, 10);
+    const payments = [payment({ more: payee(PATS_IBAN) })];
+    const file = message(
+      53,
+      [-36, -54].map((sum) => entry(sum, { day, payments })),
+    );
+    await rest.ok(
+      201,
+      rest.as(manager).call("POST", `${HOUSE}/statements?name=a.xml`, Buffer.from(file)),
+    );
+    await quiet();
+    expect((await get(`${HOUSE}/transfers?direction=out`)).items).toMatchObject([
+      { status: "matched" },
+      { status: "matched" },
+    ]);
+    expect(
+      [`bank:${buildingId}`, `outgoing:${buildingId}`].map(await balances()),
+    ).toEqual([bank, 0]);
     await press("payOut");
     expect([SHARED, "payable"].map(await balances())).toEqual([0, 0]);
     await expectBooksToBalance(world, rest, admin);

@@ -1,20 +1,14 @@
 /** A manager orders the building's own repair: no card, no commission, and its cost counts once. */
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "#backbone/basics";
-import { inTransaction } from "#backbone/operations";
-import { createRegistry } from "#shared/domain/registry";
 import { line } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { bank, outgoing } from "../../services/billing/accounts.ts";
-import { credit, debit, postEntry } from "../../services/billing/ledger.ts";
-import { TRANSFERS } from "../../services/billing/statements/repository.ts";
-import { contracts } from "../../services/contracts.ts";
-import { BOB } from "../support/bank-files.ts";
+import { dayIn } from "../../services/billing/periods/calendar.ts";
+import { BOB, entry, message, payee, payment } from "../support/bank-files.ts";
+import { IBAN } from "../support/camt.ts";
 import { code, HOUR, setUpMarketplace } from "../support/fixtures/marketplace.ts";
 
 const {
   clock,
-  world,
   rest,
   market,
   admin,
@@ -71,29 +65,18 @@ async function watch() {
     );
 }
 
-/** Books a debit of the building's bank account. */
-function spend(amount: number, text: string, iban: string | null = null) {
-  const { client, env } = world;
-  const db = client.db(`${env.DB_PREFIX}_billing`);
-  const registry = createRegistry(contracts);
-  const id = newId();
-  return inTransaction<"billing", boolean>(
-    { client, db, service: "billing", registry, now: clock(), cause: {} },
-    async (tx) => {
-      await tx
-        .collection<{ _id: string; key: string; text: string; iban: string | null }>(
-          TRANSFERS,
-        )
-        .insertOne({ _id: id, key: id, text, iban });
-      return postEntry(tx, {
-        cause: `transfer.arrived/${id}`,
-        lines: [debit(outgoing(buildingId), amount), credit(bank(buildingId), amount)],
-        subject: { type: "transfer", id },
-        currency: "EUR",
-        buildingId,
-      });
-    },
+await market.ok(200, rest.as(manager).patch(`${building}/billing`, { iban: IBAN }));
+/** Imports a statement with a debit of today. */
+async function spend(amount: number, text: string, iban?: string): Promise<void> {
+  const day = dayIn(clock(), "Europe/Berlin");
+  const more = iban ? payee(iban) : "";
+  const debit = entry(-amount / 100, { day, payments: [payment({ text, more })] });
+  const file = Buffer.from(message(53, [debit]));
+  await market.ok(
+    201,
+    rest.as(manager).call("POST", `${building}/statements?name=a.xml`, file),
   );
+  await rest.settled();
 }
 
 describe("a job on account", () => {

@@ -31,6 +31,10 @@ export const payment = ({ amount, iban, text, more = "" }: Payment): string =>
       more,
   );
 
+/** For `more` of a debit's payment. */
+export const payee = (iban: string): string =>
+  tag("RltdPties", tag("CdtrAcct", tag("Id", tag("IBAN", iban))));
+
 interface Entry extends Omit<Payment, "amount"> {
   day?: string;
   status?: string;

@@ -1,6 +1,6 @@
 /** Money that the ledger has on the bank account before a statement shows it. The statement must not book it again. */
 import type { Static } from "typebox";
-import { DAY_MS, firstIdAt } from "#backbone/basics";
+import { DAY_MS } from "#backbone/basics";
 import { bank } from "../accounts.ts";
 import { dayIn, dayPlus, daysFrom } from "../invoicing/days.ts";
 import type { SettingsDoc } from "../invoicing/settings.ts";
@@ -100,7 +100,7 @@ async function paidOut(
   const since = new Date(Date.parse(days.$gte) - DAY_MS);
   const runs = await tx
     .collection<RunDoc>(RUNS)
-    .find({ buildingId, _id: { $gte: firstIdAt(since) } })
+    .find({ buildingId, createdAt: { $gte: since } })
     .toArray();
   const refunds = await tx
     .collection<PostingDoc>(POSTINGS)
