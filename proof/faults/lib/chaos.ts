@@ -1,5 +1,5 @@
 /**
- * A chaos run: random faults under a load of REST writes, raw events and residents' tickets. Probe and product nodes
+ * A chaos run: random faults under a load of REST writes, raw events, tickets and money. Probe and product nodes
  * are killed and restarted, and the checker runs at the end.
  */
 import { setTimeout as delay } from "node:timers/promises";
@@ -12,6 +12,7 @@ import type { FaultNode } from "./fault-node.ts";
 import { settle } from "./house.ts";
 import type { Lab } from "./lab.ts";
 import type { ChaosResult } from "./report.ts";
+import { planFees } from "./treasurer.ts";
 
 export interface ChaosOptions {
   seed: number;
@@ -59,15 +60,18 @@ export class Chaos {
     let turn = 0;
     const urlOf = (): string => (fronts[turn++ % fronts.length] as FaultNode).url;
     const settled = await settle(new Rest(urlOf()));
+    const planId = await planFees(settled);
     const residents = Array.from({ length: RESIDENTS }, () =>
       this.#lab.addResident(settled, urlOf),
     );
     const guest = this.#lab.addGuest(settled, urlOf);
     const dealer = this.#lab.addDealer(settled, urlOf);
+    const treasurer = this.#lab.addTreasurer(settled, planId, urlOf);
     const loads = [
       ...residents,
       guest,
       dealer,
+      treasurer,
       this.#lab.load(perSecond, () => this.#lab.rest.write(urlOf())),
       this.#lab.load(perSecond, () => this.#lab.facts.write()),
     ];
@@ -99,7 +103,9 @@ export class Chaos {
       minutes,
       faults: Object.fromEntries(Object.entries(this.#done)),
       kills: this.#kills,
-      tickets: [...residents, guest, dealer].map(({ told }) => told).join("; "),
+      tickets: [...residents, guest, dealer, treasurer]
+        .map(({ told }) => told)
+        .join("; "),
       accepted: verdict.accepted,
       events: verdict.events,
       restP99Ms: percentile(times, 0.99),

@@ -41,6 +41,7 @@ import type { KeptPromise, OwnServers } from "./scenario.ts";
 import type { FaultServers } from "./servers.ts";
 import { type DatabaseOf, openFor, readConsumer, readRows } from "./snapshot.ts";
 import { tokenFindings } from "./token.ts";
+import { Treasurer } from "./treasurer.ts";
 import { Wire } from "./wire.ts";
 
 export const ADMIN_PASSWORD = "correct horse battery";
@@ -93,6 +94,7 @@ export class Lab {
   readonly #inhabitants: Inhabitant[] = [];
   /** The sandbox payment provider. */
   #sandbox: Sandbox | undefined;
+  #treasurer: Treasurer | undefined;
   #wire: Wire | undefined;
   /** Events published before the wire tap was opened. */
   #beforeWire: [eventId: string, copies: number][] = [];
@@ -278,6 +280,13 @@ export class Lab {
     return dealer;
   }
 
+  /** Requires `addGuest` first, and the id from `planFees`. */
+  addTreasurer(settled: Settled, planId: string, urlOf: () => string): Treasurer {
+    this.#treasurer = new Treasurer(settled, planId, urlOf);
+    this.#inhabitants.push(this.#treasurer);
+    return this.#treasurer;
+  }
+
   /** Checks I5 now: every unpublished row must come after the saved resume token. */
   async checkToken(): Promise<void> {
     this.#tokens.push(
@@ -446,6 +455,7 @@ export class Lab {
     return [
       ...(await readBooks(billing, booking)),
       ...(await readDeals(billing, marketplace)),
+      ...((await this.#treasurer?.faults(billing)) ?? []),
     ];
   }
 

@@ -176,7 +176,7 @@ function chaosRuns(chaos: readonly Dated<ChaosResult>[]): string[] {
   };
   return [
     "## Chaos",
-    "`npm run chaos -- --minutes 10 --seed 1` kills or hangs nodes, kills servers and closes connections at random, under load. Every service runs twice.\n" +
+    "`npm run chaos -- --minutes 10 --seed 1` kills or hangs nodes, kills servers and closes connections at random, under load. Every service runs twice. A simulated manager charges fees, records cash, imports statements with reversals and closes periods, while debits bounce; the money is checked at the end.\n" +
       `Measured ${commitOf(chaos)}.`,
     table(
       ["Seed", "Minutes", "Kills", "Writes accepted", "Events", "Quiet after", "Result"],
