@@ -1,6 +1,7 @@
+import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
-import { DAY_S, NotFoundError, checkVersion } from "#backbone/basics";
-import { makeIndexes, type Doc } from "#backbone/support";
+import { checkVersion, DAY_S, NotFoundError } from "#backbone/basics";
+import { type Doc, makeIndexes } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { storedFiles } from "#shared/files/stored-files";
 import type { DocumentDoc } from "./documents/model.ts";
@@ -11,7 +12,6 @@ import { photos } from "./listings/photos.ts";
 import type { ProviderDoc } from "./providers/provider.ts";
 import type { QuoteDoc } from "./quotes/model.ts";
 import type { ReviewDoc } from "./reviews/model.ts";
-import type { Db } from "mongodb";
 
 export const PROVIDERS = "providers";
 export const LISTINGS = "listings";

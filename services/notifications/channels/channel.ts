@@ -38,7 +38,11 @@ export interface Message {
   /** A POST to this URL unsubscribes from this kind of e-mail (RFC 8058). null: not possible. */
   unsubscribeUrl: string | null;
   /** For the app that opens a push message. */
-  data: { template: string; subject: { type: string; id: string } | null; link?: string | null };
+  data: {
+    template: string;
+    subject: { type: string; id: string } | null;
+    link?: string | null;
+  };
   /** Another person named in the text. */
   namedId: string | null;
   /** An earlier attempt may have succeeded although its response was lost. */
