@@ -133,3 +133,23 @@ export const explain = words({
     "Будинок зараз не може приймати оплату карткою. Повідомте управителя.",
   ],
 });
+
+export const onboarding = words({
+  openAccount: [
+    "Open an account at Stripe",
+    "Konto bei Stripe eröffnen",
+    "Відкрити рахунок у Stripe",
+  ],
+  continue: ["Continue at Stripe", "Bei Stripe fortfahren", "Продовжити у Stripe"],
+  needsMore: [
+    "Stripe needs more details.",
+    "Stripe braucht weitere Angaben.",
+    "Stripe потребує додаткових даних.",
+  ],
+});
+
+export const connected = words({
+  onboarding: ["Not finished", "Nicht abgeschlossen", "Не завершено"],
+  active: ["Active", "Aktiv", "Активний"],
+  restricted: ["Restricted", "Eingeschränkt", "Обмежено"],
+});

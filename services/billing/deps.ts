@@ -11,6 +11,8 @@ import { sandboxProvider } from "./payments/providers/sandbox.ts";
 import { stripeProvider } from "./payments/providers/stripe.ts";
 
 export interface BillingDeps {
+  /** Stripe or a sandbox is set up. */
+  hasProvider: boolean;
   /** The provider for new payments. @throws PaymentsOffError */
   provider: () => PaymentProvider;
   /** The provider with which a payment was begun. @throws PaymentsOffError */
@@ -58,6 +60,7 @@ export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): Billi
     return provider;
   };
   return {
+    hasProvider: providers.length > 0,
     provider: () => known(providers[0]),
     providerOf: (name) => known(providers.find((one) => one.name === name)),
     storeWithoutKey: (cause) => backbone.store("billing", cause),

@@ -11,6 +11,7 @@ import { Badge, Page, Row, Rows, type Tone } from "../../ui/page.tsx";
 import { dotted } from "../parts.tsx";
 import { terms } from "../words.ts";
 import { PayoutAccount } from "./account.tsx";
+import { Transfers } from "./transfers.tsx";
 import { statuses, t } from "./words.ts";
 
 type Earning = Answer<"get", "/earnings">["items"][number];
@@ -30,6 +31,7 @@ export default function Earnings(): VNode {
         <Sum status="held" />
       </div>
       <PayoutAccount />
+      <Transfers />
       <Listed from={earnings} empty={t.none}>
         {(all) => (
           <Rows>

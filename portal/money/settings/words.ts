@@ -53,23 +53,6 @@ export const t = words({
     "Kartenzahlungen gehen auf das Konto des Betreibers dieses Portals. Hat das Haus einen anderen Eigentümer, braucht es ein eigenes Konto bei Stripe.",
     "Карткові платежі надходять на рахунок оператора цього порталу. Якщо будинок має іншого власника, йому потрібен власний рахунок у Stripe.",
   ],
-  openAccount: [
-    "Open an account at Stripe",
-    "Konto bei Stripe eröffnen",
-    "Відкрити рахунок у Stripe",
-  ],
-  continue: ["Continue at Stripe", "Bei Stripe fortfahren", "Продовжити у Stripe"],
-  needsMore: [
-    "Stripe needs more details.",
-    "Stripe braucht weitere Angaben.",
-    "Stripe потребує додаткових даних.",
-  ],
-});
-
-export const connected = words({
-  onboarding: ["Not finished", "Nicht abgeschlossen", "Не завершено"],
-  active: ["Active", "Aktiv", "Активний"],
-  restricted: ["Restricted", "Eingeschränkt", "Обмежено"],
 });
 
 export const connectedHelp = words({

@@ -22,7 +22,7 @@ export const connectActions = {
     access: "manager",
     params: byId,
     result: ConnectedAccountSchema,
-    rest: { method: "GET", path: "/buildings/{id}/connected-account" },
+    rest: { method: "GET", path: "/buildings/{id}/connected-account", problems: [409] },
   }),
   onboardBuilding: action({
     summary:
@@ -38,7 +38,7 @@ export const connectActions = {
     access: "user",
     params: {},
     result: ConnectedAccountSchema,
-    rest: { method: "GET", path: "/connected-account" },
+    rest: { method: "GET", path: "/connected-account", problems: [409] },
   }),
   onboardProvider: action({
     summary:

@@ -8,3 +8,7 @@ export const NotAProviderError = forbidden(
   "NOT_A_PROVIDER",
   "Only a verified service provider can open an account at the payment provider.",
 );
+export const ConnectOffError = conflict(
+  "CONNECT_OFF",
+  "There are no connected accounts here, because no payment provider is set up.",
+);

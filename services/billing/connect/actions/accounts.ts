@@ -9,7 +9,7 @@ import type {
   PaymentProvider,
   SeenAccount,
 } from "../../payments/provider.ts";
-import { NotAProviderError } from "../errors.ts";
+import { ConnectOffError, NotAProviderError } from "../errors.ts";
 import { lookLater } from "../follow-account.ts";
 import { type ConnectedDoc, observed, viewConnected } from "../model.ts";
 import { CONNECTED, connected } from "../repository.ts";
@@ -19,10 +19,15 @@ type Context = Pick<
   "params" | "store" | "deps"
 >;
 
+function providerIn(deps: Context["deps"]): PaymentProvider {
+  if (!deps.hasProvider) throw new ConnectOffError();
+  return deps.provider();
+}
+
 async function show({ store, deps }: Omit<Context, "params">, _id: string) {
   const account = await connected(store.db).findOne({
     _id,
-    provider: deps.provider().name,
+    provider: providerIn(deps).name,
   });
   if (!account) throw new NotFoundError("The connected account");
   return viewConnected(account);
@@ -80,7 +85,7 @@ async function onboard(
   { params, store, deps }: Context,
   owner: Omit<AccountRequest, "key">,
 ) {
-  const provider = deps.provider();
+  const provider = providerIn(deps);
   const mine = { _id: owner.ownerId, provider: provider.name };
   const known = await connected(store.db).findOne(mine);
   const seen = await accountAt(provider, known, owner);
