@@ -122,9 +122,16 @@ export async function expectBooksToBalance(
   const [billing, booking] = ["billing", "booking"].map((name) =>
     client.db(`${env.DB_PREFIX}_${name}`),
   );
-  const faults =
-    billing && booking ? await readBooks(billing, booking) : ["There is no database."];
-  if (faults.length > 0) throw new Error(faults.join("\n"));
+  if (!billing || !booking) throw new Error("There is no database.");
+  // A credit note that was asked for while its invoice was being issued is tried again a second later.
+  let faults: string[] = [];
+  await waitFor(
+    async () => {
+      faults = await readBooks(billing, booking);
+      return faults.length === 0;
+    },
+    { message: () => faults.join("\n") },
+  );
   await waitFor(
     async () => {
       const { checked, items } = (

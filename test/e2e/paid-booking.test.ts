@@ -271,8 +271,6 @@ describe("a paid booking", () => {
   });
 
   it("in the end the books balance, and the provider says the same", async () => {
-    // A credit note that was asked for while its invoice was being issued is tried again a little later.
-    await wait(MINUTE);
     await expectBooksToBalance(world, rest, house.admin);
   });
 });
