@@ -98,15 +98,36 @@ const EXCEPTIONS: readonly Exception[] = [
     growsWith: ["years"],
     why: "A change of owner may be dated back, so every fee of the building is compared with its payer.",
   },
+  {
+    asked: /^(\/buildings\/\{id\})?\/payer-accounts\b/,
+    reads: "billing.",
+    growsWith: ["years"],
+    why: "A balance is the sum of its payer's own postings, a few a month. A filter goes through the building's accounts or unpaid invoices.",
+  },
+  {
+    asked: /^\/start as resident$/,
+    reads: "",
+    growsWith: ["years"],
+    why: "It filters the person's own tickets and invoices, as their lists do.",
+  },
+  {
+    asked: /^\/start as admin$/,
+    reads: "",
+    growsWith: ["buildings", "years"],
+    why: "It counts the work of all buildings.",
+  },
 ];
 
 /** Lists and reports for which the month leaves nothing to ask about. */
 export const UNANSWERED: readonly string[] = [
   "/bookings/{id}/cancellation-preview",
+  "/buildings/{id}/connected-account",
   "/comments/{id}/revisions",
+  "/connected-account",
   "/jobs/{id}/cancellation-preview",
   "/ops/billing/reconciliation",
   "/ops/replays/{id}/letters",
+  "/transfers/{id}/suggestions",
   "/webhook-endpoints/{id}/deliveries",
 ];
 

@@ -16,6 +16,11 @@ export async function ensurePaymentIndexes(db: Db): Promise<void> {
       { key: { payerId: 1, _id: -1 } },
       { key: { buildingId: 1, _id: -1 } },
       { key: { status: 1, _id: -1 } },
+      // For the reconciliation, which skips the many payments that were never begun.
+      {
+        key: { status: 1, _id: -1, "provider.ref": 1 },
+        partialFilterExpression: { "provider.ref": { $exists: true } },
+      },
       { key: { "subject.id": 1, _id: -1 } },
       { key: { "provider.ref": 1 }, sparse: true },
       { key: { "provider.account": 1, _id: 1 } },

@@ -40,10 +40,13 @@ const refusals = (db: Db) => db.collection<RefusalDoc>("webhook_refusals");
 
 export async function ensureWebhookIndexes(db: Db): Promise<void> {
   await Promise.all([
-    db.collection<WebhookDoc>(WEBHOOKS).createIndexes([
-      { key: { receivedAt: 1 }, expireAfterSeconds: KEPT_S },
-      { key: { id: 1 }, unique: true },
-    ]),
+    db
+      .collection<WebhookDoc>(WEBHOOKS)
+      .createIndexes([
+        { key: { receivedAt: 1 }, expireAfterSeconds: KEPT_S },
+        { key: { id: 1 }, unique: true },
+        { key: { status: 1, id: 1 } },
+      ]),
     refusals(db).createIndexes([
       { key: { day: 1 } },
       { key: { at: 1 }, expireAfterSeconds: KEPT_S },
