@@ -244,7 +244,7 @@ export const SETTINGS = {
   },
   RATE_LIMIT_AUTH_PER_MINUTE: {
     read: integer(60, 0, 10_000_000),
-    help: "The same for the /auth routes.",
+    help: "The same for the /auth routes that need no login, except /auth/refresh.",
   },
   HSTS_SECONDS: {
     read: integer(0, 0, 63_072_000),
