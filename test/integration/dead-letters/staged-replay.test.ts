@@ -30,8 +30,11 @@ function until(id: string, what: string, holds: (operation: Detail) => boolean) 
   let last: Detail | undefined;
   return waitFor(
     async () => {
-      last = await shown(id);
-      return holds(last) ? last : undefined;
+      // A 503 asks the client to try again, and a starved machine gives one.
+      last = await shown(id).catch((error) =>
+        error.status === 503 ? last : Promise.reject(error),
+      );
+      return last && holds(last) ? last : undefined;
     },
     { message: () => `${what}, but the operation is ${JSON.stringify(last)}` },
   );
