@@ -1,6 +1,7 @@
 /** Requests through the generated client. Paths are those of the API reference, without `/api/v1`. */
 import { createClient, type paths } from "../../clients/typescript/src/index.ts";
 import { keyOf } from "./keys.ts";
+import { pause } from "./pause.ts";
 import { ApiError, isPassing } from "./problem.ts";
 import { accessToken, IN_COOKIE } from "./session.ts";
 
@@ -87,12 +88,12 @@ async function send(
     if (token && !refused && STALE.includes(error.code)) return once(token);
     throw error;
   };
-  for (const pause of isRepeatable(method, path) ? PAUSES_MS : []) {
+  for (const ms of isRepeatable(method, path) ? PAUSES_MS : []) {
     try {
       return await once();
     } catch (error) {
       if (!isPassing(error)) throw error;
-      await new Promise((resolve) => setTimeout(resolve, pause));
+      await pause(ms);
     }
   }
   return once();

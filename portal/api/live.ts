@@ -1,6 +1,7 @@
 /** Follows the stream of changes. */
 import { changes } from "../../clients/typescript/src/index.ts";
 import { queries } from "./hooks.ts";
+import { pause } from "./pause.ts";
 import { accessToken } from "./session.ts";
 
 /** A burst of changes is read once. */
@@ -30,7 +31,7 @@ export async function followChanges(signal: AbortSignal): Promise<void> {
     } catch {
       // Reading again also notices a session that has ended.
       if (!signal.aborted) changed();
-      await new Promise((resolve) => setTimeout(resolve, AFTER_REFUSAL_MS));
+      await pause(AFTER_REFUSAL_MS);
     }
   }
 }

@@ -1,5 +1,5 @@
 /** The login. The access token lives in memory; the refresh token is a cookie that scripts can't read. */
-import { createClient } from "../../clients/typescript/src/index.ts";
+import { createClient, type Tokens } from "../../clients/typescript/src/index.ts";
 import { ApiError } from "./problem.ts";
 
 /** No secret: it saves a request without a login, and tells other tabs of a logout. */
@@ -12,11 +12,6 @@ let access: { token: string; until: number } | undefined;
 let renewing: Promise<void> | undefined;
 
 export const isLoggedIn = (): boolean => localStorage.getItem(MARK) !== null;
-
-interface Tokens {
-  accessToken: string;
-  expiresIn: number;
-}
 
 function keep({ accessToken, expiresIn }: Tokens): void {
   const ms = expiresIn * 1000;

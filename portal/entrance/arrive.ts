@@ -1,4 +1,5 @@
 import { api } from "../api/api.ts";
+import { pause } from "../api/pause.ts";
 import { rememberBuilding } from "../shell/person.ts";
 
 const PAUSE_MS = 250;
@@ -10,6 +11,6 @@ export async function arriveIn(buildingId: string): Promise<void> {
   for (let tries = 0; tries < TRIES; tries++) {
     const { memberships, roles } = await api.get("/users/me");
     if ([...memberships, ...roles].some((one) => one.buildingId === buildingId)) return;
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+    await pause(PAUSE_MS);
   }
 }
