@@ -2,7 +2,7 @@
  * `npm run faults`: the faults of docs/faults.md, done to real processes on private servers.
  *
  *   npm run faults -- 7             one row, or several: 1 3 12, or names: broker-restart
- *   npm run faults -- --short       the short form, as `npm run test:system` runs it
+ *   npm run faults -- --short       the short form, as `npm run test:system` runs it: without limits on durations
  *   npm run faults -- --alone       without the whole product beside the probes (so does most of the short form)
  *   npm run faults -- --list        what there is
  *   npm run faults -- --mutants     makes the known mistakes in a copy of the code; each has to be noticed
@@ -22,7 +22,12 @@ import { loadScenarios, selectScenarios } from "./lib/catalog.ts";
 import { mutants } from "./lib/mutants.ts";
 import { keepReport, type Run, writePage } from "./lib/report.ts";
 import { runMutants } from "./lib/run-mutants.ts";
-import { openLabs, resultText, runScenario } from "./lib/run-scenario.ts";
+import {
+  type Conditions,
+  openLabs,
+  resultText,
+  runScenario,
+} from "./lib/run-scenario.ts";
 import type { Result, Scenario } from "./lib/scenario.ts";
 import { startFaultServers } from "./lib/servers.ts";
 
@@ -61,7 +66,10 @@ run(async () => {
   const results = await runAll(wanted, {
     reported,
     keep: values.keep,
-    isAlone: ({ short }) => values.alone || (values.short && short === "alone"),
+    conditionsOf: ({ short }) => ({
+      isAlone: values.alone || (values.short && short === "alone"),
+      isShared: values.short,
+    }),
   });
   if (values.out) writeFileSync(values.out, JSON.stringify(results));
   process.exit(results.every(({ passed }) => passed) ? 0 : 1);
@@ -111,11 +119,11 @@ async function runAll(
   {
     reported,
     keep,
-    isAlone,
+    conditionsOf,
   }: {
     reported: Run | undefined;
     keep: boolean;
-    isAlone: (scenario: Scenario) => boolean;
+    conditionsOf: (scenario: Scenario) => Conditions;
   },
 ): Promise<Result[]> {
   const results: Result[] = [];
@@ -140,7 +148,7 @@ async function runAll(
   if (keep) say(`logs and data: ${servers.dataDir}`);
   try {
     for (const scenario of wanted) {
-      const result = await runScenario(scenario, servers, isAlone(scenario));
+      const result = await runScenario(scenario, servers, conditionsOf(scenario));
       // Results after an interruption are meaningless. The interrupt handler exits after cleaning up.
       if (interrupted) await new Promise(() => {});
       results.push(result);

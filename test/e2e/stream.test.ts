@@ -162,7 +162,7 @@ describe("the stream", () => {
     expect(bob.events).not.toContainEqual(["ticket.created", id]);
   });
 
-  it("ends within a second when a role is taken, and when somebody signs out", async () => {
+  it("ends before its next check when a role is taken, and when somebody signs out", async () => {
     const worker = await rest.newPerson(all.admin, "Wim");
     const role = { role: "staff", buildingId: all.buildingId };
     await rest.ok(200, rest.as(all.admin).post(`/users/${worker.id}/roles`, role));
@@ -181,7 +181,8 @@ describe("the stream", () => {
       const end = await listener.hears(({ event }) => event === "end");
       expect(end.data).toEqual({ reason: "signed_out" });
       await listener.ends();
-      expect(performance.now() - since).toBeLessThan(1_000);
+      // The first periodic check comes after 30 s at the earliest.
+      expect(performance.now() - since).toBeLessThan(15_000);
     }
   });
 

@@ -12,7 +12,7 @@ import {
   readReport,
   withRun,
 } from "../../proof/faults/lib/report.ts";
-import type { Scenario } from "../../proof/faults/lib/scenario.ts";
+import { type Scenario, withoutSpeed } from "../../proof/faults/lib/scenario.ts";
 import { hasReached } from "../../proof/faults/lib/token.ts";
 import { ROOT } from "../../proof/world/root.ts";
 
@@ -32,6 +32,15 @@ describe("the suite's own pieces", () => {
     expect(names(["12"])).toEqual(["b", "c"]);
     expect(names(["c", "1"])).toEqual(["a", "c"]);
     expect(names(["2", "a", "x"])).toEqual({ wrong: ["2", "x"] });
+  });
+
+  it("holds a shared machine to counts and memory, not to durations", () => {
+    const promises = ["s", "messages", "ms", "MB", ""].map((unit) => ({ unit }));
+    expect(withoutSpeed(promises).map(({ unit }) => unit)).toEqual([
+      "messages",
+      "MB",
+      "",
+    ]);
   });
 
   it("compares a resume token with a cluster time", () => {

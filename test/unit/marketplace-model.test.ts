@@ -99,10 +99,10 @@ describe("contact data in texts", () => {
   ])("%s: %s", (text, shown) => expect(maskContacts(text)).toBe(shown));
 
   it("are looked for in linear time", () => {
-    const since = performance.now();
+    const before = process.threadCpuUsage();
     for (const piece of ["a.", "0 1", "+1 ", "(at)", "a@a."])
       maskContacts(piece.repeat(5_000 / piece.length));
-    expect(performance.now() - since).toBeLessThan(500);
+    expect(process.threadCpuUsage(before).user / 1_000).toBeLessThan(500);
   });
 });
 

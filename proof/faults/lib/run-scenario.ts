@@ -6,7 +6,7 @@ import type { Domain } from "../probe/domains.ts";
 import { isClean, told, type Verdict } from "./checker.ts";
 import { Lab } from "./lab.ts";
 import { promiseText } from "./report.ts";
-import type { Result, Scenario } from "./scenario.ts";
+import { type Result, type Scenario, withoutSpeed } from "./scenario.ts";
 import type { FaultServers } from "./servers.ts";
 
 const DEADLINE_MS = 120_000;
@@ -14,13 +14,20 @@ const DEADLINE_MS = 120_000;
 /** Labs that are open or about to be: closed when the run is interrupted. */
 export const openLabs = new Set<Promise<Lab>>();
 
-/** Never rejects. @param alone don't run the product alongside, even if the scenario allows it */
+export interface Conditions {
+  /** The product does not run alongside, even if the scenario allows it. */
+  readonly isAlone: boolean;
+  /** Other tests share the machine. */
+  readonly isShared: boolean;
+}
+
+/** Never rejects. */
 export async function runScenario(
   scenario: Scenario,
   servers: FaultServers,
-  alone: boolean,
+  { isAlone, isShared }: Conditions,
 ): Promise<Result> {
-  const without = scenario.alone ?? (alone ? "so asked" : undefined);
+  const without = scenario.alone ?? (isAlone ? "so asked" : undefined);
   const since = performance.now();
   const { row, name, fault, nearest = null, deadlineMs = DEADLINE_MS } = scenario;
   const result: Result = {
@@ -54,7 +61,7 @@ export async function runScenario(
     result.verdict ??= (await lab?.check(5_000).catch(() => null)) ?? null;
   }
   if (lab) {
-    result.promises = lab.promises;
+    result.promises = isShared ? withoutSpeed(lab.promises) : lab.promises;
     await lab.close().catch((error: unknown) => {
       result.error ??= `could not be cleared away: ${messageOfError(error)}`;
     });

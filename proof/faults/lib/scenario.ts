@@ -62,6 +62,10 @@ export interface KeptPromise {
   kept: boolean;
 }
 
+/** On a shared machine a duration measures the neighbours. What never heals still fails, at its scenario's deadline. */
+export const withoutSpeed = (promises: readonly KeptPromise[]): KeptPromise[] =>
+  promises.filter(({ unit }) => unit !== "s" && unit !== "ms");
+
 export interface Result {
   row: number;
   name: string;
