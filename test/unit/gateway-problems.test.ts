@@ -3,6 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { MongoNetworkError } from "mongodb";
 import { InvalidInputError, NotFoundError, RateLimitedError } from "#backbone/basics";
 import { KeyInUseError } from "../../mixins/idempotency/errors.ts";
+import { PaymentsOffError } from "../../services/billing/payments/errors.ts";
 import { problemOf } from "../../services/gateway/problem.ts";
 import {
   bearerOf,
@@ -43,6 +44,10 @@ describe("problems", () => {
       "request-1",
     ]);
     expect(JSON.stringify(problem)).not.toMatch(/secret|10\.0\.0\.7|nodeID/);
+  });
+
+  it("a missing payment provider is told, because asking again does not help", () => {
+    expect(problemOf(new PaymentsOffError(), "r").problem.code).toBe("PAYMENTS_OFF");
   });
 
   it("what an operator has to know of an outage is told as it is", () => {

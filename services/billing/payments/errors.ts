@@ -66,6 +66,7 @@ export const isUnknownThere = (error: unknown): boolean =>
 export const PaymentsOffError = unavailable(
   "PAYMENTS_OFF",
   "Nothing can be paid here at the moment: no payment provider is set up (STRIPE_SECRET_KEY).",
+  { tellReason: true },
 );
 /**
  * There was no usable response, so the outcome is unknown. Retry with the same idempotency key.
