@@ -130,6 +130,10 @@ export async function download<M extends "get" | "post", P extends Path<M>>(
 ): Promise<void> {
   const { data } = await send(method, path, input, "blob");
   const href = URL.createObjectURL(data as Blob);
-  Object.assign(document.createElement("a"), { href, download: name }).click();
+  saveAs(name, href);
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+export function saveAs(name: string, href: string): void {
+  Object.assign(document.createElement("a"), { href, download: name }).click();
 }

@@ -1,7 +1,7 @@
 import { Download } from "lucide-preact";
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
-import { api, type BuildingDocument } from "../api/api.ts";
+import { api, type BuildingDocument, saveAs } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { day } from "../language/format.ts";
 import { manages, usePerson } from "../shell/person.ts";
@@ -19,10 +19,7 @@ export default function OneDocument({ id }: { id: string }): VNode {
   // The link to the file lasts some minutes only, so a new one is asked for.
   async function save(): Promise<void> {
     const { file } = await api.get("/documents/{id}", { path: { id } });
-    Object.assign(document.createElement("a"), {
-      href: file.url,
-      download: file.name,
-    }).click();
+    saveAs(file.name, file.url);
   }
   return (
     <Page title={found.data?.title ?? t.documents} back="/app/documents">
