@@ -39,6 +39,7 @@ describe("danger", () => {
     ["Lift\nWe are stuck inside and nobody answers", "trapped"],
     ["The key broke and I am locked in", "trapped"],
     ["The flat is flooded, do I call the insurance?", "water"],
+    ["Water is running out under the sink, the bucket is full every two minutes", "water"],
     ["Die Haustuer schliesst nicht", "entrance"],
   ])("is not talked away by other words: %s", (text, kind) =>
     expect(dangersIn(text)[0]?.kind).toBe(kind),
@@ -51,6 +52,9 @@ describe("danger", () => {
     "The painters from Miller & Co have left their ladder",
     "The lift is stuck, nobody is inside",
     "Cigarette smoke comes from the balcony below",
+    "Leaking tap\nWater has been dripping under the kitchen sink since Monday, and the floor of the cupboard is swelling. We have put a bucket there.",
+    "Leak under the basin\nA little water collects on the floor each day, I keep a towel there.",
+    "Тече під мийкою\nПід мийкою потроху капає вода, підставили відро, виливаємо раз на день.",
     "Please don't close the front door so loudly",
     "",
   ])("is not in: %s", (text) => expect(dangersIn(text)).toEqual([]));
