@@ -37,8 +37,8 @@ export const b1: Bench = {
   })),
   limit:
     "mongod, RabbitMQ and Node on two cores that are all in use. Inserting a row and reading it from the change stream " +
-    "costs MongoDB 8.0 some 65 µs of processor, its receipt 1 to 15 (in batches of 500 and 20); the mark in each row " +
-    "that receipts have replaced cost 220, because every update wakes the change stream.",
+    "costs MongoDB 8.0 some 65 µs of processor, its receipt 1 to 15 (in batches of 500 and 20). A mark in each row " +
+    "would cost 220, because every update wakes the change stream.",
   async open(options) {
     const lab = await openLab();
     const broker = await lab.world.startBroker({

@@ -82,10 +82,7 @@ const growthOf = (id: string, small: Size, large: Size): Bench => ({
   maxRounds: 3,
   // Finding the questions has asked them all.
   warmUp: false,
-  // Reports include the exports, which hold everything.
-  goals: KINDS.filter((kind) => kind !== "reports").map((kind) =>
-    ratio(kind, nameOfSize(large), nameOfSize(small), 1.5),
-  ),
+  goals: KINDS.map((kind) => ratio(kind, nameOfSize(large), nameOfSize(small), 1.5)),
   limit:
     "A page reads its rows from an index, whatever else is stored. The search ranks the newest 500 hits, and exports " +
     "and totals read what they cover, so these grow with a building's own past ([which](scaling.md#reads)).",

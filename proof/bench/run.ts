@@ -38,8 +38,9 @@ const LIBRARY: readonly Bench[] = [
 ];
 /** They share installations that run until the end, so nothing follows them. */
 const PRODUCT: readonly Bench[] = [reads, ticket, commands, burst, memory, idle];
-/** They answer the questions of docs/scaling.md and docs/tracing.md. */
+/** They answer the questions of docs/scaling.md, docs/ticket-desk.md and docs/tracing.md. */
 const ON_REQUEST: readonly Bench[] = [
+  desk,
   backlog,
   nodes,
   gateways,
@@ -64,7 +65,7 @@ const FORMERLY = {
 
 run(async () => {
   const argv = process.argv.slice(2);
-  const all = [...LIBRARY, growth, desk, ...ON_REQUEST, ...PRODUCT];
+  const all = [...LIBRARY, growth, ...ON_REQUEST, ...PRODUCT];
   const asked = readArguments(
     argv,
     all.map(({ id }) => id),

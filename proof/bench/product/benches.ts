@@ -109,8 +109,8 @@ export const burst: Bench = {
   ],
   limit:
     "What tickets cannot share: the request, and some fifty documents ([decision 15](adr/0015-every-delivery-has-an-inbox-" +
-    "entry.md) lists them), and each of the text's 40 words enters four indexes. The three processes and the clients share" +
-    " the cores.",
+    "entry.md) lists them), and each of the text's 40 words enters four indexes. Of the node's time, the driver and the " +
+    "sockets take two fifths, reading the text for danger and triage a sixth, and garbage collection a tenth.",
   open: (options) =>
     onEachSide(options, async (estate) => {
       let tookMs = Number.NaN;

@@ -90,6 +90,8 @@ export class Estate {
     );
     if (status !== 201)
       throw new Error(`POST /tickets: ${status} ${JSON.stringify(body)}`);
+    // Its alerts would be other work than that of the commit beside it.
+    if (body.priority === "urgent") throw new Error("The ticket was taken for a danger.");
   }
 
   /** A pause of an overloaded machine must not pass for the end. */
