@@ -16,7 +16,7 @@ resources:
 images:
   - name: residents
     newName: registry.example.com/residents
-    newTag: "0.1.0"
+    newTag: "1.0.0"
 configMapGenerator:
   - name: residents-settings
     behavior: merge
