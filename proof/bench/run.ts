@@ -38,7 +38,7 @@ const LIBRARY: readonly Bench[] = [
 ];
 /** They share installations that run until the end, so nothing follows them. */
 const PRODUCT: readonly Bench[] = [reads, ticket, commands, burst, memory, idle];
-/** They answer the questions of docs/scaling.md, docs/ticket-desk.md and docs/tracing.md. */
+/** They answer the questions of docs/scaling.md, docs/portal.md and docs/tracing.md. */
 const ON_REQUEST: readonly Bench[] = [
   desk,
   backlog,
