@@ -7,7 +7,7 @@
  *   npm run bindings -- --remove        after the last node of the earlier version has stopped
  *   RABBITMQ_ROOT_URL, EVENTS_VHOST     management API with login; default: the server of `npm start`
  */
-import { join } from "node:path";
+import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import {
   type BindingSpec,
@@ -20,14 +20,11 @@ import { createRegistry } from "#shared/domain/registry";
 import { contracts } from "../services/contracts.ts";
 import { commandLine } from "./lib/command-line.ts";
 import { WORK_DIR } from "./lib/folders.ts";
+import { intoEnvironment } from "./lib/load-settings.ts";
 import { readRunFile } from "./lib/run-file.ts";
 import { run, StartError, say } from "./lib/say.ts";
+import { type Management, managementOf } from "./lib/teams/management.ts";
 
-interface Management {
-  api: string;
-  vhost: string;
-  authorization: string;
-}
 interface Binding {
   destination: string;
   destination_type: string;
@@ -39,19 +36,17 @@ run(async () => {
   const { values } = parseArgs({
     options: { remove: { type: "boolean", default: false } },
   });
-  const management = managementOf(process.env);
-  const { vhost } = management;
-  const found = (await ask(
-    management,
-    "GET",
-    `exchanges/${vhost}/${EVENTS_EXCHANGE}/bindings/source`,
-  )) as Binding[];
+  const api = reach();
+  const { vhost } = api;
+  const source = ["exchanges", vhost, EVENTS_EXCHANGE, "bindings", "source"];
+  const found = await api.get<Binding[]>(source);
+  const queues = await api.get<FoundQueue[]>(["queues", vhost]);
+  if (!found || !queues)
+    throw new StartError(
+      `the vhost ${vhost} has no exchange ${EVENTS_EXCHANGE}`,
+      "set EVENTS_VHOST to the vhost of AMQP_URL",
+    );
   const bindings = found.filter(({ destination_type }) => destination_type === "queue");
-  const queues = (await ask(
-    management,
-    "GET",
-    `queues/${vhost}?columns=name,arguments,consumers`,
-  )) as FoundQueue[];
   const stale = staleIn(
     { queues, bindings: bindings.map(specOf) },
     topologyOf(createRegistry(contracts)),
@@ -61,10 +56,11 @@ run(async () => {
       `${queue}: this version's services do not consume it; delete it with its .dlq and .retry.* once it is empty`,
     );
   for (const { queue, pattern } of stale.bindings) {
-    const binding = bindings.find(
+    const { properties_key: key } = bindings.find(
       (one) => one.destination === queue && one.routing_key === pattern,
     ) as Binding;
-    if (values.remove) await unbind(management, binding);
+    if (values.remove)
+      await api.delete(["bindings", vhost, "e", EVENTS_EXCHANGE, "q", queue, key]);
     say(
       `${queue} <- ${pattern}: ${values.remove ? "removed" : "not in the contracts of this version"}`,
     );
@@ -82,46 +78,10 @@ const specOf = ({ destination, routing_key }: Binding): BindingSpec => ({
   pattern: routing_key,
 });
 
-function unbind(
-  { vhost, ...management }: Management,
-  { destination, properties_key }: Binding,
-): Promise<unknown> {
-  const path = `bindings/${vhost}/e/${EVENTS_EXCHANGE}/q/${encodeURIComponent(destination)}/${encodeURIComponent(properties_key)}`;
-  return ask({ vhost, ...management }, "DELETE", path);
-}
-
-function managementOf(env: NodeJS.ProcessEnv): Management {
-  const running = readRunFile(env.DATA_DIR ?? join(WORK_DIR, ".data"));
-  const { RABBITMQ_ROOT_URL, EVENTS_VHOST } = env;
-  const address = RABBITMQ_ROOT_URL ?? running?.managementUrl;
-  if (!address)
-    throw new StartError(
-      "no RabbitMQ is known",
-      `set RABBITMQ_ROOT_URL, or run \`${commandLine("start")}\``,
-    );
-  const login = new URL(RABBITMQ_ROOT_URL ?? running?.amqpUrl ?? address);
-  const vhost =
-    EVENTS_VHOST ??
-    (RABBITMQ_ROOT_URL ? "events" : decodeURIComponent(login.pathname.slice(1)));
-  const text = `${decodeURIComponent(login.username)}:${decodeURIComponent(login.password)}`;
-  return {
-    api: `${new URL(address).origin}/api`,
-    vhost: encodeURIComponent(vhost),
-    authorization: `Basic ${Buffer.from(text).toString("base64")}`,
-  };
-}
-
-async function ask(
-  { api, authorization }: Management,
-  method: string,
-  path: string,
-): Promise<unknown> {
-  const answer = await fetch(`${api}/${path}`, { method, headers: { authorization } });
-  const text = await answer.text();
-  if (!answer.ok)
-    throw new StartError(
-      `RabbitMQ refused ${method} ${path}: ${answer.status} ${text}`,
-      "RABBITMQ_ROOT_URL needs the login of an administrator, and EVENTS_VHOST a vhost that is there",
-    );
-  return text ? JSON.parse(text) : undefined;
+function reach(): Management {
+  intoEnvironment(WORK_DIR, ["RABBITMQ_ROOT_URL", "EVENTS_VHOST", "DATA_DIR"]);
+  const { RABBITMQ_ROOT_URL, DATA_DIR } = process.env;
+  const dataDir = resolve(WORK_DIR, DATA_DIR || ".data");
+  const own = RABBITMQ_ROOT_URL ? undefined : readRunFile(dataDir)?.amqpUrl;
+  return managementOf(process.env, dataDir, URL.parse(own ?? ""));
 }

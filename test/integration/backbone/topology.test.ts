@@ -1,5 +1,8 @@
 /** What is declared at a real broker, what an earlier version has left there, and what others have. */
 import { execFile } from "node:child_process";
+import { rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
@@ -114,16 +117,18 @@ describe("the topology", () => {
     const { username, password } = new URL(amqpUrl);
     const root = new URL(managementUrl);
     Object.assign(root, { username, password });
+    const file = join(tmpdir(), `${vhost.name}-root-url`);
+    writeFileSync(file, root.href);
     const env = {
       ...process.env,
-      RABBITMQ_ROOT_URL: root.href,
+      RABBITMQ_ROOT_URL_FILE: file,
       EVENTS_VHOST: vhost.name,
     };
     const { stdout } = await promisify(execFile)(
       process.execPath,
       ["scripts/bindings.ts", ...args],
       { env },
-    );
+    ).finally(() => rmSync(file));
     return stdout;
   }
 });
