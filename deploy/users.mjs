@@ -25,6 +25,7 @@ const { source, faults } = fromFiles(process.env, [
   "EVENTS_PASSWORD",
   "TRANSPORTER_PASSWORD",
   "ACCOUNT_SUFFIX",
+  "DB_PREFIX",
 ]);
 if (faults.length > 0) fail(`Invalid settings: ${faults.join("; ")}.`);
 const settingOf = (name) => source[name]?.trim();

@@ -15,6 +15,7 @@ import { json } from "node:stream/consumers";
 const namespace = process.env.NAMESPACE || "residents";
 const prefix = process.env.DB_PREFIX || "app";
 const password = () => randomBytes(24).toString("base64url");
+const given = (name) => process.env[name] || password();
 const members = [0, 1, 2];
 const CA = "/run/tls/ca.crt";
 
@@ -22,23 +23,23 @@ function mongo(user, secret) {
   const hosts = members.map(
     (n) => `mongodb-${n}.mongodb-svc.${namespace}.svc.cluster.local:27017`,
   );
-  return `mongodb://${user}:${secret}@${hosts}/?replicaSet=mongodb&authSource=admin&tls=true&tlsCAFile=${CA}`;
+  return `mongodb://${user}:${encodeURIComponent(secret)}@${hosts}/?replicaSet=mongodb&authSource=admin&tls=true&tlsCAFile=${CA}`;
 }
 function rabbit(vhost, secret) {
   const hosts = members.map(
     (n) => `rabbitmq-server-${n}.rabbitmq-nodes.${namespace}.svc`,
   );
-  return `amqps://residents-${vhost}:${secret}@${hosts}/${vhost}?cacertfile=${CA}`;
+  return `amqps://residents-${vhost}:${encodeURIComponent(secret)}@${hosts}/${vhost}?cacertfile=${CA}`;
 }
 
 /** The secrets for `production/` by name. */
 function made() {
   const passwords = {
     mongoRoot: password(),
-    mongoNode: password(),
+    mongoNode: given("MONGO_NODE_PASSWORD"),
     rabbitRoot: password(),
-    events: password(),
-    transporter: password(),
+    events: given("EVENTS_PASSWORD"),
+    transporter: given("TRANSPORTER_PASSWORD"),
   };
   return {
     // Settings of the nodes, one file each. Empty ones are omitted.
@@ -66,7 +67,7 @@ function made() {
       ACCOUNT_SUFFIX: "",
     },
     "residents-keda": {
-      host: `amqps://residents-events:${passwords.events}@rabbitmq.${namespace}.svc:5671/events`,
+      host: `amqps://residents-events:${encodeURIComponent(passwords.events)}@rabbitmq.${namespace}.svc:5671/events`,
       tls: "enable",
     },
     "mongodb-root": { password: passwords.mongoRoot },
@@ -95,7 +96,7 @@ function renewed({ items }) {
   const before = setup.ACCOUNT_SUFFIX;
   setup.ACCOUNT_SUFFIX = before ? "" : "-b";
   for (const name of ["MONGO_NODE_PASSWORD", "EVENTS_PASSWORD", "TRANSPORTER_PASSWORD"]) {
-    const login = `${before}:${setup[name]}@`;
+    const login = `${before}:${encodeURIComponent(setup[name])}@`;
     setup[name] = password();
     const next = `${setup.ACCOUNT_SUFFIX}:${setup[name]}@`;
     for (const values of Object.values(present))

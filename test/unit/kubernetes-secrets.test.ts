@@ -97,6 +97,23 @@ describe("the secrets of secrets.mjs", () => {
     );
   });
 
+  it("log the nodes in with the passwords that were given", () => {
+    const given = {
+      MONGO_NODE_PASSWORD: "one@1",
+      EVENTS_PASSWORD: "two/2",
+      TRANSPORTER_PASSWORD: "three:3",
+    };
+    const made = makeSecrets([], "", given);
+    expect(secretOf("residents-setup", made)).toMatchObject(given);
+    expect(secretOf("residents", made)).toMatchObject({
+      MONGO_URL: expect.stringContaining(":one%401@"),
+      MONGO_RELAY_URL: expect.stringContaining(":one%401@"),
+      AMQP_URL: expect.stringContaining(":two%2F2@"),
+      TRANSPORTER_URL: expect.stringContaining(":three%3A3@"),
+    });
+    expect(secretOf("residents-keda", made).host).toContain(":two%2F2@");
+  });
+
   it("are in the namespace of the rest", () => {
     const { namespace } = only("Service").metadata;
     expect(new Set(secrets.map(({ metadata }) => metadata.namespace))).toEqual(
