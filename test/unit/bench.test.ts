@@ -37,12 +37,13 @@ describe("what the benchmarks are asked for", () => {
       ids: [],
       save: false,
       debezium: true,
-      rounds: 5,
+      rounds: 3,
       quick: false,
       minutes: 0.1,
       backlog: [10_000, 100_000, 1_000_000],
       published: 1_000_000,
     });
+    expect(readArguments(["--save"], known).rounds).toBe(5);
   });
 
   it("may be short, and any size may be given on top of that", () => {
@@ -62,7 +63,7 @@ describe("what the benchmarks are asked for", () => {
     [["B77"], "There is no benchmark B77; remedy: one of B1, B2."],
     [
       ["--rounds", "0"],
-      "--rounds must be a whole number from 1 to 100; remedy: for example --rounds 5.",
+      "--rounds must be a whole number from 1 to 100; remedy: for example --rounds 3.",
     ],
     [
       ["--minutes", "soon"],

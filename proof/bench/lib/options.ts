@@ -25,11 +25,13 @@ export interface Arguments extends BenchOptions {
 }
 
 const FULL = {
-  rounds: "5",
+  rounds: "3",
   minutes: "0.1",
   backlog: "10000,100000,1000000",
   published: "1000000",
 };
+/** Figures that are kept get more rounds than fit into a quarter of an hour. */
+const SAVED = { ...FULL, rounds: "5" };
 /** A quick run only shows that everything works; its figures mean little. */
 const QUICK = { rounds: "1", minutes: "0.1", backlog: "1000,10000", published: "20000" };
 
@@ -40,7 +42,7 @@ export function readArguments(
   formerly: Readonly<Record<string, string>> = {},
 ): Arguments {
   const { values, positionals } = parsed(args);
-  const preset = values.quick ? QUICK : FULL;
+  const preset = values.quick ? QUICK : values.save ? SAVED : FULL;
   const given = { ...preset, ...values } as typeof FULL;
   return {
     ids: positionals.map((name) => idOf(formerly[name.toUpperCase()] ?? name, known)),
