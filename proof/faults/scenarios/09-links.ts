@@ -7,7 +7,8 @@ import { ALL, type Lab } from "../lib/lab.ts";
 import { effectTimes, noDeadLetters } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const LIMIT_S = 20;
+/** The watchdog waits 15 s for a silent transporter. The process then starts again, which takes slow cores over 5 s. */
+const LIMIT_S = 25;
 const proxies: TcpProxy[] = [];
 
 interface Link {
