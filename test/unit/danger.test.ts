@@ -39,7 +39,10 @@ describe("danger", () => {
     ["Lift\nWe are stuck inside and nobody answers", "trapped"],
     ["The key broke and I am locked in", "trapped"],
     ["The flat is flooded, do I call the insurance?", "water"],
-    ["Water is running out under the sink, the bucket is full every two minutes", "water"],
+    [
+      "Water is running out under the sink, the bucket is full every two minutes",
+      "water",
+    ],
     ["Die Haustuer schliesst nicht", "entrance"],
   ])("is not talked away by other words: %s", (text, kind) =>
     expect(dangersIn(text)[0]?.kind).toBe(kind),
