@@ -68,6 +68,7 @@ export class JobRunner<O extends string> implements Worker {
     firstDueAt(this.#jobs, [...this.#poolOf.keys()], [...this.#kinds.keys()]),
   );
   #running = false;
+  #hasIndexes = false;
 
   constructor(options: JobRunnerOptions<O>) {
     this.#options = options;
@@ -129,13 +130,21 @@ export class JobRunner<O extends string> implements Worker {
     return `${this.#options.service} has jobs that are due`;
   }
 
+  /** `start` does it too, unless it has been done. */
+  async makeIndexes(): Promise<void> {
+    if (this.#hasIndexes) return;
+    const { backbone, service } = this.#options;
+    await ensureJobIndexes(backbone.database(service));
+    this.#hasIndexes = true;
+  }
+
   async start(): Promise<void> {
     if (this.#running) return;
     this.#running = true;
-    const { backbone, service } = this.#options;
+    const { backbone } = this.#options;
     backbone.activity.workers.add(this);
     this.#nextDue.expect(backbone.clock());
-    await ensureJobIndexes(backbone.database(service));
+    await this.makeIndexes();
     if (this.#running) for (const pool of this.#pools) pool.start();
   }
 

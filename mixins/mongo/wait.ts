@@ -12,6 +12,9 @@ const RETRY_MS = 2_000;
 /** Authentication failed, not authorised: waiting does not help. */
 const FINAL_CODES = new Set<unknown>([18, 13]);
 
+export const isRefusedLogin = (error: unknown): error is MongoServerError =>
+  error instanceof MongoServerError && FINAL_CODES.has(error.code);
+
 /**
  * Connects, and waits until a primary answers. Throws immediately after a refused login, for an invalid certificate and
  * for a server that is no replica set, and when the signal ends the wait.
@@ -65,7 +68,7 @@ const refusalOf = ({ setName, isreplicaset, msg }: Document): Error | undefined 
 /** The error to throw if waiting can't help. */
 function finalErrorOf(error: unknown): Error | undefined {
   if (error instanceof MongoNotReplicaSetError) return error;
-  if (error instanceof MongoServerError && FINAL_CODES.has(error.code)) return error;
+  if (isRefusedLogin(error)) return error;
   const fault = tlsFault(error, "MONGO_URL", MONGO_TLS);
   return (
     fault && new Error(`${fault.reason}; remedy: ${fault.remedy}.`, { cause: error })

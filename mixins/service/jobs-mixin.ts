@@ -9,6 +9,7 @@ import { mixinOf } from "../process/moleculer.ts";
 import { type Actions, checkedAction, nameOf } from "../schema/checked-action.ts";
 import { backboneOf, toolsOf } from "./member.ts";
 import { outboxMixin } from "./outbox-mixin.ts";
+import { startStep } from "./start-step.ts";
 
 interface WorkingService extends Service {
   jobs: JobRunner<string>;
@@ -49,6 +50,8 @@ export const jobsMixin = ({ kinds, pools }: JobsOptions): Partial<ServiceSchema>
       for (const kind of kinds) this.jobs.add(kind);
     },
     async started(this: WorkingService) {
+      // Here, because a failure in an event handler would only be logged.
+      await startStep(this.broker, () => this.jobs.makeIndexes());
       if (this.broker.started) await this.jobs.start();
     },
     async stopped(this: WorkingService) {

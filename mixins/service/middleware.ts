@@ -17,11 +17,9 @@ import { partOf } from "../values/part-of.ts";
 import { withIdempotency } from "./idempotency-mixin.ts";
 import { relayMixin } from "./relay-mixin.ts";
 import { inScope, needsScope } from "./scope.ts";
+import { beginStart, endStart } from "./start-step.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
-
-/** Ends a start that still waits for a server. It would otherwise go on after the stop, when the server is back. */
-const starts = new WeakMap<ServiceBroker, AbortController>();
 
 /**
  * Connections, topology and relay of a broker. `broker.start()` waits until MongoDB and RabbitMQ answer.
@@ -43,19 +41,15 @@ export function backbone(options: BackboneOptions): Middleware {
         broker.createService(serviceOf("relay", { mixins: [relayMixin()] }));
     },
     async starting(broker: ServiceBroker) {
-      const starting = new AbortController();
-      starts.set(broker, starting);
       try {
-        await connect(broker, starting.signal);
+        await connect(broker, beginStart(broker));
       } catch (error) {
         // Open sockets would keep a process alive whose start has failed.
         await disconnect(broker);
         throw error;
       }
     },
-    stopping(broker: ServiceBroker) {
-      starts.get(broker)?.abort(new Error("The broker was stopped while it started."));
-    },
+    stopping: endStart,
     stopped: disconnect,
     serviceCreated(service: Service) {
       const handlers = Object.keys(partOf(service.schema, "consumes") ?? {});

@@ -12,6 +12,7 @@ import { backboneOf } from "./member.ts";
 import { outboxActions } from "./operator-actions.ts";
 import { sampleService } from "./samples.ts";
 import { inScope, needsScope } from "./scope.ts";
+import { startStep } from "./start-step.ts";
 
 export interface OutboxOptions {
   /** With moleculer-db: its events are `{entity}.created`, `.updated` and `.removed`. Default: the service's name. */
@@ -63,11 +64,13 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
       if (running.has(this)) return;
       const backbone = backboneOf(this);
       const service = nameOf(this);
-      await ensureBackboneIndexes(
-        backbone.database(service),
-        backbone.settings.retention,
-      );
-      await announce(backbone, service);
+      await startStep(this.broker, async () => {
+        await ensureBackboneIndexes(
+          backbone.database(service),
+          backbone.settings.retention,
+        );
+        await announce(backbone, service);
+      });
       const consumes = backbone
         .services()
         .some((known) => known.service === service && known.consumes.length > 0);

@@ -61,6 +61,7 @@ export {
 } from "../servers/server-urls.ts";
 export { AMQP_TLS, hintOfTls, MONGO_TLS, tlsFault } from "../servers/tls-fault.ts";
 export { toolsOf } from "../service/member.ts";
+export { startStep } from "../service/start-step.ts";
 export { orderedFault } from "../settings.ts";
 export {
   activeSpan,

@@ -8,7 +8,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import compression from "compression";
 import type { Context, Service } from "moleculer";
 import ApiGateway from "moleculer-web";
-import { activeSpan, serviceOf, withLogContext } from "#backbone/support";
+import { activeSpan, serviceOf, startStep, withLogContext } from "#backbone/support";
 import { SESSION_CHANGED } from "../iam/contract.ts";
 import { ENTRIES_ADDED } from "../stream/contract.ts";
 import { type PathHandler, pathHandler } from "./api.ts";
@@ -122,7 +122,7 @@ export default serviceOf("api", {
     broker.middlewares.add({ name: "GatewayDrain", stopping: () => drainOf(this) });
   },
   async started(this: GatewayService) {
-    await this.limiter.start();
+    await startStep(this.broker, () => this.limiter.start());
   },
   async stopped(this: GatewayService) {
     this.endSamples();

@@ -21,8 +21,8 @@ export default domain(marketplace, {
   indexes: ensureIndexes,
   migrations: [ensureObjections],
   async prepare(backbone) {
-    await sampleMarketplace(backbone);
     await dropOrphans(backbone.database("marketplace"), PHOTOS, backbone.clock());
+    await sampleMarketplace(backbone);
   },
   jobs: [quoteDue, jobDue, reviewsDue, documentDue, dropPhoto],
   actions,

@@ -11,7 +11,7 @@ import {
   outboxMixin,
 } from "#backbone";
 import { partOf } from "#backbone/basics";
-import { Migrations, serviceOf, toolsOf } from "#backbone/support";
+import { Migrations, serviceOf, startStep, toolsOf } from "#backbone/support";
 import type { Contract } from "#shared/contract";
 import { readsMixin } from "#shared/mongo/reads";
 import { actionSchema } from "./action.ts";
@@ -70,14 +70,16 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
     consumes: handlers,
     actions: { ...schemas, ...operatorActions },
     async started(this: DomainService) {
-      const { backbone } = this.broker;
+      const { broker, logger } = this;
+      const { backbone } = broker;
       const db = backbone.database(service);
-      await parts.indexes?.(db, backbone);
-      if (migrations.length > 0) {
-        this.migrations = new Migrations(db, migrations, this.logger);
-        await this.migrations.start(() => fewestMigrations(this.broker, service));
-      }
-      await parts.prepare?.(backbone, this.logger, toolsOf(this).deps);
+      await startStep(broker, () => parts.indexes?.(db, backbone));
+      if (migrations.length > 0) this.migrations = new Migrations(db, migrations, logger);
+      const oldest = (): number => fewestMigrations(broker, service);
+      await startStep(broker, () => this.migrations?.start(oldest));
+      await startStep(broker, () =>
+        parts.prepare?.(backbone, logger, toolsOf(this).deps),
+      );
     },
     async stopped(this: DomainService) {
       await this.migrations?.stop();

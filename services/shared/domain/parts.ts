@@ -53,7 +53,7 @@ export interface Optional<S extends string> {
   indexes?: (db: Db, backbone: Backbone) => Promise<void>;
   /** Conversions of older data, run after `indexes`. Only append: the position of each is its version. */
   migrations?: readonly Migration[];
-  /** Other preparations before the service starts. Runs on every node, so it must be idempotent. */
+  /** Other preparations before the service starts. Runs on every node, and again after a failure of MongoDB, so it must be idempotent. */
   prepare?: (backbone: Backbone, logger: Logger, deps: DepsOf<S>) => Promise<void>;
   /** Created once per broker and passed to actions, handlers and jobs. `close` releases its resources. */
   deps?: (broker: ServiceBroker) => DepsOf<S>;

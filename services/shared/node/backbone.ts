@@ -3,7 +3,7 @@ import type { Context, Middleware, ServiceBroker } from "moleculer";
 import { type BackboneOptions, backbone, type Retention } from "#backbone";
 import type { Clock } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
-import { armCrashPoint, middlewareOf, orderedFault } from "#backbone/support";
+import { armCrashPoint, middlewareOf, orderedFault, startStep } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { metricOptionsOf, REQUESTS_OF_PEOPLE } from "#shared/metrics/app-metrics";
 import { serveClassicMetrics } from "#shared/metrics/classic/serve";
@@ -82,8 +82,9 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
         REQUESTS_OF_PEOPLE,
       );
     },
-    async starting({ backbone }: ServiceBroker) {
-      await refuseHalfRestored(backbone.client, env.DB_PREFIX);
+    async starting(broker: ServiceBroker) {
+      const { client } = broker.backbone;
+      await startStep(broker, () => refuseHalfRestored(client, env.DB_PREFIX));
       minutes?.start();
     },
     async stopped() {

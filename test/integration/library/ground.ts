@@ -42,6 +42,7 @@ export async function libraryGround(defer) {
   };
   return {
     options,
+    client,
     create,
     start,
     settled: () => settled(brokers),

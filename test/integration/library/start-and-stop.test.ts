@@ -2,8 +2,9 @@
 import { once } from "node:events";
 import { connect, createServer } from "node:net";
 import { describe, expect, it } from "@jest/globals";
-import { backbone } from "#backbone";
+import { backbone, jobsMixin, untilDone } from "#backbone";
 import { EventConnection } from "#backbone/operations";
+import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { TcpProxy } from "../../../proof/world/proxy.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { claimPort } from "../../../scripts/lib/ports.ts";
@@ -56,6 +57,49 @@ describe("a start", () => {
     });
     await broker.stop();
     expect(await start).toBe("The broker was stopped while it started.");
+  });
+});
+
+describe("a start during which MongoDB refuses a command", () => {
+  const STEPPED_DOWN = 189;
+  const UNAUTHORIZED = 13;
+
+  async function startRefused(name, collection, mode, errorCode) {
+    const done: unknown[] = [];
+    const run = async ({ data }) => void done.push(data);
+    const broker = ground.create();
+    const service = broker.createService({
+      name,
+      mixins: [jobsMixin({ kinds: [{ kind: "confirm", run, ...untilDone }] })],
+    });
+    const refusal = {
+      failCommands: ["createIndexes"],
+      namespace: `${ground.options.database(name)}.${collection}`,
+      appName: broker.nodeID,
+      errorCode,
+    };
+    await withFailCommand(ground.client, mode, refusal, () => broker.start());
+    return { service, done };
+  }
+
+  it.each(["outbox", "jobs"])("on %s goes on, and its jobs run", async (collection) => {
+    const { service, done } = await startRefused(
+      `after-${collection}`,
+      collection,
+      { times: 2 },
+      STEPPED_DOWN,
+    );
+    await service.transaction(null, (tx) =>
+      tx.schedule({ kind: "confirm", key: "a", data: "a" }),
+    );
+    await waitFor(() => done.length > 0, { message: "the job to run" });
+    expect(done).toEqual(["a"]);
+  });
+
+  it("ends at the first missing permission", async () => {
+    await expect(
+      startRefused("forbidden", "jobs", { times: 1 }, UNAUTHORIZED),
+    ).rejects.toMatchObject({ code: UNAUTHORIZED });
   });
 });
 

@@ -1,0 +1,29 @@
+/** Nodes that start together get in each other's way, and MongoDB may be electing a primary. */
+import { expect, it } from "@jest/globals";
+import { withFailCommand } from "../../proof/world/fail-point.ts";
+import { createProductWorld, startProduct } from "../../proof/world/product.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
+
+const LOCK_TIMEOUT = 24;
+const defer = deferPerTest();
+
+it.each([
+  ["iam.users", "createIndexes"],
+  ["iam.users", "find"],
+  ["billing.migrations", "find"],
+  ["gateway.rate_limits", "createIndexes"],
+  ["relay.unfinished_restore", "find"],
+])("a node starts although MongoDB refuses %s a %s", async (collection, command) => {
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  const refusal = {
+    failCommands: [command],
+    namespace: `${world.env.DB_PREFIX}_${collection}`,
+    appName: `${world.env.DB_PREFIX}-0`,
+    errorCode: LOCK_TIMEOUT,
+  };
+  const { rest } = await withFailCommand(world.client, { times: 1 }, refusal, () =>
+    startProduct(world),
+  );
+  expect((await rest.as(await rest.admin()).get("/users/me")).status).toBe(200);
+});
