@@ -1,7 +1,7 @@
 /** Runs a cluster node as a separate process, as a container would. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { compileCacheOf } from "../../scripts/lib/nodes.ts";
-import { freePort, randomPort } from "../../scripts/lib/ports.ts";
+import { randomPort } from "../../scripts/lib/ports.ts";
 import type { World } from "./cluster.ts";
 import { ADMIN, allServices, Rest } from "./product.ts";
 import { ROOT } from "./root.ts";
@@ -10,6 +10,7 @@ import { waitFor } from "./waits.ts";
 
 /** Three nodes that create all indexes beside another test took 60 s on a busy machine (measured). */
 export const READY_MS = 180_000;
+const CALM = /"level":"(info|debug)"/;
 
 export interface NodeProcess {
   child: ChildProcess;
@@ -48,7 +49,7 @@ export async function startNode(
     ADMIN_PASSWORD: ADMIN.password,
     RATE_LIMIT_PER_MINUTE: "0",
     PORT: String(port),
-    METRICS_PORT: String(await freePort(port + 1)),
+    METRICS_PORT: String(await randomPort()),
     ...env,
   };
   const child = spawn(process.execPath, [...flags, "deploy/node.mjs"], {
@@ -87,7 +88,13 @@ export async function startNode(
         deadlineMs: READY_MS,
         message: () => `a ready node\n${text}`,
       });
-      if (ended) throw new Error(`The node ended before it was ready:\n${text}`);
+      if (!ended) return;
+      // The cause comes first, because long logs are often truncated.
+      const cause = text.split("\n").filter((line) => !CALM.test(line));
+      const end = child.signalCode ?? `code ${child.exitCode}`;
+      throw new Error(
+        `The node ended with ${end} before it was ready: ${cause.join(" ")}\n${text}`,
+      );
     },
     stop: async () => {
       child.kill("SIGTERM");

@@ -73,11 +73,13 @@ export async function claimPort(
   return (await claim(port)) ? port : claimPort(wanted, [...taken, port], host);
 }
 
-/**
- * A free port for a process that starts later. Parallel callers are unlikely to get the same one, and Linux gives
- * outgoing connections only ports from 32,768.
- */
-export const randomPort = (): Promise<number> => freePort(randomInt(10_000, 20_000));
+/** A port for a process that starts later, which no other caller gets. Linux gives outgoing connections ports from 32,768. */
+export async function randomPort(): Promise<number> {
+  for (;;) {
+    const port = await freePort(randomInt(10_000, 20_000));
+    if (!claims.has(port) && (await claim(port))) return port;
+  }
+}
 
 /** Claims several free ports. 0 lets the system choose any. */
 export async function freePorts(

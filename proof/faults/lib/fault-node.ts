@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createWriteStream } from "node:fs";
 import { compileCacheOf } from "../../../scripts/lib/nodes.ts";
-import { freePort, randomPort } from "../../../scripts/lib/ports.ts";
+import { randomPort } from "../../../scripts/lib/ports.ts";
 import { READY_MS } from "../../world/node-process.ts";
 import { ROOT } from "../../world/root.ts";
 import { HOW_MUCH, type MemoryAnswer } from "../probe/live-memory.ts";
@@ -86,7 +86,7 @@ export class FaultNode {
     this.#ended = false;
     // The port is reused, so that clients can reconnect.
     this.#port ||= await randomPort();
-    this.#metricsPort = await freePort(this.#port + 1);
+    this.#metricsPort = await randomPort();
     const { services, env } = this.#options;
     const settings = {
       ...this.#env,
