@@ -18,6 +18,7 @@ import {
 } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import { contracts } from "../services/contracts.ts";
+import { readEnv } from "../services/settings.ts";
 import { commandLine } from "./lib/command-line.ts";
 import { WORK_DIR } from "./lib/folders.ts";
 import { intoEnvironment } from "./lib/load-settings.ts";
@@ -81,7 +82,7 @@ const specOf = ({ destination, routing_key }: Binding): BindingSpec => ({
 function reach(): Management {
   intoEnvironment(WORK_DIR, ["RABBITMQ_ROOT_URL", "EVENTS_VHOST", "DATA_DIR"]);
   const { RABBITMQ_ROOT_URL, DATA_DIR } = process.env;
-  const dataDir = resolve(WORK_DIR, DATA_DIR || ".data");
+  const dataDir = resolve(WORK_DIR, readEnv({ DATA_DIR }).DATA_DIR);
   const own = RABBITMQ_ROOT_URL ? undefined : readRunFile(dataDir)?.amqpUrl;
   return managementOf(process.env, dataDir, URL.parse(own ?? ""));
 }
