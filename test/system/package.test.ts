@@ -173,10 +173,9 @@ describe("the package", () => {
       const repl = follow(spawn(bin, ["repl"], { cwd, env }), newFolder());
       defer(repl.dispose);
       await repl.said("residents $");
-      repl.child.stdin?.write("queues\n");
-      await repl.said("notifications");
-      repl.child.stdin?.end();
+      repl.child.stdin?.end("queues\nuser nobody\n");
       expect(await repl.exited()).toBe(0);
+      await repl.said(/notifications\.q[\s\S]*nobody is not an e-mail address/);
 
       await residents("backup --to before");
       npx.kill("SIGTERM");

@@ -6,7 +6,7 @@ import { describe, expect, it } from "@jest/globals";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { COLUMNS, setUpRepl, widest } from "../../support/fixtures/repl.ts";
 
-const { known, type, tab, json } = await setUpRepl();
+const { known, type, paste, tab, json } = await setUpRepl();
 
 describe("the REPL's commands", () => {
   it.each([
@@ -57,6 +57,21 @@ describe("the REPL's commands", () => {
     expect(text).toMatch(/failed +LAB_BROKEN: no/);
     expect(text).toMatch(/legal +edit, replay, discard/);
     expect(widest(text)).toBeLessThanOrEqual(COLUMNS);
+  });
+
+  it("run one after the other if they are pasted together", async () => {
+    expect(await paste(["user admin@example.com", "user nobody"])).toMatch(
+      /admin@example\.com, verified[\s\S]*nobody is not an e-mail address/,
+    );
+  });
+
+  it.each([
+    ["relay one two three", "too many arguments"],
+    ["outbox republish --from", "argument missing"],
+  ])("explain the mistake in `%s` without a stack trace", async (line, mistake) => {
+    const answer = await type(line);
+    expect(answer).toContain(mistake);
+    expect(answer).not.toMatch(/CommanderError|node_modules/);
   });
 
   it("filter by options", async () => {
