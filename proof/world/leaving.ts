@@ -1,7 +1,7 @@
 /** Measures how quickly a resident who moves out loses access. */
 import type { Neighbours } from "./neighbours.ts";
 import type { Body, Person } from "./product.ts";
-import { waitFor } from "./waits.ts";
+import { allowedFor } from "./waits.ts";
 
 /** A resident's content, one item of each kind. */
 export interface Life {
@@ -13,8 +13,8 @@ export interface Life {
 
 export interface Departure extends Life {
   person: Person;
-  /** The time from moving out until their existing token gets 404 for everything it could read. */
-  tookMs: number;
+  /** For how long after the move-out was handled their existing token got anything but 404. */
+  allowedMs: number;
 }
 
 export async function live(
@@ -53,20 +53,14 @@ export async function comeAndGo(house: Neighbours, name: string): Promise<Depart
     `/buildings/${buildingId}/resources`,
   ];
   for (const path of paths) await rest.ok(200, rest.as(person).get(path));
-  const since = performance.now();
   await rest.moveOut(person);
-  const gone: string[] = [];
-  await waitFor(
-    async () => {
-      const open = paths.filter((path) => !gone.includes(path));
-      for (const path of open)
-        if ((await rest.as(person).get(path)).status === 404) gone.push(path);
-      return gone.length === paths.length;
-    },
-    {
-      message: () =>
-        `404 for all of ${paths.join(", ")}; it is for ${gone.join(", ") || "none"}`,
-    },
+  const allowed = await Promise.all(
+    paths.map((path) =>
+      allowedFor(
+        async () => (await rest.as(person).get(path)).status !== 404,
+        `404 for ${path}`,
+      ),
+    ),
   );
-  return { person, ...life, tookMs: performance.now() - since };
+  return { person, ...life, allowedMs: Math.max(...allowed) };
 }

@@ -49,6 +49,26 @@ export function shared(run: () => Promise<void>): () => Promise<void> {
 export const within = <T>(ms: number, work: Promise<T>): Promise<T> =>
   inTime(ms, work, () => new Error(`It was not done after ${ms / 1_000} s.`));
 
+/**
+ * Asks until nothing is allowed any more. A slow machine only asks later, so it can't make the result larger.
+ * @returns how many milliseconds after this call the last question began that found something allowed
+ */
+export async function allowedFor(
+  isAllowed: () => Promise<boolean>,
+  message: string,
+): Promise<number> {
+  const since = performance.now();
+  let last = since;
+  const hasEnded = async (): Promise<boolean> => {
+    const askedAt = performance.now();
+    if (!(await isAllowed())) return true;
+    last = askedAt;
+    return false;
+  };
+  await waitFor(hasEnded, { message });
+  return last - since;
+}
+
 const ATTEMPTS = 5;
 
 /**

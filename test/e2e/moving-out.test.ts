@@ -1,9 +1,9 @@
 /** Moving out, and leaving for good, across the domains, by REST: what ends within a second, what stays readable. */
 import { describe, expect, it } from "@jest/globals";
-import { comeAndGo, type Departure, live } from "../../proof/world/leaving.ts";
+import { comeAndGo, live } from "../../proof/world/leaving.ts";
 import { neighbours } from "../../proof/world/neighbours.ts";
 import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
-import { bestOf, waitFor } from "../../proof/world/waits.ts";
+import { waitFor } from "../../proof/world/waits.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const LEFT_WITHIN_MS = 1_000;
@@ -21,14 +21,8 @@ describe("leaving", () => {
     (await rest.as(person).get(path)).status;
 
   it("a building ends access everywhere within a second, for the token that was given out before", async () => {
-    const left: Departure[] = [];
-    const leave = async (index: number) => {
-      const one = await comeAndGo(all, ["Anna", "Annika", "Antonia"][index] as string);
-      left.push(one);
-      return one.tookMs;
-    };
-    expect(await bestOf(LEFT_WITHIN_MS, leave)).toBeLessThanOrEqual(LEFT_WITHIN_MS);
-    const { person: ann, ticket, post, talk } = left.at(-1) as Departure;
+    const { person: ann, ticket, post, talk, allowedMs } = await comeAndGo(all, "Anna");
+    expect(allowedMs).toBeLessThanOrEqual(LEFT_WITHIN_MS);
     for (const [path, body] of [
       ["/posts", { buildingId: all.buildingId, title: "Still here", body: "?" }],
       [`/posts/${post.id}/comments`, { body: "?" }],

@@ -66,9 +66,9 @@ describe("an excerpt", () => {
     const tags = `🏴${"\u{e0061}".repeat(500)}`;
     for (const length of [99, 100, 101, 102])
       expect(excerpt(tags, length).isWellFormed()).toBe(true);
-    const begun = performance.now();
+    const begun = process.threadCpuUsage();
     for (let n = 0; n < 1_000; n++) excerpt(piled, 200);
-    expect(performance.now() - begun).toBeLessThan(1_000);
+    expect(process.threadCpuUsage(begun).user / 1_000).toBeLessThan(1_000);
   });
 
   it("a place inside of a character is moved to its start, one outside of the text to its edge", () => {

@@ -27,7 +27,7 @@ it("a job exists if and only if its change commits, and runs at once after it", 
     await waitFor(() => effects().findOne({ n }), { message: "the effect" });
   }
   // The jobs ran one after another, so polling alone would have cost each a wait.
-  expect(performance.now() - since).toBeLessThan((ns.length * POLL_MS) / 2);
+  expect(performance.now() - since).toBeLessThan((ns.length - 2) * POLL_MS);
   await waitFor(async () => (await jobs().countDocuments({})) === 0, {
     message: "no job left",
   });

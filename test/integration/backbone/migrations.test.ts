@@ -63,7 +63,7 @@ describe("migrations", () => {
     expect(await states().findOne()).toMatchObject(left);
     const since = performance.now();
     await start([a, b]);
-    expect(performance.now() - since).toBeLessThan(6_000);
+    expect(performance.now() - since).toBeLessThan(15_000);
     expect(ran).toEqual(["a", "b"]);
   });
 

@@ -5,7 +5,7 @@ import { createWorld } from "../../../proof/world/cluster.ts";
 import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
 import { unpublished } from "../../../proof/world/outbox.ts";
 import type { Person, Rest } from "../../../proof/world/product.ts";
-import { bestOf, waitFor } from "../../../proof/world/waits.ts";
+import { allowedFor, waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const NAMES = ["a", "b", "c"];
@@ -88,29 +88,20 @@ describe("three processes", () => {
       ],
       ["deletion", (person) => at(2).as(person).delete("/users/me")],
     ];
-    let persons = 0;
-    const endOf = async (
-      name: string,
-      end: (person: Person) => Promise<unknown>,
-    ): Promise<number> => {
-      const person = await at(0).newPerson(admin, `Bob${persons++}`);
-      const status = async (n: number) =>
-        (await at(n).as(person).get("/users/me")).status;
-      expect([name, await status(0), await status(1), await status(2)]).toEqual([
-        name,
-        200,
-        200,
-        200,
-      ]);
+    for (const [index, [name, end]] of ends.entries()) {
+      const person = await at(0).newPerson(admin, `Bob${index}`);
+      const statuses = () =>
+        Promise.all(
+          [0, 1, 2].map(async (n) => (await at(n).as(person).get("/users/me")).status),
+        );
+      expect([name, await statuses()]).toEqual([name, [200, 200, 200]]);
       await end(person);
-      const since = performance.now();
-      const everywhere = async () =>
-        (await Promise.all([0, 1, 2].map(status))).every((one) => one === 401);
-      await waitFor(everywhere, { message: `the end by ${name} on every node` });
-      return performance.now() - since;
-    };
-    for (const [name, end] of ends)
-      expect(await bestOf(1_000, () => endOf(name, end))).toBeLessThanOrEqual(1_000);
+      const allowedMs = await allowedFor(
+        async () => (await statuses()).some((status) => status !== 401),
+        `the end by ${name} on every node`,
+      );
+      expect(allowedMs).toBeLessThanOrEqual(1_000);
+    }
   });
 
   it("failed log-ins are counted across them", async () => {
