@@ -27,7 +27,7 @@ export interface NodeProcess {
 
 /**
  * Starts a node on the world's vhost and databases. `env` overrides settings, `root` selects another copy of this
- * repository, and `flags` are passed to Node.js.
+ * repository, `flags` are passed to Node.js, and `stderr` is an open file that takes that stream instead of `logs`.
  */
 export async function startNode(
   world: World,
@@ -35,7 +35,8 @@ export async function startNode(
   {
     root = ROOT,
     flags = ["--disable-warning=ExperimentalWarning"],
-  }: { root?: string; flags?: readonly string[] } = {},
+    stderr,
+  }: { root?: string; flags?: readonly string[]; stderr?: number } = {},
 ): Promise<NodeProcess> {
   const port = await randomPort();
   const settings = {
@@ -59,7 +60,7 @@ export async function startNode(
       NODE_COMPILE_CACHE: compileCacheOf(root),
       ...settings,
     } as NodeJS.ProcessEnv,
-    stdio: ["ignore", "pipe", "pipe"],
+    stdio: ["ignore", "pipe", stderr ?? "pipe"],
   });
   let text = "";
   for (const stream of [child.stdout, child.stderr])

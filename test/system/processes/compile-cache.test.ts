@@ -1,5 +1,6 @@
 /** The image's compile cache, filled and used by the commands of the Dockerfile. */
 import { execFile } from "node:child_process";
+import { open, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it } from "@jest/globals";
@@ -25,18 +26,19 @@ it("a node finds all its services in the cache that the build has filled", async
   });
   const world = await createWorld();
   defer(() => world.dispose());
+  // Node.js drops its native debug lines while a pipe is full.
+  const debugLog = join(image, "debug.log");
+  const file = await open(debugLog, "w");
+  defer(() => file.close());
   const node = await startNode(
     world,
     { ...env, NODE_DEBUG_NATIVE: "COMPILE_CACHE" },
-    { root: image, flags: argumentsOf(/^CMD (.+)$/m).slice(0, -1) },
+    { root: image, flags: argumentsOf(/^CMD (.+)$/m).slice(0, -1), stderr: file.fd },
   );
   defer(node.stop);
   await node.ready();
   const accepted =
-    node
-      .logs()
-      .match(/^.+ was accepted/gm)
-      ?.join("\n") ?? "";
+    (await readFile(debugLog, "utf8")).match(/^.+ was accepted/gm)?.join("\n") ?? "";
   const files = [
     "moleculer.config.js",
     ...allServices.map((name) => `/${name}.service.js`),
