@@ -158,7 +158,7 @@ export const feeActions = {
     access: "manager",
     params: { id: Id, unitId: Type.Optional(Id) },
     result: Type.Object(correctionFields),
-    rest: { method: "GET", path: "/buildings/{id}/fee-corrections" },
+    rest: { method: "GET", path: "/buildings/{id}/fee-corrections", problems: [409] },
   }),
   correctFees: action({
     summary:
