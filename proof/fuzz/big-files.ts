@@ -2,6 +2,7 @@
 import { crc32 } from "node:zlib";
 import sharp from "sharp";
 import { MAX_PIXELS } from "#shared/files/pictures";
+import { TABLE_LIMITS } from "#shared/tables/limits";
 import {
   MAX_PURPOSE,
   MAX_TRANSFERS,
@@ -70,13 +71,16 @@ export const form = (maxBytes: number): Buffer =>
     "\r\n--boundary--\r\n",
   );
 
+const mostLines = (line: string): Buffer =>
+  Buffer.from(`unit,email\n${line.repeat(TABLE_LIMITS.maxLines - 1)}`);
+
 export const TABLES: Files = {
   "a CSV file past the limit": () => Buffer.alloc(MAX_CSV + 1, "a"),
-  "a CSV file with a cell too many in each line": () =>
-    filled(MAX_CSV, "unit,email\n", () => "a,b,c\n"),
+  "a CSV file with a cell too many in each line": () => mostLines("a,b,c\n"),
   "a CSV file with a fault in each line": () =>
     filled(MAX_CSV, "unit,email\n", (n) => `Flat ${n},not an address\n`),
   "a CSV file of the shortest lines": () => filled(MAX_CSV, "unit,email\n", () => "a\n"),
+  "a CSV file of the most lines": () => mostLines("a\n"),
   "a CSV file with one long cell": () => filled(MAX_CSV, "email,unit\na,", () => "a b "),
   "a CSV file full of people": () =>
     filled(

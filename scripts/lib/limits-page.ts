@@ -21,6 +21,7 @@ import {
   MAX_PURPOSE,
   MAX_TRANSFERS,
 } from "../../services/billing/statements/import-file.ts";
+import { MAX_EXPORT_LINES } from "../../services/billing/statements/table/read-export.ts";
 import { MAX_DEPTH } from "../../services/gateway/json-guard.ts";
 import { routesOf } from "../../services/gateway/routes.ts";
 import { MAX_PAGES } from "../../services/residency/codes.ts";
@@ -72,7 +73,7 @@ export function limitsPage(contracts: readonly Contract[]): string {
     ],
     [
       "Spreadsheet",
-      `${TABLE_LIMITS.maxColumns} columns; as .xlsx, ${size(TABLE_LIMITS.maxUnpacked)} unpacked and ${count(TABLE_LIMITS.maxCells)} cells`,
+      `${count(TABLE_LIMITS.maxLines)} lines with content (a bank's export: ${count(MAX_EXPORT_LINES)}) and ${TABLE_LIMITS.maxColumns} columns; as .xlsx, ${size(TABLE_LIMITS.maxUnpacked)} unpacked and ${count(TABLE_LIMITS.maxCells)} cells`,
       "422 `TOO_MUCH_WORK`",
     ],
     ["Spreadsheet of charges", `${count(MAX_CHARGES)} rows`, "422 `TOO_MUCH_WORK`"],

@@ -284,6 +284,36 @@ describe("a CSV file", () => {
   });
 });
 
+describe("the limit on lines", () => {
+  const table = { columns: CHARGES, required: ["unit"], now, maxLines: 3 };
+  const refusal = (limit) => ({
+    code: "TOO_MUCH_WORK",
+    message: expect.stringContaining(`more than ${limit} lines`),
+  });
+
+  it.each(["\n", "\r\n", "\r", "\r\r\n"])(
+    "counts only lines with content, which end in %j",
+    async (end) => {
+      const file = ["unit;payer", "1;Ann", "", " ; ", "2;Bob", ";", ""].join(end);
+      expect((await readTable(file, table)).rows).toHaveLength(2);
+      await expect(readTable(`${file}3`, table)).rejects.toMatchObject(refusal(3));
+    },
+  );
+
+  it("holds for a workbook too", async () => {
+    const rows = [["unit"], [1], [], [2]];
+    expect((await readTable(workbook({ rows }), table)).rows).toHaveLength(2);
+    await expect(
+      readTable(workbook({ rows: [...rows, [3]] }), table),
+    ).rejects.toMatchObject(refusal(3));
+  });
+
+  it("refuses a file before it is split", async () => {
+    const notCsv = `unit,payer\n${"a\n".repeat(1_000_000)}"`;
+    await expect(read(notCsv)).rejects.toMatchObject(refusal("100,000"));
+  });
+});
+
 describe("a workbook", () => {
   const header = ["Wohnung", "Betrag", "fällig", "Anteil"];
 

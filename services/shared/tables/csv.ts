@@ -14,6 +14,15 @@ const TEXT_FORMULA = /^="([^"]*)"$/;
 const FAILED =
   /^#(N\/A|NV|REF!|BEZUG!|VALUE!|WERT!|NAME\?|DIV\/0!|NUM!|ZAHL!|Н\/Д|ЗНАЧ!|#{2,})$/;
 
+const CONTENT = /[^\s,;|][^\r\n]*/g;
+
+/** Those with content, without the cost of splitting them. Spreadsheet programs may add a million that have only delimiters. */
+export function countLines(text: string): number {
+  let count = 0;
+  while (CONTENT.test(text)) count++;
+  return count;
+}
+
 export interface Csv {
   delimiter: string;
   /** The first lines, without those that can't be split. */

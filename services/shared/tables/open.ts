@@ -1,6 +1,7 @@
 /** Opens a file of any supported kind, and finds the table in it. */
 import { excerpt } from "#backbone/basics";
-import { type Csv, readingsOf } from "./csv.ts";
+import { TooMuchWorkError } from "../workers/errors.ts";
+import { type Csv, countLines, readingsOf } from "./csv.ts";
 import { decode } from "./encoding.ts";
 import { MalformedBodyError } from "./errors.ts";
 import { filledOf, type Line, optionFault } from "./grid.ts";
@@ -29,15 +30,25 @@ export async function openTable(
   file: string | Buffer,
   finder: HeaderFinder,
   { encoding, country, sheet }: TableOptions,
+  maxLines: number,
 ): Promise<Opened> {
+  const checkLength = (lines: number): void => {
+    if (lines > maxLines)
+      throw new TooMuchWorkError(`${maxLines.toLocaleString("en")} lines`);
+  };
   const bytes = Buffer.from(file);
   const magic = bytes.toString("hex", 0, 4);
-  if (magic === ZIP) return openWorkbook(bytes, finder, sheet);
+  if (magic === ZIP) {
+    const opened = await openWorkbook(bytes, finder, sheet);
+    checkLength(opened.lines.length);
+    return opened;
+  }
   if (REFUSED[magic])
     throw new MalformedBodyError(
       `The file is ${REFUSED[magic]}. Save the table as .xlsx or "CSV UTF-8" and send it again.`,
     );
   const decoded = decode(bytes, encoding, country);
+  checkLength(countLines(decoded.text));
   const { csv, header } = readingsOf(decoded.text)
     .map((one): { csv: Csv; header: Header } => ({
       csv: one,

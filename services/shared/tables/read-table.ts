@@ -27,6 +27,8 @@ export interface TableDef<C extends Columns> {
   now: Date;
   /** Required for columns of the type `amount`. */
   currency?: string;
+  /** Lines with content. */
+  maxLines?: number;
 }
 
 export interface Row<C extends Columns> {
@@ -48,11 +50,11 @@ export interface Table<C extends Columns> {
 /** @throws InvalidInputError if the file as a whole is wrong or ambiguous, MalformedBodyError, TooMuchWorkError */
 export async function readTable<C extends Columns>(
   file: string | Buffer,
-  { columns, required, now, currency }: TableDef<C>,
+  { columns, required, now, currency, maxLines = TABLE_LIMITS.maxLines }: TableDef<C>,
   options: TableOptions = {},
 ): Promise<Table<C>> {
   const finder = new HeaderFinder(columns, required, options);
-  const opened = await openTable(file, finder, options);
+  const opened = await openTable(file, finder, options, maxLines);
   const { header, lines, leftOut, delimiter } = opened;
   const below = lines.filter(({ line }) => line > header.line);
   const missing = below.length === 0 ? required : finder.missingIn(header);

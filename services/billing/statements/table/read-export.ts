@@ -36,6 +36,9 @@ export interface ExportRead {
   mapping?: Mapping;
 }
 
+/** Room for the most incoming and outgoing payments, with balances and pending entries between them. */
+export const MAX_EXPORT_LINES = 250_000;
+
 const IN_KEY = ["day", "name", "payer", "payee", "iban", "text"];
 
 const headingsOf = ({ columns }: TableReport): string =>
@@ -63,7 +66,13 @@ async function open(
     await readTable(
       bytes,
       // Without a currency, this only finds out whether the file is a table.
-      { columns: EXPORT, required: ["day"], now, currency: currency ?? "EUR" },
+      {
+        columns: EXPORT,
+        required: ["day"],
+        now,
+        currency: currency ?? "EUR",
+        maxLines: MAX_EXPORT_LINES,
+      },
       { country: own.slice(0, 2), ...used },
     ),
     used,
