@@ -1,6 +1,7 @@
 /** Reads everything a client has sent: path, query, headers, body, file. Validation follows later. */
 import { createHash } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import type { ApiRequest } from "./api-request.ts";
 import {
   bodyReader,
@@ -36,7 +37,7 @@ export function sentReader(route: Route, bodyLimit: number): SentReader {
     const sent = assemble(route, { path, search: searchOf(req.originalUrl), body });
     if (textBody && text !== undefined) addText(sent, textBody, text);
     addHeaders(sent, route, req);
-    if (upload && file) addFile(sent, file);
+    if (upload && file) await addFile(sent, file);
     return { sent, file };
   };
 }
@@ -65,9 +66,20 @@ function addHeaders(
 }
 
 /** The digest identifies repeated commands. A name in the query takes precedence over the form's. */
-function addFile(params: Record<string, unknown>, { content, name }: FormFile): void {
-  params.sha256 = createHash("sha256").update(content).digest("hex");
+async function addFile(params: Sent["sent"], { content, name }: FormFile): Promise<void> {
+  params.sha256 = await digestOf(content);
   if (name !== "") params.name ??= name;
+}
+
+const BYTES_A_TURN = 2 ** 20;
+
+async function digestOf(content: Buffer): Promise<string> {
+  const hash = createHash("sha256");
+  for (let at = 0; at < content.length; at += BYTES_A_TURN) {
+    hash.update(content.subarray(at, at + BYTES_A_TURN));
+    await nextTurn();
+  }
+  return hash.digest("hex");
 }
 
 const takesBody = ({ method }: Route): boolean =>

@@ -1,11 +1,11 @@
 /** Documents of providers, for the managers who decide about them. */
 
-import { buffer } from "node:stream/consumers";
 import type { Db } from "mongodb";
 import { MalformedUploadError, NotFoundError, newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { typeOf } from "#shared/files/file";
+import { readAll } from "#shared/files/stream";
 import { findPage } from "#shared/mongo/find-page";
 import { hasRoom } from "#shared/mongo/limits";
 import {
@@ -44,7 +44,7 @@ export const createDocument = implement("marketplace.createDocument", async (con
   checkOwner(await providerFor(store.db, providerId, actor), actor);
   const expiresAt = params.expiresAt === undefined ? null : new Date(params.expiresAt);
   if (expiresAt && expiresAt <= now) throw new DocumentExpiredError();
-  const content = await buffer(upload);
+  const content = await readAll(upload);
   const found = await typeOf(content);
   if (!found || !TYPES.includes(found.mime)) throw new DocumentTypeError(found?.mime);
   const _id = newId();

@@ -1,4 +1,3 @@
-import { buffer } from "node:stream/consumers";
 import type { Tx } from "#backbone";
 import {
   inPieces,
@@ -10,6 +9,7 @@ import {
 import { isDuplicateKey } from "#backbone/support";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { readAll } from "#shared/files/stream";
 import { findPage } from "#shared/mongo/find-page";
 import type { TableReport } from "#shared/tables/schemas";
 import { viewOf } from "#shared/view";
@@ -121,7 +121,7 @@ export const importStatement = implement("billing.importStatement", async (conte
     remembered: await rememberedFor(store.db, buildingId),
   };
   const { transfers, outgoing, ...read } = await readFile(
-    await buffer(upload),
+    await readAll(upload),
     own,
     about,
     forTables,
