@@ -1,5 +1,6 @@
 /** Sends a request verbatim, without a client library normalizing its path or headers. */
 import { Agent, type IncomingHttpHeaders, request } from "node:http";
+import { FILE_REQUEST_MS } from "../../services/gateway/settings.ts";
 import type { WireRequest } from "./requests.ts";
 
 export interface WireAnswer {
@@ -10,7 +11,9 @@ export interface WireAnswer {
   took: number;
 }
 
-const TIMEOUT_MS = 30_000;
+const USUAL_MS = 30_000;
+/** A body above this is a file, which the gateway gives more time. */
+const MAX_USUAL_BYTES = 100_000;
 export const agent = new Agent({ keepAlive: true, maxSockets: 16 });
 
 /** @throws Error when no answer came */
@@ -30,6 +33,7 @@ function sendOnce(
   kept: Agent | false = agent,
 ): Promise<WireAnswer> {
   const since = performance.now();
+  const timeout = (body?.length ?? 0) > MAX_USUAL_BYTES ? FILE_REQUEST_MS : USUAL_MS;
   const { hostname, port } = new URL(base);
   return new Promise((resolve, reject) => {
     const length = body && { "content-length": String(body.length) };
@@ -40,7 +44,7 @@ function sendOnce(
       method,
       path: url,
       headers: { ...headers, ...length },
-      timeout: TIMEOUT_MS,
+      timeout,
     };
     const outgoing = request(options, (answer) => {
       const chunks: Buffer[] = [];
@@ -56,7 +60,7 @@ function sendOnce(
       );
     });
     outgoing.on("timeout", () =>
-      outgoing.destroy(new Error(`no answer within ${TIMEOUT_MS / 1000} s`)),
+      outgoing.destroy(new Error(`no answer within ${timeout / 1000} s`)),
     );
     outgoing.on("error", (error: NodeJS.ErrnoException) =>
       reject(

@@ -24,6 +24,7 @@ import {
 import { MAX_EXPORT_LINES } from "../../services/billing/statements/table/read-export.ts";
 import { MAX_DEPTH } from "../../services/gateway/json-guard.ts";
 import { routesOf } from "../../services/gateway/routes.ts";
+import { FILE_REQUEST_MS, RECEIVE_MS } from "../../services/gateway/settings.ts";
 import { MAX_PAGES } from "../../services/residency/codes.ts";
 import { MAX_TEXT } from "../../services/residency/documents/model.ts";
 import { readEnv } from "../../services/settings.ts";
@@ -53,6 +54,11 @@ export function limitsPage(contracts: readonly Contract[]): string {
   const rows = [
     ["Request line and headers", size(maxHeaderSize), "431, from Node.js"],
     ["JSON body", `${size(readEnv({}).BODY_LIMIT)} (\`BODY_LIMIT\`)`, TOO_LARGE],
+    [
+      "Duration of a request",
+      `${readEnv({}).REQUEST_TIMEOUT_MS / 1_000} s (\`REQUEST_TIMEOUT_MS\`); with a file ${FILE_REQUEST_MS / 1_000} s, of which ${RECEIVE_MS / 1_000} s for sending it`,
+      "503 `UNAVAILABLE`, or 408 while it is being sent",
+    ],
     ["Nesting of JSON", `${MAX_DEPTH} levels`, INVALID],
     [
       "A text or list in a body or query",

@@ -6,13 +6,14 @@ import { AsyncResource } from "node:async_hooks";
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
 import compression from "compression";
-import type { Context, Service } from "moleculer";
+import type { CallingOptions, Context, Service } from "moleculer";
 import ApiGateway from "moleculer-web";
 import { activeSpan, serviceOf, startStep, withLogContext } from "#backbone/support";
 import { SESSION_CHANGED } from "../iam/contract.ts";
 import { ENTRIES_ADDED } from "../stream/contract.ts";
 import { type PathHandler, pathHandler } from "./api.ts";
 import type { ApiRequest } from "./api-request.ts";
+import { sendsFile } from "./body.ts";
 import { drain, InFlight } from "./drain.ts";
 import { setCommonHeaders } from "./headers.ts";
 import { logUnexpected } from "./log.ts";
@@ -21,7 +22,12 @@ import { type CounterDoc, RateLimiter } from "./rate-limit.ts";
 import { requestIdOf } from "./request.ts";
 import { sendProblem } from "./respond.ts";
 import { API_PREFIX, pathGroups, routesOf, toPattern } from "./routes.ts";
-import { type GatewaySettings, gatewaySettings } from "./settings.ts";
+import {
+  FILE_REQUEST_MS,
+  type GatewaySettings,
+  gatewaySettings,
+  RECEIVE_MS,
+} from "./settings.ts";
 import { createHub } from "./streams/create-hub.ts";
 import { createOverview } from "./streams/create-overview.ts";
 import type { StreamHub } from "./streams/hub.ts";
@@ -59,10 +65,9 @@ export default serviceOf("api", {
     logRequest: null,
     logResponse: null,
     logRouteRegistration: null,
-    /** Time limit for receiving a whole request, in milliseconds. */
-    requestTimeout: 30_000,
+    requestTimeout: RECEIVE_MS,
     rootCallOptions(
-      options: { requestID?: string },
+      options: CallingOptions,
       req: IncomingMessage & { $service: GatewayService },
       res: ServerResponse,
     ) {
@@ -149,15 +154,16 @@ async function drainOf(service: GatewayService): Promise<void> {
 /** Compresses responses of at least 1 kB if the client supports it. */
 const compress = compression({ threshold: 1024 });
 
-/** Common to all requests: request id, response headers, and tracking for the shutdown. */
+/** Common to all requests: request id, time limit, response headers, and tracking for the shutdown. */
 function beginRequest(
   service: GatewayService,
-  options: { requestID?: string },
+  options: CallingOptions,
   req: IncomingMessage,
   res: ServerResponse,
 ): void {
   options.requestID = requestIdOf(req.headers);
   res.setHeader("X-Request-Id", options.requestID);
+  if (sendsFile(req)) options.timeout = FILE_REQUEST_MS;
   setCommonHeaders(req, res, service.gateway);
   service.inFlight.add(res);
   compress(req as never, res as never, () => {});

@@ -1,0 +1,81 @@
+/** How long a request may take. */
+
+import { createHash, randomBytes } from "node:crypto";
+import { setTimeout as delay } from "node:timers/promises";
+import { describe, expect, it } from "@jest/globals";
+import Type from "typebox";
+import { action, defineContract } from "#shared/contract";
+import { domainOf } from "#shared/domain/domain";
+import { readAll } from "#shared/files/stream";
+import { createWorld, urlOf } from "../../../proof/world/cluster.ts";
+import gateway from "../../../services/gateway/gateway.service.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const REQUEST_TIMEOUT_MS = 200;
+const digestOf = (bytes) => createHash("sha256").update(bytes).digest("hex");
+
+const slow = defineContract({
+  service: "slow",
+  summary: "Takes longer than a request may.",
+  events: {},
+  consumes: [],
+  actions: {
+    ask: action({
+      summary: "Takes JSON",
+      access: "public",
+      params: {},
+      rest: { method: "POST", path: "/questions" },
+    }),
+    take: action({
+      summary: "Takes a file",
+      access: "public",
+      params: { sha256: Type.String() },
+      result: Type.Object({ told: Type.String(), found: Type.String() }),
+      rest: { method: "POST", path: "/files", upload: { maxBytes: 3_000_000 } },
+    }),
+  },
+});
+const late = (name, work) => ({
+  name,
+  run: async (context) => {
+    await delay(5 * REQUEST_TIMEOUT_MS);
+    return work(context);
+  },
+});
+const actions = {
+  ask: late("ask", () => ({})),
+  take: late("take", async ({ params, upload }) => ({
+    told: params.sha256,
+    found: digestOf(await readAll(upload)),
+  })),
+};
+
+const post = await setUp(async (defer) => {
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const broker = await world.startBroker({
+    contracts: [slow],
+    services: [domainOf(slow, { actions }), gateway],
+    env: { REQUEST_TIMEOUT_MS },
+  });
+  return (path, type, body) =>
+    fetch(`${urlOf(broker)}/api/v1${path}`, {
+      method: "POST",
+      headers: { "content-type": type },
+      body,
+    });
+});
+
+describe("a request that takes longer than REQUEST_TIMEOUT_MS", () => {
+  it("is given up", async () => {
+    const answer = await post("/questions", "application/json", "{}");
+    expect(answer.status).toBe(503);
+    expect(await answer.json()).toMatchObject({ code: "UNAVAILABLE" });
+  });
+
+  it("is answered if it sends a file, which arrives whole and with its digest", async () => {
+    const file = randomBytes(2_500_000);
+    const answer = await post("/files", "application/octet-stream", file);
+    expect(await answer.json()).toEqual({ told: digestOf(file), found: digestOf(file) });
+  });
+});
