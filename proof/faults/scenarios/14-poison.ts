@@ -15,6 +15,8 @@ export default scenario({
   name: "poison",
   fault:
     "one event throws in its handler each time, another one ends the process each time",
+  // The process starts some twenty times.
+  deadlineMs: 200_000,
   async run(lab) {
     await lab.start("relay", { services: ["relay"] });
     await lab.start("beta", { services: ["beta"] });
