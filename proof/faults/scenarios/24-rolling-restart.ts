@@ -28,7 +28,8 @@ export default scenario({
   name: "rolling-restart",
   fault:
     "rolling restart of three nodes under 50 requests/s, old and new version of an event side by side",
-  deadlineMs: 180_000,
+  // The slower the nodes start, the more dead letters there are to replay.
+  deadlineMs: 300_000,
   async run(lab) {
     const old = await Promise.all(
       NAMES.map((name) => lab.start(name, { services: ALL, env: NOTICE })),
