@@ -18,9 +18,9 @@ export default scenario({
   fault:
     "another team's queue is full and rejects publishes; the relay is killed meanwhile",
   async run(lab) {
+    const wire = await lab.tapWire();
     const relay = await lab.start("relay", RELAY);
     await lab.start("work", { services: ["alpha", "beta"] });
-    const wire = await lab.tapWire();
     const { channel, close } = await lab.channel();
     try {
       const full = { "x-max-length": 50, "x-overflow": "reject-publish" };
