@@ -1,4 +1,5 @@
 /** Threads for work that would hold the event loop. They start at the first task, and end when they are idle. */
+import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Piscina } from "piscina";
 import { partOf } from "#backbone/basics";
 import { messageOfError } from "#backbone/support";
@@ -40,7 +41,9 @@ export function workerPool(limits: PoolLimits): InWorker {
   // One Piscina for each thread tells whose memory a task uses. The thread that was used last is used next.
   const free: Thread[] = [];
   const queue = boundedQueue(limits.threads, limits.maxWaiting);
-  const run = (task: Task): Promise<Outcome> => {
+  const run = async (task: Task): Promise<Outcome> => {
+    // Copying large parameters must not add to the turn that has made them.
+    await nextTurn();
     const thread = free.pop() ?? newThread(limits);
     return runLimited(thread, task, limits).finally(() => free.push(thread));
   };
