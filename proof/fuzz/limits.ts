@@ -27,6 +27,8 @@ export interface Cost {
 }
 
 export type LimitsOptions = Pick<RestOptions, "url" | "forgetTries" | "seed" | "only"> & {
+  /** Waits for the background work of earlier requests, but not for ever. */
+  untilIdle: () => Promise<void>;
   /** Gets the costliest request of each operation, and each with a fault. */
   onCost?: (cost: Cost) => void;
 };
@@ -203,7 +205,11 @@ class Probe {
   ): Promise<Cost> {
     const { answer, holdMs: firstMs } = await this.#send(operation, await make());
     const again =
-      firstMs > MAX_HOLD_MS ? await this.#send(operation, await make()) : undefined;
+      firstMs > MAX_HOLD_MS
+        ? await this.#options
+            .untilIdle()
+            .then(async () => this.#send(operation, await make()))
+        : undefined;
     const holdMs = Math.min(firstMs, again?.holdMs ?? firstMs);
     const { status } = answer;
     const fault =

@@ -74,7 +74,7 @@ async function fuzzProduct(
   });
   let findings = 0;
   try {
-    const { world, url, forgetTries } = await opening;
+    const { world, url, forgetTries, untilIdle } = await opening;
     if (parts.includes("rest")) {
       const { fuzzRest } = await import("./rest.ts");
       const onRound = (done: number, total: number) =>
@@ -100,7 +100,7 @@ async function fuzzProduct(
     if (parts.includes("limits")) {
       const { fuzzLimits } = await import("./limits.ts");
       findings += tellLimits(
-        await fuzzLimits({ url, forgetTries, seed, only, onCost: tellCost }),
+        await fuzzLimits({ url, forgetTries, untilIdle, seed, only, onCost: tellCost }),
       );
     }
   } finally {

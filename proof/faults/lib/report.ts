@@ -132,7 +132,7 @@ function scenarios(results: readonly Dated<Result>[]): string[] {
   const passed = results.filter((result) => result.passed).length;
   return [
     "## Scenarios",
-    "`npm run faults` runs all in about an hour, and writes this table; `npm run faults -- broker-restart` runs one, by its name or row.",
+    "`npm run faults` runs all in 60 to 90 minutes, and writes this table; `npm run faults -- broker-restart` runs one, by its name or row.",
     `${passed} of ${results.length} passed ${commitOf(results)}, with ${total("accepted")} accepted writes and ${total("events")} events: ` +
       `${total("lost")} lost, ${total("doubled")} doubled, ${total("phantom")} effects without an event, ${total("pending")} left pending.`,
     table(
