@@ -2,7 +2,6 @@
 import { request } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
-import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
 import { ALL, type Lab } from "../lib/lab.ts";
 import { deadLetterCodes, statusText } from "../lib/measure.ts";
@@ -176,10 +175,8 @@ async function replayKept(lab: Lab): Promise<number> {
   let replayed = 0;
   for (const consumer of ["alpha", "beta"])
     replayed += await replayAll(lab, operator, consumer);
-  await waitFor(() => lab.quiet(5_000), {
-    deadlineMs: 30_000,
-    message: "the replays to be handled",
-  });
+  if (!(await lab.quiet(30_000)))
+    throw new Error(`The replays were not handled: ${await lab.moving()}`);
   return replayed;
 }
 
