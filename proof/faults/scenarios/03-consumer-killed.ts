@@ -1,5 +1,4 @@
 /** A consumer is killed mid-handler, and between commit and ack. Another one takes over within a second. */
-import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 import { EFFECTS, type EffectDoc } from "../probe/documents.ts";
@@ -31,10 +30,8 @@ async function killAt(lab: Lab, point: string): Promise<number> {
   const { signal, at } = await victim.exited;
   if (signal !== "SIGKILL") throw new Error(`${point}: ${signal} instead of SIGKILL`);
   const diedAt = Date.now() - (performance.now() - at);
-  await waitFor(() => lab.quiet(5_000), {
-    deadlineMs: 20_000,
-    message: "the effects of all",
-  });
+  if (!(await lab.quiet(20_000)))
+    throw new Error(`Not all have taken effect: ${await lab.moving()}`);
   const [last] = await lab
     .database("alpha")
     .collection<EffectDoc>(EFFECTS)

@@ -6,7 +6,6 @@
 import { OUTBOX } from "#backbone/operations";
 import { messageOf } from "../../../mixins/amqp/message.ts";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
-import { waitFor } from "../../world/waits.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const TIMES = 100;
@@ -39,10 +38,8 @@ export default scenario({
       channel.publish(exchange, routingKey, content, options);
     await channel.waitForConfirms();
     await close();
-    await waitFor(() => lab.quiet(5_000), {
-      deadlineMs: 60_000,
-      message: "all copies to be settled",
-    });
+    if (!(await lab.quiet(60_000)))
+      throw new Error(`The copies are not settled: ${await lab.moving()}`);
     return {
       happened: `${rows.length} events, ${rows.length * TIMES} deliveries to each of two consumers with one database`,
       healedMs: performance.now() - since,
