@@ -119,10 +119,8 @@ function seconds(ms: number | null): string {
 }
 
 function commitOf(results: readonly Dated<unknown>[]): string {
-  const [first, ...others] = new Set(results.map(({ commit }) => commit));
-  return first !== undefined && others.length === 0
-    ? `at commit ${first}`
-    : "at several commits";
+  const commits = [...new Set(results.map(({ commit }) => commit ?? "unknown"))];
+  return `at commit ${commits.join(" or ")}`;
 }
 
 function scenarios(results: readonly Dated<Result>[]): string[] {
