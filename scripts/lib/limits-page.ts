@@ -150,6 +150,9 @@ Imports and exports of units and people, bank statements, password strength, PDF
 the detection of file types and the removal of places from videos run in a pool of threads. A thread starts at the first task
 and ends after a minute without one.
 
+An import is stored in one transaction, which MongoDB ends after 60 s; the answer is then 503, and nothing is stored. A statement of
+20 MiB with 75,000 payments takes 25 s on two cores (Xeon, 2.6 GHz) and 200 MB of MongoDB's cache. If a busy server refuses it, import shorter periods.
+
 Pictures are converted in the threads of libvips, two at a time. Those above ${LARGE_PIXELS / 1e6} megapixels have their own queue and go one at a time,
 because each may need 4 bytes a pixel. The text of an uploaded PDF is read by a job, in a thread of its own.
 
