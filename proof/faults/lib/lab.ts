@@ -78,6 +78,8 @@ const areEmpty = (queues: readonly { messages: number }[]): boolean =>
   queues.every(({ messages }) => messages === 0);
 
 export class Lab {
+  /** Multiplies the time that `quiet` and `check` wait. */
+  patience = 1;
   readonly world: World;
   readonly servers: FaultServers;
   readonly contracts: readonly Contract[];
@@ -342,7 +344,7 @@ export class Lab {
    * @returns false on timeout; the checker then reports what is pending
    */
   async quiet(deadlineMs: number): Promise<boolean> {
-    const deadline = performance.now() + deadlineMs;
+    const deadline = performance.now() + deadlineMs * this.patience;
     const left = (): number => Math.max(0, deadline - performance.now());
     for (const inhabitant of this.#inhabitants) inhabitant.hold();
     try {
@@ -422,7 +424,7 @@ export class Lab {
   /** Waits for quiet, then compares everything with the ledger. */
   async check(deadlineMs = 60_000): Promise<Verdict> {
     await Promise.all([...this.#loads, ...this.#inhabitants].map((one) => one.stop()));
-    const deadline = performance.now() + deadlineMs;
+    const deadline = performance.now() + deadlineMs * this.patience;
     const quiet = await this.quiet(deadlineMs);
     const queues = await this.#queuesAtLast(deadline);
     const rows = await this.rows();

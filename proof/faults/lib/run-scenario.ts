@@ -10,6 +10,8 @@ import { type Result, type Scenario, withoutSpeed } from "./scenario.ts";
 import type { FaultServers } from "./servers.ts";
 
 const DEADLINE_MS = 120_000;
+/** Beside other tests, a deadline only ends a scenario that hangs. */
+const SHARED_PATIENCE = 3;
 
 /** Labs that are open or about to be: closed when the run is interrupted. */
 export const openLabs = new Set<Promise<Lab>>();
@@ -52,8 +54,9 @@ export async function runScenario(
   let inhabitants: { readonly told: string } | undefined;
   try {
     lab = await opening;
+    lab.patience = isShared ? SHARED_PATIENCE : 1;
     if (without === undefined) inhabitants = await lab.addProduct();
-    Object.assign(result, await within(deadlineMs, scenario.run(lab)));
+    Object.assign(result, await within(deadlineMs * lab.patience, scenario.run(lab)));
     result.verdict = await lab.check();
   } catch (error) {
     result.error = messageOfError(error);
