@@ -35,6 +35,7 @@ run(async () => {
       domain: "product",
       sharedDatabase: [],
       own: undefined,
+      patience: 1,
     });
     chaos = new Chaos(lab, { ...options, onStep: say });
     const result = await chaos.run();

@@ -66,6 +66,8 @@ export interface LabOptions {
   sharedDatabase: readonly string[];
   /** Servers to use instead of the run's. They stop when the lab closes. */
   own: OwnServers | undefined;
+  /** Multiplies the time that `quiet` and `check` wait. */
+  patience: number;
 }
 
 /** The number of consecutive idle polls after which the system counts as quiet. */
@@ -78,8 +80,6 @@ const areEmpty = (queues: readonly { messages: number }[]): boolean =>
   queues.every(({ messages }) => messages === 0);
 
 export class Lab {
-  /** Multiplies the time that `quiet` and `check` wait. */
-  patience = 1;
   readonly world: World;
   readonly servers: FaultServers;
   readonly contracts: readonly Contract[];
@@ -344,7 +344,7 @@ export class Lab {
    * @returns false on timeout; the checker then reports what is pending
    */
   async quiet(deadlineMs: number): Promise<boolean> {
-    const deadline = performance.now() + deadlineMs * this.patience;
+    const deadline = performance.now() + deadlineMs * this.#options.patience;
     const left = (): number => Math.max(0, deadline - performance.now());
     for (const inhabitant of this.#inhabitants) inhabitant.hold();
     try {
@@ -373,6 +373,13 @@ export class Lab {
     } finally {
       for (const inhabitant of this.#inhabitants) inhabitant.goOn();
     }
+  }
+
+  /** Like `quiet`. @throws Error that names what is still moving */
+  async mustBeQuiet(deadlineMs: number): Promise<void> {
+    if (await this.quiet(deadlineMs)) return;
+    const seconds = (deadlineMs * this.#options.patience) / 1_000;
+    throw new Error(`Not quiet after ${seconds} s: ${await this.moving()}`);
   }
 
   async #isEnded(): Promise<boolean> {
@@ -424,7 +431,7 @@ export class Lab {
   /** Waits for quiet, then compares everything with the ledger. */
   async check(deadlineMs = 60_000): Promise<Verdict> {
     await Promise.all([...this.#loads, ...this.#inhabitants].map((one) => one.stop()));
-    const deadline = performance.now() + deadlineMs * this.patience;
+    const deadline = performance.now() + deadlineMs * this.#options.patience;
     const quiet = await this.quiet(deadlineMs);
     const queues = await this.#queuesAtLast(deadline);
     const rows = await this.rows();

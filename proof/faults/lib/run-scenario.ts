@@ -2,9 +2,8 @@
 import { availableParallelism, loadavg } from "node:os";
 import { messageOfError } from "#backbone/support";
 import { within } from "../../world/waits.ts";
-import type { Domain } from "../probe/domains.ts";
 import { isClean, told, type Verdict } from "./checker.ts";
-import { Lab } from "./lab.ts";
+import { Lab, type LabOptions } from "./lab.ts";
 import { promiseText } from "./report.ts";
 import { type Result, type Scenario, withoutSpeed } from "./scenario.ts";
 import type { FaultServers } from "./servers.ts";
@@ -48,15 +47,15 @@ export async function runScenario(
     load: 0,
   };
   const domain = without === undefined ? "product" : (scenario.domain ?? "probe");
-  const opening = openLab(scenario, servers, domain);
+  const patience = isShared ? SHARED_PATIENCE : 1;
+  const opening = openLab(scenario, servers, { domain, patience });
   openLabs.add(opening);
   let lab: Lab | undefined;
   let inhabitants: { readonly told: string } | undefined;
   try {
     lab = await opening;
-    lab.patience = isShared ? SHARED_PATIENCE : 1;
     if (without === undefined) inhabitants = await lab.addProduct();
-    Object.assign(result, await within(deadlineMs * lab.patience, scenario.run(lab)));
+    Object.assign(result, await within(deadlineMs * patience, scenario.run(lab)));
     result.verdict = await lab.check();
   } catch (error) {
     result.error = messageOfError(error);
@@ -81,11 +80,11 @@ export async function runScenario(
 async function openLab(
   scenario: Scenario,
   servers: FaultServers,
-  domain: Domain,
+  options: Pick<LabOptions, "domain" | "patience">,
 ): Promise<Lab> {
   const own = await scenario.own?.(servers.dataDir);
   const { sharedDatabase = [] } = scenario;
-  return Lab.open(servers, { domain, sharedDatabase, own });
+  return Lab.open(servers, { ...options, sharedDatabase, own });
 }
 
 function complaint({ verdict, promises }: Result): string | null {

@@ -30,8 +30,7 @@ async function killAt(lab: Lab, point: string): Promise<number> {
   const { signal, at } = await victim.exited;
   if (signal !== "SIGKILL") throw new Error(`${point}: ${signal} instead of SIGKILL`);
   const diedAt = Date.now() - (performance.now() - at);
-  if (!(await lab.quiet(20_000)))
-    throw new Error(`Not all have taken effect: ${await lab.moving()}`);
+  await lab.mustBeQuiet(20_000);
   const [last] = await lab
     .database("alpha")
     .collection<EffectDoc>(EFFECTS)

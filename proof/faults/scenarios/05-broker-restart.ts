@@ -35,7 +35,7 @@ export default scenario({
       deadlineMs: 60_000,
       message: "the outbox to drain",
     });
-    if (!(await lab.quiet(30_000))) throw new Error("It was not quiet 30 s later.");
+    await lab.mustBeQuiet(30_000);
     const healedMs = performance.now() - upAt;
     const refused = lab.rest.answers.filter(({ status }) => status !== 201).length;
     lab.promise("answers other than 201", refused, "requests", { atMost: 0 });

@@ -38,8 +38,7 @@ export default scenario({
       channel.publish(exchange, routingKey, content, options);
     await channel.waitForConfirms();
     await close();
-    if (!(await lab.quiet(60_000)))
-      throw new Error(`The copies are not settled: ${await lab.moving()}`);
+    await lab.mustBeQuiet(60_000);
     return {
       happened: `${rows.length} events, ${rows.length * TIMES} deliveries to each of two consumers with one database`,
       healedMs: performance.now() - since,

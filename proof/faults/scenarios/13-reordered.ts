@@ -25,8 +25,7 @@ export default scenario({
     const ids = Array.from({ length: TICKETS }, () => newId());
     for (const [ticketId, version] of shuffled(ids))
       await publish(lab, ticketId, version);
-    if (!(await lab.quiet(40_000)))
-      throw new Error("Not everything was handled after 40 s.");
+    await lab.mustBeQuiet(40_000);
     const stale = await staleAmong(lab, ids);
     if (stale.length > 0)
       throw new Error(`Overwritten by older facts: ${stale.join(", ")}`);

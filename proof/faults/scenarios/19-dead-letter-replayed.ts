@@ -61,7 +61,7 @@ export default scenario({
     await ask("discardDeadLetter", { id: restored, reason: "told so" });
     await ask("restoreDeadLetter", { id: restored });
     await ask("replayDeadLetter", { id: restored }, "bob");
-    if (!(await lab.quiet(20_000))) throw new Error("The replays had no end after 20 s.");
+    await lab.mustBeQuiet(20_000);
     // Reading a dead letter resolves it if its event has been handled.
     const shown = await Promise.all(
       letters.map(({ _id: id }) => ask("showDeadLetter", { id })),

@@ -52,7 +52,7 @@ export default scenario({
       message: "the woken one to see that it lost",
     });
     await load.stop();
-    if (!(await lab.quiet(30_000))) throw new Error("Not quiet after 30 s.");
+    await lab.mustBeQuiet(30_000);
     await lab.checkToken();
     const stale = await receiptsOf(lab, first.epoch, wokenAt);
     if (stale > 0)

@@ -175,8 +175,7 @@ async function replayKept(lab: Lab): Promise<number> {
   let replayed = 0;
   for (const consumer of ["alpha", "beta"])
     replayed += await replayAll(lab, operator, consumer);
-  if (!(await lab.quiet(30_000)))
-    throw new Error(`The replays were not handled: ${await lab.moving()}`);
+  await lab.mustBeQuiet(30_000);
   return replayed;
 }
 

@@ -62,7 +62,7 @@ export default scenario({
     const healedMs = performance.now() - since;
     await sendAgain(house);
     await writing(() => delay(WRITING_MS));
-    if (!(await lab.quiet(QUIET_MS))) throw new Error(`Not quiet: ${await lab.moving()}`);
+    await lab.mustBeQuiet(QUIET_MS);
 
     await listeners.stop();
     await operate(
