@@ -225,7 +225,7 @@ class Probe {
     const token = this.#callers.tokenOf(caller);
     const request = this.#requestOf(operation, extreme);
     const [answer, holdMs] = await withHold(() =>
-      send(this.#options.url, request).catch((error: Error) => ({
+      send(this.#options.url, operation, request).catch((error: Error) => ({
         status: NO_ANSWER,
         headers: {},
         body: Buffer.from(error.message),

@@ -3,7 +3,7 @@ import { NotSettledError, settled } from "#backbone/testing";
 import { createWorld } from "../world/cluster.ts";
 import { startProduct } from "../world/product.ts";
 
-/** The effects of the longest list take a minute or two. */
+/** For the effects of the longest list. */
 const IDLE_WITHIN_MS = 180_000;
 
 export async function openProduct() {

@@ -145,7 +145,7 @@ class Campaign {
     this.#cases++;
     let answer: WireAnswer;
     try {
-      answer = await send(this.#url, request);
+      answer = await send(this.#url, operation, request);
     } catch (error) {
       return this.#finding(
         operation,

@@ -1,6 +1,7 @@
 /** Sends a request verbatim, without a client library normalizing its path or headers. */
 import { Agent, type IncomingHttpHeaders, request } from "node:http";
 import { FILE_REQUEST_MS } from "../../services/gateway/settings.ts";
+import type { Operation } from "./operations.ts";
 import type { WireRequest } from "./requests.ts";
 
 export interface WireAnswer {
@@ -12,28 +13,34 @@ export interface WireAnswer {
 }
 
 const USUAL_MS = 30_000;
-/** A body above this is a file, which the gateway gives more time. */
-const MAX_USUAL_BYTES = 100_000;
 export const agent = new Agent({ keepAlive: true, maxSockets: 16 });
 
+const takesFile = ({ body }: Operation): boolean =>
+  [...(body?.content.keys() ?? [])].some((type) => type !== "application/json");
+
 /** @throws Error when no answer came */
-export async function send(base: string, asked: WireRequest): Promise<WireAnswer> {
+export async function send(
+  base: string,
+  operation: Operation,
+  asked: WireRequest,
+): Promise<WireAnswer> {
+  const timeout = takesFile(operation) ? FILE_REQUEST_MS : USUAL_MS;
   try {
-    return await sendOnce(base, asked);
+    return await sendOnce(base, asked, timeout);
   } catch (error) {
     // The server may close an idle connection just as we reuse it. A retry on a new one rules that out.
     if (!(error as { isReused?: boolean }).isReused) throw error;
-    return sendOnce(base, asked, false);
+    return sendOnce(base, asked, timeout, false);
   }
 }
 
 function sendOnce(
   base: string,
   { method, url, headers, body }: WireRequest,
+  timeout: number,
   kept: Agent | false = agent,
 ): Promise<WireAnswer> {
   const since = performance.now();
-  const timeout = (body?.length ?? 0) > MAX_USUAL_BYTES ? FILE_REQUEST_MS : USUAL_MS;
   const { hostname, port } = new URL(base);
   return new Promise((resolve, reject) => {
     const length = body && { "content-length": String(body.length) };

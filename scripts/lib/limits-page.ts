@@ -56,7 +56,7 @@ export function limitsPage(contracts: readonly Contract[]): string {
     ["JSON body", `${size(readEnv({}).BODY_LIMIT)} (\`BODY_LIMIT\`)`, TOO_LARGE],
     [
       "Duration of a request",
-      `${readEnv({}).REQUEST_TIMEOUT_MS / 1_000} s (\`REQUEST_TIMEOUT_MS\`); with a file ${FILE_REQUEST_MS / 1_000} s, of which ${RECEIVE_MS / 1_000} s for sending it`,
+      `${RECEIVE_MS / 1_000} s for sending it, then ${readEnv({}).REQUEST_TIMEOUT_MS / 1_000} s (\`REQUEST_TIMEOUT_MS\`); on a route that takes a file ${FILE_REQUEST_MS / 1_000} s`,
       "503 `UNAVAILABLE`, or 408 while it is being sent",
     ],
     ["Nesting of JSON", `${MAX_DEPTH} levels`, INVALID],

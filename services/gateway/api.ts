@@ -16,12 +16,12 @@ import { MethodNotAllowedError } from "./errors.ts";
 import { answerOptions } from "./headers.ts";
 import { limitAddress, limitRoute } from "./limits.ts";
 import type { RateLimiter } from "./rate-limit.ts";
-import { sentReader } from "./read-sent.ts";
+import { piecesOf, sentReader } from "./read-sent.ts";
 import { clientIpOf, idempotencyKeyOf, ifMatchOf, traceparentOf } from "./request.ts";
 import { sendResult, sendStream } from "./respond.ts";
-import { isKeyed, type PathGroup, type Route } from "./routes.ts";
+import { isKeyed, type PathGroup, type Route, takesFile } from "./routes.ts";
 import { keepInCookie, withSessionCookie } from "./session-cookie.ts";
-import type { GatewaySettings } from "./settings.ts";
+import { FILE_REQUEST_MS, type GatewaySettings } from "./settings.ts";
 import type { StreamHub } from "./streams/hub.ts";
 import {
   openOverview,
@@ -83,7 +83,11 @@ export function pathHandler(
     }
     const params = reader.door(withSessionCookie(req, route, sent));
     markLetIn(params, route.action);
-    const options = { meta, ...(file && { stream: streamOf(file) }) };
+    const options = {
+      meta,
+      ...(file && { stream: streamOf(file) }),
+      ...(takesFile(route) && { timeout: FILE_REQUEST_MS }),
+    };
     const result = await req.$ctx.call(route.action, params, options);
     return respond(req, res, route, params, keepInCookie(req, res, route, result));
   };
@@ -151,11 +155,5 @@ function allowOf({ byMethod }: PathGroup): string[] {
   return methods.includes("GET") ? ["HEAD", ...methods].sort() : methods.sort();
 }
 
-const PIECE = 64 * 1024;
-
 const streamOf = ({ content }: { content: Buffer }): Readable =>
-  Readable.from(piecesOf(content), { objectMode: false });
-
-function* piecesOf(file: Buffer): Generator<Buffer> {
-  for (let at = 0; at < file.length; at += PIECE) yield file.subarray(at, at + PIECE);
-}
+  Readable.from(piecesOf(content, 64 * 1024), { objectMode: false });

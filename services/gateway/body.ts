@@ -32,9 +32,6 @@ const hasBody = ({ headers }: IncomingMessage): boolean =>
   headers["transfer-encoding"] !== undefined ||
   (headers["content-length"] !== undefined && headers["content-length"] !== "0");
 
-export const sendsFile = (req: IncomingMessage): boolean =>
-  hasBody(req) && !JSON_TYPE.test(mediaTypeOf(req).type);
-
 /** @param limit bytes @param others media types accepted in addition to JSON */
 export function bodyReader(limit: number, others: readonly string[] = []): ReadBody {
   const read = bytesReader(limit);

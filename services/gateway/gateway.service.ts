@@ -13,7 +13,6 @@ import { SESSION_CHANGED } from "../iam/contract.ts";
 import { ENTRIES_ADDED } from "../stream/contract.ts";
 import { type PathHandler, pathHandler } from "./api.ts";
 import type { ApiRequest } from "./api-request.ts";
-import { sendsFile } from "./body.ts";
 import { drain, InFlight } from "./drain.ts";
 import { setCommonHeaders } from "./headers.ts";
 import { logUnexpected } from "./log.ts";
@@ -22,12 +21,7 @@ import { type CounterDoc, RateLimiter } from "./rate-limit.ts";
 import { requestIdOf } from "./request.ts";
 import { sendProblem } from "./respond.ts";
 import { API_PREFIX, pathGroups, routesOf, toPattern } from "./routes.ts";
-import {
-  FILE_REQUEST_MS,
-  type GatewaySettings,
-  gatewaySettings,
-  RECEIVE_MS,
-} from "./settings.ts";
+import { type GatewaySettings, gatewaySettings, RECEIVE_MS } from "./settings.ts";
 import { createHub } from "./streams/create-hub.ts";
 import { createOverview } from "./streams/create-overview.ts";
 import type { StreamHub } from "./streams/hub.ts";
@@ -154,7 +148,7 @@ async function drainOf(service: GatewayService): Promise<void> {
 /** Compresses responses of at least 1 kB if the client supports it. */
 const compress = compression({ threshold: 1024 });
 
-/** Common to all requests: request id, time limit, response headers, and tracking for the shutdown. */
+/** Common to all requests: request id, response headers, and tracking for the shutdown. */
 function beginRequest(
   service: GatewayService,
   options: CallingOptions,
@@ -163,7 +157,6 @@ function beginRequest(
 ): void {
   options.requestID = requestIdOf(req.headers);
   res.setHeader("X-Request-Id", options.requestID);
-  if (sendsFile(req)) options.timeout = FILE_REQUEST_MS;
   setCommonHeaders(req, res, service.gateway);
   service.inFlight.add(res);
   compress(req as never, res as never, () => {});

@@ -71,12 +71,16 @@ async function addFile(params: Sent["sent"], { content, name }: FormFile): Promi
   if (name !== "") params.name ??= name;
 }
 
+export function* piecesOf(file: Buffer, bytes: number): Generator<Buffer> {
+  for (let at = 0; at < file.length; at += bytes) yield file.subarray(at, at + bytes);
+}
+
 const BYTES_A_TURN = 2 ** 20;
 
 async function digestOf(content: Buffer): Promise<string> {
   const hash = createHash("sha256");
-  for (let at = 0; at < content.length; at += BYTES_A_TURN) {
-    hash.update(content.subarray(at, at + BYTES_A_TURN));
+  for (const piece of piecesOf(content, BYTES_A_TURN)) {
+    hash.update(piece);
     await nextTurn();
   }
   return hash.digest("hex");

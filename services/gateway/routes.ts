@@ -49,6 +49,9 @@ export function routesOf(contracts: readonly Contract[]): Route[] {
   return routes;
 }
 
+export const takesFile = ({ upload, textBody }: Route): boolean =>
+  upload !== undefined || textBody?.form === true;
+
 const pathParamsOf = (path: string): string[] =>
   [...path.matchAll(PATH_PARAM)].map((match) => match[1] as string);
 

@@ -28,7 +28,7 @@ export interface GatewaySettings {
 const TO_ANSWER_MS = 500;
 /** For receiving a whole request. */
 export const RECEIVE_MS = 30_000;
-/** For a request with a file: it is received, read in a thread (30 s), and stored in a transaction (60 s). */
+/** For an action that takes a file: it is read in a thread (30 s), stored in a transaction (60 s), and may wait its turn. */
 export const FILE_REQUEST_MS = 120_000;
 
 export function gatewaySettings(env: Env): GatewaySettings {

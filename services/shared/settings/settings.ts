@@ -225,7 +225,7 @@ export const SETTINGS = {
   },
   REQUEST_TIMEOUT_MS: {
     read: integer(10_000, 100, 120_000),
-    help: "Maximum duration of a request, unless it sends a file. During shutdown, running requests get this time plus half a second.",
+    help: "Maximum duration of a request, unless its route takes a file. During shutdown, running requests get this time plus half a second.",
   },
   WATCHDOG_MS: {
     read: integer(15_000, 0, 600_000),

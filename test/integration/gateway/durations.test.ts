@@ -7,6 +7,7 @@ import Type from "typebox";
 import { action, defineContract } from "#shared/contract";
 import { domainOf } from "#shared/domain/domain";
 import { readAll } from "#shared/files/stream";
+import { tableBody } from "#shared/tables/schemas";
 import { createWorld, urlOf } from "../../../proof/world/cluster.ts";
 import gateway from "../../../services/gateway/gateway.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -26,6 +27,13 @@ const slow = defineContract({
       params: {},
       rest: { method: "POST", path: "/questions" },
     }),
+    list: action({
+      summary: "Takes a spreadsheet",
+      access: "public",
+      params: { csv: Type.String() },
+      result: Type.Object({ csv: Type.String() }),
+      rest: { method: "POST", path: "/lists", textBody: tableBody(1_000) },
+    }),
     take: action({
       summary: "Takes a file",
       access: "public",
@@ -44,6 +52,7 @@ const late = (name, work) => ({
 });
 const actions = {
   ask: late("ask", () => ({})),
+  list: late("list", ({ params }) => params),
   take: late("take", async ({ params, upload }) => ({
     told: params.sha256,
     found: digestOf(await readAll(upload)),
@@ -73,9 +82,20 @@ describe("a request that takes longer than REQUEST_TIMEOUT_MS", () => {
     expect(await answer.json()).toMatchObject({ code: "UNAVAILABLE" });
   });
 
-  it("is answered if it sends a file, which arrives whole and with its digest", async () => {
-    const file = randomBytes(2_500_000);
-    const answer = await post("/files", "application/octet-stream", file);
-    expect(await answer.json()).toEqual({ told: digestOf(file), found: digestOf(file) });
+  it.each(["application/octet-stream", "application/json"])(
+    "is answered if it sends a file as %s, which arrives whole and with its digest",
+    async (type) => {
+      const file = randomBytes(2_500_000);
+      const answer = await post("/files", type, file);
+      expect(await answer.json()).toEqual({
+        told: digestOf(file),
+        found: digestOf(file),
+      });
+    },
+  );
+
+  it("is answered if it sends a spreadsheet", async () => {
+    const answer = await post("/lists", "text/csv", "unit\n1a");
+    expect(await answer.json()).toEqual({ csv: "unit\n1a" });
   });
 });
