@@ -7,6 +7,8 @@ import { waitFor } from "../../../proof/world/waits.ts";
 import { COLUMNS, setUpRepl, widest } from "../../support/fixtures/repl.ts";
 
 const { known, type, paste, tab, json } = await setUpRepl();
+/** Several ids are listed. They share their first digits only if they were made within the same minute. */
+const WHOLE_ID = /0[0-9a-f]{7}-[0-9a-f-]{27}/;
 
 describe("the REPL's commands", () => {
   it.each([
@@ -220,12 +222,12 @@ describe("the REPL's commands", () => {
   it.each([
     ["du", /dlq|dump/],
     ["dlq re", /replay\s+restore/],
-    ["dlq bulk 0", /bulk 0[0-9a-f]{7}/],
+    ["dlq bulk 0", WHOLE_ID],
     ["dlq list --st", /--status/],
     ["dlq show lab", /lab:[0-9a-f-]{36}/],
     ["queues l", /\$ queues lab/],
     ["outbox rep", /outbox republish/],
-    ["event 0", /event 0[0-9a-f]{7}/],
+    ["event 0", WHOLE_ID],
     ["call ops.q", /ops\.queues/],
   ])("complete `%s` at a tab", async (line, expected) => {
     await tab(line, expected);
