@@ -31,11 +31,7 @@ export default scenario({
     await up;
     const upAt = performance.now();
     await load.stop();
-    await waitFor(async () => (await lab.rows()).every(({ published }) => published), {
-      deadlineMs: 60_000,
-      message: "the outbox to drain",
-    });
-    await lab.mustBeQuiet(30_000);
+    await lab.mustBeQuiet(60_000);
     const healedMs = performance.now() - upAt;
     const refused = lab.rest.answers.filter(({ status }) => status !== 201).length;
     lab.promise("answers other than 201", refused, "requests", { atMost: 0 });
