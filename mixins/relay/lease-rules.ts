@@ -116,8 +116,12 @@ export class Tenancy {
     this.#epoch = epoch;
     this.#validUntil = asked + leaseMs;
   }
-  renewed(asked: number, leaseMs: number): void {
-    this.#validUntil = asked + leaseMs;
+  /**
+   * A lapse is final, because parts of the tenure may have seen it and stopped. Answers can arrive out of order.
+   * @param now when the answer arrived
+   */
+  renewed(asked: number, now: number, leaseMs: number): void {
+    if (this.isValid(now)) this.#validUntil = Math.max(this.#validUntil, asked + leaseMs);
   }
   lost(): void {
     this.#validUntil = 0;

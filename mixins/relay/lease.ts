@@ -105,7 +105,7 @@ export class Lease {
       renewed(this.ms, token, report),
       this.#deadline,
     );
-    if (matchedCount === 1) this.#tenancy.renewed(asked, this.ms);
+    if (matchedCount === 1) this.#tenancy.renewed(asked, performance.now(), this.ms);
     else this.#tenancy.lost();
     return matchedCount === 1;
   }

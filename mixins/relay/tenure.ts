@@ -213,9 +213,7 @@ export class Tenure {
     };
   }
 
-  /**
-   * Losing the lease is final, even if a late renewal succeeds, because parts of the tenure may already have stopped.
-   */
+  /** Ends the tenure if the lease has lapsed. */
   get #mayGoOn(): boolean {
     if (!this.#ended && !this.#options.lease.valid) this.end();
     return !this.#ended;
@@ -415,6 +413,7 @@ export class Tenure {
   }
 
   async #renew(): Promise<void> {
+    if (!this.#mayGoOn) return;
     const { lease, logger } = this.#options;
     const token = this.#pipeline.safeToken(this.#live.idleToken);
     const report = { ...this.#backlog.report, refusedKeys: this.#refusals.routingKeys };
@@ -433,7 +432,7 @@ export class Tenure {
   /** Between renewals, only if events were processed since. */
   async #save(): Promise<void> {
     const passed = this.#pipeline.passedToken;
-    if (!passed || passed === this.#savedAt || !this.#mayGoOn) return;
+    if (!passed || passed === this.#savedAt) return;
     this.#savedAt = passed;
     await this.#renew();
   }

@@ -251,7 +251,7 @@ export class Tenure {
         ) !== undefined,
       (isOurs) => {
         this.#isRenewing = false;
-        if (isOurs) return tenancy.renewed(asked, LEASE_MS);
+        if (isOurs) return tenancy.renewed(asked, world.monotonic, LEASE_MS);
         tenancy.lost();
         this.#ended = true;
       },

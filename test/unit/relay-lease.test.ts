@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { LeaseLength } from "../../mixins/relay/lease-rules.ts";
+import { LeaseLength, Tenancy } from "../../mixins/relay/lease-rules.ts";
 
 describe("the length of the relay's next lease", () => {
   /** Tenures one after the other: how long each lasts, and whether its lease lapsed. */
@@ -31,5 +31,26 @@ describe("the length of the relay's next lease", () => {
     const length = new LeaseLength(60_000);
     length.ended(1, true);
     expect(length.ms).toBe(60_000);
+  });
+});
+
+describe("the holder's view of a lease of 1 s", () => {
+  const renewedAt = (...renewals) => {
+    const tenancy = new Tenancy();
+    tenancy.granted(1, 0, 1_000);
+    for (const [asked, answered] of renewals) tenancy.renewed(asked, answered, 1_000);
+    return tenancy;
+  };
+
+  it("counts from the latest request, in whichever order the answers arrive", () => {
+    const tenancy = renewedAt([600, 700], [300, 800]);
+    expect([tenancy.isValid(1_599), tenancy.isValid(1_600)]).toEqual([true, false]);
+  });
+
+  it("stays lapsed after a late renewal, until the lease is granted again", () => {
+    const tenancy = renewedAt([600, 1_000], [1_100, 1_110]);
+    expect(tenancy.isValid(1_110)).toBe(false);
+    tenancy.granted(2, 1_200, 1_000);
+    expect(tenancy.isValid(1_210)).toBe(true);
   });
 });

@@ -8,7 +8,7 @@ import { Lease } from "../../../mixins/relay/lease.ts";
 import { Marker } from "../../../mixins/relay/marker.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { bestOf, waitFor } from "../../../proof/world/waits.ts";
-import { LEASE_MS, many, setUpRelay } from "../../support/fixtures/relay.ts";
+import { databaseOf, LEASE_MS, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
 const { lab, isHolder, published } = await setUpRelay();
 
@@ -117,6 +117,37 @@ describe("the relay", () => {
       }
     });
     await waitFor(() => published(ids), { message: "all facts published" });
+  });
+
+  it("writes the receipt that was due while its lease had lapsed, although no other row follows", async () => {
+    const leases = databaseOf(lab.world, "relay").collection("leases");
+    // In a new tenure, the lapse falls between two sweeps, which would notice it.
+    await lab.relay.stop();
+    lab.relay.start();
+    await waitFor(isHolder, { message: "the lease" });
+    // Receipts wait for company only in a tenure that has lasted a second.
+    await delay(1_500);
+    const { renew } = Lease.prototype;
+    const late = Promise.withResolvers();
+    Lease.prototype.renew = async function (...given) {
+      await late.promise;
+      return renew.apply(this, given);
+    };
+    let id = "";
+    try {
+      await delay(100);
+      const { expiresAt } = await leases.findOne();
+      const fromLapse = (ms) => delay(Math.max(0, expiresAt - Date.now() + ms));
+      // The receipt is due 250 ms after the confirm.
+      await fromLapse(-215);
+      id = await lab.create(1);
+      await fromLapse(110);
+    } finally {
+      Lease.prototype.renew = renew;
+      late.resolve();
+    }
+    await waitFor(() => published([id]), { message: "the receipt" });
+    await waitFor(async () => (await lab.effects([id])) === 1, { message: "the effect" });
   });
 
   it("marks what no queue wants, and sends it when a binding appears", async () => {
