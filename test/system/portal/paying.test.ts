@@ -56,7 +56,8 @@ async function saved(page, name) {
 describeInChromium("paying", () => {
   it("a resident books a room, pays after a declined card, cancels, and sees the refund", async () => {
     const { id } = await house.newCourt({ name: "Party room" });
-    const page = await logIn(await house.moveIn("Ann"), `/app/rooms/${id}`);
+    const ann = await house.moveIn("Ann");
+    const page = await logIn(ann, `/app/rooms/${id}`);
     await button(page, "The week after").click();
     await page.locator("[aria-label='The week before']:enabled").waitFor();
     await page.getByRole("button", { name: "18:00" }).click();
@@ -73,6 +74,8 @@ describeInChromium("paying", () => {
     await page.getByText("Thank you.").waitFor();
     await link(page, "To the booking").click();
     await page.getByText("Confirmed").waitFor();
+    // A payment that is refunded before its invoice is issued gets none, and opens no account.
+    await rest.settled();
 
     await button(page, "Cancel the booking").click();
     await page.getByRole("dialog").getByText("€12.00").waitFor();
@@ -84,6 +87,15 @@ describeInChromium("paying", () => {
       "to have the refund",
     );
     await rest.settled();
+    const [account] = (await rest.as(ann).get("/payer-accounts")).body.items;
+    const { lines } = (await rest.as(ann).get(`/payer-accounts/${account.id}/statement`))
+      .body;
+    expect(lines.map(({ kind }) => kind).sort()).toEqual([
+      "credit_note",
+      "invoice",
+      "payment",
+      "refund",
+    ]);
     await page.goto(payment);
     await page.getByText("€12.00 was refunded.").waitFor();
     await look(page, "payment-refunded");
