@@ -1,5 +1,7 @@
 /** Sends a request verbatim, without a client library normalizing its path or headers. */
 import { Agent, type IncomingHttpHeaders, request } from "node:http";
+import { contracts } from "../../services/contracts.ts";
+import { API_PREFIX, routesOf, takesFile } from "../../services/gateway/routes.ts";
 import { FILE_REQUEST_MS } from "../../services/gateway/settings.ts";
 import type { Operation } from "./operations.ts";
 import type { WireRequest } from "./requests.ts";
@@ -15,16 +17,19 @@ export interface WireAnswer {
 const USUAL_MS = 30_000;
 export const agent = new Agent({ keepAlive: true, maxSockets: 16 });
 
-const takesFile = ({ body }: Operation): boolean =>
-  [...(body?.content.keys() ?? [])].some((type) => type !== "application/json");
+const FILE_ROUTES = new Set(
+  routesOf(contracts)
+    .filter(takesFile)
+    .map(({ method, path }) => `${method} ${API_PREFIX}${path}`),
+);
 
 /** @throws Error when no answer came */
 export async function send(
   base: string,
-  operation: Operation,
+  { method, path }: Operation,
   asked: WireRequest,
 ): Promise<WireAnswer> {
-  const timeout = takesFile(operation) ? FILE_REQUEST_MS : USUAL_MS;
+  const timeout = FILE_ROUTES.has(`${method} ${path}`) ? FILE_REQUEST_MS : USUAL_MS;
   try {
     return await sendOnce(base, asked, timeout);
   } catch (error) {
