@@ -432,7 +432,7 @@ export class Tenure {
   /** Between renewals, only if events were processed since. */
   async #save(): Promise<void> {
     const passed = this.#pipeline.passedToken;
-    if (!passed || passed === this.#savedAt) return;
+    if (!passed || passed === this.#savedAt || !this.#mayGoOn) return;
     this.#savedAt = passed;
     await this.#renew();
   }
