@@ -6,7 +6,6 @@ import { newId } from "#backbone/basics";
 import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
 import { Marker } from "../../../mixins/relay/marker.ts";
-import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { bestOf, waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, LEASE_MS, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
@@ -100,52 +99,50 @@ describe("the relay", () => {
     await next.release();
   });
 
-  it("goes on after its lease had lapsed for a moment and was renewed too late", async () => {
-    await waitFor(isHolder, { message: "the lease" });
-    const namespace = `${lab.world.env.DB_PREFIX}_relay.leases`;
-    const late = {
-      blockConnection: true as const,
-      blockTimeMS: LEASE_MS * 0.85,
-      namespace,
-    };
-    const block = { failCommands: ["update"], appName: lab.broker.nodeID, ...late };
-    const ids: string[] = [];
-    await withFailCommand(lab.world.client, { times: 1 }, block, async () => {
-      for (let n = 0; n < 40; n++) {
-        ids.push(await lab.create(n));
-        await delay(50);
-      }
-    });
-    await waitFor(() => published(ids), { message: "all facts published" });
-  });
-
-  it("writes the receipt that was due while its lease had lapsed, although no other row follows", async () => {
-    const leases = databaseOf(lab.world, "relay").collection("leases");
-    // In a new tenure, the lapse falls between two sweeps, which would notice it.
-    await lab.relay.stop();
-    lab.relay.start();
-    await waitFor(isHolder, { message: "the lease" });
-    // Receipts wait for company only in a tenure that has lasted a second.
-    await delay(1_500);
+  /** Holds back every renewal until `work` has ended. It can wait for a time relative to the lapse. */
+  async function withLateRenewals(work) {
     const { renew } = Lease.prototype;
     const late = Promise.withResolvers();
     Lease.prototype.renew = async function (...given) {
       await late.promise;
       return renew.apply(this, given);
     };
-    let id = "";
     try {
       await delay(100);
+      const leases = databaseOf(lab.world, "relay").collection("leases");
       const { expiresAt } = await leases.findOne();
-      const fromLapse = (ms) => delay(Math.max(0, expiresAt - Date.now() + ms));
-      // The receipt is due 250 ms after the confirm.
-      await fromLapse(-215);
-      id = await lab.create(1);
-      await fromLapse(110);
+      return await work((ms) => delay(Math.max(0, expiresAt - Date.now() + ms)));
     } finally {
       Lease.prototype.renew = renew;
       late.resolve();
     }
+  }
+
+  it("goes on after its lease had lapsed for a moment and was renewed too late", async () => {
+    await waitFor(isHolder, { message: "the lease" });
+    const writing = many(40, async (n) => {
+      await delay((n * LEASE_MS) / 20);
+      return lab.create(n);
+    });
+    await withLateRenewals((fromLapse) => fromLapse(110));
+    const ids = await writing;
+    await waitFor(() => published(ids), { message: "all facts published" });
+  });
+
+  it("writes the receipt that was due while its lease had lapsed, although no other row follows", async () => {
+    // In a new tenure, the lapse falls between two sweeps, which would notice it.
+    await lab.relay.stop();
+    lab.relay.start();
+    await waitFor(isHolder, { message: "the lease" });
+    // Receipts wait for company only in a tenure that has lasted a second.
+    await delay(1_500);
+    const id = await withLateRenewals(async (fromLapse) => {
+      // The receipt is due 250 ms after the confirm.
+      await fromLapse(-215);
+      const created = await lab.create(1);
+      await fromLapse(110);
+      return created;
+    });
     await waitFor(() => published([id]), { message: "the receipt" });
     await waitFor(async () => (await lab.effects([id])) === 1, { message: "the effect" });
   });
