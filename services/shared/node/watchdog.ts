@@ -34,6 +34,7 @@ interface Packet {
 /** The fields of Moleculer's AMQP transporter that are used. */
 interface Transporter {
   connected: boolean;
+  connectionCount: number;
   waitsForQueues?: boolean;
   connection: ChannelModel | null;
 }
@@ -78,6 +79,8 @@ class Watchdog {
   readonly #options: Required<WatchdogOptions>;
   #timer: NodeJS.Timeout | undefined;
   #heardAt = 0;
+  /** The number of the connection on which the silence began; infinite once a later one has got its own time. */
+  #heardOn = 0;
   #lookedAt = 0;
   #looks = 0;
   #asking = false;
@@ -90,11 +93,13 @@ class Watchdog {
   }
 
   start(): void {
-    this.#heardAt = this.#lookedAt = performance.now();
+    this.hear();
+    this.#lookedAt = this.#heardAt;
     this.#timer = setInterval(() => void this.#look(), this.#options.limitMs / LOOKS);
   }
   hear(): void {
     this.#heardAt = performance.now();
+    this.#heardOn = this.#transporter.connectionCount;
   }
   stop(): void {
     clearInterval(this.#timer);
@@ -111,6 +116,12 @@ class Watchdog {
     const slept = now - this.#lookedAt > limitMs / 2;
     this.#lookedAt = now;
     if (slept || this.#blocked || this.#transporter.waitsForQueues) this.hear();
+    // A new connection receives nothing until it has made its queues, which takes a busy node many seconds. Only the
+    // first one gets that time, or connections that keep failing would never end the process.
+    if (this.#transporter.connectionCount > this.#heardOn) {
+      this.#heardAt = now;
+      this.#heardOn = Number.POSITIVE_INFINITY;
+    }
     if (this.#transporter.connected) {
       if (this.#looks++ % (LOOKS / PINGS) === 0) void ping(this.#broker);
     } else {
