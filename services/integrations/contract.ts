@@ -44,7 +44,7 @@ export const integrations = defineContract({
       },
     ],
     expires: {
-      api_keys: { what: "expired API keys", period: "until they expire" },
+      api_keys: { what: "API keys", period: "until they expire" },
       webhook_deliveries: { what: "webhook deliveries", period: "14 days" },
     },
   },
