@@ -176,7 +176,7 @@ async function waitUntilReady(url: string): Promise<boolean> {
   while (performance.now() < deadline) {
     try {
       const response = await fetch(`${url}/health/ready`, {
-        signal: AbortSignal.timeout(2_000),
+        signal: AbortSignal.timeout(Math.ceil(deadline - performance.now())),
       });
       if (response.ok) return true;
       last = (await response.text()).slice(0, 300);

@@ -116,7 +116,8 @@ export async function rabbitReady(
         `http://127.0.0.1:${ports.management}/api/vhosts/transporter`,
         {
           headers: { authorization },
-          signal: AbortSignal.timeout(1_000),
+          // On a busy machine, every answer may take seconds.
+          signal: AbortSignal.timeout(Math.ceil(deadline - performance.now())),
         },
       );
       // The definitions are loaded, but the AMQP port opens last.

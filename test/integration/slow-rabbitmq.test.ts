@@ -1,0 +1,19 @@
+import { expect, it } from "@jest/globals";
+import { TcpProxy } from "../../proof/world/proxy.ts";
+import { testServers } from "../../proof/world/servers.ts";
+import { rabbitReady } from "../../scripts/lib/rabbitmq-node.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { amqpUrl, managementUrl } = testServers();
+const proxy = await setUp(async (defer) => {
+  const proxy = await TcpProxy.to(managementUrl);
+  defer(() => proxy.close());
+  return proxy;
+});
+
+it("a start takes RabbitMQ for ready although every answer needs three seconds", async () => {
+  proxy.slow({ latencyMs: 1_500 });
+  const { port, password } = new URL(amqpUrl);
+  const spec = { ports: { amqp: Number(port), management: proxy.port }, password };
+  await expect(rabbitReady(spec, process.pid)).resolves.toBeUndefined();
+});
