@@ -1,4 +1,4 @@
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
@@ -69,4 +69,15 @@ describe("an interrupted command", () => {
       lines: ["ready", "clearing"],
     });
   });
+});
+
+it("a command clears away after an error that nobody catches, and shows that one", () => {
+  const failing = `${program} void Promise.reject(new Error("No server."));`;
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    ["--input-type=module", "--eval", failing],
+    { env: { ...process.env, CLEAR_MS: "50" }, encoding: "utf8", timeout: 60_000 },
+  );
+  expect([status, stdout]).toEqual([1, "ready\nclearing\ncleared\n"]);
+  expect(stderr.match(/^Error: .*/gm)).toEqual(["Error: No server."]);
 });
