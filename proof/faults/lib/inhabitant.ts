@@ -109,6 +109,8 @@ export class Inhabitant {
   }
 }
 
-/** Whether a response is definitive. 5xx, 401 (expired token), 429 and an idempotency key still in use are retried. */
+/** Whether a response is definitive. 5xx, 401 (expired token), 408, 429 and an idempotency key still in use are retried. */
 export const isSettled = ({ status, body }: Answer): boolean =>
-  status < 500 && ![401, 429].includes(status) && body?.code !== "IDEMPOTENCY_KEY_IN_USE";
+  status < 500 &&
+  ![401, 408, 429].includes(status) &&
+  body?.code !== "IDEMPOTENCY_KEY_IN_USE";
