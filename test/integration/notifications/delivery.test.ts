@@ -127,7 +127,8 @@ describe("delivery", () => {
         (await db()
           .collection("residents")
           .countDocuments({ buildingId, verified: true })) === house.length,
-      { message: "the residents" },
+      // Hundreds of events, whose speed is not the subject here.
+      { deadlineMs: 120_000, message: "the residents" },
     );
     const { id } = await broker.call<{ id: string }, object>("iam.register", {
       email: "forgetful@example.com",
