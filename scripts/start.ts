@@ -3,11 +3,11 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient } from "mongodb";
 import { mongoFilesOf } from "#backbone/support";
 import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
 import type { Env } from "#shared/settings/env";
+import { becomesReady } from "./lib/becomes-ready.ts";
 import { commandLine } from "./lib/command-line.ts";
 import { demoAccounts, demoPassword, seedDemo } from "./lib/demo.ts";
 import { BIN_DIR, ROOT, WORK_DIR } from "./lib/folders.ts";
@@ -171,20 +171,20 @@ function nodeEnv(
 }
 
 async function waitUntilReady(url: string): Promise<boolean> {
-  const deadline = performance.now() + READY_MS;
   let last = "no response yet";
-  while (performance.now() < deadline) {
+  const isReady = await becomesReady(READY_MS, async (leftMs) => {
     try {
       const response = await fetch(`${url}/health/ready`, {
-        signal: AbortSignal.timeout(Math.ceil(deadline - performance.now())),
+        signal: AbortSignal.timeout(leftMs),
       });
       if (response.ok) return true;
       last = (await response.text()).slice(0, 300);
     } catch {
       // The gateway is not listening yet.
     }
-    await delay(100);
-  }
+    return false;
+  });
+  if (isReady) return true;
   throw new StartError(
     `Not ready after ${READY_MS / 1000} s (${last})`,
     "check the logs of the nodes",

@@ -3,12 +3,12 @@
 import type { ChildProcess } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient, MongoServerError } from "mongodb";
+import { becomesReady } from "./becomes-ready.ts";
 import { Kept } from "./kept.ts";
 import { holds, stopLeftOver } from "./left-over.ts";
 import { findMongod } from "./mongod-binary.ts";
-import { claimPort } from "./ports.ts";
+import { claimPort, isListening } from "./ports.ts";
 import { isAlive, lastLines, runToEnd, startServer } from "./processes.ts";
 import { StartError, say, seconds } from "./say.ts";
 
@@ -35,6 +35,8 @@ export interface MongodOptions {
 }
 
 const READY_MS = 60_000;
+/** The driver waits this long for a server that has died meanwhile, too. */
+const ANSWER_MS = 10_000;
 /** Together with the nodes' 8 s, a shutdown takes 15 s. Killing mongod loses nothing because of its journal. */
 export const SERVER_STOP_MS = 6_000;
 const LEFT_OVER_STOP_MS = 20_000;
@@ -160,21 +162,22 @@ export function spawnMongod({
 
 /** Initiates the replica set at the first start, updates its port if necessary, and waits for the primary. */
 async function primary(port: number, pid: number, log: string): Promise<void> {
-  const deadline = performance.now() + READY_MS;
-  const host = `127.0.0.1:${port}`;
-  while (performance.now() < deadline) {
+  const isReady = await becomesReady(READY_MS, async () => {
     if (!isAlive(pid)) throw died(log);
-    if (await isPrimary(host)) return;
-    await delay(100);
-  }
-  throw new StartError(`mongod has no primary after ${READY_MS / 1000} s`, `see ${log}`);
+    return (await isListening(port)) && isPrimary(`127.0.0.1:${port}`);
+  });
+  if (!isReady)
+    throw new StartError(
+      `mongod has no primary after ${READY_MS / 1000} s`,
+      `see ${log}`,
+    );
 }
 
 /** Returns false while the server does not respond. */
 async function isPrimary(host: string): Promise<boolean> {
   // A client whose first connection failed stays closed (driver 7.9), so each attempt needs a new one.
   const client = new MongoClient(`mongodb://${host}/?directConnection=true`, {
-    serverSelectionTimeoutMS: 1_000,
+    serverSelectionTimeoutMS: ANSWER_MS,
   });
   try {
     return await ensurePrimary(client, host);

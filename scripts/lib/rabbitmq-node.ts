@@ -3,7 +3,7 @@
 import type { ChildProcess } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
+import { becomesReady } from "./becomes-ready.ts";
 import { holds } from "./left-over.ts";
 import { isListening } from "./ports.ts";
 import { isAlive, lastLines, runToEnd, startServer } from "./processes.ts";
@@ -108,26 +108,20 @@ export async function rabbitReady(
   pid: number,
 ): Promise<void> {
   const authorization = `Basic ${Buffer.from(`${RABBIT_USER}:${password}`).toString("base64")}`;
-  const deadline = performance.now() + READY_MS;
-  while (performance.now() < deadline) {
+  const isReady = await becomesReady(READY_MS, async (leftMs) => {
     if (!isAlive(pid)) throw died(log);
-    try {
-      const response = await fetch(
-        `http://127.0.0.1:${ports.management}/api/vhosts/transporter`,
-        {
-          headers: { authorization },
-          // On a busy machine, every answer may take seconds.
-          signal: AbortSignal.timeout(Math.ceil(deadline - performance.now())),
-        },
-      );
-      // The definitions are loaded, but the AMQP port opens last.
-      if (response.ok && (await isListening(ports.amqp))) return;
-    } catch {
-      // It is not listening yet.
-    }
-    await delay(100);
-  }
-  throw new StartError(`RabbitMQ is not ready after ${READY_MS / 1000} s`, `see ${log}`);
+    const response = await fetch(
+      `http://127.0.0.1:${ports.management}/api/vhosts/transporter`,
+      { headers: { authorization }, signal: AbortSignal.timeout(leftMs) },
+    ).catch(() => undefined);
+    // The definitions are loaded, but the AMQP port opens last.
+    return response?.ok === true && isListening(ports.amqp);
+  });
+  if (!isReady)
+    throw new StartError(
+      `RabbitMQ is not ready after ${READY_MS / 1000} s`,
+      `see ${log}`,
+    );
 }
 
 /** @throws Error with the output of `rabbitmqctl` */
