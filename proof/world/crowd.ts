@@ -1,6 +1,7 @@
 /** Creates users and residents through events alone, for buildings too large to populate through the API. */
 import type { ServiceBroker } from "moleculer";
 import { newId } from "#backbone/basics";
+import { settled } from "#backbone/testing";
 import type { OwnEvent, PayloadOf } from "#shared/contract";
 
 export interface Neighbour {
@@ -50,14 +51,17 @@ export async function neighbours(
   return people;
 }
 
-/** Moves everybody into one unit of the building. */
-export const moveAllIn = (
+/** For hundreds of events to every consumer, on slow cores. */
+const MOVING_MS = 120_000;
+
+/** Moves everybody into one unit of the building, and waits until the broker's services know. */
+export async function moveAllIn(
   broker: ServiceBroker,
   people: readonly Neighbour[],
   buildingId: string,
   unitId = newId(),
-) =>
-  facts(
+): Promise<void> {
+  await facts(
     broker,
     "residency",
     "resident.verified",
@@ -72,3 +76,5 @@ export const moveAllIn = (
       version: 2,
     })),
   );
+  await settled(broker, { deadlineMs: MOVING_MS });
+}

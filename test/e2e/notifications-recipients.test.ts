@@ -154,14 +154,6 @@ describe("for everybody of a building", () => {
       ),
     });
     const db = broker.backbone.database("notifications");
-    await waitFor(
-      async () =>
-        (await db
-          .collection("residents")
-          .countDocuments({ buildingId, verified: true })) >=
-        crowd.length + 2,
-      { message: "the residents" },
-    );
     await post(manager, "emergency", "Burst pipe");
     await noted(resident, "EMERGENCY: Burst pipe");
     const emergencies = (filter: object) =>
@@ -194,7 +186,7 @@ describe("for everybody of a building", () => {
         message: "all text messages",
       },
     );
-  }, 120_000);
+  });
 });
 
 it("nobody is told of an internal comment; of a public one, both sides but its author", async () => {

@@ -122,14 +122,6 @@ describe("delivery", () => {
     const buildingId = newId();
     const house = await neighbours(broker, 150);
     await moveAllIn(broker, house, buildingId);
-    await waitFor(
-      async () =>
-        (await db()
-          .collection("residents")
-          .countDocuments({ buildingId, verified: true })) === house.length,
-      // Hundreds of events, whose speed is not the subject here.
-      { deadlineMs: 120_000, message: "the residents" },
-    );
     const { id } = await broker.call<{ id: string }, object>("iam.register", {
       email: "forgetful@example.com",
       password: "four words in a row",

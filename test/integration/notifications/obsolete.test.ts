@@ -208,9 +208,6 @@ it("a resident who has moved out gets neither the digest nor the rest of a broad
   const [stays, leaves] = (await neighbours(broker, 2)) as [Neighbour, Neighbour];
   const buildingId = newId();
   await moveAllIn(broker, [stays, leaves], buildingId);
-  await waitFor(async () => (await residents().countDocuments({ buildingId })) === 2, {
-    message: "the residents",
-  });
   const { event } = await post(buildingId);
   await waitFor(async () => (await of(event, "email")).length === 2, {
     message: "what waits for the digest",
