@@ -94,7 +94,7 @@ export class Chaos {
     await this.#lab.quiet(QUIET_MS);
     clearInterval(telling);
     const healedMs = performance.now() - stopped;
-    const verdict = await this.#lab.check(10_000);
+    const verdict = await this.#lab.check();
     const { byStatus, answers } = this.#lab.rest;
     const unexpected = this.#nodes.flatMap(({ log }) => unexpectedIn(log));
     const times = answers.filter(({ status }) => status === 201).map(({ ms }) => ms);

@@ -245,16 +245,24 @@ function checkRows({ rows, wire }: Snapshot): Finding[] {
   });
 }
 
+/** The rows destined for a consumer. Patterns are matched once for each type: a long run has many rows. */
+export function rowsFor(
+  { name, patterns }: ConsumerFacts,
+  rows: readonly RowFacts[],
+): RowFacts[] {
+  const types = [...new Set(rows.map(({ eventType }) => eventType))];
+  const bound = new Set(
+    types.filter((type) => patterns.some((pattern) => matches(pattern, type))),
+  );
+  return rows.filter(({ eventType, target }) =>
+    target === null ? bound.has(eventType) : target === `${name}.q`,
+  );
+}
+
 /** Checks that a consumer has either one effect or one dead letter for every event. */
 function checkConsumer(consumer: ConsumerFacts, { rows, queues }: Snapshot): Finding[] {
-  const { name, patterns, inbox, letters } = consumer;
-  const owed = rows.filter(
-    ({ published, target, eventType }) =>
-      published &&
-      (target === null
-        ? patterns.some((pattern) => matches(pattern, eventType))
-        : target === `${name}.q`),
-  );
+  const { name, inbox, letters } = consumer;
+  const owed = rowsFor(consumer, rows).filter(({ published }) => published);
   const written = new Map(rows.map((row) => [row.eventId, row]));
   const done = new Map(inbox.map((entry) => [entry.eventId, entry]));
   const dead = Map.groupBy(letters, ({ eventId }) => eventId ?? "");

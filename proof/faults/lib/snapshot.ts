@@ -1,9 +1,14 @@
 /** Reads what the checker compares: outbox rows, inboxes, effects, dead letters, queues and jobs of a world. */
 import type { Db, Document } from "mongodb";
-import { matches } from "#backbone/support";
 import type { Contract } from "#shared/contract";
 import { unpublished } from "../../world/outbox.ts";
-import type { ConsumerFacts, EffectFacts, LetterFacts, RowFacts } from "./checker.ts";
+import {
+  type ConsumerFacts,
+  type EffectFacts,
+  type LetterFacts,
+  type RowFacts,
+  rowsFor,
+} from "./checker.ts";
 import { effectsOf } from "./effects.ts";
 
 export type DatabaseOf = (service: string) => Db;
@@ -108,18 +113,10 @@ const episodesOf = ({ eventId, failures }: Document) =>
   );
 
 /** Counts the rows destined for a consumer that are in neither its inbox nor its dead letters yet. */
-export const openFor = (
-  { name, patterns, inbox, letters }: ConsumerFacts,
-  rows: readonly RowFacts[],
-): number => {
+export const openFor = (consumer: ConsumerFacts, rows: readonly RowFacts[]): number => {
   const ended = new Set([
-    ...inbox.map(({ eventId }) => eventId),
-    ...letters.flatMap(({ eventId, replayedAs }) => [eventId, ...replayedAs]),
+    ...consumer.inbox.map(({ eventId }) => eventId),
+    ...consumer.letters.flatMap(({ eventId, replayedAs }) => [eventId, ...replayedAs]),
   ]);
-  return rows.filter(
-    ({ eventId, eventType, target }) =>
-      (target === null
-        ? patterns.some((pattern) => matches(pattern, eventType))
-        : target === `${name}.q`) && !ended.has(eventId),
-  ).length;
+  return rowsFor(consumer, rows).filter(({ eventId }) => !ended.has(eventId)).length;
 };
