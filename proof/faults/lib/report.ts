@@ -175,6 +175,7 @@ function chaosRuns(chaos: readonly Dated<ChaosResult>[]): string[] {
   return [
     "## Chaos",
     "`npm run chaos -- --minutes 10 --seed 1` kills or hangs nodes, kills servers and closes connections at random, under load. Every service runs twice. A simulated manager charges fees, records cash, imports statements with reversals and closes periods, while debits bounce; the money is checked at the end.\n" +
+      "A fault comes every 1.5 s. On two cores, the nodes with the domains are then rarely up, so nearly all writes are those of the probe services; `--every 8000` lets many more tickets and payments through.\n" +
       `Measured ${commitOf(chaos)}.`,
     table(
       ["Seed", "Minutes", "Kills", "Writes accepted", "Events", "Quiet after", "Result"],
