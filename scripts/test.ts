@@ -16,7 +16,7 @@ import { runChecks } from "./lib/testing/checks.ts";
 import { runFaults } from "./lib/testing/faults.ts";
 import { type JestRun, runJest } from "./lib/testing/jest.ts";
 import { stopAllOnInterrupt, withCleanUp } from "./lib/testing/programs.ts";
-import { type Suite, suiteOf, testFiles } from "./lib/testing/suites.ts";
+import { PATHS, type Suite, suiteOf, testFiles } from "./lib/testing/suites.ts";
 import { printSum } from "./lib/testing/tally.ts";
 
 const CHANGED = /^--changed(?:=(.+))?$/;
@@ -30,9 +30,9 @@ run(async () => {
   const args = all.filter((arg) => arg !== "--system" && !CHANGED.test(arg));
   const files = testFiles().filter((file) => suiteOf(file) === suite);
   const isWhole = !changed && args.length === 0;
-  const selection: Pick<JestRun, "files" | "services"> = changed
+  const selection: Pick<JestRun, "args" | "files" | "services"> = changed
     ? await concernedBy(changedFiles(changed[1] ?? "HEAD"), files)
-    : { ...(isWhole && { files }) };
+    : { ...(isWhole && { args: [PATHS[suite].source] }) };
   if (changed)
     say(`changes concern ${selection.files?.length} of ${files.length} test files`);
   if (suite === "system")
