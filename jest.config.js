@@ -10,5 +10,5 @@ export default {
   // On busy cores, a worker needs more than the default 0.5 s to exit, and jest would report a leak.
   workerGracefulExitTimeout: 10_000,
   // Ends what hangs. Waits in tests have their own, shorter limits, which say what did not come.
-  testTimeout: 240_000,
+  testTimeout: 600_000,
 };

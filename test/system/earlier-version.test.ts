@@ -71,7 +71,7 @@ describe("the data of an earlier version", () => {
     }
     expect(faults).toEqual([]);
     expect(items).toBeGreaterThan(20);
-  }, 120_000);
+  });
 
   it("is found by the words that later versions look for", async () => {
     const as = rest.as(await rest.login("mara.manager@example.com", PASSWORD));

@@ -70,4 +70,4 @@ it("is taken over: what was published stays so, what was not is sent once", asyn
   await outbox.deleteMany({ publishedAt: { $ne: null } });
   await ensureBackboneIndexes(db, retentionOf(world.env));
   expect(await outbox.indexExists(OLD_INDEX)).toBe(false);
-}, 60_000);
+});

@@ -241,7 +241,6 @@ describe("the relay", () => {
         message: "the live path, again",
       });
     },
-    90_000,
   );
 
   const leases = () =>

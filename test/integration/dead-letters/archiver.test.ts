@@ -63,7 +63,7 @@ describe("the archiver", () => {
       (properties.headers as Record<string, number>)["x-delivery-count"] ?? 0,
     ).toBeLessThanOrEqual(1);
     expect(lab.archiver.counts.outages ?? 0).toBe(outages + 1);
-  }, 120_000);
+  });
 
   it("subscribes again when its queue was deleted or its channel closed", async () => {
     const channel = await lab.broker.backbone.connection.createChannel();

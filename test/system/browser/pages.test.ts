@@ -16,7 +16,7 @@ import {
 } from "../../support/fixtures/pages.ts";
 
 await buildPortal();
-const { world, broker, rest, admin, browser, faults, open, logIn } = await setUpPages();
+const { world, broker, rest, admin, newPage, faults, open, logIn } = await setUpPages();
 
 describe("what a browser is given", () => {
   it.each([
@@ -68,7 +68,7 @@ describe("what a browser is given", () => {
 describeInChromium("in Chromium", () => {
   it("the references list routes and events", async () => {
     const docs = await open("/docs");
-    await docs.locator(".opblock-tag").first().waitFor({ timeout: 90_000 });
+    await docs.locator(".opblock-tag").first().waitFor();
     expect(await docs.evaluate<number>("document.body.scrollHeight")).toBeLessThan(4_000);
     await docs.getByLabel("Search by path or purpose").fill("post ticket transitions");
     await docs.getByText("/tickets/{id}/transitions").first().waitFor();
@@ -135,8 +135,8 @@ describeInChromium("in Chromium", () => {
   });
 
   it("a log-in outlives a reload and counts in a second tab; logging out ends it in both", async () => {
-    const context = await browser.newContext();
-    const [page, second] = [await context.newPage(), await context.newPage()];
+    const page = await newPage();
+    const second = await page.context().newPage();
     await page.goto(`${rest.url}/console`);
     await page.getByLabel("E-mail").fill(ADMIN.email);
     await page.getByLabel("Password").fill(ADMIN.password);
@@ -228,7 +228,6 @@ describeInChromium("in Chromium", () => {
       );
       expect(wrong).toEqual([]);
     },
-    120_000,
   );
 
   it("an operator logs in, navigates and searches with the keyboard alone", async () => {

@@ -1,13 +1,15 @@
 /** A paid booking in a browser: the provider's page, and its saga in the console. */
 import { describe, expect, it } from "@jest/globals";
-import { chromium } from "playwright-core";
 import { CARD } from "../../../proof/world/paying.ts";
 import { ADMIN } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { chromiumPath } from "../../../scripts/lib/chromium.ts";
+import { openChromium } from "../../support/fixtures/chromium.ts";
 import { setUpPaidBooking } from "../../support/fixtures/paid-booking.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { till, rest, house, ann, wait } = await setUpPaidBooking();
+const newPage = await setUp(openChromium);
 
 const MINUTE = 60_000;
 const CHROMIUM = chromiumPath();
@@ -18,20 +20,12 @@ describe("a paid booking", () => {
     async () => {
       const booking = await house.book(ann, await house.newCourt());
       const { id } = await till.paymentOf(ann, booking.id);
-      const browser = await chromium.launch({
-        executablePath: CHROMIUM as string,
-        args: ["--no-sandbox"],
-      });
-      try {
-        const page = await browser.newPage();
-        await page.goto(await till.confirm(ann, id));
-        await page.getByLabel("Card number").fill(CARD.asks);
-        await page.getByRole("button", { name: "Pay", exact: true }).click();
-        await page.getByRole("button", { name: "Yes, pay" }).click();
-        await page.getByRole("heading", { name: "Paid" }).waitFor();
-      } finally {
-        await browser.close();
-      }
+      const page = await newPage();
+      await page.goto(await till.confirm(ann, id));
+      await page.getByLabel("Card number").fill(CARD.asks);
+      await page.getByRole("button", { name: "Pay", exact: true }).click();
+      await page.getByRole("button", { name: "Yes, pay" }).click();
+      await page.getByRole("heading", { name: "Paid" }).waitFor();
       await house.becomes(`/bookings/${booking.id}`, "confirmed");
     },
   );
@@ -56,44 +50,34 @@ describe("a saga that is stuck", () => {
       if (there) there.keepsRefunds = false;
       await wait(80 * MINUTE);
 
-      const browser = await chromium.launch({
-        executablePath: CHROMIUM as string,
-        args: ["--no-sandbox"],
-      });
-      try {
-        const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-        await page.goto(`${rest.url}/console#/sagas`);
-        await page.getByLabel("E-mail").fill(ADMIN.email);
-        await page.getByLabel("Password").fill(ADMIN.password);
-        await page.getByRole("button", { name: "Log in" }).click();
-        await page.getByRole("link", { name: booking.id.slice(-8) }).click();
-        await page.getByText("Waiting for the refund").waitFor();
-        if (process.env.SHOTS) {
-          await page.screenshot({
-            path: `${process.env.SHOTS}/saga-1280.png`,
-            fullPage: true,
-          });
-          await page.setViewportSize({ width: 390, height: 844 });
-          await page.screenshot({
-            path: `${process.env.SHOTS}/saga-390.png`,
-            fullPage: true,
-          });
-        }
+      const page = await newPage({ viewport: { width: 1280, height: 800 } });
+      await page.goto(`${rest.url}/console#/sagas`);
+      await page.getByLabel("E-mail").fill(ADMIN.email);
+      await page.getByLabel("Password").fill(ADMIN.password);
+      await page.getByRole("button", { name: "Log in" }).click();
+      await page.getByRole("link", { name: booking.id.slice(-8) }).click();
+      await page.getByText("Waiting for the refund").waitFor();
+      if (process.env.SHOTS) {
+        await page.screenshot({
+          path: `${process.env.SHOTS}/saga-1280.png`,
+          fullPage: true,
+        });
         await page.setViewportSize({ width: 390, height: 844 });
-        expect(
-          await page.evaluate<number>(
-            "document.documentElement.scrollWidth - innerWidth",
-          ),
-        ).toBe(0);
-        await page.getByLabel("Reason").fill("The bank takes it now.");
-        await page.getByRole("button", { name: "Resume" }).click();
-        await page
-          .getByRole("status")
-          .filter({ hasText: "The bank takes it now." })
-          .waitFor();
-      } finally {
-        await browser.close();
+        await page.screenshot({
+          path: `${process.env.SHOTS}/saga-390.png`,
+          fullPage: true,
+        });
       }
+      await page.setViewportSize({ width: 390, height: 844 });
+      expect(
+        await page.evaluate<number>("document.documentElement.scrollWidth - innerWidth"),
+      ).toBe(0);
+      await page.getByLabel("Reason").fill("The bank takes it now.");
+      await page.getByRole("button", { name: "Resume" }).click();
+      await page
+        .getByRole("status")
+        .filter({ hasText: "The bank takes it now." })
+        .waitFor();
       await waitFor(async () => (await refunds())[0]?.status === "succeeded", {
         message: "the refund to arrive",
       });

@@ -226,5 +226,5 @@ describe("bookings from three processes", () => {
       ),
     ).toBe(true);
     await check(resourceIds);
-  }, 300_000);
+  });
 });

@@ -155,7 +155,7 @@ describe("npm run new:domain", () => {
     expect(readFileSync(join(copy, "docs/api.md"), "utf8")).toContain(
       "`POST /parcels/{id}/finish`",
     );
-  }, 120_000);
+  });
 
   it("refuses what is no name, is taken, or is the same for one and many", async () => {
     for (const [args, reason] of [

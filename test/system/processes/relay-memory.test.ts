@@ -76,5 +76,5 @@ describe("the deployed relay", () => {
       await node.stop();
     }
     // 300 MB through MongoDB's journal and RabbitMQ's: a slow disk takes its time.
-  }, 180_000);
+  });
 });

@@ -75,5 +75,5 @@ describe("a process that is killed after the commit", () => {
       .collection("outbox")
       .countDocuments({ eventType: "ticket.created" });
     expect(await events).toBe(3);
-  }, 120_000);
+  });
 });

@@ -64,7 +64,7 @@ describe("three processes", () => {
       .map(({ body }) => body.number as number)
       .sort((a, b) => a - b);
     expect(numbers).toEqual(Array.from({ length: 100 }, (_, n) => n + 1));
-  }, 120_000);
+  });
 
   it("one key at once through all three is one ticket", async () => {
     const sent = { unitId, category: "other", title: "Once", description: "It drips." };

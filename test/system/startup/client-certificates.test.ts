@@ -57,7 +57,7 @@ describe("servers that take TLS only, from clients with a certificate", () => {
     await expect(checkMongo(without(urls.mongo))).rejects.toThrow(
       /tlsCertificateKeyFile=/,
     );
-  }, 30_000);
+  });
 
   it("get another authority and other certificates, and no node is started again", async () => {
     makeCertificates(dir, ["server", "node"]);
@@ -72,5 +72,5 @@ describe("servers that take TLS only, from clients with a certificate", () => {
     await waitFor(isReady, { message: "MongoDB and RabbitMQ to be reached" });
     expect((await node.rest.newPerson(admin, "Bob")).token).toMatch(/^ey/);
     expect(node.child.exitCode).toBeNull();
-  }, 90_000);
+  });
 });

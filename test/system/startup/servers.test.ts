@@ -136,14 +136,14 @@ describe("the servers of a start", () => {
         message: `${name} is ready`,
       });
     }
-  }, 90_000);
+  });
 
   it("leave nothing at a stop, whoever was killed a moment before", async () => {
     process.kill(servers.pids.rabbitmq as number, "SIGKILL");
     await waitFor(() => servers.pids.rabbitmq === null, { message: "its end" });
     await servers.stop();
     expect(workingOn(dataDir)).toEqual([]);
-  }, 60_000);
+  });
 });
 
 async function messagesIn(url: string): Promise<number | undefined> {

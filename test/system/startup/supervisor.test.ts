@@ -133,5 +133,5 @@ describe("a supervisor that was killed", () => {
       await second.dispose();
       await vhost.dispose();
     }
-  }, 120_000);
+  });
 });

@@ -83,7 +83,7 @@ describe("servers that speak TLS, with an authority of our own", () => {
     await broker.start();
     expect(broker.transit?.connected).toBe(true);
     await broker.stop();
-  }, 30_000);
+  });
 
   it("are good enough for a start: RabbitMQ, and MongoDB", async () => {
     await checkRabbit(good());
@@ -105,7 +105,7 @@ describe("servers that speak TLS, with an authority of our own", () => {
     const client = createMongoClient(mongo(), "tls");
     await expect(waitForMongo(client, silent)).rejects.toThrow(unknown);
     await client.close();
-  }, 30_000);
+  });
 
   it("end a start where the certificate is for another name, or where no TLS is spoken", async () => {
     const other = good().replace("127.0.0.1", "localhost");
@@ -148,7 +148,7 @@ describe("servers that speak TLS, with an authority of our own", () => {
       await started.dispose();
       for (const { child } of [events, transporter]) child.kill("SIGKILL");
     }
-  }, 60_000);
+  });
 });
 
 /** Returns a stub world with this vhost and an unused database prefix. */

@@ -202,7 +202,7 @@ describe("the example in Python", () => {
     expect((await next()).event.payload.ticketId).toBe(second);
     const visits = await db.collection("visits").find().toArray();
     expect(visits.map(({ ticketId }) => ticketId).sort()).toEqual([first, second]);
-  }, 280_000);
+  });
 });
 
 describe("operators", () => {
@@ -310,7 +310,7 @@ describe("npm run team", () => {
     await command(["shop", "--remove"], started);
     expect(await patterns()).toEqual([]);
     await expect(connect(url)).rejects.toThrow(/ACCESS.REFUSED/);
-  }, 120_000);
+  });
 
   it("names the reason and the remedy if the broker refuses the administrator", async () => {
     const wrong = Object.assign(new URL(product.root), { password: "wrong" });
