@@ -71,6 +71,7 @@ export async function runScenario(
   openLabs.delete(opening);
   if (inhabitants) result.beside = inhabitants.told;
   result.error ??= complaint(result);
+  if (lab) result.error &&= [result.error, ...cluesOf(lab)].join("; ");
   result.passed = result.error === null;
   result.seconds = Math.round((performance.now() - since) / 100) / 10;
   result.load = Math.round(((loadavg()[0] ?? 0) / availableParallelism()) * 10) / 10;
@@ -92,6 +93,19 @@ function complaint({ verdict, promises }: Result): string | null {
   const unclean = verdict && !isClean(verdict) ? [told(verdict, 5)] : [];
   const all = [...broken, ...unclean];
   return all.length === 0 ? null : all.join("; ");
+}
+
+/** What helps to explain a failure once the logs are deleted. */
+function cluesOf({ rest, nodes }: Lab): string[] {
+  const answers = Object.entries(rest.byStatus).map(
+    ([status, count]) => `${count} writes got ${Number(status) || "no answer"}`,
+  );
+  const exits = nodes.flatMap(({ name, exits }) =>
+    exits
+      .filter(({ code }) => code)
+      .map(({ code }) => `${name} exited with code ${code}`),
+  );
+  return [...answers, ...exits];
 }
 
 /** Formats a result for the console. */

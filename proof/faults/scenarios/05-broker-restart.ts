@@ -38,7 +38,7 @@ export default scenario({
     lab.promise("drained", healedMs / 1_000, "s", { atMost: 30 });
     const away = ((upAt - downAt) / 1_000).toFixed(1);
     return {
-      happened: `${away} s without a broker, ${lab.rest.answers.length} requests, all of them 201`,
+      happened: `${away} s without a broker, ${lab.rest.answers.length} requests, ${refused === 0 ? "all" : "not all"} of them 201`,
       healedMs,
     };
   },
