@@ -198,6 +198,8 @@ function aliasesOf(
 
 /** Slower responses are always logged, in milliseconds. */
 const SLOW_MS = 1_000;
+/** As in nginx: the connection closed before the response began. */
+const UNANSWERED = 499;
 
 /** @param route the pattern, because ids would create a separate time series each */
 function timeRequest(
@@ -210,7 +212,8 @@ function timeRequest(
   const ended = () => {
     // Event streams stay open by design, so their duration is not measured.
     if (String(res.getHeader("Content-Type")).startsWith("text/event-stream")) return;
-    const labels = { method: req.method ?? "", route, status: String(res.statusCode) };
+    const status = String(res.headersSent ? res.statusCode : UNANSWERED);
+    const labels = { method: req.method ?? "", route, status };
     const ms = performance.now() - since;
     broker.backbone.metrics.observe("http.request.seconds", ms / 1000, labels);
     const line = `${labels.method} ${route} ${labels.status} in ${ms.toFixed(1)} ms`;

@@ -19,7 +19,7 @@ const REQUEST_METRICS = {
     type: "histogram",
     labels: ["method", "route", "status"],
     description:
-      "Duration of a request until the last byte of the response. `route` is the pattern of the path.",
+      "Duration of a request until the last byte of the response. `route` is the pattern of the path. `status` is 499 if the connection closed before the response began.",
     buckets: SECONDS,
     alsoInMilliseconds: true,
   },

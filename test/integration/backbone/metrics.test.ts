@@ -1,4 +1,5 @@
 /** What a node tells Prometheus: every metric of the table, and what happened. */
+import { request } from "node:http";
 import { hostname, networkInterfaces, userInfo } from "node:os";
 import { describe, expect, it } from "@jest/globals";
 import type { MetricName } from "#backbone/support";
@@ -7,7 +8,7 @@ import { waitFor } from "../../../proof/world/waits.ts";
 import { freePort } from "../../../scripts/lib/ports.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const { port, metrics } = await setUp(async (defer) => {
+const { port, metrics, rest } = await setUp(async (defer) => {
   const world = await createProductWorld();
   defer(() => world.dispose());
   const port = await freePort(3_800);
@@ -20,7 +21,7 @@ const { port, metrics } = await setUp(async (defer) => {
   await rest.moveIn(ann, manager, unitId);
   const about = { unitId, category: "other", title: "A tap", description: "It drips." };
   await rest.ok(201, rest.as(ann).post("/tickets", about));
-  return { port, metrics };
+  return { port, metrics, rest };
 });
 
 describe("metrics", () => {
@@ -88,6 +89,26 @@ describe("metrics", () => {
       "residents_http_request_time",
     ];
     expect(names.filter((name) => !page.has(name))).toEqual([]);
+  });
+
+  it("does not count a request as a success if its client has left", async () => {
+    const sent = request(`${rest.url}/api/v1/auth/refresh`, {
+      method: "POST",
+      headers: {
+        "content-type": "application/json",
+        "content-length": 100,
+        expect: "100-continue",
+      },
+    });
+    sent.on("error", () => {}).on("continue", () => sent.destroy());
+    const line = await waitFor(
+      async () =>
+        (await scrape())
+          .get("residents_http_request_seconds")
+          ?.find((one) => one.includes("/auth/refresh")),
+      { message: "the request's duration" },
+    );
+    expect(line).toContain('status="499"');
   });
 
   it("tells nothing of the machine: its name, its user, its addresses, its folders", async () => {
