@@ -1,13 +1,19 @@
 /** When the watchdog gives up, on a clock that the test moves. test/system/processes/watchdog.test.ts has it on RabbitMQ. */
 import { mock } from "node:test";
+import { setImmediate as turn } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
 import { watchdogMiddleware } from "#shared/node/watchdog";
 
-/** Returns the second of the exit, given the seconds in which a connection is made or a packet arrives. */
-function secondOfExit({ connections = [], packets = [] }) {
+/** Returns the second of the exit, given the seconds in which a connection is made or a packet arrives, and when it has its queues. */
+async function secondOfExit({ connections = [], packets = [], readyAt = 0 }) {
   const tx = { connected: true, connectionCount: 1 };
   const exit = mock.fn();
-  const watchdog = watchdogMiddleware({ limitMs: 15_000, urls: [], exit });
+  const watchdog = watchdogMiddleware({
+    limitMs: 15_000,
+    urls: [],
+    isAvailable: async () => true,
+    exit,
+  });
   const receive = watchdog.transitMessageHandler(() => {});
   let second = 0;
   mock.method(performance, "now", () => second * 1_000);
@@ -20,9 +26,11 @@ function secondOfExit({ connections = [], packets = [] }) {
     watchdog.started();
     while (exit.mock.callCount() === 0 && second < 100) {
       second++;
+      tx.connected = second >= readyAt;
       if (connections.includes(second)) tx.connectionCount++;
       if (packets.includes(second)) receive("PING", {});
       mock.timers.tick(1_000);
+      await turn();
     }
     return second;
   } finally {
@@ -31,13 +39,26 @@ function secondOfExit({ connections = [], packets = [] }) {
 }
 
 it("ends a process before it has heard nothing for the whole limit", () =>
-  expect(secondOfExit({ packets: [4] })).toBe(4 + 13));
+  expect(secondOfExit({ packets: [4] })).resolves.toBe(4 + 13));
 
-it("gives a new connection the same time to make its queues", () =>
-  expect(secondOfExit({ connections: [8] })).toBe(8 + 13));
+it("gives a new connection the same time to receive something", () =>
+  expect(secondOfExit({ connections: [8] })).resolves.toBe(8 + 13));
+
+it.each([
+  ["connects", { connections: [35] }],
+  ["makes its queues", { connections: [8] }],
+  ["makes the rest of its queues", { connections: [8], packets: [20] }],
+])("waits while a busy node %s", (_, times) =>
+  expect(secondOfExit({ ...times, readyAt: 40 })).resolves.toBe(40 + 13),
+);
+
+it("ends a process that can't reconnect although the broker is available", () =>
+  expect(secondOfExit({ connections: [8, 30, 60], readyAt: Infinity })).resolves.toBe(
+    73,
+  ));
 
 it("gives no more time to connections that keep failing", () =>
-  expect(secondOfExit({ connections: [8, 14, 20, 26] })).toBe(8 + 13));
+  expect(secondOfExit({ connections: [8, 14, 20, 26] })).resolves.toBe(8 + 13));
 
 it("gives the time again after a connection that has worked", () =>
-  expect(secondOfExit({ connections: [8, 26], packets: [18] })).toBe(26 + 13));
+  expect(secondOfExit({ connections: [8, 26], packets: [18] })).resolves.toBe(26 + 13));

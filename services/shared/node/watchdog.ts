@@ -16,6 +16,7 @@ export interface WatchdogOptions {
   limitMs: number;
   /** The transporter's URLs, to check whether the broker is available. */
   urls: readonly string[];
+  isAvailable?: (urls: readonly string[]) => Promise<boolean>;
   exit?: (code: number) => void;
 }
 
@@ -27,6 +28,8 @@ const LOOKS = 15;
 const PINGS = 5;
 /** Exits this many checks early, so that the process has ended when the limit is reached. */
 const EARLY = 2;
+/** Multiplies the limit while the transporter reconnects: a pause of 5 s and some fifty round trips, slow on a busy node. */
+const RECONNECTING = 5;
 
 interface Packet {
   payload?: { sender?: string };
@@ -42,6 +45,7 @@ interface Transporter {
 export function watchdogMiddleware({
   limitMs,
   urls,
+  isAvailable = isAnyReachable,
   exit = process.exit,
 }: WatchdogOptions): Middleware {
   let watchdog: Watchdog | undefined;
@@ -49,7 +53,7 @@ export function watchdogMiddleware({
     name: "Watchdog",
     created(broker: ServiceBroker) {
       if (limitMs > 0 && broker.transit)
-        watchdog = new Watchdog(broker, { limitMs, urls, exit });
+        watchdog = new Watchdog(broker, { limitMs, urls, isAvailable, exit });
     },
     /** The broker sends "blocked" as soon as something is published, so we must listen from the first packet on. */
     transitPublish(next: (packet: Packet) => unknown) {
@@ -79,7 +83,7 @@ class Watchdog {
   readonly #options: Required<WatchdogOptions>;
   #timer: NodeJS.Timeout | undefined;
   #heardAt = 0;
-  /** The number of the connection on which the silence began; infinite once a later one has got its own time. */
+  /** The number of the connection on which the silence began, or 0; infinite once a later one has got its own time. */
   #heardOn = 0;
   #lookedAt = 0;
   #looks = 0;
@@ -99,7 +103,8 @@ class Watchdog {
   }
   hear(): void {
     this.#heardAt = performance.now();
-    this.#heardOn = this.#transporter.connectionCount;
+    const { connected, connectionCount } = this.#transporter;
+    this.#heardOn = connected ? connectionCount : 0;
   }
   stop(): void {
     clearInterval(this.#timer);
@@ -111,32 +116,33 @@ class Watchdog {
 
   async #look(): Promise<void> {
     if (this.#asking) return;
-    const { limitMs, urls } = this.#options;
+    const { limitMs, urls, isAvailable } = this.#options;
     const now = performance.now();
     const slept = now - this.#lookedAt > limitMs / 2;
     this.#lookedAt = now;
     if (slept || this.#blocked || this.#transporter.waitsForQueues) this.hear();
-    // A new connection receives nothing until it has made its queues, which takes a busy node many seconds. Only the
-    // first one gets that time, or connections that keep failing would never end the process.
-    if (this.#transporter.connectionCount > this.#heardOn) {
+    const { connected, connectionCount } = this.#transporter;
+    // Only the first new connection restarts the limit, or connections that keep failing would never end the process.
+    if (connected && connectionCount > this.#heardOn) {
       this.#heardAt = now;
       this.#heardOn = Number.POSITIVE_INFINITY;
     }
-    if (this.#transporter.connected) {
+    if (connected) {
       if (this.#looks++ % (LOOKS / PINGS) === 0) void ping(this.#broker);
     } else {
       // After a lost connection the transporter reconnects by itself. The limit starts again when the broker is
       // available.
       this.#asking = true;
-      if (!(await isAnyReachable(urls))) this.hear();
+      if (!(await isAvailable(urls))) this.hear();
       this.#asking = false;
     }
-    if (performance.now() - this.#heardAt >= limitMs - (EARLY * limitMs) / LOOKS)
-      this.#leave();
+    const allowedMs = connected ? limitMs : RECONNECTING * limitMs;
+    if (performance.now() - this.#heardAt >= allowedMs - (EARLY * limitMs) / LOOKS)
+      this.#leave(allowedMs);
   }
 
-  #leave(): void {
-    const { limitMs, exit } = this.#options;
+  #leave(limitMs: number): void {
+    const { exit } = this.#options;
     const logger = this.#broker.getLogger("WATCHDOG") as Logger;
     logger.error(
       `Nothing was received through the transporter for ${limitMs} ms; this process exits to be restarted.`,

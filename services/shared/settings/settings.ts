@@ -231,7 +231,7 @@ export const SETTINGS = {
     read: integer(15_000, 0, 600_000),
     help: [
       "A node exits, to be restarted, if it receives nothing through the transporter for this long although RabbitMQ is",
-      "available. 0: off.",
+      "available; five times as long while it reconnects. 0: off.",
     ],
   },
   LOOP_GUARD_MS: {
