@@ -82,12 +82,14 @@ export class Load {
   readonly #timer: NodeJS.Timeout;
   readonly #running = new Set<Promise<unknown>>();
 
-  constructor(perSecond: number, write: () => Promise<unknown>) {
+  /** @param mostOpen calls are left out while this many are running */
+  constructor(perSecond: number, write: () => Promise<unknown>, mostOpen: number) {
     const since = performance.now();
     let begun = 0;
     this.#timer = setInterval(() => {
       const due = Math.floor(((performance.now() - since) * perSecond) / 1_000);
       for (; begun < due; begun++) {
+        if (this.#running.size >= mostOpen) continue;
         const running = write().finally(() => this.#running.delete(running));
         this.#running.add(running);
       }

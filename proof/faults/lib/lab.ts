@@ -66,7 +66,7 @@ export interface LabOptions {
   sharedDatabase: readonly string[];
   /** Servers to use instead of the run's. They stop when the lab closes. */
   own: OwnServers | undefined;
-  /** Multiplies the time that `quiet` and `check` wait. */
+  /** Multiplies the time that `quiet` and `check` wait. Above 1, other tests share the machine. */
   patience: number;
 }
 
@@ -191,7 +191,9 @@ export class Lab {
 
   /** Calls `write` at a fixed rate, until it is stopped or the lab closes. */
   load(perSecond: number, write: () => Promise<unknown>): Load {
-    const load = new Load(perSecond, write);
+    // A shared machine may not manage the rate, and writes would pile up until they time out.
+    const mostOpen = this.#options.patience > 1 ? perSecond : Number.POSITIVE_INFINITY;
+    const load = new Load(perSecond, write, mostOpen);
     this.#loads.push(load);
     return load;
   }
