@@ -1,10 +1,10 @@
 /** A paid booking in a browser: the provider's page, and its saga in the console. */
-import { describe, expect, it } from "@jest/globals";
+import { expect, it } from "@jest/globals";
 import { CARD } from "../../../proof/world/paying.ts";
 import { ADMIN } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { chromiumPath } from "../../../scripts/lib/chromium.ts";
 import { openChromium } from "../../support/fixtures/chromium.ts";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { setUpPaidBooking } from "../../support/fixtures/paid-booking.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -12,80 +12,71 @@ const { till, rest, house, ann, wait } = await setUpPaidBooking();
 const newPage = await setUp(openChromium);
 
 const MINUTE = 60_000;
-const CHROMIUM = chromiumPath();
 
-describe("a paid booking", () => {
-  (CHROMIUM ? it : it.skip)(
-    "is paid in a browser by a form, the bank's question, and a click",
-    async () => {
-      const booking = await house.book(ann, await house.newCourt());
-      const { id } = await till.paymentOf(ann, booking.id);
-      const page = await newPage();
-      await page.goto(await till.confirm(ann, id));
-      await page.getByLabel("Card number").fill(CARD.asks);
-      await page.getByRole("button", { name: "Pay", exact: true }).click();
-      await page.getByRole("button", { name: "Yes, pay" }).click();
-      await page.getByRole("heading", { name: "Paid" }).waitFor();
-      await house.becomes(`/bookings/${booking.id}`, "confirmed");
-    },
-  );
+describeInChromium("a paid booking", () => {
+  it("is paid in a browser by a form, the bank's question, and a click", async () => {
+    const booking = await house.book(ann, await house.newCourt());
+    const { id } = await till.paymentOf(ann, booking.id);
+    const page = await newPage();
+    await page.goto(await till.confirm(ann, id));
+    await page.getByLabel("Card number").fill(CARD.asks);
+    await page.getByRole("button", { name: "Pay", exact: true }).click();
+    await page.getByRole("button", { name: "Yes, pay" }).click();
+    await page.getByRole("heading", { name: "Paid" }).waitFor();
+    await house.becomes(`/bookings/${booking.id}`, "confirmed");
+  });
 });
 
-describe("a saga that is stuck", () => {
-  (CHROMIUM ? it : it.skip)(
-    "shows its line in the console, where a refund that has failed is sent again",
-    async () => {
-      const booking = await house.book(ann, await house.newCourt(), 60);
-      const paymentId = await till.payFor(ann, booking.id, CARD.keepsRefunds);
-      await house.becomes(`/bookings/${booking.id}`, "confirmed");
-      await rest.ok(200, rest.as(ann).post(`/bookings/${booking.id}/cancel`));
-      const refunds = async () =>
-        (await rest.as(house.admin).get(`/payments/${paymentId}/refunds`)).body.items;
-      await waitFor(async () => (await refunds())[0]?.status === "failed", {
-        message: "the refund to fail",
-      });
-      const there = till.sandbox.book.all.find(
-        ({ reference }) => reference === paymentId,
-      );
-      if (there) there.keepsRefunds = false;
-      await wait(80 * MINUTE);
+describeInChromium("a saga that is stuck", () => {
+  it("shows its line in the console, where a refund that has failed is sent again", async () => {
+    const booking = await house.book(ann, await house.newCourt(), 60);
+    const paymentId = await till.payFor(ann, booking.id, CARD.keepsRefunds);
+    await house.becomes(`/bookings/${booking.id}`, "confirmed");
+    await rest.ok(200, rest.as(ann).post(`/bookings/${booking.id}/cancel`));
+    const refunds = async () =>
+      (await rest.as(house.admin).get(`/payments/${paymentId}/refunds`)).body.items;
+    await waitFor(async () => (await refunds())[0]?.status === "failed", {
+      message: "the refund to fail",
+    });
+    const there = till.sandbox.book.all.find(({ reference }) => reference === paymentId);
+    if (there) there.keepsRefunds = false;
+    await wait(80 * MINUTE);
 
-      const page = await newPage({ viewport: { width: 1280, height: 800 } });
-      await page.goto(`${rest.url}/console#/sagas`);
-      await page.getByLabel("E-mail").fill(ADMIN.email);
-      await page.getByLabel("Password").fill(ADMIN.password);
-      await page.getByRole("button", { name: "Log in" }).click();
-      await page.getByRole("link", { name: booking.id.slice(-8) }).click();
-      await page.getByText("Waiting for the refund").waitFor();
-      if (process.env.SHOTS) {
-        await page.screenshot({
-          path: `${process.env.SHOTS}/saga-1280.png`,
-          fullPage: true,
-        });
-        await page.setViewportSize({ width: 390, height: 844 });
-        await page.screenshot({
-          path: `${process.env.SHOTS}/saga-390.png`,
-          fullPage: true,
-        });
-      }
-      await page.setViewportSize({ width: 390, height: 844 });
-      expect(
-        await page.evaluate<number>("document.documentElement.scrollWidth - innerWidth"),
-      ).toBe(0);
-      await page.getByLabel("Reason").fill("The bank takes it now.");
-      await page.getByRole("button", { name: "Resume" }).click();
-      await page
-        .getByRole("status")
-        .filter({ hasText: "The bank takes it now." })
-        .waitFor();
-      await waitFor(async () => (await refunds())[0]?.status === "succeeded", {
-        message: "the refund to arrive",
+    const page = await newPage({ viewport: { width: 1280, height: 800 } });
+    await page.goto(`${rest.url}/console#/sagas`);
+    await page.getByLabel("E-mail").fill(ADMIN.email);
+    await page.getByLabel("Password").fill(ADMIN.password);
+    await page.getByRole("button", { name: "Log in" }).click();
+    await page.getByRole("link", { name: booking.id.slice(-8) }).click();
+    await page.getByText("Waiting for the refund").waitFor();
+    if (process.env.SHOTS) {
+      await page.screenshot({
+        path: `${process.env.SHOTS}/saga-1280.png`,
+        fullPage: true,
       });
-      await house.until(
-        `/ops/sagas/${booking.id}`,
-        ({ story }) => story?.state === "done",
-        "to have ended",
-      );
-    },
-  );
+      await page.setViewportSize({ width: 390, height: 844 });
+      await page.screenshot({
+        path: `${process.env.SHOTS}/saga-390.png`,
+        fullPage: true,
+      });
+    }
+    await page.setViewportSize({ width: 390, height: 844 });
+    expect(
+      await page.evaluate<number>("document.documentElement.scrollWidth - innerWidth"),
+    ).toBe(0);
+    await page.getByLabel("Reason").fill("The bank takes it now.");
+    await page.getByRole("button", { name: "Resume" }).click();
+    await page
+      .getByRole("status")
+      .filter({ hasText: "The bank takes it now." })
+      .waitFor();
+    await waitFor(async () => (await refunds())[0]?.status === "succeeded", {
+      message: "the refund to arrive",
+    });
+    await house.until(
+      `/ops/sagas/${booking.id}`,
+      ({ story }) => story?.state === "done",
+      "to have ended",
+    );
+  });
 });
