@@ -5,7 +5,7 @@ import amqp from "amqplib";
 import type { ServiceBroker } from "moleculer";
 import type { Db, MongoClient } from "mongodb";
 import type { Registry } from "#backbone/contracts";
-import { JOBS, topologyOf } from "#backbone/operations";
+import { JOBS, OUTBOX, topologyOf } from "#backbone/operations";
 import type { Contract } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
 import { brokerOptions } from "#shared/node/broker-options";
@@ -348,20 +348,21 @@ export class Lab {
   async quiet(deadlineMs: number): Promise<boolean> {
     const deadline = performance.now() + deadlineMs * this.#options.patience;
     const left = (): number => Math.max(0, deadline - performance.now());
+    const isEnded = this.#watchEnds();
     for (const inhabitant of this.#inhabitants) inhabitant.hold();
     try {
       await waitFor(() => this.#inhabitants.every(({ isBusy }) => !isBusy), {
         deadlineMs: left(),
         message: "the inhabitants' answers",
       });
-      await waitFor(() => this.#isEnded(), {
+      await waitFor(isEnded, {
         deadlineMs: left(),
         message: "all events at their end",
         everyMs: 200,
       });
       let looks = 0;
       const still = async (): Promise<boolean> => {
-        looks = (await this.#isEmpty()) ? looks + 1 : 0;
+        looks = (await this.#isEmpty()) && (await isEnded()) ? looks + 1 : 0;
         return looks === STILL_LOOKS;
       };
       await waitFor(still, {
@@ -384,11 +385,22 @@ export class Lab {
     throw new Error(`Not quiet after ${seconds} s: ${await this.moving()}`);
   }
 
-  async #isEnded(): Promise<boolean> {
-    const open = await Promise.all(
-      this.contracts.map(({ service }) => countUnpublished(this.database(service))),
-    );
-    if (open.some((count) => count > 0)) return false;
+  /** An event that has ended stays so. The rows, of which there may be 200,000, are read again only when their number changes. */
+  #watchEnds(): () => Promise<boolean> {
+    const databases = this.contracts.map(({ service }) => this.database(service));
+    const countRows = (db: Db): Promise<number> =>
+      db.collection(OUTBOX).countDocuments({ fence: { $ne: true } });
+    let endedWith: string | undefined;
+    return async () => {
+      const open = await Promise.all(databases.map(countUnpublished));
+      if (open.some((count) => count > 0)) return false;
+      const counts = (await Promise.all(databases.map(countRows))).join();
+      if (counts !== endedWith && (await this.#isConsumed())) endedWith = counts;
+      return counts === endedWith;
+    };
+  }
+
+  async #isConsumed(): Promise<boolean> {
     const rows = await this.rows();
     return (await this.consumers(rows)).every(
       (consumer) => openFor(consumer, rows) === 0,
@@ -397,7 +409,7 @@ export class Lab {
 
   async #isEmpty(): Promise<boolean> {
     const [queues, jobs] = await Promise.all([this.queues(), this.dueJobs()]);
-    return jobs.length === 0 && areEmpty(queues) && (await this.#isEnded());
+    return jobs.length === 0 && areEmpty(queues);
   }
 
   /** Describes the work that `quiet` is still waiting for, in one line. */
