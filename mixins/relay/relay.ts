@@ -131,7 +131,9 @@ export class Relay {
       clearInterval(watching);
       this.#tenure = undefined;
       const hasLapsed = !this.#lease.valid;
-      await this.#lease.release().catch(() => {});
+      const releasing = this.#lease.release().catch(() => {});
+      // After a lapse, MongoDB is probably slow. A late release names the old epoch, so it can't end the next tenure.
+      if (!hasLapsed) await releasing;
       logger.info(
         hasLapsed
           ? `Relay: tenure ended, because the lease was not renewed in time. The next one lasts ${this.#lease.ms} ms.`

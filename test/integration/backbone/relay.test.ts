@@ -147,6 +147,24 @@ describe("the relay", () => {
     await waitFor(async () => (await lab.effects([id])) === 1, { message: "the effect" });
   });
 
+  it("takes a lapsed lease again without waiting for the answer to its release", async () => {
+    await waitFor(isHolder, { message: "the lease" });
+    const { release } = Lease.prototype;
+    const [asked, answered] = [Promise.withResolvers(), Promise.withResolvers()];
+    Lease.prototype.release = async function () {
+      await release.call(this).finally(asked.resolve);
+      await answered.promise;
+    };
+    try {
+      await withLateRenewals(() => asked.promise);
+      const id = await lab.create(1);
+      await waitFor(() => published([id]), { message: "the receipt" });
+    } finally {
+      Lease.prototype.release = release;
+      answered.resolve();
+    }
+  });
+
   it("marks what no queue wants, and sends it when a binding appears", async () => {
     await waitFor(isHolder, { message: "the lease" });
     await lab.channel.unbindQueue("search.q", "app.events", "ticket.created");
