@@ -9,14 +9,15 @@ import { scenario } from "../lib/scenario.ts";
 
 /** Seconds between attempts: one immediate retry, then the delays of the retry queues. */
 const PAUSES = [0, 1, 2, 4, 8];
+/** Two processes take turns to start some twenty times. On busy cores, a start takes 10 s. */
+const DEATHS_MS = 240_000;
 
 export default scenario({
   row: 14,
   name: "poison",
   fault:
     "one event throws in its handler each time, another one ends the process each time",
-  // The process starts some twenty times.
-  deadlineMs: 200_000,
+  deadlineMs: 110_000 + DEATHS_MS,
   async run(lab) {
     await lab.start("relay", { services: ["relay"] });
     await lab.start("beta", { services: ["beta"] });
@@ -29,7 +30,7 @@ export default scenario({
     const throwing = (await lab.facts.write({ mode: "throw", only: "alpha" })) ?? "";
     const thrown = await deadLetterOf(lab, throwing, 90_000);
     const leaving = (await lab.facts.write({ mode: "exit", only: "alpha" })) ?? "";
-    const letters = [thrown, await deadLetterOf(lab, leaving, 90_000)];
+    const letters = [thrown, await deadLetterOf(lab, leaving, DEATHS_MS)];
     await load.stop();
     const pauses = await pausesOf(lab, throwing);
     PAUSES.forEach((seconds, index) => {
