@@ -19,12 +19,12 @@ import { management, type TestServers, testServers } from "../../world/servers.t
 import { waitFor } from "../../world/waits.ts";
 import { SHARED } from "../probe/documents.ts";
 import { contractsOf, type Domain } from "../probe/domains.ts";
+import { readAtRest, type Work } from "./at-rest.ts";
 import {
   type ConsumerFacts,
   check,
   type Finding,
   type RowFacts,
-  type Snapshot,
   type Verdict,
 } from "./checker.ts";
 import { Dealer } from "./dealer.ts";
@@ -422,12 +422,7 @@ export class Lab {
     return this.#movingIn({ queues, jobs, rows, consumers: await this.consumers(rows) });
   }
 
-  #movingIn({
-    queues,
-    jobs,
-    rows,
-    consumers,
-  }: Pick<Snapshot, "queues" | "jobs" | "rows" | "consumers">): string {
+  #movingIn({ queues, jobs, rows, consumers }: Work): string {
     const unpublished = rows.filter(({ published }) => !published).length;
     const open = consumers.map((one) => `${one.name} ${openFor(one, rows)}`);
     const full = queues
@@ -446,27 +441,31 @@ export class Lab {
   async check(deadlineMs = 60_000): Promise<Verdict> {
     await Promise.all([...this.#loads, ...this.#inhabitants].map((one) => one.stop()));
     const deadline = performance.now() + deadlineMs * this.#options.patience;
-    const quiet = await this.quiet(deadlineMs);
-    const queues = await this.#queuesAtLast(deadline);
-    const rows = await this.rows();
-    const [consumers, jobs] = await Promise.all([this.consumers(rows), this.dueJobs()]);
+    const { isQuiet, work } = await readAtRest(
+      () => this.quiet(deadlineMs),
+      () => this.#readWork(deadline),
+    );
     const wire = this.#wire
       ? new Map([...this.#beforeWire, ...(await this.#wire.counts())])
       : null;
     const books = this.#sandbox ? await this.#readMoney() : [];
     const snapshot = {
       writes: this.ledger.writes,
-      rows,
-      consumers,
-      queues,
-      jobs,
+      ...work,
       wire,
       tokens: this.#tokens,
       books,
     };
-    return quiet
+    return isQuiet
       ? check(snapshot)
       : { ...check(snapshot), moving: this.#movingIn(snapshot) };
+  }
+
+  async #readWork(deadline: number): Promise<Work> {
+    const queues = await this.#queuesAtLast(deadline);
+    const rows = await this.rows();
+    const [consumers, jobs] = await Promise.all([this.consumers(rows), this.dueJobs()]);
+    return { queues, rows, consumers, jobs };
   }
 
   async #readMoney(): Promise<string[]> {

@@ -1,0 +1,24 @@
+import { describe, expect, it } from "@jest/globals";
+import { readAtRest } from "../../proof/faults/lib/at-rest.ts";
+
+const idle = { queues: [], jobs: [], rows: [], consumers: [] };
+const due = { ...idle, jobs: [{ service: "notifications", id: "digest/1" }] };
+const unpublished = { ...idle, rows: [{ published: false }] };
+const inTurn = (answers) => async () => answers.shift();
+
+describe("the last read of a fault run", () => {
+  it("is repeated if a timer fell due after the quiet", async () => {
+    const read = await readAtRest(async () => true, inTurn([due, unpublished, idle]));
+    expect(read).toEqual({ isQuiet: true, work: idle });
+  });
+
+  it("shows a job that stays due", async () => {
+    const read = await readAtRest(inTurn([true, false]), inTurn([due, due, idle]));
+    expect(read).toEqual({ isQuiet: false, work: due });
+  });
+
+  it("shows work that every read finds", async () => {
+    const read = await readAtRest(async () => true, inTurn([due, due, due, idle]));
+    expect(read.work).toBe(due);
+  });
+});
