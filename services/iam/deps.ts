@@ -1,9 +1,9 @@
 import type { ServiceBroker } from "moleculer";
+import { ActorCache } from "./actor-cache.ts";
 import { SESSION_CHANGED } from "./contract.ts";
 import { Keyring } from "./keys.ts";
 import { type Party, partyOf } from "./passkeys.ts";
 import { Sealer } from "./sealed.ts";
-import { ActorCache } from "./sessions.ts";
 import { Tokens } from "./tokens.ts";
 
 /** Dependencies of iam's actions, created once per broker. */

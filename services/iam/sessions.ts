@@ -1,7 +1,6 @@
-/** Opens sessions at login, rotates their tokens at refresh, and caches them briefly for authentication. */
+/** Opens sessions at login, and rotates their tokens at refresh. */
 import { createHash, randomBytes } from "node:crypto";
 import { later, newId } from "#backbone/basics";
-import type { Actor } from "#shared/actor";
 import { SESSION_LIFE_MS, type SessionDoc, type UserDoc } from "./model.ts";
 
 export const hashToken = (token: string): string =>
@@ -32,31 +31,4 @@ export function newSession(
     ...from,
   };
   return { session, refreshToken };
-}
-
-/** Results of `authenticate` are cached for at most a second, and cleared when a session or role changes. */
-const LIFE_MS = 1_000;
-const MAX_ENTRIES = 10_000;
-
-export class ActorCache {
-  readonly #entries = new Map<string, { actor: Actor; until: number }>();
-
-  get(token: string): Actor | undefined {
-    const entry = this.#entries.get(token);
-    return entry && entry.until > performance.now() ? entry.actor : undefined;
-  }
-
-  set(token: string, actor: Actor): void {
-    if (this.#entries.size >= MAX_ENTRIES) this.#entries.clear();
-    this.#entries.set(token, { actor, until: performance.now() + LIFE_MS });
-  }
-
-  clear(): void {
-    this.#entries.clear();
-  }
-
-  drop(userId: string): void {
-    for (const [token, { actor }] of this.#entries)
-      if (actor.userId === userId) this.#entries.delete(token);
-  }
 }
