@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Building, User } from "../api/api.ts";
-import { useAll, useApi } from "../api/hooks.ts";
+import { readAgain, useAll, useApi } from "../api/hooks.ts";
 import { followChanges } from "../api/live.ts";
 import { features } from "../features.ts";
 import { setLocale } from "../language/language.ts";
@@ -23,6 +23,8 @@ import {
 import { t } from "./words.ts";
 
 const VIEWS = features.flatMap(({ views }) => views);
+/** For a second after an account has changed, a server may still answer by its old rights. */
+const OLD_RIGHTS_MS = 1_500;
 
 export function Inside(): VNode {
   const me = useApi("/users/me");
@@ -54,6 +56,16 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
     return rememberedBuilding();
   });
   useLayoutEffect(() => setLocale(me.locale), [me.locale]);
+  const lacksBuilding = [...me.memberships, ...me.roles].some(
+    ({ buildingId }) => buildingId && !buildings.some(({ id }) => id === buildingId),
+  );
+  // Once for each version, because a retired building stays away.
+  const behindAt = lacksBuilding ? me.version : undefined;
+  useEffect(() => {
+    if (behindAt === undefined) return;
+    const timer = setTimeout(readAgain, OLD_RIGHTS_MS);
+    return () => clearTimeout(timer);
+  }, [behindAt]);
   const person = personOf(me, buildings, chosen, (id) => {
     rememberBuilding(id);
     setChosen(id);

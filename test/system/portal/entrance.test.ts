@@ -39,6 +39,21 @@ describeInChromium("the portal's entrance", () => {
     await page.getByRole("banner").getByText("Lime").waitFor();
   });
 
+  it("a new home shows although the first request still had the old rights", async () => {
+    const yara = await rest.newPerson(admin, "Yara");
+    const { body: json } = await rest.ok(200, rest.as(yara).get("/buildings"));
+    await rest.moveIn(yara, manager, unitId);
+    const page = await logIn(yara);
+    await page.route("**/api/v1/buildings?*", (route) => route.fulfill({ json }), {
+      times: 1,
+    });
+    await page.reload();
+    await page
+      .getByRole("main")
+      .getByRole("link", { name: "Report a problem" })
+      .waitFor();
+  });
+
   it("a login outlives a reload, is unreadable by scripts, and ends in all tabs", async () => {
     const page = await logIn(manager, "/app/menu");
     await page.reload();
