@@ -1,6 +1,6 @@
 /** Reads what the checker judges at a moment when nothing moves. */
 import type { Snapshot } from "./checker.ts";
-import { openFor } from "./snapshot.ts";
+import { areConsumed } from "./snapshot.ts";
 
 export type Work = Pick<Snapshot, "queues" | "jobs" | "rows" | "consumers">;
 
@@ -10,7 +10,7 @@ const MOST_READS = 3;
 const isAtRest = ({ jobs, rows, consumers }: Work): boolean =>
   jobs.length === 0 &&
   rows.every(({ published }) => published) &&
-  consumers.every((consumer) => openFor(consumer, rows) === 0);
+  areConsumed(rows, consumers);
 
 /**
  * A timer can fall due between the quiet and the read, so a read that finds work is repeated. That hides no lost event and

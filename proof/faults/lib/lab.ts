@@ -39,7 +39,13 @@ import { Resident } from "./resident.ts";
 import { RestWrites } from "./rest-writes.ts";
 import type { KeptPromise, OwnServers } from "./scenario.ts";
 import type { FaultServers } from "./servers.ts";
-import { type DatabaseOf, openFor, readConsumer, readRows } from "./snapshot.ts";
+import {
+  areConsumed,
+  type DatabaseOf,
+  openFor,
+  readConsumer,
+  readRows,
+} from "./snapshot.ts";
 import { tokenFindings } from "./token.ts";
 import { Treasurer } from "./treasurer.ts";
 import { Wire } from "./wire.ts";
@@ -345,8 +351,11 @@ export class Lab {
    * every consumer, queues empty, and no job due.
    * @returns false on timeout; the checker then reports what is pending
    */
-  async quiet(deadlineMs: number): Promise<boolean> {
-    const deadline = performance.now() + deadlineMs * this.#options.patience;
+  quiet(deadlineMs: number): Promise<boolean> {
+    return this.#quietBy(performance.now() + deadlineMs * this.#options.patience);
+  }
+
+  async #quietBy(deadline: number): Promise<boolean> {
     const left = (): number => Math.max(0, deadline - performance.now());
     const isEnded = this.#watchEnds();
     for (const inhabitant of this.#inhabitants) inhabitant.hold();
@@ -402,9 +411,7 @@ export class Lab {
 
   async #isConsumed(): Promise<boolean> {
     const rows = await this.rows();
-    return (await this.consumers(rows)).every(
-      (consumer) => openFor(consumer, rows) === 0,
-    );
+    return areConsumed(rows, await this.consumers(rows));
   }
 
   async #isEmpty(): Promise<boolean> {
@@ -442,7 +449,7 @@ export class Lab {
     await Promise.all([...this.#loads, ...this.#inhabitants].map((one) => one.stop()));
     const deadline = performance.now() + deadlineMs * this.#options.patience;
     const { isQuiet, work } = await readAtRest(
-      () => this.quiet(deadlineMs),
+      () => this.#quietBy(deadline),
       () => this.#readWork(deadline),
     );
     const wire = this.#wire

@@ -120,3 +120,8 @@ export const openFor = (consumer: ConsumerFacts, rows: readonly RowFacts[]): num
   ]);
   return rowsFor(consumer, rows).filter(({ eventId }) => !ended.has(eventId)).length;
 };
+
+export const areConsumed = (
+  rows: readonly RowFacts[],
+  consumers: readonly ConsumerFacts[],
+): boolean => consumers.every((consumer) => openFor(consumer, rows) === 0);
