@@ -69,6 +69,11 @@ export async function fuzzLimits(options: LimitsOptions): Promise<Cost[]> {
   return all;
 }
 
+const faultOf: typeof answerFault = (operation, answer) =>
+  answer.status >= 500
+    ? `a failure of the server: ${answer.body}`
+    : answerFault(operation, answer);
+
 class Probe {
   readonly #options: LimitsOptions;
   readonly #callers: Callers;
@@ -213,10 +218,9 @@ class Probe {
     const holdMs = Math.min(firstMs, again?.holdMs ?? firstMs);
     const { status } = answer;
     const fault =
-      status >= 500
-        ? `a failure of the server: ${answer.body}`
-        : (answerFault(operation, answer) ??
-          (holdMs > MAX_HOLD_MS ? `longer than ${MAX_HOLD_MS} ms` : undefined));
+      faultOf(operation, answer) ??
+      (again && faultOf(operation, again.answer)) ??
+      (holdMs > MAX_HOLD_MS ? `longer than ${MAX_HOLD_MS} ms` : undefined);
     return { operation: operation.id, what, status, holdMs, firstMs, fault };
   }
 
