@@ -2,6 +2,7 @@
 
 import type { ChildProcess } from "node:child_process";
 import { mkdirSync } from "node:fs";
+import { totalmem } from "node:os";
 import { join } from "node:path";
 import { MongoClient, MongoServerError } from "mongodb";
 import { becomesReady } from "./becomes-ready.ts";
@@ -11,6 +12,9 @@ import { findMongod } from "./mongod-binary.ts";
 import { claimPort, isListening } from "./ports.ts";
 import { isAlive, lastLines, runToEnd, startServer } from "./processes.ts";
 import { StartError, say, seconds } from "./say.ts";
+
+/** MongoDB stalls writers once changes fill a fifth of its cache, and the largest bank statement takes 200 MB. */
+const CACHE_GB = totalmem() > 6 * 2 ** 30 ? 2 : 1;
 
 export interface RunningServer {
   url: string;
@@ -57,7 +61,8 @@ export async function startMongod({
   await stopLeftOver(dbPath, LEFT_OVER_STOP_MS, "mongod");
   const port = await claimPort(wanted);
   const log = join(dataDir, "mongod.log");
-  const spec = { binary, dbPath, port, log, cacheGb: forTests ? 0.5 : 1, forTests };
+  const cacheGb = forTests ? 0.5 : CACHE_GB;
+  const spec = { binary, dbPath, port, log, cacheGb, forTests };
   const server = new Kept({
     name: "mongod",
     launch: () => spawnMongod(spec),
