@@ -1,9 +1,9 @@
 /** The frame around the views of somebody who is logged in. */
 import type { VNode } from "preact";
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Building, User } from "../api/api.ts";
-import { readAgain, useAll, useApi } from "../api/hooks.ts";
+import { useApi } from "../api/hooks.ts";
 import { followChanges } from "../api/live.ts";
 import { features } from "../features.ts";
 import { setLocale } from "../language/language.ts";
@@ -13,6 +13,7 @@ import { Page } from "../ui/page.tsx";
 import { Lazy } from "./lazy.tsx";
 import { match } from "./match.ts";
 import { MenuView, PhoneBar, WholeMenu } from "./menu.tsx";
+import { useOwnBuildings } from "./own-buildings.ts";
 import {
   PersonContext,
   personOf,
@@ -23,19 +24,10 @@ import {
 import { t } from "./words.ts";
 
 const VIEWS = features.flatMap(({ views }) => views);
-/** For a second after an account has changed, a server may still answer by its old rights. */
-const OLD_RIGHTS_MS = 1_500;
 
 export function Inside(): VNode {
   const me = useApi("/users/me");
-  const buildings = useAll("/buildings");
-  // The stream has no word for a new home or role, but the account's version changes with them.
-  const version = me.data?.version;
-  const known = useRef(version);
-  useEffect(() => {
-    if (known.current !== undefined && known.current !== version) buildings.refetch();
-    known.current = version;
-  }, [version, buildings.refetch]);
+  const buildings = useOwnBuildings(me.data);
   useEffect(() => {
     const following = new AbortController();
     void followChanges(following.signal);
@@ -56,16 +48,6 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
     return rememberedBuilding();
   });
   useLayoutEffect(() => setLocale(me.locale), [me.locale]);
-  const lacksBuilding = [...me.memberships, ...me.roles].some(
-    ({ buildingId }) => buildingId && !buildings.some(({ id }) => id === buildingId),
-  );
-  // Once for each version, because a retired building stays away.
-  const behindAt = lacksBuilding ? me.version : undefined;
-  useEffect(() => {
-    if (behindAt === undefined) return;
-    const timer = setTimeout(readAgain, OLD_RIGHTS_MS);
-    return () => clearTimeout(timer);
-  }, [behindAt]);
   const person = personOf(me, buildings, chosen, (id) => {
     rememberBuilding(id);
     setChosen(id);

@@ -39,19 +39,31 @@ describeInChromium("the portal's entrance", () => {
     await page.getByRole("banner").getByText("Lime").waitFor();
   });
 
-  it("a new home shows although the first request still had the old rights", async () => {
+  it("a new home shows although the first requests still had the old rights", async () => {
     const yara = await rest.newPerson(admin, "Yara");
     const { body: json } = await rest.ok(200, rest.as(yara).get("/buildings"));
     await rest.moveIn(yara, manager, unitId);
     const page = await logIn(yara);
     await page.route("**/api/v1/buildings?*", (route) => route.fulfill({ json }), {
-      times: 1,
+      times: 2,
     });
     await page.reload();
     await page
       .getByRole("main")
       .getByRole("link", { name: "Report a problem" })
       .waitFor();
+  });
+
+  it("a lost building goes although the first requests still had the old rights", async () => {
+    const { body: json } = await rest.ok(200, rest.as(manager).get("/buildings"));
+    const page = await logIn(await rest.newPerson(admin, "Xenia"));
+    let reads = 0;
+    await page.route("**/api/v1/buildings?*", (route) =>
+      ++reads > 2 ? route.continue() : route.fulfill({ json }),
+    );
+    await page.reload();
+    await page.getByRole("banner").getByText("Residents").waitFor();
+    expect(reads).toBeGreaterThan(2);
   });
 
   it("a login outlives a reload, is unreadable by scripts, and ends in all tabs", async () => {
