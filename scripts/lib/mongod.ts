@@ -13,8 +13,10 @@ import { claimPort, isListening } from "./ports.ts";
 import { isAlive, lastLines, runToEnd, startServer } from "./processes.ts";
 import { StartError, say, seconds } from "./say.ts";
 
+/** `totalmem` is the host's, also in a container. */
+const MEMORY = Math.min(totalmem(), process.constrainedMemory() || Infinity);
 /** MongoDB stalls writers once changes fill a fifth of its cache, and the largest bank statement takes 200 MB. */
-const CACHE_GB = totalmem() > 6 * 2 ** 30 ? 2 : 1;
+const CACHE_GB = MEMORY > 6 * 2 ** 30 ? 2 : 1;
 
 export interface RunningServer {
   url: string;
