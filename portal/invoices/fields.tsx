@@ -1,9 +1,11 @@
 /** The fields with which managers record money. */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { majorUnits, minorUnits } from "../language/format.ts";
+import { minorUnits } from "../language/format.ts";
 import { Check, Field, Select, TextArea } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
+import { CurrencyField } from "../ui/number-field.tsx";
 import { t, ways } from "./words.ts";
 
 /** As `2027-03-01`, which is how Sweden writes it. */
@@ -19,17 +21,13 @@ export function AmountField(props: {
   most?: number;
 }): VNode {
   const { name = "amount", label = t.amount, currency, initial, most } = props;
-  const least = majorUnits(1, currency);
   return (
-    <Field
+    <CurrencyField
       name={name}
-      label={`${label} (${currency})`}
-      type="number"
-      inputMode="decimal"
-      step={least}
-      min={least}
-      max={most === undefined ? undefined : majorUnits(most, currency)}
-      initial={initial ? majorUnits(initial, currency) : undefined}
+      label={label}
+      currency={currency}
+      initial={initial || undefined}
+      max={most}
     />
   );
 }

@@ -30,17 +30,13 @@ export function ago(at: string): string {
 const currencyFormat = (currency: string): Intl.NumberFormat =>
   new Intl.NumberFormat(locale(), { style: "currency", currency });
 
-const digitsOf = (currency: string): number =>
+export const currencyPlaces = (currency: string): number =>
   currencyFormat(currency).resolvedOptions().maximumFractionDigits ?? 2;
 
 /** @param amount in minor units */
 export const money = (amount: number, currency: string): string =>
-  currencyFormat(currency).format(amount / 10 ** digitsOf(currency));
+  currencyFormat(currency).format(amount / 10 ** currencyPlaces(currency));
 
-/** Minor units of the value of an `<input type="number">`, which has a point in every language. */
+/** Minor units of the value of a `CurrencyField`, which has a point in every language. */
 export const minorUnits = (value: string, currency: string): number =>
-  Math.round(Number(`${value}e${digitsOf(currency)}`));
-
-/** The value for an `<input type="number">`. */
-export const majorUnits = (amount: number, currency: string): string =>
-  (amount / 10 ** digitsOf(currency)).toFixed(digitsOf(currency));
+  Math.round(Number(`${value}e${currencyPlaces(currency)}`));

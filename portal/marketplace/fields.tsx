@@ -1,6 +1,6 @@
-/** Fields for the hours of work, and for prices. */
+/** Fields for the hours of work. */
 import type { VNode } from "preact";
-import { majorUnits, time } from "../language/format.ts";
+import { time } from "../language/format.ts";
 import { type Choices, Field, Select } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { InputError } from "../ui/problem.tsx";
@@ -63,26 +63,4 @@ export function hoursOf({ text, optional }: Values, timeZone: string | undefined
   const to = instant(optional("lastDay") ?? text("day"), text("to"), timeZone);
   if (to <= from) throw new InputError(terms.endsFirst);
   return { from, to };
-}
-
-export function PriceField(props: {
-  name: string;
-  label: string;
-  currency: string;
-  initial?: number | undefined;
-  optional?: boolean;
-}): VNode {
-  const { label, currency, initial, ...field } = props;
-  const least = majorUnits(1, currency);
-  return (
-    <Field
-      {...field}
-      label={`${label} (${currency})`}
-      type="number"
-      inputMode="decimal"
-      min={least}
-      step={least}
-      initial={initial === undefined ? undefined : majorUnits(initial, currency)}
-    />
-  );
 }

@@ -6,6 +6,7 @@ import { usePerson } from "../shell/person.ts";
 import { Field, Select } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { Empty } from "../ui/loaded.tsx";
+import { NumberField } from "../ui/number-field.tsx";
 import { Badge, Page, Tabs, type Tone } from "../ui/page.tsx";
 import { refusals } from "../ui/words.ts";
 import { relations, statuses, t } from "./words.ts";
@@ -104,11 +105,10 @@ export const LastDayField = ({ initial }: { initial: string | null }): VNode => 
 export const FlatFields = ({ of }: { of?: Household }): VNode => (
   <>
     <Field name="name" label={t.flatName} initial={of?.unitName} maxLength={120} />
-    <Field
+    <NumberField
       name="floor"
       label={t.floor}
-      initial={String(of?.floor ?? "")}
-      type="number"
+      initial={of?.floor}
       min={-20}
       max={300}
       optional

@@ -1,15 +1,17 @@
 /** A manager adds or changes a room. */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Resource } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { ApiError } from "../api/problem.ts";
-import { majorUnits, minorUnits } from "../language/format.ts";
+import { minorUnits } from "../language/format.ts";
 import { useBuilding } from "../shell/person.ts";
 import { Check, Field, Select, TextArea } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
 import { Loaded } from "../ui/loaded.tsx";
+import { CurrencyField, NumberField } from "../ui/number-field.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { HoursFields, hoursOf } from "./hours.tsx";
@@ -100,13 +102,12 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
           optional
         />
         <div class="row row-cols-1 row-cols-sm-2">
-          <Field
+          <CurrencyField
             name="price"
-            label={`${t.price} (${currency})`}
-            type="number"
+            label={t.price}
+            currency={currency}
             min={0}
-            step="any"
-            initial={majorUnits(room?.price ?? 0, currency)}
+            initial={room?.price ?? 0}
           />
           <Select
             name="unit"
@@ -114,19 +115,17 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
             initial={room?.unit}
             choices={Object.entries(per)}
           />
-          <Field
+          <NumberField
             name="capacity"
             label={t.capacity}
-            type="number"
             min={1}
-            initial={String(room?.capacity ?? 1)}
+            initial={room?.capacity ?? 1}
           />
-          <Field
+          <NumberField
             name="quota"
             label={t.quota}
-            type="number"
             min={1}
-            initial={String(room?.quotaPerWeek ?? "")}
+            initial={room?.quotaPerWeek}
             optional
           />
         </div>

@@ -1,7 +1,8 @@
 /** Which column is read as what, and the questions that a file raises. */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { Field } from "../ui/fields.tsx";
+import { NumberField, readFormData } from "../ui/number-field.tsx";
 import { Card } from "../ui/page.tsx";
 import { Questions, questionsOf } from "./questions.tsx";
 import {
@@ -45,7 +46,7 @@ export function HowRead(props: {
 
   function check(event: SubmitEvent): void {
     event.preventDefault();
-    const given = [...new FormData(event.currentTarget as HTMLFormElement)]
+    const given = [...readFormData(event.currentTarget as HTMLFormElement)]
       .filter(([, value]) => value !== "")
       .map(([name, value]) => [name, NUMBERS.includes(name) ? Number(value) : value]);
     const next: Answers = { ...answers, ...Object.fromEntries(given) };
@@ -67,13 +68,11 @@ export function HowRead(props: {
         )}
         {table && table.headerLine <= LAST_HEADER_LINE && (
           <div class="header-line">
-            <Field
+            <NumberField
               name="headerLine"
               label={t.headerLine}
               help={t.headerLineHelp}
-              initial={String(table.headerLine)}
-              type="number"
-              min={0}
+              initial={table.headerLine}
               max={LAST_HEADER_LINE}
             />
           </div>

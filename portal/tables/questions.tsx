@@ -1,6 +1,8 @@
 /** What only the sender can know. The API asks by naming a parameter in an error. */
+
 import type { VNode } from "preact";
 import { type Choices, Field, Select } from "../ui/fields.tsx";
+import { NumberField } from "../ui/number-field.tsx";
 import type { Answers, Told } from "./reading.ts";
 import { t } from "./words.ts";
 
@@ -72,19 +74,23 @@ export function questionsOf(told: Told, answers: Answers): Question[] {
   }));
 }
 
-const TYPED = {
-  country: { pattern: "[A-Z]{2}", autocapitalize: "characters" },
-  shareFactor: { type: "number", min: 1 },
-};
-
 export const Questions = ({ of }: { of: readonly Question[] }): VNode => (
   <>
     {of.map(({ name, initial, choices }) => {
       const field = { name, initial, label: t[name] };
+      if (name === "shareFactor")
+        return (
+          <NumberField
+            key={name}
+            {...field}
+            initial={Number(initial) || undefined}
+            min={1}
+          />
+        );
       return choices ? (
         <Select key={name} {...field} choices={[["", t.choose], ...choices]} />
       ) : (
-        <Field key={name} {...field} {...(TYPED[name as keyof typeof TYPED] as object)} />
+        <Field key={name} {...field} pattern="[A-Z]{2}" autocapitalize="characters" />
       );
     })}
   </>

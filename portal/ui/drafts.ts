@@ -25,6 +25,7 @@ export function restoreDraft(name: string, form: HTMLFormElement): void {
   for (const control of controlsOf(form)) {
     if (isTicked(control)) control.checked = values.has(control.name, control.value);
     else control.value = values.get(control.name) ?? control.value;
+    if ("number" in control.dataset) control.dispatchEvent(new Event("input"));
   }
 }
 

@@ -3,7 +3,7 @@ import type { ComponentChildren, InputHTMLAttributes, VNode } from "preact";
 import { useId } from "preact/hooks";
 import { common } from "./words.ts";
 
-interface Labelled {
+export interface Labelled {
   name: string;
   label: string;
   help?: string | undefined;
@@ -18,11 +18,11 @@ interface ControlProps {
   "aria-describedby": string | undefined;
 }
 
-function WithLabel({
+export function WithLabel({
   of: { name, label, help, optional = false },
   children,
 }: {
-  of: Labelled;
+  of: Omit<Labelled, "initial">;
   children: (control: ControlProps) => ComponentChildren;
 }): VNode {
   const id = useId();
@@ -43,7 +43,24 @@ function WithLabel({
   );
 }
 
-type InputProps = Omit<InputHTMLAttributes<HTMLInputElement>, keyof Labelled | "role">;
+type InputProps = Omit<
+  InputHTMLAttributes<HTMLInputElement>,
+  keyof Labelled | "role" | "type"
+> & {
+  /** Numbers have `NumberField`. */
+  type?:
+    | "text"
+    | "email"
+    | "tel"
+    | "url"
+    | "search"
+    | "password"
+    | "file"
+    | "date"
+    | "month"
+    | "time"
+    | "datetime-local";
+};
 
 export function Field(props: Labelled & InputProps): VNode {
   const { label: _l, help: _h, optional: _o, initial, ...input } = props;

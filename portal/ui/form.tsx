@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { useAction } from "../api/hooks.ts";
 import { type Kind, Spinner } from "./button.tsx";
 import { dropDraft, keepDraft, restoreDraft } from "./drafts.ts";
+import { readFormData } from "./number-field.tsx";
 import { type Explanations, Problem } from "./problem.tsx";
 
 /** What a form holds, by the names of its fields. */
@@ -63,7 +64,7 @@ export function Form(props: FormProps): VNode {
     // A dialog's form can be inside another one.
     event.stopPropagation();
     const form = event.currentTarget as HTMLFormElement;
-    const values = valuesOf(new FormData(form, event.submitter));
+    const values = valuesOf(readFormData(form, event.submitter));
     const isDone = await run(async () => {
       await props.onSubmit(values);
       if (draft) dropDraft(draft);

@@ -17,6 +17,44 @@ export const common = words({
   again: ["Try again", "Erneut versuchen", "Спробувати ще раз"],
 });
 
+export const numbers = words({
+  readAs: [
+    (n: string) => `Read as ${n}`,
+    (n: string) => `Gelesen als ${n}`,
+    (n: string) => `Розпізнано як ${n}`,
+  ],
+  ambiguous: [
+    "Please choose what you mean:",
+    "Bitte wählen Sie, was Sie meinen:",
+    "Оберіть, що ви маєте на увазі:",
+  ],
+  unreadable: [
+    "Please enter a number.",
+    "Bitte geben Sie eine Zahl ein.",
+    "Введіть число.",
+  ],
+  whole: [
+    "Please enter a whole number.",
+    "Bitte geben Sie eine ganze Zahl ein.",
+    "Введіть ціле число.",
+  ],
+  tooPrecise: [
+    (n: number) => `At most ${n} decimal places.`,
+    (n: number) => `Höchstens ${n} Nachkommastellen.`,
+    (n: number) => `Не більше ${n} знаків після коми.`,
+  ],
+  atLeast: [
+    (n: string) => `At least ${n}.`,
+    (n: string) => `Mindestens ${n}.`,
+    (n: string) => `Щонайменше ${n}.`,
+  ],
+  atMost: [
+    (n: string) => `At most ${n}.`,
+    (n: string) => `Höchstens ${n}.`,
+    (n: string) => `Щонайбільше ${n}.`,
+  ],
+});
+
 /** By error code, otherwise by status. */
 export const refusals: Readonly<Record<string, string>> = words({
   0: [

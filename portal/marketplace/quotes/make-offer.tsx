@@ -1,4 +1,5 @@
 /** A provider's offer. The number of its lines is in the address, so that a draft finds its fields after a reload. */
+
 import { Plus } from "lucide-preact";
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
@@ -9,9 +10,10 @@ import { locale } from "../../language/language.ts";
 import { Field, Select, TextArea } from "../../ui/fields.tsx";
 import { Form, type Values } from "../../ui/form.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
+import { CurrencyField, NumberField } from "../../ui/number-field.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
-import { HoursFields, hoursOf, PriceField } from "../fields.tsx";
+import { HoursFields, hoursOf } from "../fields.tsx";
 import { usePlace } from "../hooks.ts";
 import { unmasked } from "../parts.tsx";
 import { explain } from "../refusals.ts";
@@ -125,7 +127,7 @@ const Line = ({
   currency: string;
   of: Offer["lines"][number] | undefined;
 }): VNode => (
-  <div class={`row gx-3 align-items-end ${number > 1 ? "border-top pt-3" : ""}`}>
+  <div class={`row gx-3 ${number > 1 ? "border-top pt-3" : ""}`}>
     <div class="col-12 col-md-5">
       <Field
         name={`text${number}`}
@@ -136,7 +138,7 @@ const Line = ({
       />
     </div>
     <div class="col-7 col-md-4">
-      <PriceField
+      <CurrencyField
         name={`price${number}`}
         label={terms.price}
         currency={currency}
@@ -145,15 +147,13 @@ const Line = ({
       />
     </div>
     <div class="col-5 col-md-3">
-      <Field
+      <NumberField
         name={`tax${number}`}
         label={t.tax}
-        type="number"
-        inputMode="decimal"
-        min={0}
         max={50}
-        step={0.01}
-        initial={String((of?.taxRate ?? 0) / 100)}
+        places={2}
+        unit="%"
+        initial={(of?.taxRate ?? 0) / 100}
       />
     </div>
   </div>

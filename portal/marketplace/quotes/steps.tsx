@@ -1,4 +1,5 @@
 /** What each side can do with a quote now. */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api, type Quote } from "../../api/api.ts";
@@ -6,9 +7,10 @@ import { minorUnits } from "../../language/format.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Check, TextArea } from "../../ui/fields.tsx";
 import type { Values } from "../../ui/form.tsx";
+import { CurrencyField } from "../../ui/number-field.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { common } from "../../ui/words.ts";
-import { HoursFields, hoursOf, PriceField } from "../fields.tsx";
+import { HoursFields, hoursOf } from "../fields.tsx";
 import { type Party, usePlace } from "../hooks.ts";
 import { explain } from "../refusals.ts";
 import { terms } from "../words.ts";
@@ -112,7 +114,7 @@ function Counter({
       onDone={() => setHasTime(false)}
     >
       <p>{t.counterHelp}</p>
-      <PriceField name="price" label={terms.price} currency={currency} optional />
+      <CurrencyField name="price" label={terms.price} currency={currency} optional />
       {/* Without a name, so that a draft does not tick it. */}
       <Check name="" label={t.otherTime} initial={hasTime} onChange={setHasTime} />
       {hasTime && <HoursFields timeZone={timeZone} initial={offer} />}

@@ -1,4 +1,5 @@
 /** A provider describes a service. */
+
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type CatalogueListing, type Provider } from "../../api/api.ts";
@@ -8,10 +9,10 @@ import { usePerson } from "../../shell/person.ts";
 import { Check, Field, Select, TextArea } from "../../ui/fields.tsx";
 import { Form, type Values } from "../../ui/form.tsx";
 import { Empty, Loaded } from "../../ui/loaded.tsx";
+import { CurrencyField } from "../../ui/number-field.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { common } from "../../ui/words.ts";
-import { PriceField } from "../fields.tsx";
 import { useOwnProvider } from "../hooks.ts";
 import { policyText } from "../parts.tsx";
 import { explain } from "../refusals.ts";
@@ -128,7 +129,7 @@ function ServiceForm({
           choices={Object.entries(categories)}
           initial={of?.category ?? provider.categories[0]}
         />
-        <PriceField
+        <CurrencyField
           name="price"
           label={t.priceFrom}
           currency={currency}

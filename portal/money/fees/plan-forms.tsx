@@ -7,6 +7,7 @@ import { useBuilding } from "../../shell/person.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Field, Select } from "../../ui/fields.tsx";
 import type { Values } from "../../ui/form.tsx";
+import { NumberField } from "../../ui/number-field.tsx";
 import { common } from "../../ui/words.ts";
 import { firstOfMonth } from "../calendar.ts";
 import { automatic, bases, intervals, payers, t } from "./words.ts";
@@ -87,24 +88,9 @@ export function NewPlan({ currency }: { currency: string }): VNode {
           type="date"
           initial={firstOfMonth(today(timeZone))}
         />
-        <Field
-          name="dueDay"
-          label={t.dueDay}
-          type="number"
-          min={1}
-          max={28}
-          initial="3"
-        />
+        <NumberField name="dueDay" label={t.dueDay} min={1} max={28} initial={3} />
       </div>
-      <Field
-        name="tax"
-        label={t.tax}
-        type="number"
-        min={0}
-        max={100}
-        step="0.01"
-        optional
-      />
+      <NumberField name="tax" label={t.tax} max={100} places={2} unit="%" optional />
       <Automatic />
     </DialogButton>
   );

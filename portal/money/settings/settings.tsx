@@ -1,12 +1,15 @@
 /** What invoices say about the building, and when payers are reminded. */
+
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import { api, type BillingSettings } from "../../api/api.ts";
 import { grouped } from "../../invoices/parts.tsx";
-import { majorUnits, minorUnits } from "../../language/format.ts";
+import { minorUnits } from "../../language/format.ts";
 import { LANGUAGES, type Language } from "../../language/language.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { Field, Select } from "../../ui/fields.tsx";
 import { Form, type Values } from "../../ui/form.tsx";
+import { CurrencyField, NumberField } from "../../ui/number-field.tsx";
 import { Card } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { common } from "../../ui/words.ts";
@@ -35,6 +38,7 @@ export default function Settings(): VNode {
 
 function Billing({ of }: { of: BillingSettings }): VNode {
   const { id, name, address } = useBuilding();
+  const [chosen, setChosen] = useState("");
 
   async function save(values: Values): Promise<void> {
     const { text, optional } = values;
@@ -95,6 +99,7 @@ function Billing({ of }: { of: BillingSettings }): VNode {
             help={t.currencyHelp}
             choices={[["", all.choose], ...currencies()]}
             initial={of.currency ?? ""}
+            onChange={setChosen}
           />
           <Field
             name="prefix"
@@ -109,52 +114,46 @@ function Billing({ of }: { of: BillingSettings }): VNode {
             choices={Object.entries(LANGUAGES)}
             initial={of.language}
           />
-          <Field
+          <NumberField
             name="paymentDays"
             label={t.paymentDays}
-            type="number"
-            min={0}
             max={365}
-            initial={String(of.paymentDays)}
+            initial={of.paymentDays}
           />
         </div>
-        <Reminders of={of} />
+        <Reminders of={of} currency={chosen || (of.currency ?? "EUR")} />
       </Form>
     </Card>
   );
 }
 
 function Reminders({
-  of: { reminderDays, reminderFees, currency },
+  of: { reminderDays, reminderFees },
+  currency,
 }: {
+  currency: string;
   of: BillingSettings;
 }): VNode {
-  const feeOf = (at: number): string | undefined => {
-    const fee = reminderFees[at];
-    return fee && currency ? majorUnits(fee, currency) : undefined;
-  };
   return (
     <fieldset>
       <legend class="h5">{t.reminders}</legend>
       <p class="text-body-secondary">{t.remindersHelp}</p>
       {Array.from({ length: Math.max(USUAL_REMINDERS, reminderDays.length) }, (_, at) => (
         <div key={at} class={TWO_COLUMNS}>
-          <Field
+          <NumberField
             name="days"
             label={t.reminderDays(at + 1)}
-            type="number"
             min={1}
             max={365}
-            initial={reminderDays[at]?.toString()}
+            initial={reminderDays[at]}
             optional
           />
-          <Field
+          <CurrencyField
             name="fee"
             label={t.reminderFee(at + 1)}
-            type="number"
+            currency={currency}
             min={0}
-            step="any"
-            initial={feeOf(at)}
+            initial={reminderFees[at] || undefined}
             optional
           />
         </div>
