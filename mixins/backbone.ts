@@ -12,6 +12,7 @@ import type { Metrics } from "./metrics/metrics.ts";
 import { metricsOf } from "./metrics/of-broker.ts";
 import { samplePool } from "./metrics/pool.ts";
 import { borrowed, createMongoClient } from "./mongo/client.ts";
+import { withCollectionPrefix } from "./mongo/own-collection.ts";
 import { withTimedReads } from "./mongo/timed-reads.ts";
 import type { BackboneOptions, Settings } from "./options.ts";
 import { BlindCommits } from "./outbox/blind-commits.ts";
@@ -77,9 +78,10 @@ export function createBackbone(
 ): Omit<Backbone, keyof BackboneExtras> {
   const { clock = systemClock, mongoClient, mongoUrl = "" } = options;
   const registry = createRegistry(options.contracts, options.tenantField);
-  const client = mongoClient
-    ? borrowed(mongoClient)
-    : createMongoClient(mongoUrl, broker.nodeID);
+  const client = withCollectionPrefix(
+    mongoClient ? borrowed(mongoClient) : createMongoClient(mongoUrl, broker.nodeID),
+    settings.collectionPrefix,
+  );
   const metrics = options.metrics ?? metricsOf(broker, options.metricPrefix);
   samplePool(metrics, client);
   const amqp = { url: options.amqpUrl || "", logger: broker.getLogger("EVENTS") };

@@ -1,6 +1,7 @@
 /** The options of `backbone()`. The library never reads the environment. */
 import type { Context } from "moleculer";
 import type { MongoClient } from "mongodb";
+import type { QueueNames } from "./amqp/names.ts";
 import type { Contract } from "./contracts/contract.ts";
 import type { Metrics } from "./metrics/metrics.ts";
 import type { Clock } from "./time/clock.ts";
@@ -21,6 +22,10 @@ export interface BackboneOptions {
   exchange?: string | undefined;
   /** Names the database of a service, and of the relay as `relay`. Default: `app_{service}`. */
   database?: ((service: string) => string) | undefined;
+  /** Begins the names of the backbone's collections, such as `backbone_` in a database that has an `inbox` of its own. */
+  collectionPrefix?: string | undefined;
+  /** Begins the names of the queues and of the default exchange, such as `trial.` for a second application on a vhost. */
+  queuePrefix?: string | undefined;
   /** Delays after the first retry, which is immediate. Each has its own queue. Default: `[1, 2, 4, 8]`. */
   retryDelaysSeconds?: readonly number[] | undefined;
   /** Unacknowledged messages that a consumer may hold. Default: 128. */
@@ -76,6 +81,8 @@ export interface RelayLimits {
 /** The options with their defaults. */
 export interface Settings {
   readonly exchange: string;
+  readonly queues: QueueNames;
+  readonly collectionPrefix: string;
   readonly retryDelaysSeconds: readonly number[];
   readonly prefetch: number;
   readonly ordered: readonly string[];

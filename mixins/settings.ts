@@ -1,6 +1,6 @@
 /** Checks the options of `backbone()`, and adds their defaults. */
 import type { Context } from "moleculer";
-import { EVENTS_EXCHANGE, RETRY_DELAYS_S } from "./amqp/names.ts";
+import { EVENTS_EXCHANGE, queueNames, RETRY_DELAYS_S } from "./amqp/names.ts";
 import { SetupError } from "./errors/setup-error.ts";
 import type { BackboneOptions, RelayLimits, Retention, Settings } from "./options.ts";
 import { amqpFault, mongoFault } from "./servers/server-urls.ts";
@@ -38,6 +38,14 @@ const RULES: Rules<BackboneOptions> = {
   managementUrl: name("a URL that begins with http:// or https://", /^(https?:\/\/|$)/),
   exchange: name("a name of letters, digits and . _ : -", /^[\w.:-]{1,200}$/),
   database: aFunction,
+  collectionPrefix: name(
+    "at most 32 letters, digits, _ and -, such as backbone_",
+    /^[\w-]{0,32}$/,
+  ),
+  queuePrefix: name(
+    'a word of at most 32 letters, digits, _ and - with a dot after it, such as "trial."',
+    /^((?!amq\.)[\w-]{1,32}\.)?$/,
+  ),
   retryDelaysSeconds: listOf(
     "a list of seconds from 0.001 to 86400, such as [1, 2, 4, 8]",
     (one) => typeof one === "number" && one >= 0.001 && one <= 86_400,
@@ -129,8 +137,11 @@ export function settingsOf(options: BackboneOptions): Settings {
   if (faults.length > 0)
     throw new SetupError("backbone() has wrong options", faults.join("; and "));
   const { retention = {}, relayOptions: relay = {} } = options;
+  const { queuePrefix = "", collectionPrefix = "" } = options;
   return {
-    exchange: options.exchange ?? EVENTS_EXCHANGE,
+    exchange: options.exchange ?? `${queuePrefix}${EVENTS_EXCHANGE}`,
+    queues: queueNames(queuePrefix),
+    collectionPrefix,
     retryDelaysSeconds: options.retryDelaysSeconds ?? RETRY_DELAYS_S,
     prefetch: options.prefetch ?? 128,
     ordered: options.ordered ?? [],

@@ -1,7 +1,11 @@
 import type { Channel } from "amqplib";
+import { inTime } from "../time/in-time.ts";
+
+const CLOSE_MS = 5_000;
 
 /**
- * Resolves when the channel is closed for any reason. amqplib's own `close` waits for the broker's response, which
+ * Resolves when the channel is closed for any reason, or at the deadline.
+ * amqplib's own `close` waits for the broker's response, which
  * never comes if the connection is lost first. A relay that had been suspended for 30 s hung here.
  */
 export async function closeChannel(
@@ -9,5 +13,7 @@ export async function closeChannel(
 ): Promise<void> {
   const gone = new Promise<void>((resolve) => channel.once("close", () => resolve()));
   // Closing fails if the connection is already gone, which is fine.
-  await Promise.race([channel.close().catch(() => {}), gone]);
+  const closing = Promise.race([channel.close(), gone]);
+  const late = () => new Error("RabbitMQ did not confirm the close.");
+  await inTime(CLOSE_MS, closing, late).catch(() => {});
 }

@@ -21,7 +21,26 @@ export const PARKED_QUEUE = "parked.dlq";
  * In the other queues, messages wait for a delay or for a person. `console/views/overview.js` contains the same rule.
  */
 export const wantsConsumer = (queue: string): boolean =>
-  queue !== PARKED_QUEUE && !queue.includes(".retry.");
+  !isParkedQueue(queue) && !queue.includes(".retry.");
+export const isParkedQueue = (queue: string): boolean =>
+  `.${queue}`.endsWith(`.${PARKED_QUEUE}`);
+
+/** The names of an installation's queues, with the option `queuePrefix`. */
+export interface QueueNames {
+  readonly prefix: string;
+  readonly parked: string;
+  main(service: string): string;
+  retry(service: string, seconds: number): string;
+  deadLetters(service: string): string;
+}
+
+export const queueNames = (prefix = ""): QueueNames => ({
+  prefix,
+  parked: prefix + PARKED_QUEUE,
+  main: (service) => prefix + queueOf(service),
+  retry: (service, seconds) => prefix + retryQueueOf(service, seconds),
+  deadLetters: (service) => prefix + deadLetterQueueOf(service),
+});
 
 export const HEADER = {
   /** Id of the event that directly caused this one. */

@@ -3,15 +3,15 @@
  * are kept even for services that have not started yet.
  */
 import type { Channel, ChannelModel, Options } from "amqplib";
+import { closeChannel } from "./close-channel.ts";
 import {
   DEAD_LETTER_LIMIT,
   DELIVERY_LIMIT,
-  deadLetterQueueOf,
   EVENTS_EXCHANGE,
   PARKED_QUEUE,
-  queueOf,
+  type QueueNames,
+  queueNames,
   RETRY_DELAYS_S,
-  retryQueueOf,
 } from "./names.ts";
 
 type QueueArguments = Readonly<Record<string, string | number | boolean>>;
@@ -51,32 +51,33 @@ export function queuesOf(
   service: string,
   isOrdered = false,
   delays: readonly number[] = RETRY_DELAYS_S,
+  queues: QueueNames = queueNames(),
 ): QueueSpec[] {
   return [
     {
-      name: deadLetterQueueOf(service),
+      name: queues.deadLetters(service),
       arguments: {
         ...QUORUM,
         "x-delivery-limit": DEAD_LETTER_LIMIT,
-        ...deadLetterTo(PARKED_QUEUE),
+        ...deadLetterTo(queues.parked),
       },
       earlier: QUORUM,
     },
     {
-      name: queueOf(service),
+      name: queues.main(service),
       arguments: {
         ...QUORUM,
         "x-delivery-limit": DELIVERY_LIMIT,
-        ...deadLetterTo(deadLetterQueueOf(service)),
+        ...deadLetterTo(queues.deadLetters(service)),
         ...(isOrdered && { [SINGLE_ACTIVE]: true }),
       },
     },
     ...[...new Set(delays)].map((seconds) => ({
-      name: retryQueueOf(service, seconds),
+      name: queues.retry(service, seconds),
       arguments: {
         ...QUORUM,
         "x-message-ttl": Math.round(seconds * 1000),
-        ...deadLetterTo(queueOf(service)),
+        ...deadLetterTo(queues.main(service)),
       },
     })),
   ];
@@ -95,7 +96,12 @@ export function topologyOf(
   {
     exchange = EVENTS_EXCHANGE,
     retryDelaysSeconds = RETRY_DELAYS_S,
-  }: { exchange?: string; retryDelaysSeconds?: readonly number[] } = {},
+    queues = queueNames(),
+  }: {
+    exchange?: string;
+    queues?: QueueNames;
+    retryDelaysSeconds?: readonly number[];
+  } = {},
 ): Topology {
   const consuming = contracts.filter((contract) => contract.consumes.length > 0);
   const names = consuming.map(({ service }) => service);
@@ -103,13 +109,16 @@ export function topologyOf(
     exchange,
     queues: [
       // No delivery limit, because it has no consumer. The same applies to retry queues.
-      ...(consuming.length > 0 ? [{ name: PARKED_QUEUE, arguments: QUORUM }] : []),
+      ...(consuming.length > 0 ? [{ name: queues.parked, arguments: QUORUM }] : []),
       ...names.flatMap((service) =>
-        queuesOf(service, ordered.includes(service), retryDelaysSeconds),
+        queuesOf(service, ordered.includes(service), retryDelaysSeconds, queues),
       ),
     ],
     bindings: consuming.flatMap((contract) =>
-      contract.consumes.map((pattern) => ({ queue: queueOf(contract.service), pattern })),
+      contract.consumes.map((pattern) => ({
+        queue: queues.main(contract.service),
+        pattern,
+      })),
     ),
   };
 }
@@ -173,7 +182,7 @@ export async function assertTopology(
       channel.bindQueue(queue, exchange, pattern),
     ),
   );
-  await channel.close();
+  await closeChannel(channel);
   return changed.filter((_, index) => older[index]).map(({ name }) => name);
 }
 
@@ -193,7 +202,7 @@ async function declaredAlone(model: ChannelModel, queue: QueueSpec): Promise<unk
   const channel = await openQuietly(model);
   try {
     await channel.assertQueue(queue.name, asOptions(queue));
-    await channel.close();
+    await closeChannel(channel);
     return undefined;
   } catch (error) {
     return mismatch(queue.name, error);

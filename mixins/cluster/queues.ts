@@ -1,5 +1,3 @@
-/** The queues of all services. RabbitMQ is asked, so those of a service that is down are included. */
-import { deadLetterQueueOf, PARKED_QUEUE } from "../amqp/names.ts";
 import { queuesOf } from "../amqp/topology.ts";
 import type { Backbone } from "../backbone.ts";
 import { allServices } from "../relay/outboxes.ts";
@@ -10,9 +8,11 @@ export async function allQueues(backbone: Backbone): Promise<{ items: QueueDepth
   const { connection, heldMessages, settings } = backbone;
   const consumers = await consumersOf(backbone);
   const names = consumers
-    .flatMap((service) => queuesOf(service, false, settings.retryDelaysSeconds))
+    .flatMap((service) =>
+      queuesOf(service, false, settings.retryDelaysSeconds, settings.queues),
+    )
     .map(({ name }) => name);
-  if (names.length > 0) names.unshift(PARKED_QUEUE);
+  if (names.length > 0) names.unshift(settings.queues.parked);
   return { items: await queueDepths(connection, names, heldMessages) };
 }
 
@@ -21,7 +21,10 @@ async function consumersOf(backbone: Backbone): Promise<string[]> {
   const known = new Map(backbone.services().map((one) => [one.service, one.consumes]));
   const all = (await allServices(backbone)).sort();
   const others = all.filter((service) => !known.has(service));
-  const depths = await queueDepths(backbone.connection, others.map(deadLetterQueueOf));
+  const depths = await queueDepths(
+    backbone.connection,
+    others.map(backbone.settings.queues.deadLetters),
+  );
   const withQueue = others.filter((_, at) => depths[at]?.messages !== null);
   return all.filter(
     (service) => withQueue.includes(service) || (known.get(service) ?? []).length > 0,

@@ -147,7 +147,8 @@ export class Attempts {
     const since = performance.now();
     if (tracer) {
       const isDone = (error: unknown): boolean => isAlreadyDone(error, db);
-      await traceWorks({ tracer, service, works, attempt, isDone }, (traced) =>
+      const { queues } = context.backbone.settings;
+      await traceWorks({ tracer, service, queues, works, attempt, isDone }, (traced) =>
         runTransaction(context, traced, attempt),
       );
     } else await runTransaction(context, works, attempt);
@@ -184,7 +185,7 @@ export class Attempts {
     const { tracer, clock } = context.backbone;
     const move = () => failures.moveOn(work, step, attempt, error, clock());
     try {
-      await (tracer ? traceMove(tracer, context.service, work, step, move) : move());
+      await (tracer ? traceMove(tracer, context, work, step, move) : move());
     } catch (refusal) {
       if (!(refusal instanceof CopyRefusedError) || step.kind !== "delay") throw refusal;
       logger.warn(`${context.service}: ${refusal.message}.`);

@@ -20,7 +20,6 @@ import {
 } from "../amqp/envelope.ts";
 import { metaOf } from "../amqp/message.ts";
 import { misroutingOf } from "../amqp/misrouting.ts";
-import { queueOf } from "../amqp/names.ts";
 import type { ConsumerState } from "../amqp/pausing.ts";
 import { Probing } from "../amqp/probing.ts";
 import { ConfirmedPublisher } from "../amqp/publisher.ts";
@@ -94,6 +93,7 @@ export class Consumer implements Worker {
       service,
       db,
       new CopySender(this.#publisher, () => connection.repair()),
+      backbone.settings.queues,
     );
     this.#attempts = new Attempts({
       context: { service, backbone, db, tools },
@@ -105,7 +105,7 @@ export class Consumer implements Worker {
     this.#subscription = new Subscription({
       connection: consuming,
       repair: () => connection.repair(),
-      queue: queueOf(service),
+      queue: backbone.settings.queues.main(service),
       logger,
       onDelivery: (delivery) => this.#receive(delivery),
       onLost: () => this.#onLost(),
@@ -171,7 +171,7 @@ export class Consumer implements Worker {
   }
 
   async waiting(): Promise<string | undefined> {
-    const queue = queueOf(this.#options.service);
+    const queue = this.#options.backbone.settings.queues.main(this.#options.service);
     const depth = await this.#subscription.depth();
     if (depth === undefined) return `${queue} has no subscription`;
     const count = depth + this.#buffer.length;

@@ -3,7 +3,7 @@ import type { ConsumeMessage } from "amqplib";
 import type { Db } from "mongodb";
 import { type Failure, failureHeaders } from "../amqp/delivery.ts";
 import type { Refusal } from "../amqp/envelope.ts";
-import { deadLetterQueueOf, HEADER, queueOf, retryQueueOf } from "../amqp/names.ts";
+import { HEADER, type QueueNames } from "../amqp/names.ts";
 import type { CopySender } from "../amqp/send-copy.ts";
 import {
   ATTEMPTS,
@@ -12,6 +12,7 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { bookkeeping, codeOf, messageOfError } from "../errors/failure.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { crashPoint } from "../process/crash-point.ts";
 import type { Recorded } from "./delivery-steps.ts";
 import type { NextStep } from "./policy.ts";
@@ -21,7 +22,9 @@ export class Failures {
   readonly #service: string;
   readonly #db: Db;
   readonly #sender: CopySender;
-  constructor(service: string, db: Db, sender: CopySender) {
+  readonly #queues: QueueNames;
+  constructor(service: string, db: Db, sender: CopySender, queues: QueueNames) {
+    this.#queues = queues;
     this.#service = service;
     this.#db = db;
     this.#sender = sender;
@@ -91,8 +94,8 @@ export class Failures {
     };
     const queue =
       step.kind === "delay"
-        ? retryQueueOf(this.#service, step.seconds)
-        : deadLetterQueueOf(this.#service);
+        ? this.#queues.retry(this.#service, step.seconds)
+        : this.#queues.deadLetters(this.#service);
     await this.#sender.send(queue, work.delivery.message, failureHeaders(failure));
     crashPoint(
       step.kind === "delay"
@@ -112,7 +115,7 @@ export class Failures {
       message: text,
     };
     await this.#sender.send(
-      deadLetterQueueOf(this.#service),
+      this.#queues.deadLetters(this.#service),
       message,
       failureHeaders(failure),
     );
@@ -122,14 +125,14 @@ export class Failures {
   /** Moves a message to the end of its own queue with a new delivery count. No attempt is counted. */
   async requeueAtEnd(message: ConsumeMessage, rounds?: number): Promise<void> {
     await this.#sender.send(
-      queueOf(this.#service),
+      this.#queues.main(this.#service),
       message,
       rounds === undefined ? {} : { [HEADER.rounds]: rounds },
     );
   }
 
   #attempts() {
-    return this.#db.collection<AttemptsEntry>(ATTEMPTS);
+    return ownCollection<AttemptsEntry>(this.#db, ATTEMPTS);
   }
 }
 

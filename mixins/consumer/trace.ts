@@ -1,13 +1,13 @@
-/** Tracing spans for a consumer's messages. Used only if tracing is enabled. */
-import { deadLetterQueueOf, queueOf, retryQueueOf } from "../amqp/names.ts";
+import type { QueueNames } from "../amqp/names.ts";
 import { copySpan, processSpan } from "../tracing/messages.ts";
 import { inSpan, type Span, type Tracer, withSpan } from "../tracing/span.ts";
 import type { NextStep } from "./policy.ts";
-import type { Work } from "./work.ts";
+import type { Work, WorkContext } from "./work.ts";
 
 export interface TracedWorks {
   tracer: Tracer;
   service: string;
+  queues: QueueNames;
   works: readonly Work[];
   attempt: (work: Work) => number;
   /** The event was already handled, which is not a failure. */
@@ -19,12 +19,12 @@ export interface TracedWorks {
  * to the first. If the transaction fails, the messages are tried one by one, and only those spans are kept.
  */
 export async function traceWorks(
-  { tracer, service, works, attempt, isDone }: TracedWorks,
+  { tracer, service, queues, works, attempt, isDone }: TracedWorks,
   handle: (works: readonly Work[]) => Promise<void>,
 ): Promise<void> {
   const spans = works.map((work) => {
     const received = { event: work.event, message: work.delivery.message };
-    return processSpan(tracer, service, queueOf(service), received, attempt(work));
+    return processSpan(tracer, service, queues.main(service), received, attempt(work));
   });
   const [first, ...others] = spans as [Span, ...Span[]];
   for (const other of others) {
@@ -53,14 +53,15 @@ const inTrace = (work: Work, { traceparent }: Span): Work => ({
 /** The span for moving a failed message, including the broker's confirm. */
 export function traceMove(
   tracer: Tracer,
-  service: string,
+  { service, backbone }: WorkContext,
   { event }: Work,
   step: Exclude<NextStep, { kind: "again" }>,
   move: () => Promise<void>,
 ): Promise<void> {
+  const { queues } = backbone.settings;
   const queue =
     step.kind === "delay"
-      ? retryQueueOf(service, step.seconds)
-      : deadLetterQueueOf(service);
+      ? queues.retry(service, step.seconds)
+      : queues.deadLetters(service);
   return inSpan(copySpan(tracer, service, queue, event), move);
 }

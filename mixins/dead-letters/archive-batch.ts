@@ -5,6 +5,7 @@ import type { Backbone } from "../backbone.ts";
 import { blankedBody, personIn } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { wasErased } from "../privacy/erased-people.ts";
 import { archiveDecision } from "./archive.ts";
@@ -89,7 +90,7 @@ async function archiveOne(
   incoming: Incoming,
   now: Date,
 ): Promise<keyof ArchiveCounts> {
-  const letters = db.collection<DeadLetter>(DEAD_LETTERS);
+  const letters = ownCollection<DeadLetter>(db, DEAD_LETTERS);
   const existing = await letters.findOne({ _id: incoming.id }, { session });
   const done = await isDone(db, session, existing, incoming);
   const decision = archiveDecision(
@@ -104,7 +105,7 @@ async function archiveOne(
   if (kind === "insert") await letters.insertOne(document, { session });
   else await letters.replaceOne({ _id: document._id }, document, { session });
   await writeChunks(db, session, document._id, incoming.content);
-  await db.collection<AuditEntry>(DEAD_LETTER_AUDIT).insertOne(audit, { session });
+  await ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT).insertOne(audit, { session });
   return kind === "insert" ? "archived" : "reopened";
 }
 
@@ -140,8 +141,9 @@ async function isDone(
   if (ids.length === 0) return false;
   const keys = ids.map((id) => inboxKey(incoming.consumer, id));
   return (
-    (await db
-      .collection<InboxEntry>(INBOX)
-      .findOne({ _id: { $in: keys } }, { session, projection: { _id: 1 } })) !== null
+    (await ownCollection<InboxEntry>(db, INBOX).findOne(
+      { _id: { $in: keys } },
+      { session, projection: { _id: 1 } },
+    )) !== null
   );
 }

@@ -6,7 +6,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db } from "mongodb";
 import { deliveryCountOf, stateOf } from "../amqp/delivery.ts";
-import { deadLetterQueueOf, HEADER } from "../amqp/names.ts";
+import { HEADER } from "../amqp/names.ts";
 import { Probing } from "../amqp/probing.ts";
 import { ConfirmedPublisher } from "../amqp/publisher.ts";
 import { CopySender } from "../amqp/send-copy.ts";
@@ -80,7 +80,7 @@ export class DeadLetterArchiver {
     this.#subscription = new Subscription({
       connection: backbone.consuming,
       repair: () => backbone.connection.repair(),
-      queue: deadLetterQueueOf(service),
+      queue: backbone.settings.queues.deadLetters(service),
       logger,
       onDelivery: (delivery) => this.#receive(delivery),
       // The broker has already returned all of it to the queue.
@@ -169,9 +169,13 @@ export class DeadLetterArchiver {
     { message }: Delivery,
     headers?: Readonly<Record<string, unknown>>,
   ): Promise<void> {
-    const { service } = this.#options;
+    const { service, backbone } = this.#options;
     const added = { ...brokerCauseHeaders(message, service), ...headers };
-    return this.#sender.send(deadLetterQueueOf(service), message, added);
+    return this.#sender.send(
+      backbone.settings.queues.deadLetters(service),
+      message,
+      added,
+    );
   }
 
   get #isWorking(): boolean {

@@ -1,5 +1,6 @@
 /** Stores bodies of dead letters in the document, or in chunks if they approach MongoDB's limit of 16 MB. */
 import { Binary, type ClientSession, type Db } from "mongodb";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import type { Stored } from "./archive.ts";
 import {
@@ -29,7 +30,7 @@ export async function writeChunks(
   content: Buffer,
 ): Promise<void> {
   if (!needsChunks(content)) return;
-  const chunks = db.collection<DeadLetterChunk>(DEAD_LETTER_CHUNKS);
+  const chunks = ownCollection<DeadLetterChunk>(db, DEAD_LETTER_CHUNKS);
   await chunks.deleteMany({ deadLetterId }, { session });
   for (let index = 0; index * CHUNK_BYTES < content.length; index++) {
     const data = content.subarray(index * CHUNK_BYTES, (index + 1) * CHUNK_BYTES);
@@ -46,7 +47,7 @@ export async function writeChunks(
  */
 export const deleteOrphanedChunks = (db: Db): Promise<void> =>
   withTransaction(db.client, async (session) => {
-    const chunks = db.collection<DeadLetterChunk>(DEAD_LETTER_CHUNKS);
+    const chunks = ownCollection<DeadLetterChunk>(db, DEAD_LETTER_CHUNKS);
     const orphans = await chunks
       .aggregate<{ _id: string }>(
         [
@@ -79,8 +80,7 @@ export async function contentOf(
 ): Promise<Buffer> {
   if (letter.bodyEncoding !== "chunks")
     return Buffer.from(letter.body, letter.bodyEncoding);
-  const chunks = await db
-    .collection<DeadLetterChunk>(DEAD_LETTER_CHUNKS)
+  const chunks = await ownCollection<DeadLetterChunk>(db, DEAD_LETTER_CHUNKS)
     .find({ deadLetterId: letter._id })
     .sort({ index: 1 })
     .toArray();

@@ -4,6 +4,7 @@
  */
 import type { Filter } from "mongodb";
 import { codeOf, isPassing, messageOfError } from "../errors/failure.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import type { SessionCollection } from "../mongo/session-collection.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import type { Archive } from "./archive-batch.ts";
@@ -50,7 +51,7 @@ export async function count(
   params: Asked<"count">,
 ): Promise<Answer<"count">> {
   await resolveReplays(archive);
-  const letters = archive.db.collection<DeadLetter>(DEAD_LETTERS);
+  const letters = ownCollection<DeadLetter>(archive.db, DEAD_LETTERS);
   return { count: await letters.countDocuments(untilOf(archive, params)) };
 }
 
@@ -64,8 +65,7 @@ export async function select(
   const beyond = place && {
     $or: [{ deadAt: { $gt: place.at } }, { deadAt: place.at, _id: { $gt: place.id } }],
   };
-  const found = await archive.db
-    .collection<DeadLetter>(DEAD_LETTERS)
+  const found = await ownCollection<DeadLetter>(archive.db, DEAD_LETTERS)
     .find(
       { $and: [untilOf(archive, params), beyond ?? {}] },
       { projection: { episode: 1, deadAt: 1 } },
@@ -90,8 +90,7 @@ export async function freeze(
   { db }: Archive,
   { ids }: Asked<"freeze">,
 ): Promise<Answer<"freeze">> {
-  const found = await db
-    .collection<DeadLetter>(DEAD_LETTERS)
+  const found = await ownCollection<DeadLetter>(db, DEAD_LETTERS)
     .find({ _id: { $in: ids } }, { projection: { episode: 1 } })
     .toArray();
   const episodes = new Map(found.map(({ _id, episode }) => [_id, episode]));
@@ -102,8 +101,7 @@ export async function statuses(
   { db }: Archive,
   { ids }: Asked<"statuses">,
 ): Promise<Answer<"statuses">> {
-  const found = await db
-    .collection<DeadLetter>(DEAD_LETTERS)
+  const found = await ownCollection<DeadLetter>(db, DEAD_LETTERS)
     .find({ _id: { $in: ids } }, { projection: { status: 1 } })
     .toArray();
   return { items: found.map(({ _id, status }) => ({ id: _id, status })) };
@@ -114,7 +112,7 @@ export async function tally(
   { operationId, resolvedUpTo }: Asked<"tally">,
 ): Promise<Answer<"tally">> {
   await resolveReplays(archive);
-  const letters = archive.db.collection<DeadLetter>(DEAD_LETTERS);
+  const letters = ownCollection<DeadLetter>(archive.db, DEAD_LETTERS);
   const countOf = (status: DeadLetter["status"], limit?: number) =>
     letters.countDocuments(
       { operationId, status, consumer: archive.service },
@@ -159,7 +157,7 @@ export async function bulk(
   const refused = outcomes
     .filter(({ outcome }) => outcome === "refused")
     .map(({ id }) => id);
-  const audit = archive.db.collection<AuditEntry>(DEAD_LETTER_AUDIT);
+  const audit = ownCollection<AuditEntry>(archive.db, DEAD_LETTER_AUDIT);
   const late = await doneAmong(audit, step.operationId, refused);
   return { outcomes: outcomes.map((one) => (late.has(one.id) ? doneOf(one) : one)) };
 }
@@ -175,14 +173,14 @@ function together(
   const store = archive.backbone.store(archive.service, { actorId, correlationId });
   return store.inTransaction(async (tx) => {
     const done = await doneAmong(
-      tx.collection<AuditEntry>(DEAD_LETTER_AUDIT),
+      ownCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT),
       step.operationId,
       ids,
     );
-    const letters = await tx
-      .collection<DeadLetter>(DEAD_LETTERS)
+    const letters = await ownCollection<DeadLetter>(tx, DEAD_LETTERS)
       .find({
         _id: { $in: ids.filter((id) => !done.has(id)) },
+        consumer: archive.service,
         bytes: { $lte: SMALL_BYTES },
       })
       .toArray();
@@ -275,9 +273,9 @@ async function onceOf(
 ): Promise<Change | null> {
   const { operationId } = step;
   const own = { deadLetterId: letter._id, ...entryOf(operationId) };
-  const done = await tx
-    .collection<AuditEntry>(DEAD_LETTER_AUDIT)
-    .findOne(own, { projection: { _id: 1 } });
+  const done = await ownCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT).findOne(own, {
+    projection: { _id: 1 },
+  });
   if (done) return null;
   return marked(await changeOf(archive, step, frozen, letter, tx), step);
 }

@@ -3,6 +3,7 @@
  * for a replay, the outbox row.
  */
 import { checkVersion } from "../errors/check-version.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { newId } from "../values/ids.ts";
 import type { Archive } from "./archive-batch.ts";
@@ -42,7 +43,10 @@ export async function changeLetter(
   decide: Decide,
 ): Promise<void> {
   await backbone.store(service, { actorId, correlationId }).inTransaction(async (tx) => {
-    const letter = await tx.collection<DeadLetter>(DEAD_LETTERS).findOne({ _id: id });
+    const letter = await ownCollection<DeadLetter>(tx, DEAD_LETTERS).findOne({
+      _id: id,
+      consumer: service,
+    });
     if (!letter) throw new DeadLetterNotFoundError(id);
     checkVersion(letter, expectedVersion);
     const change = await decide(letter, tx as unknown as StepTx);
@@ -59,7 +63,7 @@ export async function writeChanges(
   changes: readonly LetterChange[],
 ): Promise<void> {
   if (changes.length === 0) return;
-  await tx.collection<DeadLetter>(DEAD_LETTERS).bulkWrite(
+  await ownCollection<DeadLetter>(tx, DEAD_LETTERS).bulkWrite(
     changes.map(({ letter: { _id, version }, set }) => ({
       updateOne: {
         filter: { _id, version },
@@ -67,7 +71,7 @@ export async function writeChanges(
       },
     })),
   );
-  await tx.collection<AuditEntry>(DEAD_LETTER_AUDIT).insertMany(
+  await ownCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT).insertMany(
     changes.map(({ letter: { _id, consumer, eventId }, step, detail }) => ({
       _id: newId(),
       deadLetterId: _id,

@@ -1,7 +1,6 @@
-/** Predicts the result of a replay without changing anything. */
-import { queueOf } from "../amqp/names.ts";
 import { AppError } from "../errors/errors.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf } from "./body.ts";
 import type { DeadLetter, DeadLetterStatus } from "./dead-letter.ts";
@@ -26,7 +25,7 @@ export async function dryRun(
   const keys = [letter.eventId, ...letter.replayedAs]
     .filter((eventId) => eventId !== null)
     .map((eventId) => inboxKey(service, eventId));
-  const done = await db.collection<InboxEntry>(INBOX).findOne({ _id: { $in: keys } });
+  const done = await ownCollection<InboxEntry>(db, INBOX).findOne({ _id: { $in: keys } });
   const refusal = refusalOf(() => decideOn(archive, letter, content, options));
   return {
     id,
@@ -42,7 +41,7 @@ export async function dryRun(
         backbone.clock(),
       ),
     },
-    queue: queueOf(service),
+    queue: backbone.settings.queues.main(service),
     episode: letter.episode + 1,
     eventId: letter.replayedAs.at(-1) ?? letter.eventId,
     eventType: letter.eventType,

@@ -2,6 +2,7 @@
 import type { Filter } from "mongodb";
 import { InvalidInputError } from "../errors/errors.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { decodeCursor } from "../schema/paging.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf } from "./body.ts";
@@ -54,8 +55,7 @@ export async function list(
       $or: [{ deadAt: { $lt: after.at } }, { deadAt: after.at, _id: { $lt: after.id } }],
     }),
   };
-  const found = await archive.db
-    .collection<DeadLetter>(DEAD_LETTERS)
+  const found = await ownCollection<DeadLetter>(archive.db, DEAD_LETTERS)
     .find(match, { projection: { body: 0, properties: 0 } })
     .sort({ deadAt: -1, _id: -1 })
     .limit(limit + 1)
@@ -107,8 +107,7 @@ export async function groups(
     firstSeen: Date;
     lastSeen: Date;
   };
-  const rows = await archive.db
-    .collection<DeadLetter>(DEAD_LETTERS)
+  const rows = await ownCollection<DeadLetter>(archive.db, DEAD_LETTERS)
     .aggregate<Row>(
       [
         { $match: matchOf({ status: "open", ...filter, consumer: archive.service }) },
@@ -142,8 +141,11 @@ export async function groups(
 }
 
 /** @throws DeadLetterNotFoundError */
-export async function find({ db }: Archive, id: string): Promise<DeadLetter> {
-  const letter = await db.collection<DeadLetter>(DEAD_LETTERS).findOne({ _id: id });
+export async function find({ db, service }: Archive, id: string): Promise<DeadLetter> {
+  const letter = await ownCollection<DeadLetter>(db, DEAD_LETTERS).findOne({
+    _id: id,
+    consumer: service,
+  });
   if (!letter) throw new DeadLetterNotFoundError(id);
   return letter;
 }
@@ -158,12 +160,10 @@ export async function show(archive: Archive, { id }: Asked<"show">): Promise<Det
     .map((eventId) => inboxKey(service, eventId));
   const [content, attempts, audit] = await Promise.all([
     contentOf(db, letter),
-    db
-      .collection<AttemptsEntry>(ATTEMPTS)
+    ownCollection<AttemptsEntry>(db, ATTEMPTS)
       .find({ _id: { $in: keys } })
       .toArray(),
-    db
-      .collection<AuditEntry>(DEAD_LETTER_AUDIT)
+    ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT)
       .find({ deadLetterId: id })
       .sort({ _id: 1 })
       .limit(MAX_AUDIT_SHOWN)
@@ -199,8 +199,7 @@ export async function audit(
       _id: { $lt: decodeCursor(cursor) },
     }),
   };
-  const found = await db
-    .collection<AuditEntry>(DEAD_LETTER_AUDIT)
+  const found = await ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT)
     .find(match)
     .sort({ _id: -1 })
     .limit(limit + 1)

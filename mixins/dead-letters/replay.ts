@@ -1,7 +1,7 @@
 /** Creates the outbox row that sends a dead letter again, only to the queue of its own consumer. */
 import { textOf, timeOf } from "../amqp/body-text.ts";
 import { metaOf } from "../amqp/message.ts";
-import { HEADER, queueOf } from "../amqp/names.ts";
+import { HEADER, type QueueNames, queueNames } from "../amqp/names.ts";
 import type { Version } from "../contracts/contract.ts";
 import { ON_ARRIVAL, type OutboxRow } from "../outbox/row.ts";
 import { newId } from "../values/ids.ts";
@@ -22,6 +22,7 @@ export function replayOf(
   letter: DeadLetter,
   content: Buffer,
   withNewId: boolean,
+  queues: QueueNames = queueNames(),
 ): Replay {
   const envelope = readable(content) as Required<Readable>;
   const eventId = withNewId ? newId() : envelope.eventId;
@@ -37,7 +38,7 @@ export function replayOf(
     // The original cause of the event is kept. The audit names the operator.
     meta: metaOf({ properties: letter.properties as never }),
     target: {
-      queue: queueOf(letter.consumer),
+      queue: queues.main(letter.consumer),
       headers: { [HEADER.episode]: episode, [HEADER.deadLetter]: letter._id },
     },
     arrived: ON_ARRIVAL,

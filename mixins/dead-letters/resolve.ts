@@ -4,6 +4,7 @@
  */
 import type { Filter } from "mongodb";
 import { INBOX, inboxKey } from "../idempotency/inbox.ts";
+import { ownCollection, ownName } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { newId } from "../values/ids.ts";
 import type { Archive } from "./archive-batch.ts";
@@ -56,8 +57,7 @@ function handled({ db, service }: Archive, where: Filter<DeadLetter>): Promise<F
       { $cond: [{ $ifNull: ["$eventId", false] }, ["$eventId"], []] },
     ],
   };
-  return db
-    .collection<DeadLetter>(DEAD_LETTERS)
+  return ownCollection<DeadLetter>(db, DEAD_LETTERS)
     .aggregate<Found>([
       { $match: { ...where, consumer: service } },
       {
@@ -70,7 +70,7 @@ function handled({ db, service }: Archive, where: Filter<DeadLetter>): Promise<F
       },
       {
         $lookup: {
-          from: INBOX,
+          from: ownName(db, INBOX),
           localField: "keys",
           foreignField: "_id",
           as: "done",
@@ -90,7 +90,7 @@ async function resolveAll(
   if (found.length === 0) return 0;
   const at = backbone.clock();
   return withTransaction(backbone.client, async (session) => {
-    const letters = db.collection<DeadLetter>(DEAD_LETTERS);
+    const letters = ownCollection<DeadLetter>(db, DEAD_LETTERS);
     const now = await letters
       .find(
         { _id: { $in: found.map(({ _id }) => _id) } },
@@ -111,7 +111,9 @@ async function resolveAll(
     }));
     await letters.bulkWrite(changes, { session });
     const entries = same.map((letter) => resolvedEntry(letter, service, at));
-    await db.collection<AuditEntry>(DEAD_LETTER_AUDIT).insertMany(entries, { session });
+    await ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT).insertMany(entries, {
+      session,
+    });
     return same.length;
   });
 }

@@ -16,7 +16,12 @@ export async function replayed(
 ): Promise<Change> {
   const content = await contentOf(archive.db, letter);
   const status = decideOn(archive, letter, content, options);
-  const { row, set } = replayOf(letter, content, options.newEventId ?? false);
+  const { row, set } = replayOf(
+    letter,
+    content,
+    options.newEventId ?? false,
+    archive.backbone.settings.queues,
+  );
   tx.enqueue(row);
   const detail = {
     outboxId: row._id,

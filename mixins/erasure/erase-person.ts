@@ -12,6 +12,7 @@ import {
   type DeadLetterChunk,
 } from "../dead-letters/dead-letter.ts";
 import { blankAnswers } from "../idempotency/blank-answers.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { rememberErased } from "../privacy/erased-people.ts";
@@ -30,7 +31,7 @@ export async function erasePerson(
 
 /** Includes unpublished events; their payload still matches the contract. */
 async function eraseRows(tx: Tx, registry: Registry, personId: string): Promise<void> {
-  const outbox = tx.collection<OutboxRow>(OUTBOX);
+  const outbox = ownCollection<OutboxRow>(tx, OUTBOX);
   for (const { _id, body } of await outbox.find({ person: personId }).toArray())
     await outbox.updateOne({ _id }, { $set: { body: blankedBody(body, registry) } });
 }
@@ -40,7 +41,7 @@ async function eraseDeadLetters(
   registry: Registry,
   personId: string,
 ): Promise<void> {
-  const letters = tx.collection<DeadLetter>(DEAD_LETTERS);
+  const letters = ownCollection<DeadLetter>(tx, DEAD_LETTERS);
   const types: Filter<DeadLetter> = { eventType: { $in: personalTypes(registry) } };
   const named: Filter<DeadLetter> = {
     $or: [{ body: { $regex: personId } }, { bodyEncoding: { $ne: "utf8" } }],
@@ -53,8 +54,8 @@ async function eraseDeadLetters(
       { _id },
       { $set: { body: rest, bodyEncoding: "utf8", bytes: Buffer.byteLength(rest) } },
     );
-    await tx
-      .collection<DeadLetterChunk>(DEAD_LETTER_CHUNKS)
-      .deleteMany({ deadLetterId: _id });
+    await ownCollection<DeadLetterChunk>(tx, DEAD_LETTER_CHUNKS).deleteMany({
+      deadLetterId: _id,
+    });
   }
 }

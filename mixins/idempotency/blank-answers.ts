@@ -3,6 +3,7 @@
  * is kept.
  */
 import type { Db } from "mongodb";
+import { ownCollection } from "../mongo/own-collection.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { ERASED, type ErasedDoc } from "../privacy/erased-people.ts";
 import { type AnswerDoc, ERASED_ANSWER, IDEMPOTENCY } from "./answer.ts";
@@ -24,7 +25,7 @@ export async function blankAnswersWith(
   personId: string,
   values: readonly string[],
 ): Promise<void> {
-  await tx.collection<ErasedDoc>(ERASED).updateOne(
+  await ownCollection<ErasedDoc>(tx, ERASED).updateOne(
     { _id: personId },
     {
       $setOnInsert: { at: tx.now },
@@ -42,24 +43,22 @@ export async function blankAnswersWith(
  * `namesErased` prevents such responses from being returned.
  */
 export async function blankAnswers(db: Db): Promise<void> {
-  const erased = db.collection<ErasedDoc>(ERASED);
+  const erased = ownCollection<ErasedDoc>(db, ERASED);
   for (const person of await erased.find(WAITING).toArray()) {
     const { _id } = person;
     const naming = marksOf(person).map((mark) => ({
       answer: { $regex: mark.replace(/[^\w\u0080-\uffff]/g, "\\$&") },
     }));
-    await db
-      .collection<AnswerDoc>(IDEMPOTENCY)
-      .updateMany(
-        { $or: [{ actorId: _id }, ...naming] },
-        { $set: { answer: ERASED_ANSWER }, $unset: { actorId: 1, sealed: 1 } },
-      );
+    await ownCollection<AnswerDoc>(db, IDEMPOTENCY).updateMany(
+      { $or: [{ actorId: _id }, ...naming] },
+      { $set: { answer: ERASED_ANSWER }, $unset: { actorId: 1, sealed: 1 } },
+    );
     await erased.updateOne({ _id }, { $unset: { answersWait: 1, naming: 1 } });
   }
 }
 
 /** Whether the response names somebody whose responses have not been erased yet. */
 export async function namesErased(db: Db, answer: string): Promise<boolean> {
-  const waiting = await db.collection<ErasedDoc>(ERASED).find(WAITING).toArray();
+  const waiting = await ownCollection<ErasedDoc>(db, ERASED).find(WAITING).toArray();
   return waiting.flatMap(marksOf).some((mark) => answer.includes(mark));
 }

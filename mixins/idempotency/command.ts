@@ -7,6 +7,7 @@
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
 import { isDuplicateKey, isWriteConflict } from "../errors/failure.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import type { Store } from "../outbox/store.ts";
 import { canonicalJson } from "../values/canonical.ts";
 import { type AnswerDoc, ERASED_ANSWER, IDEMPOTENCY } from "./answer.ts";
@@ -61,7 +62,7 @@ export async function findAnswer(
   db: Db,
   { _id, hash, shownOnce, seal }: CommandKey,
 ): Promise<{ answer: unknown } | undefined> {
-  const doc = await db.collection<AnswerDoc>(IDEMPOTENCY).findOne({ _id });
+  const doc = await ownCollection<AnswerDoc>(db, IDEMPOTENCY).findOne({ _id });
   if (!doc) return undefined;
   if (doc.hash !== hash) throw new KeyReusedError();
   if (doc.sealed && seal) return { answer: JSON.parse(openAnswer(doc.sealed, seal)) };
@@ -102,9 +103,10 @@ export async function replaceAnswer(
     (value) => JSON.stringify(value) ?? "null",
   ) as [string, string];
   if (before !== after)
-    await db
-      .collection<AnswerDoc>(IDEMPOTENCY)
-      .updateOne({ _id, answer: before }, { $set: { answer: after } });
+    await ownCollection<AnswerDoc>(db, IDEMPOTENCY).updateOne(
+      { _id, answer: before },
+      { $set: { answer: after } },
+    );
 }
 
 /**
@@ -121,7 +123,7 @@ export function storeOnce<O extends string>(
   const inTransaction: Store<O>["inTransaction"] = (work, options) => {
     used = true;
     return store.inTransaction(async (tx) => {
-      const answers = tx.collection<AnswerDoc>(IDEMPOTENCY);
+      const answers = ownCollection<AnswerDoc>(tx, IDEMPOTENCY);
       await answers
         .insertOne({ _id, hash, actorId, answer: "null", at: tx.now })
         .catch(refuseRival);

@@ -6,6 +6,7 @@
 import type { Db } from "mongodb";
 import { isDuplicateKey } from "../errors/failure.ts";
 import type { CollectedWrites } from "../mongo/collected-writes.ts";
+import { ownCollection, ownName } from "../mongo/own-collection.ts";
 
 export const INBOX = "inbox";
 
@@ -28,7 +29,7 @@ export const inboxKey = (consumer: string, eventId: string): string =>
 
 /** Sending them fails with a duplicate key if an event was already handled. */
 export function claim(db: Db, collected: CollectedWrites, entries: InboxEntry[]): void {
-  const inbox = db.collection(INBOX);
+  const inbox = ownCollection(db, INBOX);
   for (const document of entries) collected.add(inbox, { name: "insertOne", document });
 }
 
@@ -42,8 +43,7 @@ export async function doneOf(
   eventIds: readonly string[],
 ): Promise<Set<string>> {
   const keys = eventIds.map((eventId) => inboxKey(consumer, eventId));
-  const entries = await db
-    .collection<InboxEntry>(INBOX)
+  const entries = await ownCollection<InboxEntry>(db, INBOX)
     .find({ _id: { $in: keys } }, { projection: { eventId: 1 } })
     .toArray();
   return new Set(entries.map(({ eventId }) => eventId));
@@ -51,4 +51,5 @@ export async function doneOf(
 
 /** True only for duplicate keys of the inbox, not of other collections. */
 export const isAlreadyDone = (error: unknown, db: Db): boolean =>
-  isDuplicateKey(error) && error.message.includes(`${db.databaseName}.${INBOX} `);
+  isDuplicateKey(error) &&
+  error.message.includes(`${db.databaseName}.${ownName(db, INBOX)} `);

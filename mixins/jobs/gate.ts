@@ -4,6 +4,7 @@
  */
 import type { Collection, Db } from "mongodb";
 import { isDuplicateKey } from "../errors/failure.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 
 export interface Turn {
   /** false: the wait would be longer than a job's lease permits. */
@@ -40,7 +41,7 @@ export class RateGate implements Gate {
 
   /** @param perSecond 0: no limit, only pauses */
   constructor(db: Db, name: string, perSecond: number) {
-    this.#gates = db.collection<GateDoc>("gates");
+    this.#gates = ownCollection<GateDoc>(db, "gates");
     this.#name = name;
     this.#intervalMs = perSecond === 0 ? 0 : 1_000 / perSecond;
   }

@@ -6,6 +6,7 @@
 import { randomUUID } from "node:crypto";
 import type { Collection, Db, Document, Filter } from "mongodb";
 import type { Tools } from "../contracts/tools.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { BackgroundStore } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
@@ -83,7 +84,7 @@ export const untilDone = {
 };
 
 export async function ensureJobIndexes(db: Db): Promise<void> {
-  await db.collection<JobDoc>(JOBS).createIndex({ lane: 1, dueAt: 1 });
+  await ownCollection<JobDoc>(db, JOBS).createIndex({ lane: 1, dueAt: 1 });
 }
 
 /** Maximum duration of a run in milliseconds. Then another node may take the job. */

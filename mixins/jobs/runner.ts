@@ -3,6 +3,8 @@
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { codeOf, isPassing, messageOfError } from "../errors/failure.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
+import { registerKinds, storedKind } from "../outbox/job-kinds.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { Member } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
@@ -45,7 +47,7 @@ async function deleteClaimed<O extends string>(
   const ends = [...groupBy(jobs, ({ token }) => token)].map(([token, claimed]) => ({
     deleteMany: { filter: { _id: { $in: claimed.map(({ _id }) => _id) }, token } },
   }));
-  const { deletedCount } = await tx.collection<JobDoc>(JOBS).bulkWrite(ends);
+  const { deletedCount } = await ownCollection<JobDoc>(tx, JOBS).bulkWrite(ends);
   if (deletedCount < jobs.length) throw new JobLostError();
 }
 
@@ -59,6 +61,7 @@ export interface JobRunnerOptions<O extends string> {
 
 export class JobRunner<O extends string> implements Worker {
   readonly #options: JobRunnerOptions<O>;
+  /** By the name under which their jobs are stored. */
   readonly #kinds = new Map<string, AnyJobKind<O>>();
   readonly #pools: readonly JobPool[];
   readonly #poolOf = new Map<string, JobPool>();
@@ -108,7 +111,7 @@ export class JobRunner<O extends string> implements Worker {
 
   get #jobs() {
     const { backbone, service } = this.#options;
-    return backbone.database(service).collection<JobDoc>(JOBS);
+    return ownCollection<JobDoc>(backbone.database(service), JOBS);
   }
 
   #wanted(): { kinds: string[]; now: Date } {
@@ -134,7 +137,16 @@ export class JobRunner<O extends string> implements Worker {
   async makeIndexes(): Promise<void> {
     if (this.#hasIndexes) return;
     const { backbone, service } = this.#options;
-    await ensureJobIndexes(backbone.database(service));
+    const db = backbone.database(service);
+    await ensureJobIndexes(db);
+    const kinds = [...this.#kinds.values()];
+    await registerKinds(
+      db,
+      service,
+      kinds.map(({ kind }) => kind),
+    );
+    this.#kinds.clear();
+    for (const one of kinds) this.#kinds.set(storedKind(db, one.kind), one);
     this.#hasIndexes = true;
   }
 
@@ -171,9 +183,10 @@ export class JobRunner<O extends string> implements Worker {
     return (span ? inSpan(span, work) : work()).finally(() => this.#begun.delete(job));
   }
 
-  async #work(job: JobDoc): Promise<void> {
+  async #work(stored: JobDoc): Promise<void> {
     const { logger } = this.#options.tools;
-    const kind = this.#kinds.get(job.kind) as AnyJobKind<O>;
+    const kind = this.#kinds.get(stored.kind) as AnyJobKind<O>;
+    const job = { ...stored, kind: kind.kind };
     const { lapses = 0 } = job;
     if (lapses > ACCIDENTS)
       logger.error(

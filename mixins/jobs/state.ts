@@ -1,5 +1,7 @@
 /** Statistics about a service's jobs by kind, for operators. */
 import type { Db } from "mongodb";
+import { ownCollection } from "../mongo/own-collection.ts";
+import { readOthersKinds } from "../outbox/job-kinds.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 
 export interface JobsOfKind {
@@ -20,11 +22,15 @@ const IS_RUNNING = { $gt: ["$leasedUntil", "$$NOW"] };
 const counted = (condition: object) => ({ $sum: { $cond: [condition, 1, 0] } });
 
 /** @param now the domain's clock; leases use the server's */
-export async function jobsState(db: Db, now: Date): Promise<JobsOfKind[]> {
+export async function jobsState(
+  db: Db,
+  service: string,
+  now: Date,
+): Promise<JobsOfKind[]> {
   const isDue = { $lte: ["$dueAt", now] };
-  const found = await db
-    .collection<JobDoc>(JOBS)
+  const found = await ownCollection<JobDoc>(db, JOBS)
     .aggregate<JobsOfKind & { _id: string }>([
+      { $match: { kind: { $nin: await readOthersKinds(db, service) } } },
       {
         $group: {
           _id: "$kind",

@@ -34,10 +34,14 @@ export function createMongoClient(url: string, appName: string): MongoClient {
 
 /** A view of somebody else's client, whose databases have our concerns and which `close` leaves open. */
 export function borrowed(client: MongoClient): MongoClient {
-  const own: Partial<MongoClient> = {
+  return overlay(client, {
     db: (name, options) => client.db(name, { ...CONCERNS, ...options }),
     close: async () => {},
-  };
+  });
+}
+
+/** A view of a client with some members replaced. */
+export function overlay(client: MongoClient, own: Partial<MongoClient>): MongoClient {
   return new Proxy(client, {
     get(_, key) {
       const value: unknown = Object.hasOwn(own, key)

@@ -8,6 +8,7 @@ import type { Collection, Db } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
 import { messageOfError } from "../errors/failure.ts";
 import { newId } from "../values/ids.ts";
+import { ownCollection } from "./own-collection.ts";
 
 export const MIGRATIONS = "migrations";
 
@@ -45,7 +46,7 @@ export class Migrations {
   #watching: Promise<void> | undefined;
 
   constructor(db: Db, list: readonly Migration[], logger: Log) {
-    this.#states = db.collection(MIGRATIONS);
+    this.#states = ownCollection(db, MIGRATIONS);
     this.#list = list;
     this.#logger = logger;
   }

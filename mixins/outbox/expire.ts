@@ -1,5 +1,6 @@
 /** Published events are kept for `OUTBOX_RETENTION_DAYS`. Those without a receipt are never deleted. */
 import type { Db } from "mongodb";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { RECEIPTS, type Receipt } from "./receipts.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";
 
@@ -12,7 +13,7 @@ export async function expirePublished(
   before: Date,
   mayGoOn: () => boolean,
 ): Promise<void> {
-  const receipts = db.collection<Receipt>(RECEIPTS);
+  const receipts = ownCollection<Receipt>(db, RECEIPTS);
   while (mayGoOn()) {
     const expired = await receipts
       .find({ at: { $lt: before } }, { projection: { rows: 1 } })
@@ -21,9 +22,10 @@ export async function expirePublished(
       .toArray();
     if (expired.length === 0) return;
     const rows = expired.flatMap(({ rows }) => rows);
-    await db
-      .collection<OutboxRow>(OUTBOX)
-      .deleteMany({ _id: { $in: rows }, waits: { $exists: false } });
+    await ownCollection<OutboxRow>(db, OUTBOX).deleteMany({
+      _id: { $in: rows },
+      waits: { $exists: false },
+    });
     await receipts.deleteMany({ _id: { $in: expired.map(({ _id }) => _id) } });
   }
 }
@@ -36,7 +38,7 @@ export interface Published {
 
 /** What `expirePublished` would delete. */
 export async function publishedBefore(db: Db, before: Date): Promise<Published> {
-  const receipts = db.collection<Receipt>(RECEIPTS);
+  const receipts = ownCollection<Receipt>(db, RECEIPTS);
   const [sum, oldest] = await Promise.all([
     receipts
       .aggregate<{ count: number }>([

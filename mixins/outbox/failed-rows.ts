@@ -4,6 +4,7 @@
  */
 import type { Db, Filter, MongoClient } from "mongodb";
 import { NotFoundError } from "../errors/errors.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { newId } from "../values/ids.ts";
 import { OutboxRowStateError } from "./errors.ts";
@@ -52,8 +53,7 @@ export async function listFailed(
   { state, limit }: ListFailed,
 ): Promise<FailedRow[]> {
   const filter = state === "discarded" ? DISCARDED : OPEN;
-  const rows = await db
-    .collection<OutboxRow>(OUTBOX)
+  const rows = await ownCollection<OutboxRow>(db, OUTBOX)
     .find(filter, { projection: { body: 0 } })
     .sort({ _id: 1 })
     .limit(limit ?? DEFAULT_LIMIT)
@@ -69,7 +69,7 @@ export async function takeStep(
   taken: RowStep,
 ): Promise<FailedRow> {
   return withTransaction(client, async (session) => {
-    const outbox = db.collection<OutboxRow>(OUTBOX);
+    const outbox = ownCollection<OutboxRow>(db, OUTBOX);
     const before = await outbox.findOne(
       { _id: taken.id },
       { session, projection: { body: 0 } },
@@ -88,9 +88,10 @@ export async function takeStep(
         : { $set: { discarded: { at, by, reason: taken.reason ?? "" } } };
     const asIs = { session, projection: { body: 0 }, returnDocument: "after" } as const;
     const after = await outbox.findOneAndUpdate({ _id: taken.id }, change, asIs);
-    await db
-      .collection<OutboxAuditEntry>(OUTBOX_AUDIT)
-      .insertOne(entryOf(before, taken), { session });
+    await ownCollection<OutboxAuditEntry>(db, OUTBOX_AUDIT).insertOne(
+      entryOf(before, taken),
+      { session },
+    );
     return view(service, after ?? before);
   });
 }

@@ -2,8 +2,12 @@
  * The row of a job: work outside MongoDB, or a timer, written in the transaction of the change that needs it.
  * `mixins/jobs` claims and runs these rows.
  */
+
+import type { Db, Document } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import type { Doc, SessionCollection } from "../mongo/session-collection.ts";
+import { storedKind } from "./job-kinds.ts";
 
 export const JOBS = "jobs";
 export const DEFAULT_LANE = "default";
@@ -59,15 +63,17 @@ export type JobKey = Pick<NewJob, "kind" | "key">;
 
 /** The part of a transaction that is needed. */
 export interface JobWriter {
+  readonly db: Db;
   readonly now: Date;
   readonly cause: EventMeta;
-  collection<T extends Doc>(name: string): SessionCollection<T>;
+  collection<T extends Document>(name: string): SessionCollection<T>;
 }
 
 function jobDoc(
   tx: JobWriter,
-  { kind, key, data, lane, dueAt = tx.now, cause = tx.cause }: NewJob,
+  { kind: name, key, data, lane, dueAt = tx.now, cause = tx.cause }: NewJob,
 ): JobDoc {
+  const kind = storedKind(tx.db, name);
   const place = { _id: `${kind}/${key}`, kind, ...(lane !== undefined && { lane }) };
   const state = {
     attempts: 0,
@@ -86,7 +92,7 @@ function jobDoc(
  * the claim or end of the job, so that nobody relies on a job that has just ended.
  */
 export function insertJobs(tx: JobWriter, jobs: readonly NewJob[]): void {
-  const { later } = tx.collection<JobDoc>(JOBS);
+  const { later } = ownCollection<JobDoc>(tx, JOBS);
   if (jobs.every(({ hasNewKey }) => hasNewKey))
     return later.insertMany(jobs.map((job) => jobDoc(tx, job)));
   for (const job of jobs) {
@@ -99,7 +105,7 @@ export function insertJobs(tx: JobWriter, jobs: readonly NewJob[]): void {
 /** Replaces the job with that key. A run in progress can no longer store its results. */
 export function replaceJob(tx: JobWriter, job: NewJob): void {
   const { _id, ...fields } = jobDoc(tx, job);
-  tx.collection<JobDoc>(JOBS).later.updateOne(
+  ownCollection<JobDoc>(tx, JOBS).later.updateOne(
     { _id },
     { $set: fields },
     { upsert: true },
@@ -107,5 +113,7 @@ export function replaceJob(tx: JobWriter, job: NewJob): void {
 }
 
 export function deleteJob(tx: JobWriter, { kind, key }: JobKey): void {
-  tx.collection<JobDoc>(JOBS).later.deleteOne({ _id: `${kind}/${key}` });
+  ownCollection<JobDoc>(tx, JOBS).later.deleteOne({
+    _id: `${storedKind(tx.db, kind)}/${key}`,
+  });
 }

@@ -3,6 +3,7 @@
  * each row would cost MongoDB three times as much as inserting it (measured with 8.0).
  */
 import type { Db, Timestamp } from "mongodb";
+import { ownCollection } from "../mongo/own-collection.ts";
 
 export const RECEIPTS = "outbox_receipts";
 
@@ -23,9 +24,10 @@ export async function publicationTimes(
   db: Db,
   ids: readonly string[],
 ): Promise<Map<string, Date>> {
-  const receipts = db
-    .collection<Receipt>(RECEIPTS)
-    .find({ rows: { $in: [...ids] } }, { projection: { at: 1, rows: 1 } });
+  const receipts = ownCollection<Receipt>(db, RECEIPTS).find(
+    { rows: { $in: [...ids] } },
+    { projection: { at: 1, rows: 1 } },
+  );
   const wanted = new Set(ids);
   const times = new Map<string, Date>();
   for await (const { at, rows } of receipts)

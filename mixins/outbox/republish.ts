@@ -4,6 +4,7 @@
  */
 import type { Collection, Db } from "mongodb";
 import { type AppError, InvalidInputError } from "../errors/errors.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { DAY_MS } from "../time/clock.ts";
 import { MAX_COUNT, type Republish, type Republished } from "./questions.ts";
 import { RECEIPTS, type Receipt } from "./receipts.ts";
@@ -48,8 +49,8 @@ export async function republish(
   by: string,
   now: Date,
 ): Promise<Omit<Republished, "service">> {
-  const outbox = db.collection<OutboxRow>(OUTBOX);
-  const receipts = db.collection<Receipt>(RECEIPTS);
+  const outbox = ownCollection<OutboxRow>(db, OUTBOX);
+  const receipts = ownCollection<Receipt>(db, RECEIPTS);
   const period = { at: { $gte: new Date(from), $lt: new Date(to) } };
   let found = 0;
   let republished = 0;

@@ -10,6 +10,7 @@ import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { messageOfError } from "../errors/failure.ts";
 import type { CollectedWrites } from "../mongo/collected-writes.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { crashPoint } from "../process/crash-point.ts";
@@ -132,13 +133,13 @@ export function openTx<O extends string>(
   const hooks: (() => void)[] = [];
   const collection = <T extends Document>(name: string) =>
     new SessionCollection<T>(db.collection<T>(name), session, isShared, collected);
-  const writer = { now, cause, collection };
+  const writer = { db, now, cause, collection };
   const wakeWhenDue = ({ lane = DEFAULT_LANE, dueAt = now }: NewJob): void => {
     const wake = wakerOf(lane);
     if (wake) hooks.push(() => wake(dueAt, dueAt <= now));
   };
   const enqueue = (row: OutboxRow): void => {
-    collected.add(db.collection(OUTBOX), { name: "insertOne", document: row });
+    collected.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
     hooks.push(() => options.onCommitted?.(row));
   };
   const tx: Tx<O> = {
@@ -146,7 +147,6 @@ export function openTx<O extends string>(
       collected.noteUse();
       return session;
     },
-    db,
     ...writer,
     publish: (eventType, payload, factOptions = {}) => {
       const row = outboxRow(

@@ -3,13 +3,14 @@
  * own TTL index, as before. Unmarked ones get a time of arrival, by which the sweep finds them.
  */
 import type { Db } from "mongodb";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";
 
 const OLD_INDEX = "publishedAt_1";
 
 /** Idempotent, also while nodes of the earlier version are running. */
 export async function upgradeOutbox(db: Db): Promise<void> {
-  const outbox = db.collection<OutboxRow>(OUTBOX);
+  const outbox = ownCollection<OutboxRow>(db, OUTBOX);
   if (!(await outbox.indexExists(OLD_INDEX))) return;
   await outbox.updateMany(
     {

@@ -4,6 +4,7 @@
  * publishes it.
  */
 import type { Db, Filter } from "mongodb";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { RECEIPTS, type Receipt } from "./receipts.ts";
 import { LEFT_TO_SWEEP, NEW, OUTBOX, type OutboxRow, waitsSince } from "./row.ts";
 
@@ -12,7 +13,7 @@ export async function countWaiting(db: Db, limit?: number): Promise<number> {
   const options = limit === undefined ? {} : { limit };
   const counts = await Promise.all(
     [await newRows(db), LEFT_TO_SWEEP].map((group) =>
-      db.collection<OutboxRow>(OUTBOX).countDocuments(group, options),
+      ownCollection<OutboxRow>(db, OUTBOX).countDocuments(group, options),
     ),
   );
   return counts.reduce((sum, count) => sum + count);
@@ -20,7 +21,7 @@ export async function countWaiting(db: Db, limit?: number): Promise<number> {
 
 /** Since when the oldest of them has waited. @param left which of the rows left to the sweep are considered */
 export async function oldestWaiting(db: Db, left = LEFT_TO_SWEEP): Promise<Date | null> {
-  const outbox = db.collection<OutboxRow>(OUTBOX);
+  const outbox = ownCollection<OutboxRow>(db, OUTBOX);
   const projection = { timestamp: 1, waits: 1 };
   const found = await Promise.all([
     outbox.findOne(await newRows(db), { sort: { arrived: 1 }, projection }),
@@ -31,9 +32,10 @@ export async function oldestWaiting(db: Db, left = LEFT_TO_SWEEP): Promise<Date 
 }
 
 async function newRows(db: Db): Promise<Filter<OutboxRow>> {
-  const last = await db
-    .collection<Receipt>(RECEIPTS)
-    .findOne({}, { sort: { upTo: -1 }, projection: { upTo: 1 } });
+  const last = await ownCollection<Receipt>(db, RECEIPTS).findOne(
+    {},
+    { sort: { upTo: -1 }, projection: { upTo: 1 } },
+  );
   return last ? { ...NEW, arrived: { $gt: last.upTo } } : { ...NEW, ...ARRIVED };
 }
 

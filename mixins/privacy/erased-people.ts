@@ -3,6 +3,7 @@
  * personal data.
  */
 import type { ClientSession, Db, UpdateFilter } from "mongodb";
+import { ownCollection } from "../mongo/own-collection.ts";
 import type { Tx } from "../outbox/transaction.ts";
 
 export const ERASED = "erased_people";
@@ -30,7 +31,7 @@ export async function rememberErased(
   tx: Pick<Tx, "collection" | "now">,
   personId: string,
 ): Promise<void> {
-  const erased = tx.collection<ErasedDoc>(ERASED);
+  const erased = ownCollection<ErasedDoc>(tx, ERASED);
   const waiting = { $setOnInsert: { at: tx.now }, $set: { answersWait: true as const } };
   await erased.updateOne({ _id: personId }, waiting, { upsert: true });
   await erased.updateOne(meetingPoint(personId), met(tx.now), { upsert: true });
@@ -40,7 +41,7 @@ export async function rememberErased(
 export const whoHasLeft = (
   tx: Pick<Tx, "collection">,
   personIds: readonly string[],
-): Promise<Set<string>> => tx.collection<ErasedDoc>(ERASED).idsAmong(personIds);
+): Promise<Set<string>> => ownCollection<ErasedDoc>(tx, ERASED).idsAmong(personIds);
 
 /** Without a transaction, so the person may be erased at the same moment. */
 export const isErased = async (
@@ -48,12 +49,10 @@ export const isErased = async (
   personId: string,
   session?: ClientSession,
 ): Promise<boolean> =>
-  (await db
-    .collection<ErasedDoc>(ERASED)
-    .findOne(
-      { _id: personId },
-      { projection: { _id: 1 }, ...(session && { session }) },
-    )) !== null;
+  (await ownCollection<ErasedDoc>(db, ERASED).findOne(
+    { _id: personId },
+    { projection: { _id: 1 }, ...(session && { session }) },
+  )) !== null;
 
 /** Call it in the transaction that stores the person's data, before the write. */
 export async function wasErased(
@@ -62,8 +61,9 @@ export async function wasErased(
   personId: string,
   now: Date,
 ): Promise<boolean> {
-  await db
-    .collection<ErasedDoc>(ERASED)
-    .updateOne(meetingPoint(personId), met(now), { upsert: true, session });
+  await ownCollection<ErasedDoc>(db, ERASED).updateOne(meetingPoint(personId), met(now), {
+    upsert: true,
+    session,
+  });
   return isErased(db, personId, session);
 }

@@ -5,6 +5,7 @@
  */
 import type { Collection, MongoClient, ResumeToken } from "mongodb";
 import { isDuplicateKey } from "../errors/failure.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import type { RelayReport } from "./backlog-monitor.ts";
 import {
   FORGOTTEN_TOKEN,
@@ -39,7 +40,10 @@ export class Lease {
   constructor(options: LeaseOptions) {
     this.#options = options;
     this.#length = new LeaseLength(options.leaseMs);
-    this.#collection = options.client.db(options.database).collection<LeaseDoc>("leases");
+    this.#collection = ownCollection<LeaseDoc>(
+      options.client.db(options.database),
+      "leases",
+    );
   }
 
   /** Fencing token of the current or last tenure. */

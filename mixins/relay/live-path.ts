@@ -13,6 +13,7 @@ import type {
 } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
 import { messageOfError } from "../errors/failure.ts";
+import { ownName } from "../mongo/own-collection.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { Seldom } from "../process/repeats.ts";
 import { isSamePlace, Place, type Verdict } from "./place.ts";
@@ -53,7 +54,8 @@ export const LOOKS_LIKE_A_ROW = {
 export const isRowOf = (
   databases: readonly string[],
   { ns }: Partial<Pick<Insert, "ns">>,
-): boolean => ns?.coll === OUTBOX && databases.includes(ns.db);
+  outbox = OUTBOX,
+): boolean => ns?.coll === outbox && databases.includes(ns.db);
 /** Restored rows keep their time of arrival; new ones have arrived within their transaction. */
 export const isFromBackup = ({ clusterTime, fullDocument: row }: Insert): boolean =>
   row.arrived
@@ -148,7 +150,8 @@ export class LivePath {
   }
 
   async #readStream(): Promise<void> {
-    const { mayGoOn } = this.#options;
+    const { mayGoOn, client, databases } = this.#options;
+    const outbox = ownName(client.db("admin"), OUTBOX);
     const stream = this.#watch();
     this.#stream = stream;
     try {
@@ -158,7 +161,7 @@ export class LivePath {
         const change = await stream.tryNext();
         if (!mayGoOn()) return;
         this.#gotTo(change?._id ?? stream.resumeToken, change !== null);
-        if (change && isRowOf(this.#options.databases, change))
+        if (change && isRowOf(databases, change, outbox))
           this.#ahead.push(change, change.fullDocument.body.length);
       }
     } finally {

@@ -2,6 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db, Timestamp } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { ON_ARRIVAL, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { Seldom } from "../process/repeats.ts";
@@ -122,9 +123,9 @@ export class MarksOfDatabase {
       ),
     ];
     if (changes.length > 0)
-      await db
-        .collection<OutboxRow>(OUTBOX)
-        .bulkWrite(changes.map(inBulk), { ordered: false });
+      await ownCollection<OutboxRow>(db, OUTBOX).bulkWrite(changes.map(inBulk), {
+        ordered: false,
+      });
   }
 
   async #writeReceipt(rows: readonly MarkedRow[]): Promise<void> {
@@ -134,13 +135,11 @@ export class MarksOfDatabase {
       upTo: latestArrival(rows),
     };
     // An upsert, because only updates can use the server's clock.
-    await this.#options.db
-      .collection<Receipt>(RECEIPTS)
-      .updateOne(
-        { _id: newId() },
-        { $set: fields, $currentDate: { at: true } },
-        { upsert: true },
-      );
+    await ownCollection<Receipt>(this.#options.db, RECEIPTS).updateOne(
+      { _id: newId() },
+      { $set: fields, $currentDate: { at: true } },
+      { upsert: true },
+    );
   }
 }
 

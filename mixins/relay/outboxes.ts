@@ -3,10 +3,11 @@
 import type { Collection } from "mongodb";
 import type { Backbone } from "../backbone.ts";
 import { isDuplicateKey } from "../errors/failure.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 
 /** `_id`: the name of a service. */
 const announced = (backbone: Backbone): Collection<{ _id: string }> =>
-  backbone.database("relay").collection("services");
+  ownCollection(backbone.database("relay"), "services");
 
 export async function announce(backbone: Backbone, service: string): Promise<void> {
   if (await announced(backbone).findOne({ _id: service })) return;

@@ -1,5 +1,6 @@
 /** Reads an outbox in order of arrival and finds the rows without a result. */
 import { type Db, type MongoClient, Timestamp } from "mongodb";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { publicationTimes } from "../outbox/receipts.ts";
 import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import type { Place, Scan, Scanned } from "./sweep.ts";
@@ -24,7 +25,7 @@ export async function clusterTime(client: MongoClient): Promise<bigint> {
 }
 
 export async function readPlace(db: Db): Promise<Place> {
-  const place = await db.collection<PlaceDoc>(PLACES).findOne({ _id: ID });
+  const place = await ownCollection<PlaceDoc>(db, PLACES).findOne({ _id: ID });
   return {
     verified: place?.verified?.toBigInt() ?? 0n,
     read: place?.read?.toBigInt() ?? 0n,
@@ -36,8 +37,7 @@ export async function savePlace(db: Db, place: Partial<Place>): Promise<void> {
   const times = Object.fromEntries(
     Object.entries(place).map(([name, time]) => [name, new Timestamp(time)]),
   );
-  await db
-    .collection<PlaceDoc>(PLACES)
+  await ownCollection<PlaceDoc>(db, PLACES)
     .updateOne({ _id: ID }, { $set: times }, { upsert: true })
     .catch(() => {});
 }
@@ -70,8 +70,7 @@ async function* pagesOf(
     $gt: new Timestamp(after),
     ...(until !== undefined && { $lte: new Timestamp(until) }),
   };
-  const rows = db
-    .collection<OutboxRow>(OUTBOX)
+  const rows = ownCollection<OutboxRow>(db, OUTBOX)
     .find<Id>({ arrived }, { projection: { arrived: 1 }, batchSize: PAGE })
     .sort({ arrived: 1 });
   let page: Id[] = [];
@@ -93,7 +92,9 @@ async function withoutResult(db: Db, page: readonly Id[]): Promise<ReadonlySet<s
   const rest = page.flatMap(({ _id }) => (published.has(_id) ? [] : _id));
   if (rest.length === 0) return new Set();
   const isNew = { _id: { $in: rest }, ...NEW };
-  const rows = db.collection<OutboxRow>(OUTBOX).find(isNew, { projection: { _id: 1 } });
+  const rows = ownCollection<OutboxRow>(db, OUTBOX).find(isNew, {
+    projection: { _id: 1 },
+  });
   const open = new Set((await rows.toArray()).map(({ _id }) => _id));
   return new Set(rest.filter((id) => open.has(id)));
 }

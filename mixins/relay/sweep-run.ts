@@ -1,6 +1,7 @@
 /** Carries out the steps of the sweep on MongoDB. */
 import type { Db, Filter, FindCursor, MongoClient, WithId } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { publicationTimes } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, REFUSED } from "../outbox/row.ts";
 import { newId } from "../values/ids.ts";
@@ -94,7 +95,7 @@ export class SweepRun {
     const passed = fencePassed(id);
     // If the insert fails, nobody waits for the fence.
     passed.catch(() => {});
-    const fences = client.db(relayDatabase).collection<FenceRow>(OUTBOX);
+    const fences = ownCollection<FenceRow>(client.db(relayDatabase), OUTBOX);
     // The previous fence is no longer needed, whether it was read or not.
     await fences.deleteMany({ fence: true });
     // The fields by which the stream recognises a row.
@@ -134,6 +135,6 @@ export class SweepRun {
     return this.#options.client.db(name);
   }
   #outbox(database: string) {
-    return this.#db(database).collection<OutboxRow>(OUTBOX);
+    return ownCollection<OutboxRow>(this.#db(database), OUTBOX);
   }
 }

@@ -1,5 +1,5 @@
 /** `queues`: depth and consumers of every queue. */
-import { PARKED_QUEUE, wantsConsumer } from "../amqp/names.ts";
+import { isParkedQueue, wantsConsumer } from "../amqp/names.ts";
 import type { QueueDepth as Queue } from "../cluster/queue-depths.ts";
 import type { Arguments, CommandDef } from "./command.ts";
 import { table } from "./table.ts";
@@ -13,7 +13,7 @@ export const queues: CommandDef = {
   words: async (before, ask) => {
     if (before.length > 0) return [];
     const { items }: { items: Queue[] } = await ask("queues");
-    return [...new Set(items.map(({ name }) => name.split(".", 1)[0] as string))];
+    return [...new Set(items.map(({ name }) => serviceIn(name)))];
   },
   async run(ask, args) {
     const data: { items: Queue[] } = await ask("queues");
@@ -28,13 +28,22 @@ export const queues: CommandDef = {
   },
 };
 
+/** The name may begin with a prefix. */
+const serviceIn = (queue: string): string => {
+  const words = queue.split(".");
+  return (
+    words[words.findLastIndex((word) => ["q", "dlq", "retry"].includes(word)) - 1] ??
+    queue
+  );
+};
+
 const wanted = (queue: Queue, { service, options }: Arguments): boolean =>
-  (service === undefined || queue.name.startsWith(`${String(service)}.`)) &&
+  (service === undefined || serviceIn(queue.name) === String(service)) &&
   (!options.busy || (queue.messages ?? 0) > 0);
 
 function remark({ name, messages, consumers }: Queue): string {
   if (messages === null) return "does not exist";
-  if (name === PARKED_QUEUE)
+  if (isParkedQueue(name))
     return messages > 0 ? "dead letters that could not be archived" : "";
   if (consumers === 0 && wantsConsumer(name))
     return messages > 0 ? "no consumer, and it grows" : "nobody consumes";

@@ -9,6 +9,7 @@ import {
 import { IDEMPOTENCY } from "../idempotency/answer.ts";
 import { INBOX } from "../idempotency/inbox.ts";
 import { lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import type { Retention } from "../options.ts";
 import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
@@ -21,7 +22,7 @@ export async function ensureBackboneIndexes(
   { inboxDays, deadLetterDays }: Retention,
 ): Promise<void> {
   await Promise.all([
-    makeIndexes(db.collection(OUTBOX), [
+    makeIndexes(ownCollection(db, OUTBOX), [
       // The sweep and the metrics read new rows in this order.
       { key: { arrived: 1 } },
       ...(["waits", "failed"] as const).map((field) => ({
@@ -36,24 +37,24 @@ export async function ensureBackboneIndexes(
       },
       { key: { person: 1 }, partialFilterExpression: { person: { $exists: true } } },
     ]),
-    makeIndexes(db.collection(RECEIPTS), [
+    makeIndexes(ownCollection(db, RECEIPTS), [
       { key: { rows: 1 } },
       { key: { upTo: 1 } },
       { key: { at: 1 } },
     ]),
-    makeIndexes(db.collection(ERASED), [
+    makeIndexes(ownCollection(db, ERASED), [
       { key: { at: 1 }, expireAfterSeconds: inboxDays * DAY_S },
     ]),
-    makeIndexes(db.collection(IDEMPOTENCY), [
+    makeIndexes(ownCollection(db, IDEMPOTENCY), [
       { key: { at: 1 }, expireAfterSeconds: DAY_S },
     ]),
-    makeIndexes(db.collection(INBOX), [
+    makeIndexes(ownCollection(db, INBOX), [
       { key: { at: 1 }, expireAfterSeconds: inboxDays * DAY_S },
     ]),
-    makeIndexes(db.collection(ATTEMPTS), [
+    makeIndexes(ownCollection(db, ATTEMPTS), [
       { key: { at: 1 }, expireAfterSeconds: inboxDays * DAY_S },
     ]),
-    makeIndexes(db.collection(DEAD_LETTERS), [
+    makeIndexes(ownCollection(db, DEAD_LETTERS), [
       { key: { status: 1, consumer: 1, eventType: 1, _id: 1 } },
       { key: { fingerprint: 1, status: 1 } },
       { key: { eventId: 1 } },
@@ -70,10 +71,12 @@ export async function ensureBackboneIndexes(
         expireAfterSeconds: lifeOf(deadLetterDays),
       },
     ]),
-    makeIndexes(db.collection(DEAD_LETTER_CHUNKS), [
+    makeIndexes(ownCollection(db, DEAD_LETTER_CHUNKS), [
       { key: { deadLetterId: 1, index: 1 } },
     ]),
-    makeIndexes(db.collection(DEAD_LETTER_AUDIT), [{ key: { deadLetterId: 1, at: 1 } }]),
+    makeIndexes(ownCollection(db, DEAD_LETTER_AUDIT), [
+      { key: { deadLetterId: 1, at: 1 } },
+    ]),
   ]);
   await upgradeOutbox(db);
 }

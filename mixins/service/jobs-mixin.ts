@@ -24,7 +24,7 @@ export interface JobsOptions {
 export const jobActions: Actions = {
   jobsState: checkedAction(Type.Object({}), ({ self, service }) => {
     const { database, clock } = backboneOf(self);
-    return jobsState(database(service), clock());
+    return jobsState(database(service), service, clock());
   }),
 };
 

@@ -12,6 +12,7 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { resolveOne } from "../dead-letters/resolve.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { failedRowActions } from "../outbox/failed-row-actions.ts";
 import { OPEN } from "../outbox/failed-rows.ts";
 import {
@@ -69,20 +70,19 @@ async function traceEvent(
   const { backbone } = broker;
   const db = backbone.database(service);
   const key = inboxKey(service, eventId);
-  const letters = db.collection<DeadLetter>(DEAD_LETTERS);
+  const letters = ownCollection<DeadLetter>(db, DEAD_LETTERS);
   const found = await letters.findOne(
-    { $or: [{ eventId }, { replayedAs: eventId }] },
+    { consumer: service, $or: [{ eventId }, { replayedAs: eventId }] },
     { projection: { _id: 1 } },
   );
   if (found) await resolveOne({ backbone, db, service }, found._id);
   const [outbox, inbox, attempts, deadLetter, audit] = await Promise.all([
     traceRows(db, eventId),
-    db.collection<InboxEntry>(INBOX).findOne({ _id: key }),
-    db.collection<AttemptsEntry>(ATTEMPTS).findOne({ _id: key }),
+    ownCollection<InboxEntry>(db, INBOX).findOne({ _id: key }),
+    ownCollection<AttemptsEntry>(db, ATTEMPTS).findOne({ _id: key }),
     found ? letters.findOne({ _id: found._id }) : null,
     found
-      ? db
-          .collection<AuditEntry>(DEAD_LETTER_AUDIT)
+      ? ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT)
           .find({ deadLetterId: found._id })
           .sort({ _id: 1 })
           .limit(100)
@@ -100,8 +100,7 @@ async function traceEvent(
 }
 
 async function traceRows(db: Db, eventId: string): Promise<TracedRow[]> {
-  const rows = await db
-    .collection<OutboxRow>(OUTBOX)
+  const rows = await ownCollection<OutboxRow>(db, OUTBOX)
     .find({ $or: [{ _id: eventId }, { eventId, target: { $exists: true } }] })
     .sort({ _id: 1 })
     .limit(100)
@@ -140,15 +139,16 @@ async function republishOf(
 
 async function outboxState({ broker }: Service, service: string): Promise<OutboxState> {
   const db = broker.backbone.database(service);
-  const outbox = db.collection<OutboxRow>(OUTBOX);
+  const outbox = ownCollection<OutboxRow>(db, OUTBOX);
   const [pending, unroutable, failed, oldestPendingAt, last] = await Promise.all([
     countWaiting(db),
     outbox.countDocuments(RETURNED),
     outbox.countDocuments(OPEN),
     oldestWaiting(db),
-    db
-      .collection<Receipt>(RECEIPTS)
-      .findOne({}, { sort: { at: -1 }, projection: { at: 1 } }),
+    ownCollection<Receipt>(db, RECEIPTS).findOne(
+      {},
+      { sort: { at: -1 }, projection: { at: 1 } },
+    ),
   ]);
   return {
     service,

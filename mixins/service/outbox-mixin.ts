@@ -1,6 +1,7 @@
 /** `outboxMixin()`: a database of its own for a service, with transactions that publish events. */
 import type { Context, Service, ServiceSchema } from "moleculer";
 import { SetupError } from "../errors/setup-error.ts";
+import { registerKinds } from "../outbox/job-kinds.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { mixinOf } from "../process/moleculer.ts";
 import { announce } from "../relay/outboxes.ts";
@@ -69,6 +70,7 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
           backbone.database(service),
           backbone.settings.retention,
         );
+        await registerKinds(backbone.database(service), service);
         await announce(backbone, service);
       });
       const consumes = backbone

@@ -2,10 +2,11 @@
 
 import type { Channel } from "amqplib";
 import type { Db } from "mongodb";
-import { deadLetterQueueOf, PARKED_QUEUE, queueOf, retryQueueOf } from "../amqp/names.ts";
+import { closeChannel } from "../amqp/close-channel.ts";
 import type { Backbone } from "../backbone.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import type { Metrics } from "../metrics/metrics.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";
 
 /** Counting stops here, to limit its cost. */
@@ -23,12 +24,13 @@ export function sampleService(
     metrics.sampleForReaders(() => sampleOutbox(metrics, db, service, backbone.clock())),
   ];
   if (consumes) {
+    const { queues } = backbone.settings;
     const retries = backbone.settings.retryDelaysSeconds.map((seconds) =>
-      retryQueueOf(service, seconds),
+      queues.retry(service, seconds),
     );
-    const others = [...retries, deadLetterQueueOf(service), PARKED_QUEUE];
+    const others = [...retries, queues.deadLetters(service), queues.parked];
     ends.push(
-      sampleBacklog(backbone, queueOf(service)),
+      sampleBacklog(backbone, queues.main(service)),
       metrics.sampleForReaders(() => sampleQueues(backbone, others)),
       metrics.sampleForReaders(() => sampleDeadLetters(metrics, db, service)),
     );
@@ -94,7 +96,7 @@ async function sampleQueues(
       queue,
     });
   }
-  await channel.close();
+  await closeChannel(channel);
 }
 
 async function sampleDeadLetters(
@@ -102,6 +104,9 @@ async function sampleDeadLetters(
   db: Db,
   consumer: string,
 ): Promise<void> {
-  const open = await db.collection(DEAD_LETTERS).countDocuments({ status: "open" });
+  const open = await ownCollection(db, DEAD_LETTERS).countDocuments({
+    status: "open",
+    consumer,
+  });
   metrics.set("deadletters.open", open, { consumer });
 }

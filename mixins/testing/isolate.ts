@@ -11,6 +11,7 @@ import { concerns, handlerFor, matches } from "../consumer/handler.ts";
 import { runTransaction } from "../consumer/work.ts";
 import type { Untyped } from "../contracts/contract.ts";
 import { isAlreadyDone } from "../idempotency/inbox.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import type { BackboneOptions } from "../options.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { nameOf } from "../schema/checked-action.ts";
@@ -74,8 +75,7 @@ export async function isolate(
     deliver: async (eventType, payload, sent = {}) =>
       deliver(instance, eventOf(instance, eventType, payload, sent)),
     async published() {
-      const rows = await db
-        .collection<OutboxRow>(OUTBOX)
+      const rows = await ownCollection<OutboxRow>(db, OUTBOX)
         .find()
         .sort({ arrived: 1, _id: 1 })
         .toArray();

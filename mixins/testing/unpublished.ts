@@ -3,6 +3,7 @@
  * process, and for rows that were deleted, the outbox is read.
  */
 import type { Backbone } from "../backbone.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { publicationTimes } from "../outbox/receipts.ts";
 import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 
@@ -66,9 +67,9 @@ async function beginToWatch(backbone: Backbone): Promise<void> {
   await Promise.all(
     backbone.services().map(async ({ service }) => {
       const db = backbone.database(service);
-      const earlier = db
-        .collection<OutboxRow>(OUTBOX)
-        .find(EVENTS, { projection: { eventType: 1 } });
+      const earlier = ownCollection<OutboxRow>(db, OUTBOX).find(EVENTS, {
+        projection: { eventType: 1 },
+      });
       for await (const { _id, eventType } of earlier)
         rowsOf(db.databaseName).set(_id, { eventType, readAt: 0 });
     }),
@@ -88,7 +89,10 @@ async function forgetDone(
   const db = backbone.database(service);
   const [published, stored] = await Promise.all([
     publicationTimes(db, ids),
-    db.collection<OutboxRow>(OUTBOX).distinct("_id", { ...EVENTS, _id: { $in: ids } }),
+    ownCollection<OutboxRow>(db, OUTBOX).distinct("_id", {
+      ...EVENTS,
+      _id: { $in: ids },
+    }),
   ]);
   const waiting = new Set(stored.filter((id) => !published.has(id)));
   for (const id of ids) if (!waiting.has(id)) rows.delete(id);

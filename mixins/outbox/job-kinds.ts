@@ -1,0 +1,54 @@
+/**
+ * Keeps apart the jobs of services that share a database. The first service with a kind stores its jobs under that name;
+ * every other one with the same kind stores them as `{service}:{kind}`.
+ */
+import type { Db } from "mongodb";
+import { ownCollection } from "../mongo/own-collection.ts";
+
+export const JOB_KINDS = "job_kinds";
+
+interface KindDoc {
+  _id: string;
+  /** In the order of their first start. */
+  services: string[];
+}
+
+/** By the `Db` object of a service, which it has to itself even in a shared database. */
+const storedKinds = new WeakMap<Db, ReadonlyMap<string, string>>();
+
+export const storedKind = (db: Db, kind: string): string =>
+  storedKinds.get(db)?.get(kind) ?? kind;
+
+const readKinds = (db: Db): Promise<KindDoc[]> =>
+  ownCollection<KindDoc>(db, JOB_KINDS).find().toArray();
+
+const nameFor = ({ _id, services }: KindDoc, service: string): string =>
+  services.indexOf(service) > 0 ? `${service}:${_id}` : _id;
+
+/** Call it before the service schedules or runs a job. @param kinds those that this node runs */
+export async function registerKinds(
+  db: Db,
+  service: string,
+  kinds: readonly string[] = [],
+): Promise<void> {
+  let known = await readKinds(db);
+  const added = kinds.filter(
+    (kind) =>
+      !known.some(({ _id, services }) => _id === kind && services.includes(service)),
+  );
+  if (added.length > 0) {
+    const update = { $addToSet: { services: service } };
+    await ownCollection<KindDoc>(db, JOB_KINDS).bulkWrite(
+      added.map((_id) => ({ updateOne: { filter: { _id }, update, upsert: true } })),
+    );
+    known = await readKinds(db);
+  }
+  storedKinds.set(db, new Map(known.map((doc) => [doc._id, nameFor(doc, service)])));
+}
+
+/** The stored kinds that belong to the other services of the database. */
+export async function readOthersKinds(db: Db, service: string): Promise<string[]> {
+  return (await readKinds(db)).flatMap((doc) =>
+    doc.services.filter((other) => other !== service).map((other) => nameFor(doc, other)),
+  );
+}
