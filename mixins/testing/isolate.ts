@@ -1,5 +1,6 @@
 /** Tests a service by itself, with MongoDB but without RabbitMQ: deliver events to it, and see what it publishes. */
 import {
+  type BrokerOptions,
   type CallingOptions,
   type Service,
   ServiceBroker,
@@ -20,8 +21,13 @@ import { toolsOf } from "../service/member.ts";
 import { backbone } from "../service/middleware.ts";
 import type { BackboneSchema } from "../service/schema-types.ts";
 import { newId } from "../values/ids.ts";
+import { jobsSettled, type SettleOptions } from "./settled.ts";
 
-export type IsolateOptions = Omit<BackboneOptions, "amqpUrl" | "database" | "relay">;
+export interface IsolateOptions
+  extends Omit<BackboneOptions, "amqpUrl" | "database" | "relay"> {
+  /** What the service needs of its broker, such as a validator or middlewares. */
+  broker?: BrokerOptions | undefined;
+}
 
 type Sent = Partial<Pick<Envelope, "eventId" | "version">>;
 type Result = "handled" | "ignored" | "duplicate";
@@ -43,13 +49,15 @@ export interface Isolated {
   deliver(eventType: string, payload: object, options?: Sent): Promise<Result>;
   /** All events that it has committed, oldest first. */
   published(): Promise<Envelope<Untyped>[]>;
+  /** Waits until none of its jobs runs or is due. @throws NotSettledError at the deadline */
+  settled(options?: SettleOptions): Promise<void>;
   /** Stops the broker and drops the databases. */
   stop(): Promise<void>;
 }
 
 export async function isolate(
   schema: BackboneSchema | ServiceSchema,
-  options: IsolateOptions,
+  { broker: brokerOptions, ...options }: IsolateOptions,
 ): Promise<Isolated> {
   const prefix = `test_${newId().slice(-8)}`;
   const middleware = backbone({
@@ -61,7 +69,8 @@ export async function isolate(
     logger: false,
     skipProcessEventRegistration: true,
     registry: { stopDelay: 0 },
-    middlewares: [middleware],
+    ...brokerOptions,
+    middlewares: [middleware, ...(brokerOptions?.middlewares ?? [])],
   });
   const instance = broker.createService(schema as ServiceSchema);
   await broker.start();
@@ -81,6 +90,7 @@ export async function isolate(
         .toArray();
       return rows.map(({ body }) => JSON.parse(body) as Envelope<Untyped>);
     },
+    settled: (settleOptions) => jobsSettled(broker, settleOptions),
     async stop() {
       for (const name of ["relay", ...services().map((one) => one.service)])
         await database(name).dropDatabase();

@@ -29,14 +29,28 @@ export class NotSettledError extends Error {
 const EVERY_MS = 5;
 
 /** @throws NotSettledError at the deadline, which names what is still busy */
-export async function settled(
+export function settled(
   brokers: ServiceBroker | readonly ServiceBroker[],
+  options?: SettleOptions,
+): Promise<void> {
+  return waitUntilIdle(brokers, unpublished, options);
+}
+
+/** For an isolated service, whose outbox no relay publishes. */
+export const jobsSettled = (
+  broker: ServiceBroker,
+  options?: SettleOptions,
+): Promise<void> => waitUntilIdle(broker, async () => [], options);
+
+async function waitUntilIdle(
+  brokers: ServiceBroker | readonly ServiceBroker[],
+  findRows: typeof unpublished,
   { deadlineMs = 30_000 }: SettleOptions = {},
 ): Promise<void> {
   const deadline = performance.now() + deadlineMs;
   for (;;) {
     const nodes = [brokers].flat().filter(({ started, backbone }) => started && backbone);
-    const busy = await look(nodes);
+    const busy = await look(nodes, findRows);
     if (busy.length === 0) return;
     if (performance.now() > deadline) throw new NotSettledError(deadlineMs, busy);
     await delay(EVERY_MS);
@@ -67,9 +81,12 @@ function busyHere(nodes: readonly ServiceBroker[]): string[] {
  * Follows an event's way: outbox, queue, consumer, job. The servers are asked only when the counters show nothing. Work may
  * move on behind the look, so it counts only if no step was made meanwhile.
  */
-async function look(nodes: readonly ServiceBroker[]): Promise<string[]> {
+async function look(
+  nodes: readonly ServiceBroker[],
+  findRows: typeof unpublished,
+): Promise<string[]> {
   const steps = stepsOf(nodes);
-  const rows = await unpublished(nodes.map(({ backbone }) => backbone));
+  const rows = await findRows(nodes.map(({ backbone }) => backbone));
   const workers = workersOf(nodes);
   if (rows.length + busyHere(nodes).length === 0)
     for (const worker of workers) worker.hurry?.();

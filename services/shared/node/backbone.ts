@@ -91,10 +91,10 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
       minutes?.stop();
     },
   });
-  return [serving, backbone({ ...optionsOf(options), metrics }), application];
+  return [serving, backbone({ ...backboneOptions(options), metrics }), application];
 }
 
-function optionsOf({ env, registry, clock }: NodeOptions): BackboneOptions {
+export function backboneOptions({ env, registry, clock }: NodeOptions): BackboneOptions {
   const { contracts, tenantField } = registry;
   const fault = orderedFault(env.ORDERED_SERVICES, contracts);
   if (fault) throw new SettingsError([`ORDERED_SERVICES ${fault}`]);

@@ -1,0 +1,66 @@
+import { expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import { newActor } from "../support/services/actors.ts";
+import { setUpBilling } from "../support/services/billing.ts";
+
+const billing = await setUpBilling();
+
+it("posts an issued invoice and publishes it", async () => {
+  const house = await billing.openHouse();
+  const invoice = await house.charge(25_000);
+  expect(invoice).toMatchObject({ status: "issued", rest: 25_000 });
+  expect(await house.balances()).toMatchObject({ receivable: 25_000 });
+  expect(
+    await billing.published("invoice.created", { buildingId: house.id }),
+  ).toMatchObject([{ invoiceId: invoice.id, number: invoice.number }]);
+});
+
+it("hides an invoice from the manager of another building", async () => {
+  const { id } = await (await billing.openHouse()).charge(25_000);
+  const asStranger = billing.as(newActor("manager", newId()));
+  await expect(asStranger("billing.getInvoice", { id })).rejects.toMatchObject({
+    code: "NOT_FOUND",
+  });
+});
+
+it("pays an invoice with the transfer that names it", async () => {
+  const house = await billing.openHouse();
+  const { id, number } = await house.charge(25_000);
+  await house.upload([{ amount: "250.00", text: `Invoice ${number}` }]);
+  expect(await house.asManager("billing.getInvoice", { id })).toMatchObject({
+    status: "paid",
+  });
+  expect(await house.balances()).toMatchObject({ bank: 25_000 });
+});
+
+it("charges a month's fee to the owners that residency names", async () => {
+  const { id, asManager, addUnit } = await billing.openHouse();
+  addUnit("A1", { name: "Ann Oak" });
+  addUnit("A2", { name: "Ben Ash" });
+  const plan = await asManager("billing.createPlan", {
+    id,
+    name: "Fee",
+    basis: "unit",
+    amount: 31_000,
+    interval: "month",
+    from: "2026-01-01",
+  });
+  const run = await asManager("billing.createRun", { id: plan.id, period: "2026-03" });
+  await asManager("billing.issueRun", { id: run.id });
+  const { items } = await asManager("billing.listDebtors", { id });
+  expect(items.map(({ name, open }) => `${name} ${open}`).sort()).toEqual([
+    "Ann Oak 31000",
+    "Ben Ash 31000",
+  ]);
+});
+
+it("reports an invoice that has become overdue", async () => {
+  const { id, asManager, charge } = await billing.openHouse();
+  await asManager("billing.updateBillingSettings", { id, reminderDays: [7] });
+  const { id: invoiceId } = await charge(25_000);
+  expect(await billing.published("invoice.overdue", { invoiceId })).toEqual([]);
+  await billing.clock.advance(40 * 86_400_000);
+  expect(await billing.published("invoice.overdue", { invoiceId })).toMatchObject([
+    { level: 1, rest: 25_000 },
+  ]);
+});

@@ -1,0 +1,25 @@
+/** Callers, as the gateway would describe them to a service. */
+import { newId } from "#backbone/basics";
+import type { Actor, Role } from "#shared/actor";
+
+/** Logged in, with no role and no home. */
+export const newUser = (): Actor => ({
+  userId: newId(),
+  sessionId: newId(),
+  roles: [],
+  memberships: [],
+});
+
+export const newActor = (role: Role, buildingId: string | null = null): Actor => ({
+  ...newUser(),
+  roles: [{ role, buildingId }],
+});
+
+export const newResident = (
+  buildingId: string,
+  unitId: string = newId(),
+  relation = "owner",
+): Actor => ({
+  ...newActor("resident", buildingId),
+  memberships: [{ buildingId, unitId, relation }],
+});

@@ -1,0 +1,64 @@
+/** Stands in for the other services. Calls and answers are checked against their contracts, so that neither can drift. */
+import type { Middleware } from "moleculer";
+import { compileCheck } from "#backbone/contracts";
+import { middlewareOf } from "#backbone/support";
+import type {
+  ActionDef,
+  ActionName,
+  Contract,
+  ParamsOf,
+  ResultOf,
+} from "#shared/contract";
+import { contracts } from "../../../services/contracts.ts";
+
+/** A result, or a function that returns one or throws the other service's error. */
+export type Answers = {
+  [K in ActionName]?:
+    | ResultOf<K>
+    | ((params: ParamsOf<K>) => ResultOf<K> | Promise<ResultOf<K>>);
+};
+
+type Call = (action: string, params: unknown, options: unknown) => Promise<unknown>;
+
+const definitions = new Map(
+  (contracts as readonly Contract[]).flatMap(({ service, actions }) =>
+    Object.entries(actions).map(([name, def]) => [`${service}.${name}`, def] as const),
+  ),
+);
+
+/** @param mistakes collects what is wrong with the test, because a job or a fallback would swallow the error */
+export function answerCalls(
+  service: string,
+  answers: Answers,
+  mistakes: string[],
+): Middleware {
+  const refuse = (mistake: string): never => {
+    mistakes.push(mistake);
+    throw new Error(mistake);
+  };
+  const check = (what: string, schema: ActionDef["result"], value: unknown): void => {
+    const errors = compileCheck(schema)(value).map(
+      ({ path, message }) => `${path} ${message}`,
+    );
+    if (errors.length > 0) refuse(`${what} breaks its contract: ${errors.join("; ")}.`);
+  };
+  return middlewareOf({
+    name: "Answers",
+    call:
+      (next: Call): Call =>
+      async (action, params, options) => {
+        if (action.startsWith(`${service}.`) || action.startsWith("$"))
+          return next(action, params, options);
+        const answer: unknown =
+          answers[action as ActionName] ??
+          refuse(
+            `${service} calls ${action}, which the test does not answer. Add it to \`answers\`.`,
+          );
+        const def = definitions.get(action);
+        if (def) check(`The call of ${action}`, def.params, params);
+        const result = typeof answer === "function" ? await answer(params) : answer;
+        if (def) check(`The test's answer to ${action}`, def.result, result);
+        return structuredClone(result);
+      },
+  });
+}

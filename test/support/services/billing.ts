@@ -1,0 +1,136 @@
+/** Billing by itself, with stand-ins for residency and iam. Each test opens its own building. */
+import { createHash } from "node:crypto";
+import { Readable } from "node:stream";
+import { afterEach, expect } from "@jest/globals";
+import { composeIBAN } from "ibantools";
+import type { CallingOptions } from "moleculer";
+import { newId } from "#backbone/basics";
+import type { ParamsOf, ResultOf } from "#shared/contract";
+import { accountFaults, readAccounts } from "../../../proof/world/payer-accounts.ts";
+import schema from "../../../services/billing/billing.service.ts";
+import { camt, type Entry } from "../camt.ts";
+import { newActor } from "./actors.ts";
+import { type ServiceOptions, setUpService } from "./service.ts";
+
+type Occupancy = ResultOf<"residency.occupancy">;
+
+const ELM = { name: "Elm", address: "1 Elm Street", timeZone: "Europe/Berlin" };
+
+/** After each test, the payer accounts must agree with the ledger, and the ledger with the statements. */
+export async function setUpBilling(options: ServiceOptions = {}) {
+  const houses = new Map<string, Occupancy>();
+  /** The logins that iam knows, by user id. */
+  const users = new Map<string, { displayName: string; email: string | null }>();
+  const billing = await setUpService(schema, {
+    ...options,
+    answers: {
+      "iam.userExists": ({ userId }) => ({
+        exists: users.has(userId),
+        displayName: "",
+        email: null,
+        ...users.get(userId),
+      }),
+      "iam.hasRole": { allowed: false },
+      "residency.addressOf": ELM,
+      "residency.occupancy": ({ buildingId }) =>
+        houses.get(buildingId) ?? { units: [], people: [] },
+      "residency.everResident": ({ userIds }) => ({
+        userIds: userIds.filter((id) => users.has(id)),
+      }),
+      "residency.listedAddresses": { people: [] },
+      "residency.listedAs": { entries: [] },
+      ...options.answers,
+    },
+  });
+  afterEach(async () =>
+    expect(accountFaults(await readAccounts(billing.db))).toEqual([]),
+  );
+
+  async function openHouse() {
+    const id = newId();
+    const manager = newActor("manager", id);
+    const asManager = billing.as(manager);
+    const occupancy: Occupancy = { units: [], people: [] };
+    houses.set(id, occupancy);
+    const bban = `37040044${String(houses.size).padStart(10, "0")}`;
+    const iban = composeIBAN({ countryCode: "DE", bban }) ?? "";
+    await billing.deliver("building.created", {
+      ...ELM,
+      buildingId: id,
+      managerId: manager.userId,
+    });
+    await asManager("billing.updateBillingSettings", {
+      id,
+      currency: "EUR",
+      country: "DE",
+      iban,
+    });
+    return {
+      id,
+      iban,
+      manager,
+      asManager,
+      /** What residency answers about the building. A test may change it. */
+      occupancy,
+      /** Adds a flat whose owner has no login, unless `owner` says otherwise. @returns its id */
+      addUnit(name: string, owner: Partial<Occupancy["people"][number]>): string {
+        const unitId = newId();
+        occupancy.units.push({ id: unitId, name, share: null });
+        occupancy.people.push({
+          unitId,
+          userId: null,
+          name: null,
+          relation: "owner",
+          from: null,
+          to: null,
+          since: "2020-01-01T00:00:00.000Z",
+          until: null,
+          ...owner,
+        });
+        return unitId;
+      },
+      /** Issues an invoice. */
+      async charge(
+        unitPrice: number,
+        name = "Ida Test",
+        more: Partial<ParamsOf<"billing.createInvoice">> = {},
+      ) {
+        const draft = await asManager("billing.createInvoice", {
+          buildingId: id,
+          buyer: { name, address: ELM.address },
+          lines: [{ text: "Fee", unitPrice }],
+          ...more,
+        });
+        return asManager("billing.issueInvoice", { id: draft.id });
+      },
+      /** Imports a bank file, or a CAMT statement with these entries. */
+      upload(
+        file: Entry[] | string | Buffer,
+        more: Partial<ParamsOf<"billing.importStatement">> = {},
+      ) {
+        const bytes = Buffer.from(Array.isArray(file) ? camt(file, iban) : file);
+        const sha256 = createHash("sha256").update(bytes).digest("hex");
+        const sent = { stream: Readable.from([bytes]) } as CallingOptions;
+        return asManager(
+          "billing.importStatement",
+          { id, name: "statement.xml", sha256, ...more },
+          sent,
+        );
+      },
+      /** The ledger's balances that are not 0, summed by the kind of account. */
+      async balances(date?: string): Promise<Record<string, number>> {
+        const { lines } = await asManager("billing.buildingBalances", {
+          id,
+          ...(date && { date }),
+        });
+        const sums = new Map<string, number>();
+        for (const { account, balance } of lines) {
+          const [kind = ""] = account.split(":");
+          sums.set(kind, (sums.get(kind) ?? 0) + balance);
+        }
+        return Object.fromEntries([...sums].filter(([, sum]) => sum !== 0));
+      },
+    };
+  }
+  return { ...billing, users, openHouse };
+}

@@ -1,0 +1,155 @@
+/** One service by itself on a real MongoDB: the test calls it, delivers its events, and answers its calls to others. */
+import type {
+  BrokerOptions,
+  CallingOptions,
+  ServiceBroker,
+  ServiceSchema,
+} from "moleculer";
+import { matches, middlewareOf } from "#backbone/support";
+import { type Isolated, isolate } from "#backbone/testing";
+import type { Actor } from "#shared/actor";
+import type {
+  ActionName,
+  EventName,
+  ParamsOf,
+  PayloadOf,
+  ResultOf,
+} from "#shared/contract";
+import { createRegistry } from "#shared/domain/registry";
+import { TypeBoxValidator } from "#shared/domain/validator";
+import { metricOptionsOf } from "#shared/metrics/app-metrics";
+import { PrometheusMetrics } from "#shared/metrics/prometheus";
+import { backboneOptions } from "#shared/node/backbone";
+import type { Env } from "#shared/settings/env";
+import { type TestClock, testClock } from "../../../proof/world/clock.ts";
+import { testServers } from "../../../proof/world/servers.ts";
+import { DEADLINE_MS } from "../../../proof/world/waits.ts";
+import { contracts } from "../../../services/contracts.ts";
+import { readEnv } from "../../../services/settings.ts";
+import { setUp } from "../fixtures/set-up.ts";
+import { type Answers, answerCalls } from "./answers.ts";
+
+export interface ServiceOptions {
+  answers?: Answers;
+  /** Settings that differ from the defaults. */
+  env?: Partial<Env>;
+}
+
+export type Caller = <K extends ActionName>(
+  action: K,
+  params: ParamsOf<K>,
+  options?: CallingOptions,
+) => Promise<ResultOf<K>>;
+
+/** Calls, deliveries and moves of the clock return when the service has run its due jobs and handled its own events. */
+export interface TestService extends Pick<Isolated, "broker" | "db"> {
+  /** A test may change them at any time. */
+  answers: Answers;
+  clock: TestClock;
+  /** Calls as another service, or as somebody who is not logged in. */
+  call: Caller;
+  as(actor: Actor): Caller;
+  /** Repeat an `eventId` to deliver a duplicate. @throws what the handler throws */
+  deliver<K extends EventName>(
+    eventType: K,
+    payload: PayloadOf<K>,
+    options?: { eventId?: string },
+  ): ReturnType<Isolated["deliver"]>;
+  /** The payloads of its events of this type that have these values, oldest first. */
+  published<K extends EventName>(
+    eventType: K,
+    values?: Partial<PayloadOf<K>>,
+  ): Promise<PayloadOf<K>[]>;
+}
+
+const registry = createRegistry(contracts);
+
+/** Await it at the top of a test file. The service stops after the file's tests. */
+export const setUpService = (
+  schema: ServiceSchema,
+  options: ServiceOptions = {},
+): Promise<TestService> =>
+  setUp(async (defer) => {
+    const answers = { ...options.answers };
+    const mistakes: string[] = [];
+    const clock = testClock();
+    const { mongoUrl, amqpUrl } = testServers();
+    const env = {
+      ...readEnv({
+        NODE_ENV: "test",
+        MONGO_URL: mongoUrl,
+        AMQP_URL: amqpUrl,
+        SEED_DEMO: "false",
+      }),
+      ...options.env,
+    };
+    const settings = middlewareOf({
+      name: "Settings",
+      created({ backbone }: ServiceBroker) {
+        backbone.env = env;
+      },
+    });
+    const service = await isolate(schema, {
+      ...backboneOptions({ env, registry, clock }),
+      metrics: new PrometheusMetrics(undefined, metricOptionsOf(contracts)),
+      broker: {
+        logger: {
+          type: "Console",
+          options: { level: process.env.TEST_LOG_LEVEL ?? "error" },
+        },
+        validator: new TypeBoxValidator(),
+        middlewares: [settings, answerCalls(schema.name, answers, mistakes)],
+      } as BrokerOptions,
+    });
+    defer(service.stop);
+
+    const delivered = new Set<string>();
+    const settle = async (): Promise<void> => {
+      do await service.settled({ deadlineMs: DEADLINE_MS });
+      while (await deliverOwnEvents(service, schema.name, delivered));
+      if (mistakes.length > 0)
+        throw new Error([...new Set(mistakes.splice(0))].join("\n"));
+    };
+    clock.worlds.add(settle);
+    const as =
+      (actor?: Actor): Caller =>
+      (action, params, more) =>
+        service
+          .call(action, params as object, { ...more, meta: { actor, ...more?.meta } })
+          .finally(settle);
+    return {
+      broker: service.broker,
+      db: service.db,
+      answers,
+      clock,
+      call: as(),
+      as,
+      deliver: (eventType, payload, sent) =>
+        service.deliver(eventType, payload, sent).finally(settle),
+      published: async (eventType, values = {}) =>
+        (await service.published())
+          .filter((event) => event.eventType === eventType)
+          .map(({ payload }) => payload)
+          .filter((payload) =>
+            Object.entries(values).every(([field, value]) => payload[field] === value),
+          ),
+    };
+  });
+
+/** Does the relay's work for the events that a service both publishes and consumes. @returns whether there were any */
+async function deliverOwnEvents(
+  service: Isolated,
+  name: string,
+  delivered: Set<string>,
+): Promise<boolean> {
+  const patterns = registry.contract(name)?.consumes ?? [];
+  const events = (await service.published()).filter(
+    ({ eventId, eventType }) =>
+      !delivered.has(eventId) && patterns.some((pattern) => matches(pattern, eventType)),
+  );
+  for (const { eventId, eventType, version, payload } of events) {
+    delivered.add(eventId);
+    await service.deliver(eventType, payload, { eventId, version });
+  }
+  return events.length > 0;
+}
