@@ -1,6 +1,6 @@
 /** Staff record what somebody tells them, or what they have seen themselves. */
 import type { VNode } from "preact";
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Ticket } from "../api/api.ts";
 import { useAll } from "../api/hooks.ts";
@@ -46,15 +46,6 @@ function RecordForm({ units, areas }: { units: Places; areas: Places }): VNode {
   const buildingId = useBuilding().id;
   const [unitId, setUnitId] = useState("");
   const [reporterId, setReporterId] = useState("");
-  // The form restores its draft, and with it the place, without an event.
-  const frame = useRef<HTMLDivElement>(null);
-  useLayoutEffect(
-    () =>
-      setUnitId(
-        frame.current?.querySelector<HTMLSelectElement>("[name=unitId]")?.value ?? "",
-      ),
-    [],
-  );
   const isFlat = units.some(({ id }) => id === unitId);
   const members =
     useAll("/members", { query: { buildingId, unitId } }, { enabled: isFlat }).data ?? [];
@@ -82,58 +73,56 @@ function RecordForm({ units, areas }: { units: Places; areas: Places }): VNode {
   }
 
   return (
-    <div ref={frame}>
-      <Card>
-        <Form draft={`record/${buildingId}`} submit={t.record} onSubmit={record}>
+    <Card>
+      <Form draft={`record/${buildingId}`} submit={t.record} onSubmit={record}>
+        <Select
+          name="unitId"
+          label={ticket.place}
+          choices={[["", t.choose], ...byName(areas), ...byName(units)]}
+          onChange={(id) => {
+            setUnitId(id);
+            setReporterId("");
+          }}
+        />
+        {residents.length > 0 && (
           <Select
-            name="unitId"
-            label={ticket.place}
-            choices={[["", t.choose], ...byName(areas), ...byName(units)]}
-            onChange={(id) => {
-              setUnitId(id);
-              setReporterId("");
-            }}
+            key={unitId}
+            name="reporterId"
+            label={ticket.reporter}
+            help={t.residentHelp}
+            choices={[["", t.somebodyElse], ...residents]}
+            onChange={setReporterId}
+            optional
           />
-          {residents.length > 0 && (
-            <Select
-              key={unitId}
-              name="reporterId"
-              label={ticket.reporter}
-              help={t.residentHelp}
-              choices={[["", t.somebodyElse], ...residents]}
-              onChange={setReporterId}
+        )}
+        {!reporterId && (
+          <div class="row row-cols-1 row-cols-md-2">
+            <Field
+              name="name"
+              label={t.callerName}
+              maxLength={80}
+              autocomplete="off"
               optional
             />
-          )}
-          {!reporterId && (
-            <div class="row row-cols-1 row-cols-md-2">
-              <Field
-                name="name"
-                label={t.callerName}
-                maxLength={80}
-                autocomplete="off"
-                optional
-              />
-              <Field
-                name="phone"
-                label={t.callerPhone}
-                type="tel"
-                minLength={3}
-                maxLength={40}
-                autocomplete="off"
-                optional
-              />
-            </div>
-          )}
-          <ProblemFields />
-          <Select
-            name="priority"
-            label={ticket.priority}
-            choices={Object.entries(priorities)}
-            initial="normal"
-          />
-        </Form>
-      </Card>
-    </div>
+            <Field
+              name="phone"
+              label={t.callerPhone}
+              type="tel"
+              minLength={3}
+              maxLength={40}
+              autocomplete="off"
+              optional
+            />
+          </div>
+        )}
+        <ProblemFields />
+        <Select
+          name="priority"
+          label={ticket.priority}
+          choices={Object.entries(priorities)}
+          initial="normal"
+        />
+      </Form>
+    </Card>
   );
 }

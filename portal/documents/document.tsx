@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type BuildingDocument, saveAs } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
+import { patchChanges } from "../api/patch-changes.ts";
 import { day } from "../language/format.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
@@ -60,8 +61,10 @@ function Changes({ of }: { of: BuildingDocument }): VNode {
       <DialogButton
         title={common.edit}
         submit={common.save}
+        isEditing
         onSubmit={(values) =>
-          api.patch("/documents/{id}", {
+          patchChanges("/documents/{id}", {
+            stored: of,
             path,
             body: {
               ...aboutOf(values),

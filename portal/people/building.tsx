@@ -1,8 +1,9 @@
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { api, type Building } from "../api/api.ts";
+import type { Building } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
+import { patchChanges } from "../api/patch-changes.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Check, Field } from "../ui/fields.tsx";
@@ -51,7 +52,8 @@ export default function OneBuilding({ id }: { id?: string }): VNode {
 
 function Change({ of }: { of: Building }): VNode {
   const save = ({ text, optional, has }: Values): Promise<unknown> =>
-    api.patch("/buildings/{id}", {
+    patchChanges("/buildings/{id}", {
+      stored: of,
       path: { id: of.id },
       version: of.version,
       body: {
@@ -62,7 +64,7 @@ function Change({ of }: { of: Building }): VNode {
       },
     });
   return (
-    <DialogButton title={common.edit} submit={common.save} onSubmit={save}>
+    <DialogButton title={common.edit} submit={common.save} isEditing onSubmit={save}>
       <Field name="name" label={t.buildingName} initial={of.name} maxLength={120} />
       <Field name="address" label={t.address} initial={of.address} maxLength={300} />
       <Field

@@ -1,6 +1,8 @@
 /** What a manager can do with a residency in its present state. */
+
 import type { VNode } from "preact";
 import { api, type Residency } from "../api/api.ts";
+import { patchChanges } from "../api/patch-changes.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Check, TextArea } from "../ui/fields.tsx";
 import { common } from "../ui/words.ts";
@@ -36,10 +38,15 @@ export function Decisions({ of }: { of: Residency }): VNode | null {
     return of.method === null ? null : (
       <DialogButton
         title={t.correctDay}
+        isEditing
         submit={common.save}
         explain={{ ...explain, ILLEGAL_RESIDENCY_STEP: t.pastOnly }}
         onSubmit={({ text }) =>
-          api.patch("/residencies/{id}", { path, body: { to: text("to") } })
+          patchChanges("/residencies/{id}", {
+            stored: of,
+            path,
+            body: { to: text("to") },
+          })
         }
       >
         <LastDayField initial={of.to} />
@@ -50,10 +57,12 @@ export function Decisions({ of }: { of: Residency }): VNode | null {
       <MoveOut of={of} />
       <DialogButton
         title={common.edit}
+        isEditing
         submit={common.save}
         explain={explain}
         onSubmit={(values) =>
-          api.patch("/residencies/{id}", {
+          patchChanges("/residencies/{id}", {
+            stored: of,
             path,
             body: {
               relation: relationOf(values),

@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
-import { api, type Household } from "../api/api.ts";
+import type { Household } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
+import { patchChanges } from "../api/patch-changes.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import type { Values } from "../ui/form.tsx";
 import { Empty, Loaded } from "../ui/loaded.tsx";
@@ -52,7 +53,8 @@ export default function Flat({ buildingId, unitId }: Place): VNode {
 
 function Rename({ of }: { of: Household }): VNode {
   const save = (values: Values): Promise<unknown> =>
-    api.patch("/units/{id}", {
+    patchChanges("/units/{id}", {
+      stored: { name: of.unitName, floor: of.floor },
       path: { id: of.unitId },
       body: { name: values.text("name"), floor: floorOf(values) ?? null },
     });
@@ -60,6 +62,7 @@ function Rename({ of }: { of: Household }): VNode {
     <DialogButton
       title={t.editFlat}
       submit={common.save}
+      isEditing
       onSubmit={save}
       explain={explain}
     >

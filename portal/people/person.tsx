@@ -1,6 +1,8 @@
 /** A person of a flat. Until they have joined, they are an entry of the contact list. */
+
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
+import { patchChanges } from "../api/patch-changes.ts";
 import { day } from "../language/format.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
@@ -116,10 +118,11 @@ function Changes({ of, id }: { of: Occupant; id: string }): VNode {
       <DialogButton
         class="btn-sm"
         title={common.edit}
+        isEditing
         submit={common.save}
         explain={explain}
         onSubmit={(values) =>
-          api.patch("/contacts/{id}", { path, body: personOf(values) })
+          patchChanges("/contacts/{id}", { stored: of, path, body: personOf(values) })
         }
       >
         <Fields of={of} />
@@ -127,10 +130,11 @@ function Changes({ of, id }: { of: Occupant; id: string }): VNode {
       <DialogButton
         class="btn-sm"
         title={t.moveOut}
+        isEditing
         submit={common.save}
         explain={explain}
         onSubmit={({ text }) =>
-          api.patch("/contacts/{id}", { path, body: { to: text("to") } })
+          patchChanges("/contacts/{id}", { stored: of, path, body: { to: text("to") } })
         }
       >
         <LastDayField initial={of.to} />

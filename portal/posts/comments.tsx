@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
 import { api, type Post, type PostComment } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
+import { patchChanges } from "../api/patch-changes.ts";
 import { ago } from "../language/format.ts";
 import type { Shown } from "../photos/gallery.tsx";
 import { manages, usePerson } from "../shell/person.ts";
@@ -68,11 +69,13 @@ function Comment({ of, files }: { of: PostComment; files: Shown[] }): VNode {
             <DialogButton
               title={common.edit}
               submit={common.save}
+              isEditing
               class={QUIET}
               draft={`comment/${id}/edit`}
               explain={explain}
               onSubmit={({ text }) =>
-                api.patch("/comments/{id}", {
+                patchChanges("/comments/{id}", {
+                  stored: of,
                   path: { id },
                   body: { body: text("body") },
                 })

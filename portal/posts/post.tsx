@@ -3,6 +3,7 @@ import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Post } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
+import { patchChanges } from "../api/patch-changes.ts";
 import { moment } from "../language/format.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
@@ -72,10 +73,13 @@ function Actions({ post }: { post: Post }): VNode {
         <DialogButton
           title={common.edit}
           submit={common.save}
+          isEditing
           class={QUIET}
           draft={`post/${id}/edit`}
           explain={explain}
-          onSubmit={(values) => api.patch("/posts/{id}", { path, body: textOf(values) })}
+          onSubmit={(values) =>
+            patchChanges("/posts/{id}", { stored: post, path, body: textOf(values) })
+          }
         >
           <PostFields of={post} />
         </DialogButton>

@@ -20,7 +20,8 @@ export function HoursFields({
 }: {
   initial?: Hours | undefined;
 }): VNode {
-  const [rows, setRows] = useState(initial);
+  const [added, setAdded] = useState<Hours>([]);
+  const rows = [...initial, ...added];
   return (
     <div class="mb-3">
       {rows.map(({ days, from, to }, row) => (
@@ -51,7 +52,7 @@ export function HoursFields({
       <button
         type="button"
         class="btn btn-sm btn-secondary"
-        onClick={() => setRows([...rows, { days: [], from: "08:00", to: "22:00" }])}
+        onClick={() => setAdded([...added, { days: [], from: "08:00", to: "22:00" }])}
       >
         {t.otherHours}
       </button>

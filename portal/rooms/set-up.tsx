@@ -5,6 +5,7 @@ import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Resource } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
+import { patchChanges } from "../api/patch-changes.ts";
 import { ApiError } from "../api/problem.ts";
 import { minorUnits } from "../language/format.ts";
 import { useBuilding } from "../shell/person.ts";
@@ -64,7 +65,8 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
       openingHours: hoursOf(values),
     };
     const { id } = await (room
-      ? api.patch("/resources/{id}", {
+      ? patchChanges("/resources/{id}", {
+          stored: room,
           path: { id: room.id },
           body: {
             ...rules,
@@ -72,7 +74,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
             affected: optional("affected") as "keep" | "cancel" | undefined,
             reason: optional("reason"),
           },
-        })
+        }).then(() => room)
       : api.post("/buildings/{id}/resources", {
           path: { id: building.id },
           body: { ...rules, kind: "room", currency },
@@ -88,8 +90,9 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
   return (
     <Card>
       <Form
-        draft={`room/${room?.id}`}
+        draft={`room/${room?.id ?? building.id}`}
         submit={common.save}
+        isEditing={Boolean(room)}
         onSubmit={save}
         explain={explain}
       >

@@ -78,7 +78,12 @@ function Preferences({ now }: { now: NotificationPreferences }): VNode {
 
   return (
     <Card>
-      <Form submit={common.save} onSubmit={save} onDone={() => tell(common.saved)}>
+      <Form
+        submit={common.save}
+        isEditing
+        onSubmit={save}
+        onDone={() => tell(common.saved)}
+      >
         <table class="table align-middle">
           <thead>
             <tr>

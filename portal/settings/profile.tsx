@@ -1,5 +1,6 @@
 import type { VNode } from "preact";
 import { api, download } from "../api/api.ts";
+import { patchChanges } from "../api/patch-changes.ts";
 import { endSession } from "../api/session.ts";
 import { LANGUAGES, language } from "../language/language.ts";
 import { usePerson } from "../shell/person.ts";
@@ -19,7 +20,8 @@ export default function Profile(): VNode {
 
   function save({ text, optional }: Values): Promise<unknown> {
     const chosen = text("language");
-    return api.patch("/users/me", {
+    return patchChanges("/users/me", {
+      stored: me,
       body: {
         displayName: text("displayName"),
         phone: optional("phone")?.replace(/[\s()/-]/g, "") ?? null,
@@ -40,7 +42,12 @@ export default function Profile(): VNode {
   return (
     <SettingsPage>
       <Card>
-        <Form submit={common.save} onSubmit={save} onDone={() => tell(common.saved)}>
+        <Form
+          submit={common.save}
+          isEditing
+          onSubmit={save}
+          onDone={() => tell(common.saved)}
+        >
           <Field
             name="displayName"
             label={t.name}

@@ -74,17 +74,20 @@ export function NumberField(props: NumberProps): VNode {
             aria-live="polite"
           >
             {typed && (problem || (isEchoed && t.readAs(formatNumber(value, props))))}
-            {parsed.kind === "ambiguous" &&
-              parsed.values.map((meant) => (
-                <button
-                  key={meant}
-                  type="button"
-                  class="btn btn-secondary btn-sm ms-2"
-                  onClick={() => choose(meant)}
-                >
-                  {formatNumber(meant, props)}
-                </button>
-              ))}
+            {parsed.kind === "ambiguous" && (
+              <div class="d-flex flex-wrap gap-2 mt-1">
+                {parsed.values.map((meant) => (
+                  <button
+                    key={meant}
+                    type="button"
+                    class="btn btn-secondary btn-sm"
+                    onClick={() => choose(meant)}
+                  >
+                    {formatNumber(meant, props)}
+                  </button>
+                ))}
+              </div>
+            )}
           </div>
         </>
       )}

@@ -17,6 +17,23 @@ export const common = words({
   again: ["Try again", "Erneut versuchen", "Спробувати ще раз"],
 });
 
+export const editing = words({
+  restored: [
+    "What you typed earlier is restored. It has not been sent.",
+    "Ihre früheren Eingaben sind wiederhergestellt. Sie wurden noch nicht gesendet.",
+    "Введене раніше відновлено. Його ще не надіслано.",
+  ],
+  discard: ["Discard it", "Verwerfen", "Відкинути"],
+  conflict: [
+    "Somebody has changed this meanwhile. Choose what is to stay, then save.",
+    "Jemand hat das inzwischen geändert. Wählen Sie, was gelten soll, und speichern Sie dann.",
+    "Хтось тим часом це змінив. Оберіть, що залишити, і збережіть.",
+  ],
+  empty: ["(empty)", "(leer)", "(порожньо)"],
+  theirs: ["Take their change", "Änderung übernehmen", "Прийняти цю зміну"],
+  mine: ["Keep mine", "Meine Eingabe behalten", "Залишити моє"],
+});
+
 export const numbers = words({
   readAs: [
     (n: string) => `Read as ${n}`,

@@ -39,6 +39,7 @@ export function PayoutAccount(): VNode {
             <DialogButton
               title={one ? t.changeAccount : t.addAccount}
               submit={common.save}
+              isEditing
               opener={one ? "secondary" : "primary"}
               class="mt-3"
               explain={explain}

@@ -1,7 +1,9 @@
 /** Creates or changes one's own profile. */
+
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type Provider } from "../../api/api.ts";
+import { patchChanges } from "../../api/patch-changes.ts";
 import { Check, Field, TextArea } from "../../ui/fields.tsx";
 import { Form, type Values } from "../../ui/form.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
@@ -49,7 +51,7 @@ function ProfileForm({ of }: { of: Provider | undefined }): VNode {
   function save(values: Values): Promise<unknown> {
     const body = profileOf(values);
     return of
-      ? api.patch("/providers/{id}", { path: { id: of.id }, body })
+      ? patchChanges("/providers/{id}", { stored: of, path: { id: of.id }, body })
       : api.post("/providers", { body });
   }
   return (
@@ -57,6 +59,7 @@ function ProfileForm({ of }: { of: Provider | undefined }): VNode {
       <Form
         draft="provider"
         submit={common.save}
+        isEditing={Boolean(of)}
         explain={explain}
         onSubmit={save}
         onDone={() => route("/app/provider", true)}

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type CatalogueListing, type Provider } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
+import { patchChanges } from "../../api/patch-changes.ts";
 import { minorUnits } from "../../language/format.ts";
 import { usePerson } from "../../shell/person.ts";
 import { Check, Field, Select, TextArea } from "../../ui/fields.tsx";
@@ -89,12 +90,9 @@ function ServiceForm({
   async function save({ text, optional, all }: Values): Promise<void> {
     const buildingIds = places.length > 1 ? all("buildingIds") : provider.admittedIds;
     if (buildingIds.length === 0) throw new InputError(t.noBuilding);
-    // A text that is sent is moderated again, even if a manager has approved it.
-    const changed = (name: "title" | "description") =>
-      text(name) === of?.[name] ? undefined : text(name);
     const body = {
-      title: changed("title"),
-      description: changed("description"),
+      title: text("title"),
+      description: text("description"),
       category: text("category") as Category,
       priceFrom: minorUnits(text("price"), currency),
       currency,
@@ -102,9 +100,9 @@ function ServiceForm({
       buildingIds,
       cancellation: JSON.parse(text("policy")),
     };
-    const { id } = await (of
-      ? api.patch("/listings/{id}", { path: { id: of.id }, body })
-      : api.post("/listings", { body }));
+    if (of)
+      await patchChanges("/listings/{id}", { stored: of, path: { id: of.id }, body });
+    const { id } = of ?? (await api.post("/listings", { body }));
     route(`/app/services/${id}`, true);
   }
 
@@ -113,6 +111,7 @@ function ServiceForm({
       <Form
         draft={`service/${of?.id ?? "new"}`}
         submit={of ? common.save : t.publish}
+        isEditing={Boolean(of)}
         explain={explain}
         onSubmit={save}
       >

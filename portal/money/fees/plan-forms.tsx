@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type ChargePlan } from "../../api/api.ts";
+import { patchChanges } from "../../api/patch-changes.ts";
 import { AmountField, today } from "../../invoices/fields.tsx";
 import { minorUnits } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
@@ -105,9 +106,11 @@ export const EditPlan = ({
 }): VNode => (
   <DialogButton
     title={t.editPlan}
+    isEditing
     submit={common.save}
     onSubmit={(values) =>
-      api.patch("/charge-plans/{id}", {
+      patchChanges("/charge-plans/{id}", {
+        stored: of,
         path: { id: of.id },
         version: of.version,
         body: { ...changeableIn(values, currency), to: values.optional("to") ?? null },

@@ -2,7 +2,8 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { api, type BillingSettings } from "../../api/api.ts";
+import type { BillingSettings } from "../../api/api.ts";
+import { patchChanges } from "../../api/patch-changes.ts";
 import { grouped } from "../../invoices/parts.tsx";
 import { minorUnits } from "../../language/format.ts";
 import { LANGUAGES, type Language } from "../../language/language.ts";
@@ -23,12 +24,12 @@ const TWO_COLUMNS = "row row-cols-1 row-cols-sm-2 gx-3";
 const USUAL_REMINDERS = 3;
 
 export default function Settings(): VNode {
+  const { id } = useBuilding();
   return (
     <Frame>
       {(settings) => (
         <>
-          {/* Saving sorts the reminders, so the fields begin anew. */}
-          <Billing key={settings.version} of={settings} />
+          <Billing key={id} of={settings} />
           <Cards />
         </>
       )}
@@ -42,14 +43,16 @@ function Billing({ of }: { of: BillingSettings }): VNode {
 
   async function save(values: Values): Promise<void> {
     const { text, optional } = values;
-    await api.patch("/buildings/{id}/billing", {
+    await patchChanges("/buildings/{id}/billing", {
+      stored: of,
       path: { id },
+      version: of.version,
       body: {
         ownerName: text("ownerName"),
         ownerAddress: optional("ownerAddress") ?? null,
         country: text("country"),
         taxId: optional("taxId") ?? null,
-        iban: optional("iban") ?? null,
+        iban: optional("iban")?.replaceAll(" ", "") ?? null,
         currency: text("currency"),
         prefix: text("prefix").toUpperCase(),
         language: text("language") as Language,
@@ -64,6 +67,7 @@ function Billing({ of }: { of: BillingSettings }): VNode {
     <Card title={t.invoices}>
       <Form
         submit={common.save}
+        isEditing
         draft={`billing/${id}`}
         explain={explain}
         onSubmit={save}

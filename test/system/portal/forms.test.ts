@@ -7,6 +7,7 @@ const { rest, manager, buildingId, logIn } = await setUpPortal();
 const office = rest.as(manager);
 const billing = `/buildings/${buildingId}/billing`;
 const OLD_IBAN = "DE89370400440532013000";
+const NEW_IBAN = "DE02120300000000202051";
 const change = (body) => rest.ok(200, office.call("PATCH", billing, body));
 const stored = async () => (await office.get(billing)).body;
 const press = (page, name) =>
@@ -38,5 +39,51 @@ describeInChromium("forms", () => {
     await press(page, "Save");
     await page.getByText("Saved.").waitFor();
     expect((await stored()).reminderFees).toEqual([5_550, 125]);
+  });
+
+  it("restore only what was typed, say so, and send only that", async () => {
+    const page = await openSettings();
+    await page.getByLabel("Days to pay").fill("30");
+    await page.reload();
+    await press(page, "Discard it");
+    expect(await page.getByLabel("Days to pay").inputValue()).toBe("14");
+
+    await page.getByLabel("Reminder 2: fee").fill("2,50");
+    await change({ iban: NEW_IBAN });
+    await page.reload();
+    await page.getByText("What you typed earlier is restored.").waitFor();
+    const [request] = await Promise.all([
+      page.waitForRequest((one) => one.method() === "PATCH"),
+      press(page, "Save"),
+    ]);
+    expect(request.postDataJSON()).toEqual({ reminderFees: [0, 250] });
+    await page.getByText("is restored.").waitFor({ state: "detached" });
+    expect(await page.getByLabel("Reminder 2: fee").inputValue()).toBe("2.50");
+    expect(await stored()).toMatchObject({ iban: NEW_IBAN, reminderFees: [0, 250] });
+  });
+
+  it.each([
+    ["Keep mine", { paymentDays: 30, country: "AT" }],
+    ["Take their change", { paymentDays: 10, country: "FR" }],
+  ])("ask before they overwrite a colleague's change: %s", async (choice, kept) => {
+    const page = await openSettings();
+    await page.getByLabel("Owner").fill("The Owners");
+    await page.getByLabel("Days to pay").fill("30");
+    await page.getByLabel("Country").selectOption("AT");
+    await change({ paymentDays: 10, country: "FR", iban: NEW_IBAN });
+    await press(page, "Save");
+    await page.getByText("Country: France").waitFor();
+    await page.reload();
+    await page.getByText("Days to pay: 10").waitFor();
+    await look(page, "form-conflict");
+    expect((await stored()).ownerName).toBe("Lime Street Owners");
+    await press(page, choice);
+    await press(page, "Save");
+    await page.getByText("Saved.").waitFor();
+    expect(await stored()).toMatchObject({
+      ...kept,
+      ownerName: "The Owners",
+      iban: NEW_IBAN,
+    });
   });
 });

@@ -1,0 +1,42 @@
+import type { VNode } from "preact";
+import type { FormEdits } from "./use-edits.ts";
+import { editing as t } from "./words.ts";
+
+const BUTTON = "btn btn-secondary btn-sm";
+
+export const RestoredNotice = ({ edits }: { edits: FormEdits }): VNode => (
+  <div
+    class="alert alert-info d-flex flex-wrap align-items-center justify-content-between gap-2 py-2"
+    role="status"
+  >
+    {t.restored}
+    <button type="button" class={BUTTON} onClick={edits.discard}>
+      {t.discard}
+    </button>
+  </div>
+);
+
+export const ConflictNotice = ({ edits }: { edits: FormEdits }): VNode => (
+  <div class="alert alert-warning" role="alert">
+    {t.conflict}
+    <ul class="my-2 text-break">
+      {edits.conflicts.map(({ key, label, theirs }) => (
+        <li key={key}>
+          {label}: <strong>{theirs || t.empty}</strong>
+        </li>
+      ))}
+    </ul>
+    <div class="d-flex flex-wrap gap-2">
+      {(["theirs", "mine"] as const).map((keep) => (
+        <button
+          key={keep}
+          type="button"
+          class={BUTTON}
+          onClick={() => edits.resolve(keep)}
+        >
+          {t[keep]}
+        </button>
+      ))}
+    </div>
+  </div>
+);
