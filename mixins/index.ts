@@ -21,6 +21,7 @@ export {
   SLOW,
 } from "./consumer/handler.ts";
 export type { Call, Logger, Tools } from "./contracts/tools.ts";
+export { CommitUnknownError, TransactionEndedError } from "./errors/errors.ts";
 export { SetupError } from "./errors/setup-error.ts";
 export {
   type AnyJobKind,

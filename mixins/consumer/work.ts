@@ -99,6 +99,7 @@ async function transact<W extends Handled>(
       else await handler?.handle(event, tx, tools);
       for (const personId of gone) await erasePerson(tx, registry, personId);
     }
+    await collected.end();
     await collected.send();
     crashPoint("consumer.mid-handler");
     return hooks;

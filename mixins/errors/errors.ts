@@ -124,3 +124,15 @@ export const VersionMismatchError = errorsOf(412)(
 );
 /** An action that requires a file was called without one. */
 export const MalformedUploadError = invalid("UPLOAD_MISSING", "The body must be a file.");
+
+/** The commit was sent, and nobody has said what became of it. */
+export const CommitUnknownError = unavailable(
+  "COMMIT_UNKNOWN",
+  "The change may or may not have been saved. Repeat the request only with the idempotency key that it had, or check first whether it took effect.",
+  { tellReason: true },
+);
+/** Work on `tx` has outlived the transaction's function. */
+export const TransactionEndedError = errorsOf(500)(
+  "TRANSACTION_ENDED",
+  "tx was used outside of its transaction, whose function had ended; remedy: await all work that uses tx, with for…of or Promise.all instead of forEach.",
+);

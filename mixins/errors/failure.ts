@@ -13,6 +13,7 @@ import {
 } from "mongodb";
 import { partOf } from "../values/part-of.ts";
 import { DATA_ERRORS } from "./data-errors.ts";
+import { CommitUnknownError } from "./errors.ts";
 
 const WRITE_CONFLICT = 112;
 const DUPLICATE_KEY = 11000;
@@ -116,7 +117,7 @@ export function isInfrastructureFailure(error: unknown): boolean {
 export const isServerOutOfReach = (error: unknown): boolean =>
   error instanceof MongoError
     ? !(error instanceof MongoServerError) && isMongoAway(error)
-    : SOCKET_ENDED.includes(partOf(error, "code"));
+    : error instanceof CommitUnknownError || SOCKET_ENDED.includes(partOf(error, "code"));
 
 /** States of the server: no primary, stepping or shutting down, missing permissions, full disk, blocked writes. */
 const OF_THE_SERVER = new Set<unknown>([

@@ -1,11 +1,11 @@
 /**
  * The inbox has one entry per consumer and event, written in the same transaction as the handler's effects. A second
  * delivery gets a duplicate-key error and does nothing. Of two simultaneous deliveries, the second waits for the first
- * (WriteConflict, retried by the driver's `withTransaction`).
+ * (WriteConflict, which the runner tries again).
  */
 import type { Db } from "mongodb";
 import { isDuplicateKey } from "../errors/failure.ts";
-import type { CollectedWrites } from "../mongo/collected-writes.ts";
+import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
 
 export const INBOX = "inbox";
@@ -28,9 +28,9 @@ export const inboxKey = (consumer: string, eventId: string): string =>
   `${consumer}/${eventId}`;
 
 /** Sending them fails with a duplicate key if an event was already handled. */
-export function claim(db: Db, collected: CollectedWrites, entries: InboxEntry[]): void {
+export function claim(db: Db, attempt: TransactionAttempt, entries: InboxEntry[]): void {
   const inbox = ownCollection(db, INBOX);
-  for (const document of entries) collected.add(inbox, { name: "insertOne", document });
+  for (const document of entries) attempt.add(inbox, { name: "insertOne", document });
 }
 
 /**

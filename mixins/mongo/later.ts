@@ -1,6 +1,8 @@
 /** `tx.collection(name).later`: writes without a result, which are sent together with the transaction's other ones. */
 import type { Collection, Document, Filter, UpdateFilter, UpdateOptions } from "mongodb";
-import type { CollectedWrites } from "./collected-writes.ts";
+import { TransactionEndedError } from "../errors/errors.ts";
+import type { TransactionAttempt } from "./attempt.ts";
+import { keepFilters } from "./filters.ts";
 import type { Write } from "./send-writes.ts";
 
 type Update<T> = UpdateFilter<T> | UpdateFilter<T>[];
@@ -12,10 +14,10 @@ type Options = Pick<UpdateOptions, "upsert" | "arrayFilters">;
  */
 export class Later<T extends Document> {
   readonly #collection: Collection;
-  readonly #collected: CollectedWrites | undefined;
-  constructor(collection: Collection<T>, collected: CollectedWrites | undefined) {
+  readonly #attempt: TransactionAttempt | undefined;
+  constructor(collection: Collection<T>, attempt: TransactionAttempt | undefined) {
     this.#collection = collection as unknown as Collection;
-    this.#collected = collected;
+    this.#attempt = attempt;
   }
 
   insertOne(document: T): void {
@@ -38,11 +40,9 @@ export class Later<T extends Document> {
   }
 
   #add(write: Write): void {
-    if (!this.#collected || this.#collected.hasEnded)
-      throw new Error(
-        `A write to ${this.#collection.collectionName} came outside of its transaction; remedy: await all work that uses tx.`,
-      );
-    this.#collected.add(this.#collection, copyOf(write) as Write);
+    if (!this.#attempt) throw new TransactionEndedError();
+    const copy = copyOf(keepFilters(write, this.#collection.collectionName));
+    this.#attempt.add(this.#collection, copy as Write);
   }
 }
 

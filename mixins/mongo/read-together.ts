@@ -1,7 +1,8 @@
 /** Reads from several collections with one command, which costs half as much as four separate ones (measured). */
 import type { ClientSession, Db, Document, Filter, WithId } from "mongodb";
+import { findAttempt } from "./attempt.ts";
 import { MAX_TIME_MS } from "./client.ts";
-import { collectedOf } from "./collected-writes.ts";
+import { keepConditions } from "./filters.ts";
 
 export interface Query<T> {
   readonly from: string;
@@ -32,21 +33,21 @@ export async function readTogether<Q extends Queries>(
   queries: Q,
 ): Promise<Found<Q>> {
   const all = Object.entries(queries);
-  const collected = collectedOf(session);
-  if (all.some(([, { from }]) => collected?.holdsUp(`${db.databaseName}.${from}`)))
-    await collected?.send();
   const lookUps = all.map(([as, { from, filter, projection }]) => {
     const pipeline = [
-      { $match: filter },
+      { $match: keepConditions(filter, from) },
       ...(projection ? [{ $project: projection }] : []),
     ];
     return { $lookup: { from, as, pipeline } };
   });
-  const [found] = await db
-    .aggregate<Found<Q>>(
-      [{ $documents: [{}] }, ...lookUps],
-      session ? { session } : { maxTimeMS: MAX_TIME_MS },
-    )
-    .toArray();
+  const read = () =>
+    db
+      .aggregate<Found<Q>>(
+        [{ $documents: [{}] }, ...lookUps],
+        session ? { session } : { maxTimeMS: MAX_TIME_MS },
+      )
+      .toArray();
+  const namespaces = all.map(([, { from }]) => `${db.databaseName}.${from}`);
+  const [found] = await (findAttempt(session)?.run(namespaces, read) ?? read());
   return found as Found<Q>;
 }

@@ -66,8 +66,8 @@ async function toCollection(
   session: ClientSession,
   { collection, writes }: WritesOf,
 ): Promise<void> {
-  // The collection's own methods would wait for these very writes (`after-collected.ts`).
-  const { insertOne, bulkWrite }: Collection = Object.getPrototypeOf(collection);
+  // The methods of a guarded collection would queue behind these very writes.
+  const { insertOne, bulkWrite }: Collection = collection.constructor.prototype;
   const [first] = writes;
   if (writes.length === 1 && first?.name === "insertOne")
     return void (await insertOne.call(collection, first.document, { session }));

@@ -14,8 +14,8 @@ import type {
   UpdateOptions,
   WithId,
 } from "mongodb";
-import { afterCollected } from "./after-collected.ts";
-import { type CollectedWrites, collectedOf } from "./collected-writes.ts";
+import { findAttempt, type TransactionAttempt } from "./attempt.ts";
+import { guard } from "./guarded-collection.ts";
 import { Later } from "./later.ts";
 
 /** A document with a string as `_id`, usually a UUIDv7. */
@@ -27,23 +27,23 @@ export class SessionCollection<T extends Document> {
   readonly #collection: Collection<T>;
   readonly #session: ClientSession;
   readonly #isShared: boolean;
-  readonly #collected: CollectedWrites | undefined;
+  readonly #attempt: TransactionAttempt | undefined;
   /** @param isShared several tasks share the transaction; if it fails, each runs again in its own */
   constructor(
     collection: Collection<T>,
     session: ClientSession,
     isShared = false,
-    collected = collectedOf(session),
+    attempt = findAttempt(session),
   ) {
-    this.#collection = afterCollected(collection);
-    this.#collected = collected;
+    this.#collection = guard(collection);
+    this.#attempt = attempt;
     this.#session = session;
     this.#isShared = isShared;
   }
 
   /** For writes whose result is not needed. They cost no command of their own. */
   get later(): Later<T> {
-    return new Later(this.#collection, this.#collected);
+    return new Later(this.#collection, this.#attempt);
   }
 
   insertOne(document: T) {
@@ -65,7 +65,7 @@ export class SessionCollection<T extends Document> {
   async insertMissing(documents: readonly T[]): Promise<T[]> {
     if (documents.length === 0) return [];
     if (this.#isShared) {
-      if (this.#collected) this.later.insertMany(documents);
+      if (this.#attempt) this.later.insertMany(documents);
       else await this.insertMany([...documents]);
       return [...documents];
     }

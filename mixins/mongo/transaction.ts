@@ -1,71 +1,90 @@
 /**
- * `withTransaction` with a deadline. The driver retries for 120 s while MongoDB is unavailable, and its `timeoutMS` has
- * no effect (driver 7.9). Requests would hang, and consumers would notice an outage two minutes late.
+ * The transaction runner, through which actions, handlers, jobs and the backbone's own bookkeeping commit. The driver's
+ * `withTransaction` shares one session between attempts, retries for 120 s, and does not always tell an unknown outcome.
  */
-import type { ClientSession, MongoClient } from "mongodb";
-import { BookkeepingError, isWriteConflict } from "../errors/failure.ts";
+import { setTimeout as delay } from "node:timers/promises";
+import type { ClientSession, MongoClient, Timestamp } from "mongodb";
+import { CommitUnknownError } from "../errors/errors.ts";
+import { isWriteConflict } from "../errors/failure.ts";
+import { type CrashPoint, crashPoint } from "../process/crash-point.ts";
+import { abortable } from "../time/abortable.ts";
+import { TransactionAttempt } from "./attempt.ts";
 import { TRANSACTION } from "./client.ts";
-import { CollectedWrites } from "./collected-writes.ts";
+import { commit, isTransient } from "./commit.ts";
 import { endOrphans } from "./orphans.ts";
+import type { WritesOf } from "./send-writes.ts";
 
-/**
- * No new attempt starts after this, in milliseconds. A running commit is not interrupted, because its result would be
- * unknown.
- */
-const TRANSACTION_DEADLINE_MS = 5_000;
-
+const DEADLINE_MS = 5_000;
 /** Competing transactions of live processes have committed by then. Milliseconds. */
 const CONFLICT_MS = 100;
 
-/** Must not be a MongoError, because the driver would retry. */
-class DeadlinePassed extends Error {}
+type Work<R> = (session: ClientSession, attempt: TransactionAttempt) => Promise<R>;
 
-type Work<R> = (session: ClientSession, collected: CollectedWrites) => Promise<R>;
+export interface RunOptions {
+  /** No new attempt starts after this many milliseconds. Default: 5,000. */
+  deadlineMs?: number;
+  /** Ends the transaction with the signal's reason, also while `work` hangs. A commit that has begun goes on. */
+  signal?: AbortSignal | undefined;
+  /** Commits the transactions that consist of nothing but collected writes. */
+  blindCommits?: { commit(writes: readonly WritesOf[]): Promise<void> } | undefined;
+  /** Reached when everything is sent, and nothing committed. */
+  beforeCommit?: CrashPoint;
+}
 
-/** `work` may run several times. @throws the error of the last attempt after the deadline */
+/**
+ * `work` may run several times.
+ * @throws CommitUnknownError; after any other error, nothing was committed
+ */
 export async function withTransaction<R>(
   client: MongoClient,
   work: Work<R>,
-  deadlineMs = TRANSACTION_DEADLINE_MS,
+  options: RunOptions = {},
 ): Promise<R> {
-  const session = client.startSession();
+  const { deadlineMs = DEADLINE_MS, signal } = options;
   const since = performance.now();
-  let last: unknown;
-  try {
-    return await session.withTransaction(async () => {
+  let seen: Timestamp | undefined;
+  for (let tries = 1; ; tries++) {
+    signal?.throwIfAborted();
+    const session = client.startSession();
+    // The snapshot must include what the last attempt has conflicted with.
+    if (seen) session.advanceOperationTime(seen);
+    try {
+      return await runAttempt(client, session, work, options);
+    } catch (error) {
       const spent = performance.now() - since;
-      if (last !== undefined && spent > deadlineMs) throw new DeadlinePassed();
-      if (isWriteConflict(last) && spent > CONFLICT_MS) await endOrphans(client);
-      try {
-        return await attempt(client, session, work);
-      } catch (error) {
-        last = error;
-        throw error;
-      }
-    }, TRANSACTION);
-  } catch (error) {
-    throw error instanceof DeadlinePassed ? last : error;
-  } finally {
-    await session.endSession();
+      if (!isTransient(error) || spent > deadlineMs) throw error;
+      if (isWriteConflict(error) && spent > CONFLICT_MS) await endOrphans(client);
+      seen = session.operationTime;
+      await delay(Math.random() * Math.min(500, 5 * 1.5 ** tries));
+    }
   }
 }
 
-async function attempt<R>(
+async function runAttempt<R>(
   client: MongoClient,
   session: ClientSession,
   work: Work<R>,
+  { signal, blindCommits, beforeCommit }: RunOptions,
 ): Promise<R> {
-  const collected = new CollectedWrites(client, session);
+  const attempt = new TransactionAttempt(client, session);
+  session.startTransaction(TRANSACTION);
   try {
-    const result = await work(session, collected);
-    await collected.send();
-    await collected.end();
+    const result = await abortable(work(session, attempt), signal);
+    await abortable(attempt.end(), signal);
+    const blind = blindCommits && attempt.takeIfBlind();
+    await abortable(attempt.send(), signal);
+    if (beforeCommit && !blind) crashPoint(beforeCommit);
+    attempt.beginCommit();
+    if (blind) await blindCommits.commit(blind);
+    // A function may end the transaction itself, as with the driver's `withTransaction`.
+    else if (session.inTransaction()) await commit(session, signal);
+    await session.endSession();
     return result;
-  } catch (error) {
-    // The error of a collected write wins: `work` may have taken it for that of the operation which waited for it.
-    await collected.end().catch((failure: unknown) => {
-      if (!(error instanceof BookkeepingError)) throw failure;
-    });
+  } catch (thrown) {
+    const error = attempt.abort(thrown);
+    // An abort must not overtake the command that begins the transaction.
+    const released = attempt.idle.then(() => session.endSession()).catch(() => {});
+    if (!signal?.aborted && !(error instanceof CommitUnknownError)) await released;
     throw error;
   }
 }

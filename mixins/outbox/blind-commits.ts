@@ -22,7 +22,7 @@ interface Blind {
   reject: (error: unknown) => void;
 }
 
-/** Nothing was committed, and only one of the group may be to blame. No MongoError, because the driver would retry. */
+/** Nothing was committed, and only one of the group may be to blame. No MongoError, because the runner would retry. */
 class OneHasFailed extends Error {}
 
 /** For one database, so that a database that refuses writes does not delay others. */

@@ -115,7 +115,7 @@ async function commitGroup(members: readonly QueuedWork[]): Promise<QueuedWork[]
   try {
     return await together(members);
   } catch (error) {
-    // A single task keeps its own error. Outages and conflicts affect all of them.
+    // A single task keeps its own error. Outages, conflicts and an unknown outcome affect all of them.
     if (members.length === 1 || isPassing(error)) {
       for (const { reject } of members) reject(error);
       return [];
@@ -140,20 +140,18 @@ async function together(members: readonly QueuedWork[]): Promise<QueuedWork[]> {
   const [first] = members as [QueuedWork];
   const done = await withTransaction(
     first.options.client,
-    async (session, collected) => {
+    async (session, attempt) => {
       const isShared = members.length > 1;
       const open = members.map(({ options, item }) => ({
-        ...openTx<never>(options, session, collected, isShared),
+        ...openTx<never>(options, session, attempt, isShared),
         item,
       }));
       const values = await first.runAll(open);
-      await collected.send();
-      crashPoint("service.in-transaction");
       return open
         .slice(0, values.length)
         .map(({ committed }, index) => ({ committed, value: values[index] }));
     },
-    DEADLINE_MS,
+    { deadlineMs: DEADLINE_MS, beforeCommit: "service.in-transaction" },
   );
   crashPoint("service.after-commit");
   done.forEach(({ value, committed }, index) => {

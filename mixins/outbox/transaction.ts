@@ -9,7 +9,7 @@ import type { EventMeta } from "../amqp/envelope.ts";
 import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { messageOfError } from "../errors/failure.ts";
-import type { CollectedWrites } from "../mongo/collected-writes.ts";
+import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
@@ -94,20 +94,14 @@ export async function inTransaction<O extends string, R>(
   work: (tx: Tx<O>) => Promise<R>,
 ): Promise<R> {
   const { client, blindCommits } = options;
-  const { result, committed, blind } = await withTransaction(
+  const { result, committed } = await withTransaction(
     client,
-    async (session, collected) => {
-      const { tx, committed } = openTx<O>(options, session, collected);
-      const result = await work(tx);
-      const blind = blindCommits && collected.takeIfBlind();
-      if (!blind) {
-        await collected.send();
-        crashPoint("service.in-transaction");
-      }
-      return { result, committed, blind };
+    async (session, attempt) => {
+      const { tx, committed } = openTx<O>(options, session, attempt);
+      return { result: await work(tx), committed };
     },
+    { blindCommits, beforeCommit: "service.in-transaction" },
   );
-  if (blind) await blindCommits?.commit(blind);
   crashPoint("service.after-commit");
   committed();
   return result;
@@ -126,25 +120,25 @@ export interface OpenTx<O extends string> {
 export function openTx<O extends string>(
   options: TransactionOptions,
   session: ClientSession,
-  collected: CollectedWrites,
+  attempt: TransactionAttempt,
   isShared = false,
 ): OpenTx<O> {
   const { db, service, registry, now, cause, wakerOf = nobody } = options;
   const hooks: (() => void)[] = [];
   const collection = <T extends Document>(name: string) =>
-    new SessionCollection<T>(db.collection<T>(name), session, isShared, collected);
+    new SessionCollection<T>(db.collection<T>(name), session, isShared, attempt);
   const writer = { db, now, cause, collection };
   const wakeWhenDue = ({ lane = DEFAULT_LANE, dueAt = now }: NewJob): void => {
     const wake = wakerOf(lane);
     if (wake) hooks.push(() => wake(dueAt, dueAt <= now));
   };
   const enqueue = (row: OutboxRow): void => {
-    collected.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
+    attempt.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
     hooks.push(() => options.onCommitted?.(row));
   };
   const tx: Tx<O> = {
     get session() {
-      collected.noteUse();
+      attempt.noteUse();
       return session;
     },
     ...writer,
@@ -169,15 +163,18 @@ export function openTx<O extends string>(
     },
     unschedule: async (job) => deleteJob(writer, job),
     enqueue,
-    afterCommit: (hook) => void hooks.push(hook),
+    afterCommit: (hook) => {
+      attempt.assertOpen();
+      hooks.push(hook);
+    },
   };
   return { tx, committed: () => hooks.forEach(runHook) };
 }
 
 /** A failing hook must not look like a failed transaction, which would be repeated although it was committed. */
-function runHook(hook: () => void): void {
+async function runHook(hook: () => unknown): Promise<void> {
   try {
-    hook();
+    await hook();
   } catch (error) {
     process.emitWarning(`A hook after a commit has failed: ${messageOfError(error)}`);
   }

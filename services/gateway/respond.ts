@@ -2,6 +2,8 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import { Errors } from "moleculer";
+import { CommitUnknownError } from "#backbone";
 import type { FileInfo } from "#shared/domain/implement";
 import { PAGE_CSP } from "./headers.ts";
 import { type Problem, problemOf } from "./problem.ts";
@@ -135,6 +137,17 @@ export async function sendStream(
   await pipeline(stream, res);
 }
 
+/** A call that has timed out, or whose node has died, may have committed. With a key, the client need not know. */
+const isOutcomeUnknown = (
+  { method, headers }: IncomingMessage,
+  error: unknown,
+): boolean =>
+  (error instanceof Errors.RequestTimeoutError ||
+    error instanceof Errors.RequestRejectedError) &&
+  method !== "GET" &&
+  method !== "HEAD" &&
+  headers["idempotency-key"] === undefined;
+
 /** @returns the problem that was sent, and whether it was unexpected */
 export function sendProblem(
   req: IncomingMessage,
@@ -143,7 +156,8 @@ export function sendProblem(
   requestId: string,
   traceId?: string,
 ): { problem: Problem; unexpected: boolean } {
-  const { problem, headers, unexpected } = problemOf(error, requestId, traceId);
+  const told = isOutcomeUnknown(req, error) ? new CommitUnknownError() : error;
+  const { problem, headers, unexpected } = problemOf(told, requestId, traceId);
   if (res.headersSent) {
     res.destroy();
     return { problem, unexpected };

@@ -97,9 +97,10 @@ export const mutants: readonly Mutant[] = [
     what: "a transaction commits after its function has caught the error of a collected write",
     edits: [
       {
-        file: "mixins/mongo/collected-writes.ts",
-        find: "this.#take());\n    this.#sending = undefined;",
-        replace: "this.#take()).finally(() => (this.#sending = undefined));",
+        file: "mixins/mongo/attempt.ts",
+        find: "    const { error, wasTold } = this.#failure;",
+        replace:
+          "    const { error, wasTold } = this.#failure;\n    this.#failure = undefined;",
       },
     ],
     noticedBy: { test: "test/integration/backbone/collected-writes.test.ts" },

@@ -278,7 +278,7 @@ describe("simultaneous transactions that only collect writes", () => {
       ),
     );
     expect(results.map((one) => one.status === "rejected" && one.reason.code)).toEqual(
-      twenty.map(() => 100),
+      twenty.map(() => "COMMIT_UNKNOWN"),
     );
     expect(await count("outbox")).toBe(20);
   });

@@ -76,10 +76,10 @@ const post = await setUp(async (defer) => {
 });
 
 describe("a request that takes longer than REQUEST_TIMEOUT_MS", () => {
-  it("is given up", async () => {
+  it("is given up, without the advice to repeat what may have been saved", async () => {
     const answer = await post("/questions", "application/json", "{}");
     expect(answer.status).toBe(503);
-    expect(await answer.json()).toMatchObject({ code: "UNAVAILABLE" });
+    expect(await answer.json()).toMatchObject({ code: "COMMIT_UNKNOWN" });
   });
 
   it.each(["application/octet-stream", "application/json"])(

@@ -1,0 +1,95 @@
+/**
+ * The driver's collection as services get it. Filters keep their conditions, and an operation with a transaction's
+ * session goes through that attempt. This is done here, because programs also pass `tx.session` themselves.
+ */
+import type { AbstractCursor, Collection, Document } from "mongodb";
+import { partOf } from "../values/part-of.ts";
+import { findAttempt, type TransactionAttempt } from "./attempt.ts";
+import {
+  keepBulkFilters,
+  keepConditions,
+  keepFilters,
+  keepMatches,
+  keepPulls,
+} from "./filters.ts";
+
+type Prepare = (argument: unknown, collection: string) => unknown;
+type Method = (...args: unknown[]) => unknown;
+
+const identity: Prepare = (argument) => argument;
+const BY_FILTER = [keepConditions, identity];
+const UPDATE = [keepConditions, keepPulls, keepFilters];
+const REPLACE = [keepConditions, identity, identity];
+
+/** The arguments of each method. The last one is its options. */
+const METHODS: Record<string, readonly Prepare[]> = {
+  aggregate: [keepMatches, identity],
+  bulkWrite: [keepBulkFilters, identity],
+  count: BY_FILTER,
+  countDocuments: BY_FILTER,
+  deleteMany: BY_FILTER,
+  deleteOne: BY_FILTER,
+  distinct: [identity, ...BY_FILTER],
+  find: BY_FILTER,
+  findOne: BY_FILTER,
+  findOneAndDelete: BY_FILTER,
+  findOneAndReplace: REPLACE,
+  findOneAndUpdate: UPDATE,
+  insertMany: [identity, identity],
+  insertOne: [identity, identity],
+  replaceOne: REPLACE,
+  updateMany: UPDATE,
+  updateOne: UPDATE,
+};
+/** The methods that return a cursor, and the cursor's method that takes their first argument later. */
+const CURSORS: Record<string, string> = { find: "filter", aggregate: "addStage" };
+
+const guardedOnes = new WeakSet<object>();
+
+/** The original becomes the prototype and stays as it is, because its methods call each other. */
+export function guard<T extends Document>(collection: Collection<T>): Collection<T> {
+  if (guardedOnes.has(collection)) return collection;
+  const { namespace, collectionName } = collection;
+  const guarded = Object.create(collection) as Collection<T>;
+  guardedOnes.add(guarded);
+  for (const [name, prepare] of Object.entries(METHODS)) {
+    // A pipeline can read other collections.
+    const namespaces = name === "aggregate" ? "all" : [namespace];
+    const builder = CURSORS[name];
+    define(guarded, name, (...given) => {
+      const args = given.map((one, place) => prepare[place]?.(one, collectionName));
+      const attempt = findAttempt(partOf(args[prepare.length - 1], "session"));
+      const call = <R>(): R => Reflect.get(collection, name).apply(collection, args);
+      if (!builder) return attempt ? attempt.run(namespaces, call) : call();
+      const cursor: AbstractCursor = call();
+      const build: Method = Reflect.get(cursor, builder);
+      define(cursor, builder, (one) =>
+        build.call(cursor, prepare[0]?.(one, collectionName)),
+      );
+      return attempt ? queueReads(cursor, attempt, namespaces) : cursor;
+    });
+  }
+  return guarded;
+}
+
+/**
+ * Each batch is one operation, so the body of a loop over the cursor can use the transaction. Only the first batch waits
+ * for collected writes: a loop that collects a write for each document must not send each of them.
+ */
+function queueReads(
+  cursor: AbstractCursor,
+  attempt: TransactionAttempt,
+  namespaces: readonly string[] | "all",
+): AbstractCursor {
+  const { hasNext, next } = cursor;
+  const fetch = async (): Promise<boolean> =>
+    cursor.bufferedCount() > 0 ||
+    attempt.run(cursor.id ? [] : namespaces, () => hasNext.call(cursor));
+  const read = async (): Promise<unknown> => ((await fetch()) ? next.call(cursor) : null);
+  // A cursor's other ways to read use these.
+  return Object.assign(cursor, { hasNext: fetch, next: read, tryNext: read });
+}
+
+function define(target: object, name: string, value: Method): void {
+  Object.defineProperty(target, name, { value, configurable: true, writable: true });
+}

@@ -1,0 +1,252 @@
+/** What the runner makes of ordinary slips, and of a commit that fails. */
+import { setImmediate as turn } from "node:timers/promises";
+import { beforeEach, describe, expect, it } from "@jest/globals";
+import { MongoClient } from "mongodb";
+import { CommitUnknownError, outboxMixin, TransactionEndedError } from "#backbone";
+import { isPassing, matching, readTogether } from "#backbone/support";
+import { isolate } from "#backbone/testing";
+import { withTransaction } from "../../../mixins/mongo/transaction.ts";
+import { withFailCommand } from "../../../proof/world/fail-point.ts";
+import { testServers } from "../../../proof/world/servers.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const appName = `runner-${crypto.randomUUID()}`;
+const { client, service } = await setUp(async (defer) => {
+  const client = new MongoClient(testServers().mongoUrl, { appName });
+  defer(() => client.close());
+  const schema = { name: "shop", mixins: [outboxMixin()] };
+  const service = await isolate(schema, { mongoClient: client });
+  defer(() => service.stop());
+  return { client, service };
+});
+const { db, inTransaction } = service.broker.backbone.store("shop", {});
+const LINES = ["bolt", "nut", "washer"];
+const stock = db.collection("stock");
+const taken = async () =>
+  (await stock.find().sort({ _id: 1 }).toArray()).map((one) => one.taken);
+const take = (tx, _id) =>
+  tx.collection("stock").updateOne({ _id }, { $inc: { taken: 1 } });
+
+beforeEach(async () => {
+  await Promise.all([stock.deleteMany({}), db.collection("outbox").deleteMany({})]);
+  await stock.insertMany(LINES.map((_id) => ({ _id, taken: 0, bins: [{ bin: 1 }] })));
+});
+
+describe("operations that are not awaited one by one", () => {
+  it("take effect once, although a branch outlives an attempt that met a conflict", async () => {
+    const second = Promise.withResolvers();
+    const branches = [];
+    await inTransaction(async (tx) => {
+      await tx.collection("stock").findOne({});
+      if (branches.length > 0) second.resolve();
+      else await stock.updateOne({ _id: "bolt" }, { $set: { moved: true } });
+      branches.push(second.promise.then(() => take(tx, "nut")));
+      await Promise.all([take(tx, "bolt"), branches.at(-1), take(tx, "washer")]);
+    });
+    expect(await taken()).toEqual([1, 1, 1]);
+    await expect(branches[0]).rejects.toBeInstanceOf(TransactionEndedError);
+  });
+
+  it("are committed if only the await is missing", async () => {
+    await inTransaction(async (tx) => {
+      for (const line of LINES) take(tx, line);
+    });
+    expect(await taken()).toEqual([1, 1, 1]);
+  });
+
+  it("commit nothing if code still waits for them", async () => {
+    const ended = inTransaction(async (tx) => {
+      await take(tx, "bolt");
+      take(tx, "nut")
+        .then(turn)
+        .then(() => take(tx, "washer"))
+        .catch(() => {});
+    });
+    await expect(ended).rejects.toThrow("instead of forEach");
+    expect(await taken()).toEqual([0, 0, 0]);
+  });
+
+  it("in a forEach are refused without an unhandled rejection", async () => {
+    const ended = inTransaction(async (tx) =>
+      LINES.forEach(async (line) => {
+        await take(tx, line);
+        tx.publish("line.taken", { line });
+      }),
+    );
+    await expect(ended).rejects.toBeInstanceOf(TransactionEndedError);
+    expect([await taken(), await service.published()]).toEqual([[0, 0, 0], []]);
+  });
+
+  it("may be made in a cursor's loop and in its map", async () => {
+    await inTransaction(async (tx) => {
+      const all = () => tx.collection("stock").find({}, { batchSize: 2 });
+      for await (const { _id } of all()) await take(tx, _id);
+      await all()
+        .map(({ _id }) => take(tx, _id))
+        .toArray();
+    });
+    expect(await taken()).toEqual([2, 2, 2]);
+  });
+});
+
+it.each([
+  ["publish", (tx) => tx.publish("order.placed", {})],
+  ["a write", (tx) => take(tx, "bolt")],
+  ["a cursor", (tx) => tx.collection("stock").find({}).toArray()],
+  ["afterCommit", (tx) => tx.afterCommit(() => {})],
+  ["the session", (tx) => tx.session],
+])("%s throws after the transaction", async (_, use) => {
+  const tx = await inTransaction(async (tx) => tx);
+  await expect(async () => use(tx)).rejects.toBeInstanceOf(TransactionEndedError);
+});
+
+describe("a caught error", () => {
+  it("of a duplicate key ends the transaction at once, with the remedy", async () => {
+    let runs = 0;
+    const ended = inTransaction(async (tx) => {
+      runs++;
+      await take(tx, "nut");
+      await tx
+        .collection("stock")
+        .insertOne({ _id: "bolt" })
+        .catch(() => {});
+    });
+    await expect(ended).rejects.toMatchObject({
+      code: 11_000,
+      message: expect.stringContaining("remedy: use updateOne with upsert"),
+    });
+    expect([runs, await taken()]).toEqual([1, [0, 0, 0]]);
+  });
+
+  it("may be replaced by the function's own, unless another attempt can succeed", async () => {
+    const refuse = () => Promise.reject(new Error("It is taken."));
+    await expect(
+      inTransaction((tx) =>
+        tx.collection("stock").insertOne({ _id: "bolt" }).catch(refuse),
+      ),
+    ).rejects.toThrow("It is taken.");
+    await Promise.all(
+      LINES.map(() => inTransaction((tx) => take(tx, "bolt").catch(refuse))),
+    );
+    expect(await taken()).toEqual([3, 0, 0]);
+  });
+
+  it("does no harm if the driver has sent nothing", async () => {
+    await inTransaction(async (tx) => {
+      await tx
+        .collection("stock")
+        .insertMany([])
+        .catch(() => {});
+      await take(tx, "bolt");
+    });
+    expect(await taken()).toEqual([1, 0, 0]);
+  });
+});
+
+describe("undefined", () => {
+  const none = { _id: undefined };
+  const more = { $inc: { taken: 1 } };
+
+  it("in a filter matches no other rows, in a transaction and outside", async () => {
+    const before = await stock.find().toArray();
+    const tryAll = async (rows) => {
+      expect([
+        await rows.findOne(none),
+        await rows.findOneAndUpdate({ $or: [none] }, more),
+        await rows.countDocuments({ bins: { $elemMatch: { bin: undefined } } }),
+        await rows.find({}).filter(none).toArray(),
+      ]).toEqual([null, null, 0, []]);
+      await rows.updateMany(none, more);
+      await rows.updateMany({}, { $pull: { bins: { bin: undefined } } });
+      await rows.updateMany(
+        {},
+        { $set: { "bins.$[b].bin": 2 } },
+        { arrayFilters: [{ "b.bin": undefined }] },
+      );
+      await rows.bulkWrite([{ deleteMany: { filter: none } }]);
+      await rows.deleteMany(none);
+    };
+    await tryAll(stock);
+    await inTransaction(async (tx) => {
+      await tryAll(tx.collection("stock"));
+      tx.collection("stock").later.deleteMany(none);
+      expect(await readTogether(tx, { rows: matching("stock", none) })).toEqual({
+        rows: [],
+      });
+    });
+    expect([
+      await stock.distinct("_id", none),
+      await stock.aggregate().match(none).toArray(),
+      await stock.aggregate([{ $facet: { rows: [{ $match: none }] } }]).toArray(),
+    ]).toEqual([[], [], [{ rows: [] }]]);
+    expect(await stock.find().toArray()).toEqual(before);
+  });
+
+  it("is left out of documents, however they are written", async () => {
+    await inTransaction(async (tx) => {
+      const rows = tx.collection("stock");
+      await rows.deleteMany({});
+      await rows.insertOne({ _id: "a", note: undefined });
+      await rows.updateOne({ _id: "a" }, { $set: { filter: { note: undefined } } });
+      rows.later.insertOne({ _id: "b", note: undefined });
+      tx.publish("order.placed", {});
+    });
+    expect(await stock.find().toArray()).toEqual([
+      { _id: "a", filter: {} },
+      { _id: "b" },
+    ]);
+  });
+});
+
+describe("a commit that fails", () => {
+  const failing = (mode, how, work) =>
+    withFailCommand(
+      client,
+      mode,
+      { ...how, failCommands: ["commitTransaction"], appName },
+      work,
+    );
+  const place = (options) =>
+    inTransaction(async (tx) => {
+      await take(tx, "bolt");
+      tx.publish("order.placed", {});
+    }, options);
+
+  it.each([
+    ["has taken effect", { writeConcernError: { code: 64, errmsg: "Timed out" } }],
+    ["has no label", { errorCode: 8 }],
+    ["was aborted", { errorCode: 251 }],
+  ])("and %s ends as committed, once", async (_, how) => {
+    await failing({ times: 3 }, how, place);
+    expect([await taken(), (await service.published()).length]).toEqual([[1, 0, 0], 1]);
+  });
+
+  it("without a certain outcome says so, and no member of a group runs again", async () => {
+    const how = { writeConcernError: { code: 100, errmsg: "Not enough nodes" } };
+    const errors = await failing("alwaysOn", how, () =>
+      Promise.all(LINES.map(() => place({ group: "one" }).catch((error) => error))),
+    );
+    for (const error of errors)
+      expect([
+        error instanceof CommitUnknownError,
+        error.cause.code,
+        isPassing(error),
+      ]).toEqual([true, 100, true]);
+    await place();
+    expect(await taken()).toEqual([4, 0, 0]);
+  });
+});
+
+it("a signal ends a function that hangs, and frees its documents", async () => {
+  const stop = new AbortController();
+  const hang = async (session) => {
+    await stock.updateOne({ _id: "bolt" }, { $inc: { taken: 10 } }, { session });
+    stop.abort(new Error("Too slow."));
+    await new Promise(() => {});
+  };
+  await expect(withTransaction(client, hang, { signal: stop.signal })).rejects.toThrow(
+    "Too slow.",
+  );
+  await inTransaction((tx) => take(tx, "bolt"));
+  expect(await taken()).toEqual([1, 0, 0]);
+});
