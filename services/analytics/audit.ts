@@ -29,6 +29,8 @@ const SHOWN = {
   "saga.resumed": ["subject", "reason"],
   "saga.compensated": ["subject", "reason"],
   "intervention.made": ["step", "subject", "paymentId", "refundId", "reason"],
+  "statement.withdrawn": ["statementId"],
+  "transfer.decided": ["transferId", "decision", "day", "amount", "currency"],
   "document.created": ["documentId", "title", "audience"],
   "document.revised": ["documentId", "title", "revision"],
   "document.updated": ["documentId", "title", "audience"],

@@ -11,9 +11,10 @@ import type { Payer } from "../../services/billing/payers/account.ts";
 import { Book, type Debt } from "../../services/billing/payers/book.ts";
 import { accountOf } from "../../services/billing/payers/find.ts";
 import { newItem } from "../../services/billing/payers/item.ts";
-import { partsOf, returnedBy } from "../../services/billing/statements/matching.ts";
+import { partsOf } from "../../services/billing/statements/matching.ts";
 import type { TransferDoc } from "../../services/billing/statements/model.ts";
 import { namedBy, numbersIn } from "../../services/billing/statements/named.ts";
+import { returnedBy } from "../../services/billing/statements/returns.ts";
 
 describe("a book", () => {
   const step = fc.record({

@@ -10,7 +10,7 @@ import { Currency } from "../payments/schemas.ts";
 export const billStates = stateMachine(["ordered", "open", "void"], {
   ordered: ["open", "void"],
   open: ["paid", "void"],
-  paid: [],
+  paid: ["open"],
   void: [],
 });
 export const billStateMachines = { "the bill of a job on account": billStates };

@@ -92,8 +92,13 @@ export const entryOfCost = (bill: BillDoc, before: number): Entry =>
 
 /** @param debitedOn default: today */
 export const entryOfSettling = (bill: BillDoc, debitedOn?: string): Entry => ({
-  ...entry(bill, `job.settled/${bill._id}`, -bill.amount),
+  ...entry(bill, `job.settled/${bill._id}/${bill.version}`, -bill.amount),
   ...(debitedOn && { movedOn: debitedOn > bill.costOn ? debitedOn : bill.costOn }),
+});
+
+export const entryOfReopening = (bill: BillDoc, debitedOn?: string): Entry => ({
+  ...entryOfSettling(bill, debitedOn),
+  ...entry(bill, `job.reopened/${bill._id}/${bill.version}`, bill.amount),
 });
 
 export const viewBill = viewOf(BillSchema);

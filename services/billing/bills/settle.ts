@@ -7,9 +7,9 @@ import type { AccountDoc } from "../payouts/run.ts";
 import { sumOf } from "../statements/credit.ts";
 import type { TransferDoc } from "../statements/model.ts";
 import { TRANSFERS } from "../statements/repository.ts";
-import { PAIR } from "./debits.ts";
+import { PAIR, pairJob } from "./debits.ts";
 import { BillNotDebitedError, BillNotOpenError } from "./errors.ts";
-import { type BillDoc, entryOfSettling } from "./model.ts";
+import { type BillDoc, entryOfReopening, entryOfSettling } from "./model.ts";
 import { BILLS, saveBill } from "./repository.ts";
 
 /** Outgoing money since the order, without the costs of bills. Settled bills have taken theirs out. */
@@ -48,6 +48,36 @@ export async function settleByHand(tx: Tx<"billing">, bill: BillDoc): Promise<Bi
   return settle(tx, bill);
 }
 
+/** Opens the bills that these transfers have settled. */
+export async function reopenBills(
+  tx: Tx<"billing">,
+  buildingId: string,
+  transferIds: string[],
+): Promise<void> {
+  const debits = await tx
+    .collection<PostingDoc>(POSTINGS)
+    .find({ "subject.id": { $in: transferIds }, account: outgoing(buildingId) })
+    .toArray();
+  const days = new Map(debits.map(({ entryId, day }) => [entryId, day]));
+  const bills = tx.collection<BillDoc>(BILLS);
+  const paid = await bills
+    .find({ buildingId, paidBy: { $in: [...days.keys()] } })
+    .toArray();
+  for (const bill of paid) {
+    const { _id, paidBy = "" } = bill;
+    await bills.updateOne(
+      { _id },
+      {
+        $set: { status: "open", updatedAt: tx.now },
+        $unset: { paidBy: "" },
+        $inc: { version: 1 },
+      },
+    );
+    await postEntry(tx, entryOfReopening(bill, days.get(paidBy)));
+    await tx.schedule(pairJob(buildingId, paidBy));
+  }
+}
+
 /** The amount alone is no proof: a provider would go unpaid because of a standing order to somebody else. */
 async function debitOf(
   tx: Tx<"billing">,
@@ -65,11 +95,12 @@ async function debitOf(
     const transfer = await tx
       .collection<TransferDoc>(TRANSFERS)
       .findOne({ _id: debit.subject.id });
-    const text = (transfer?.text ?? debit.text ?? "").replace(/\s/g, "").toUpperCase();
+    if (transfer?.status !== "outgoing") continue;
+    const text = transfer.text.replace(/\s/g, "").toUpperCase();
     // The provider's account proves nothing for a transfer that names another job.
     const isNamed = /JOB[0-9A-F]{8}/.test(text)
       ? text.includes(bill.reference)
-      : payee !== null && transfer?.iban === payee.iban;
+      : payee !== null && transfer.iban === payee.iban;
     if (
       isNamed &&
       !(await tx.collection<BillDoc>(BILLS).findOne({ paidBy: debit.entryId }))

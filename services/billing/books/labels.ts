@@ -15,6 +15,12 @@ const LABELS: readonly (readonly [starts: readonly string[], Label])[] = [
     ["payment.returned", "transfer.returned"],
     { en: "Returned payment", de: "Rückbuchung", uk: "Відкликаний платіж" },
   ],
+  [["transfer.fee"], { en: "Bank's fee", de: "Bankgebühr", uk: "Комісія банку" }],
+  [["transfer.cash"], { en: "Cash", de: "Bargeld", uk: "Готівка" }],
+  [
+    ["transfer.withdrawn"],
+    { en: "Withdrawn statement", de: "Zurückgezogener Auszug", uk: "Відкликана виписка" },
+  ],
   [
     ["payment.fee", "dispute.fee", "provider.fee"],
     {

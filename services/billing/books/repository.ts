@@ -25,3 +25,12 @@ export const reverseReceipts = (
       $inc: { version: 1 },
     },
   );
+
+/** For receipts whose return by the bank was a mistake. */
+export const restoreReceipts = (tx: Tx<"billing">, ids: readonly string[]) =>
+  tx
+    .collection<ReceiptDoc>(RECEIPTS)
+    .updateMany(
+      { _id: { $in: [...ids] } },
+      { $set: { status: "booked", updatedAt: tx.now }, $inc: { version: 1 } },
+    );

@@ -42,6 +42,20 @@ export function isPayout(payout: ProviderPayoutDoc, entry: BankCredit): boolean 
   );
 }
 
+const postPayout = (
+  tx: Tx<"billing">,
+  cause: string,
+  { _id: id, buildingId, amount, currency, day }: BankCredit,
+): Promise<boolean> =>
+  postEntry(tx, {
+    cause: `${cause}/${id}`,
+    lines: [debit(unallocated(buildingId), amount), credit(payoutsInTransit, amount)],
+    subject: { type: "transfer", id },
+    currency,
+    buildingId,
+    movedOn: day,
+  });
+
 /**
  * Books the credits that are payouts from `unallocated`, where the caller posts every credit, to `payouts_in_transit`.
  * A batch without one costs a single query.
@@ -62,20 +76,30 @@ export async function bookPayoutsOnStatement(
   for (const payout of waiting) {
     const entry = entries.find((one) => !found.has(one._id) && isPayout(payout, one));
     if (!entry) continue;
-    const { _id: id, buildingId, amount, currency, day } = entry;
-    found.set(id, payout._id);
+    found.set(entry._id, payout._id);
     await payouts.updateOne(
       { _id: payout._id },
       { $set: { status: "arrived", updatedAt: tx.now }, $inc: { version: 1 } },
     );
-    await postEntry(tx, {
-      cause: `provider.payout_arrived/${payout._id}`,
-      lines: [debit(unallocated(buildingId), amount), credit(payoutsInTransit, amount)],
-      subject: { type: "transfer", id },
-      currency,
-      buildingId,
-      movedOn: day,
-    });
+    await postPayout(tx, `provider.payout_arrived/${payout._id}`, entry);
   }
   return found;
+}
+
+/** The credit is withdrawn, so its payout is in transit until another statement shows it. */
+export async function releasePayout(
+  tx: Tx<"billing">,
+  payoutId: string,
+  entry: BankCredit,
+): Promise<void> {
+  await tx
+    .collection<ProviderPayoutDoc>(PROVIDER_PAYOUTS)
+    .updateOne(
+      { _id: payoutId, status: "arrived" },
+      { $set: { status: "in_transit", updatedAt: tx.now }, $inc: { version: 1 } },
+    );
+  await postPayout(tx, `provider.payout_withdrawn/${payoutId}`, {
+    ...entry,
+    amount: -entry.amount,
+  });
 }

@@ -30,6 +30,7 @@ import {
 } from "../payments/schemas.ts";
 import {
   statementActions,
+  statementEvents,
   statementSchemas,
   statementStateMachines,
 } from "../statements/contract.ts";
@@ -48,6 +49,7 @@ import { invoiceStates } from "./states.ts";
 
 export const invoicingEvents = {
   ...feeEvents,
+  ...statementEvents,
   "invoice.created": event({
     invoiceId: Id,
     kind: KindSchema,

@@ -13,6 +13,8 @@ type Stored<View> = ResourceDoc & Omit<View, "id" | keyof ResourceDoc>;
 export interface ItemDoc extends Stored<Static<typeof ItemSchema>> {
   /** The payer's bank account, from a statement. */
   iban: string | null;
+  /** The day on which the bank has taken it back. */
+  returnedOn?: string;
 }
 export type AllocationDoc = Stored<Static<typeof AllocationSchema>>;
 

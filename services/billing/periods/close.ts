@@ -2,7 +2,7 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { findSettings } from "../invoicing/repository.ts";
 import type { TransferDoc } from "../statements/model.ts";
-import { TRANSFERS } from "../statements/repository.ts";
+import { lockBankAccount, TRANSFERS } from "../statements/repository.ts";
 import { dayAfter, dayIn } from "./calendar.ts";
 import { PeriodClosedError, PeriodNotOverError, PeriodUnbookedError } from "./errors.ts";
 import { PERIODS, type PeriodDoc, savePeriod } from "./repository.ts";
@@ -20,6 +20,7 @@ export async function closeUntil(
     .collection<PeriodDoc>(PERIODS)
     .findOne({ buildingId }, { sort: { until: -1 } });
   if (last && until <= last.until) throw new PeriodClosedError(last.until);
+  await lockBankAccount(tx, buildingId);
   // A manager who uploads the month's statement and closes at once expects it in that month.
   const unbooked = await tx
     .collection<TransferDoc>(TRANSFERS)

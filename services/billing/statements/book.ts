@@ -19,7 +19,16 @@ export function entryOfArrival(transfer: TransferDoc): Entry {
 }
 
 export interface Decided {
-  what: "matched" | "repaid" | "confirmed" | "spent" | "returned" | "released";
+  what:
+    | "matched"
+    | "repaid"
+    | "confirmed"
+    | "spent"
+    | "returned"
+    | "fee"
+    | "cash"
+    | "released"
+    | "withdrawn";
   /** Where the money goes from `unallocated`; it comes back from there if the amount has the other sign. */
   account: Account;
   amount: number;
@@ -30,7 +39,7 @@ export interface Decided {
   name?: string;
 }
 
-/** The transfer's version distinguishes repeated decisions. Only taking one back happens today. */
+/** The transfer's version distinguishes repeated decisions. */
 export function entryOfDecision(transfer: TransferDoc, decided: Decided): Entry {
   const { _id, version, buildingId, currency, day } = transfer;
   const {
@@ -47,6 +56,6 @@ export function entryOfDecision(transfer: TransferDoc, decided: Decided): Entry 
     currency,
     buildingId,
     ...(decided.name && !decided.subject && { caption: { name: decided.name } }),
-    ...(what !== "released" && { movedOn: day }),
+    movedOn: day,
   };
 }

@@ -11,9 +11,6 @@ import type { TransferDoc } from "./model.ts";
 import { type Named, namedBy, numbersIn, referencesOf } from "./named.ts";
 import { TRANSFERS } from "./repository.ts";
 
-/** Bounds the work for a reversal of an amount that thousands have paid. */
-const MAX_RETURNABLE = 50;
-
 /** The accounts that have a transfer's IBAN. Pure. */
 export const accountIdsOf = (book: Book, { iban }: TransferDoc): string[] =>
   iban === null
@@ -97,29 +94,4 @@ async function takenBy(
   return new Set(
     found.flatMap((one) => (neighbours.includes(one.buildingId) ? one.key : [])),
   );
-}
-
-/** The newest credits of a debit's amount. @param isAlike only those that have something else in common with it */
-export function returnableBy(
-  tx: Writer,
-  { buildingId, amount, currency, day, iban, text, references, booking }: TransferDoc,
-  isAlike: boolean,
-): Promise<TransferDoc[]> {
-  const alike = [
-    { references: { $in: references } },
-    ...(iban ? [{ iban }] : []),
-    ...(text ? [{ text }] : []),
-    ...(booking?.reference ? [{ "booking.reference": booking.reference }] : []),
-  ];
-  return tx
-    .collection<TransferDoc>(TRANSFERS)
-    .find(
-      {
-        ...{ buildingId, currency, amount: -amount, day: { $lte: day } },
-        status: { $in: ["open", "matched", "ignored"] },
-        ...(isAlike && { $or: alike }),
-      },
-      { sort: { day: -1 }, limit: MAX_RETURNABLE },
-    )
-    .toArray();
 }

@@ -2,7 +2,7 @@
 
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
-import { action } from "#shared/contract";
+import { action, event } from "#shared/contract";
 import {
   byId,
   closed,
@@ -13,10 +13,11 @@ import {
   nullable,
   oneOf,
   resource,
+  Time,
 } from "#shared/fields";
 import { FileName, Sha256 } from "#shared/files/file-links";
 import { tableOptions, tableResult } from "#shared/tables/schemas";
-import { Day } from "../invoicing/schemas.ts";
+import { Day, Reason } from "../invoicing/schemas.ts";
 import { Amount, Currency } from "../payments/schemas.ts";
 import { transferStates } from "./states.ts";
 
@@ -73,6 +74,19 @@ export const StatementSchema = Type.Object({
     }),
   ),
   reading: Type.Optional(ReadingSchema),
+  withdrawal: Type.Optional(
+    Type.Object({
+      at: Time,
+      reason: Type.String(),
+      isDone: described(Type.Boolean(), "false: its entries are still being undone."),
+    }),
+  ),
+  uploadAgain: Type.Optional(
+    described(
+      Type.Boolean(),
+      "Some of its entries may not be booked. Importing the same file again books them.",
+    ),
+  ),
   table: tableResult.table,
   leftOut: Type.Optional(tableResult.leftOut),
   leftOutCount: Type.Optional(tableResult.leftOutCount),
@@ -126,6 +140,12 @@ export const TransferSchema = Type.Object({
         "The debit that has taken it back, or the credit that it takes back.",
       ),
     ),
+  ),
+  fee: Type.Optional(
+    described(Amount, "The bank's fee in a debit that takes back a credit."),
+  ),
+  isCash: Type.Optional(
+    described(Type.Boolean(), "It is the building's cash, paid in or taken out."),
   ),
   held: Type.Optional(
     described(
@@ -187,6 +207,19 @@ export const statementSchemas = {
   BankTransfer: TransferSchema,
 };
 
+export const statementEvents = {
+  "statement.withdrawn": event({ buildingId: Id, statementId: Id }),
+  /** A manager has said what a transfer is, or has taken that back. */
+  "transfer.decided": event({
+    buildingId: Id,
+    transferId: Id,
+    day: Day,
+    amount: Amount,
+    currency: Currency,
+    decision: oneOf("match", "assign", "confirm", "return", "cash", "ignore", "release"),
+  }),
+};
+
 const importOptions = {
   dryRun: Type.Optional(
     described(Type.Boolean(), "Answer what would be imported, and store nothing."),
@@ -224,6 +257,14 @@ export const statementActions = {
     params: byId,
     result: StatementSchema,
     rest: { method: "GET", path: "/statements/{id}" },
+  }),
+  withdrawStatement: action({
+    summary:
+      "Withdraw a statement that was imported by mistake. Its entries are undone on their own days, unless another statement has them too",
+    access: "manager",
+    params: { id: Id, reason: Reason },
+    result: StatementSchema,
+    rest: command("/statements/{id}/withdraw"),
   }),
   listTransfers: action({
     summary: "The entries of a building's bank account; `open` ones await a decision",
@@ -276,11 +317,20 @@ export const statementActions = {
     rest: command("/transfers/{id}/confirm"),
   }),
   returnTransfer: action({
-    summary: "Say which credit a debit takes back. What that has paid is open again",
+    summary:
+      "Say which credit a debit takes back. What that has paid is open again, and the rest of the debit is the bank's fee",
     access: "manager",
     params: { id: Id, creditId: Id },
     result: TransferSchema,
     rest: command("/transfers/{id}/return"),
+  }),
+  bookTransferAsCash: action({
+    summary:
+      "Say that a credit is the building's cash that was paid in, or a debit cash that was taken out",
+    access: "manager",
+    params: byId,
+    result: TransferSchema,
+    rest: command("/transfers/{id}/cash"),
   }),
   ignoreTransfer: action({
     summary: "Mark a transfer as unrelated to any payer. A debit becomes outgoing money",

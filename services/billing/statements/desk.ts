@@ -1,8 +1,8 @@
 /** Carries out decisions about transfers, whether a person or the matching has made them, and saves them together. */
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import { bank, outgoing } from "../accounts.ts";
-import { reverseReceipts } from "../books/repository.ts";
+import { bank, cash, outgoing } from "../accounts.ts";
+import { restoreReceipts, reverseReceipts } from "../books/repository.ts";
 import type { InvoiceDoc } from "../invoicing/model.ts";
 import { INVOICES } from "../invoicing/repository.ts";
 import { type Entry, postEntries } from "../ledger.ts";
@@ -24,6 +24,15 @@ import type { Expected } from "./expected.ts";
 import type { Part } from "./matching.ts";
 import type { TransferDoc } from "./model.ts";
 import { TRANSFERS } from "./repository.ts";
+import { feeBetween } from "./returns.ts";
+
+const UNDECIDED = {
+  status: "open",
+  invoiceId: null,
+  parts: [],
+  confirms: [],
+  pairId: null,
+} satisfies Partial<TransferDoc>;
 
 export class Desk {
   readonly book: Book;
@@ -54,14 +63,9 @@ export class Desk {
     const transfer = this.transfers.put({ ...before, ...changes, ...stamp });
     if (before.status === "new") this.#arrivals.push(entryOfArrival(transfer));
     else if ((before.status === "outgoing") !== (transfer.status === "outgoing")) {
-      const isSpent = transfer.status === "outgoing";
-      const { buildingId, amount } = transfer;
-      const decided: Decided = {
-        what: isSpent ? "spent" : "released",
-        account: outgoing(buildingId),
-        amount: isSpent ? amount : -amount,
-      };
-      this.#decisions.push({ transfer, decided });
+      if (transfer.status === "outgoing")
+        this.#post(transfer, "spent", outgoing, transfer.amount);
+      else this.#post(transfer, "released", outgoing, -transfer.amount);
     }
     return transfer;
   }
@@ -120,9 +124,8 @@ export class Desk {
       accountId ? { accountId, amount: Math.abs(amount) } : [],
     );
     const transfer = this.#change(id, { status: "matched", confirms, parts });
-    const { buildingId, amount, iban } = transfer;
-    const decided = { what: "confirmed", account: bank(buildingId), amount } as const;
-    this.#decisions.push({ transfer, decided });
+    const { amount, iban } = transfer;
+    this.#post(transfer, "confirmed", bank, amount);
     if (parts.length === 0) return;
     for (const item of await loadItems(this.#tx, book, { _id: { $in: confirms } })) {
       book.items.put({ ...item, transferId: id, iban });
@@ -130,14 +133,35 @@ export class Desk {
     }
   }
 
-  /** A debit takes back a credit: its receipts are undone, and what they have paid is open again. */
+  /** A credit is cash that was paid into the bank, a debit cash that was taken from it. */
+  moveCash(id: string): void {
+    const transfer = this.#change(id, { status: "matched", parts: [], isCash: true });
+    this.#post(transfer, "cash", cash, transfer.amount);
+  }
+
+  /** A debit takes back a credit: its receipts are undone, and what they have paid is open again. A fee is an expense. */
   async takeBack(debitId: string, creditId: string): Promise<void> {
+    const { book, transfers } = this;
     const items = await this.#itemsOf(creditId);
+    const fee = feeBetween(transfers.get(debitId), transfers.get(creditId));
     this.#change(creditId, { status: "returned", invoiceId: null, pairId: debitId });
-    const parts = items.map(({ accountId, amount }) => ({ accountId, amount }));
-    const debit = this.#change(debitId, { status: "matched", pairId: creditId, parts });
-    for (const [index, item] of items.entries())
+    const debit = this.#change(debitId, {
+      status: "matched",
+      pairId: creditId,
+      parts: items.map(({ accountId, amount }) => ({ accountId, amount })),
+      reopened: items.flatMap(({ _id }) =>
+        book
+          .allocationsOf(_id)
+          .toReversed()
+          .map(({ target }) => target.id),
+      ),
+      ...(fee > 0 && { fee }),
+    });
+    for (const [index, item] of items.entries()) {
+      book.items.put({ ...item, returnedOn: debit.day });
       this.#undo(debit, "returned", item, index);
+    }
+    if (fee > 0) this.#post(debit, "fee", outgoing, -fee);
     const manual = items.flatMap(({ _id, isManual }) => (isManual ? _id : []));
     if (manual.length > 0) await reverseReceipts(this.#tx, manual);
   }
@@ -145,34 +169,33 @@ export class Desk {
   /** Undoes the decision. Of a credit and the debit that took it back, both wait again. */
   async release(id: string): Promise<void> {
     const { book } = this;
-    const { pairId, confirms = [], buildingId, amount } = this.transfers.get(id);
-    const open = {
-      status: "open" as const,
-      invoiceId: null,
-      parts: [],
-      confirms: [],
-      pairId: null,
-    };
+    const { pairId, confirms = [], amount, isCash } = this.transfers.get(id);
     if (pairId) {
-      await loadInto(this.#tx, TRANSFERS, this.transfers, { _id: pairId });
-      for (const one of [id, pairId]) this.#change(one, open);
-      return;
+      await this.#undoReturn(id, pairId);
+      return this.release(amount > 0 ? id : pairId);
     }
     const items = await this.#itemsOf(id);
-    const transfer = this.#change(id, open);
-    if (confirms.length > 0) {
-      const decided = {
-        what: "released",
-        account: bank(buildingId),
-        amount: -amount,
-      } as const;
-      this.#decisions.push({ transfer, decided });
-    }
+    const transfer = this.#change(id, { ...UNDECIDED, ...(isCash && { isCash: false }) });
+    if (confirms.length > 0) this.#post(transfer, "released", bank, -amount);
+    if (isCash) this.#post(transfer, "released", cash, -amount);
     for (const [index, item] of items.entries()) {
       if (!item.isManual) this.#undo(transfer, "released", item, index);
       book.items.put({ ...book.items.get(item._id), transferId: null, iban: null });
       await this.#unlearn(item);
     }
+  }
+
+  /** Undoes the decision and the arrival. The other transfer of a return is as it was before the two were paired. */
+  async withdraw(id: string): Promise<void> {
+    const { status, pairId, amount } = this.transfers.get(id);
+    if (status === "new") return;
+    if (pairId) {
+      await this.#undoReturn(id, pairId);
+      const { pairId: _, ...unpaired } = this.transfers.get(pairId);
+      this.transfers.put(unpaired);
+    }
+    await this.release(id);
+    this.#post(this.transfers.get(id), "withdrawn", bank, amount);
   }
 
   async close(): Promise<void> {
@@ -195,6 +218,56 @@ export class Desk {
       .collection<TransferDoc>(TRANSFERS)
       .bulkWrite(transfers.changed.map(replacing));
     await postEntries(this.#tx, [...this.#arrivals, ...entries]);
+  }
+
+  /** Moves an amount from `unallocated` to another account of the building. */
+  #post(
+    transfer: TransferDoc,
+    what: Decided["what"],
+    account: typeof bank,
+    amount: number,
+  ): void {
+    const decided = { what, account: account(transfer.buildingId), amount };
+    this.#decisions.push({ transfer, decided });
+  }
+
+  /** The opposite of `takeBack`: the debit waits, and the credit's receipts pay their invoices again. */
+  async #undoReturn(id: string, pairId: string): Promise<void> {
+    const [tx, { book, transfers }] = [this.#tx, this];
+    await loadInto(tx, TRANSFERS, transfers, { _id: pairId });
+    const [debitId, creditId] =
+      transfers.get(id).amount < 0 ? [id, pairId] : [pairId, id];
+    const { parts = [], reopened = [], fee } = transfers.get(debitId);
+    // A credit that was returned more than once may have older receipts too.
+    const items = (await loadItems(tx, book, { transferId: creditId }))
+      .sort((a, b) => b.updatedAt.getTime() - a.updatedAt.getTime())
+      .slice(0, parts.length);
+    await loadAccounts(
+      tx,
+      book,
+      items.map(({ accountId }) => accountId),
+    );
+    await loadInto(tx, INVOICES, book.invoices, { _id: { $in: reopened } });
+    const invoices = reopened.flatMap((one) => book.invoices.find(one) ?? []);
+    const transfer = this.#change(debitId, { ...UNDECIDED, ...(fee && { fee: 0 }) });
+    this.#change(creditId, {
+      status: items.length > 0 ? "matched" : "open",
+      invoiceId: invoices[0]?._id ?? null,
+      pairId: null,
+    });
+    if (fee) this.#post(transfer, "released", outgoing, fee);
+    for (const [index, { returnedOn: _, ...item }] of items.entries()) {
+      book.items.put(item);
+      const amount = book.restore(item._id, item.amount);
+      const [paid] = invoices.filter(({ _id }) => book.allocate(item._id, _id) > 0);
+      const about = { ...this.#payerOf(item), amount, subject: paid?.subject };
+      this.#decisions.push({
+        transfer,
+        decided: { what: "released", part: index + 1, ...about },
+      });
+    }
+    const manual = items.flatMap(({ _id, isManual }) => (isManual ? _id : []));
+    if (manual.length > 0) await restoreReceipts(tx, manual);
   }
 
   /** Loads a transfer's receipts or repayments with their accounts and allocations. */
@@ -258,7 +331,13 @@ export class Desk {
   /** A wrong match must not decide the next one. */
   async #unlearn({ accountId, iban, transferId }: ItemDoc): Promise<void> {
     if (!iban) return;
-    const others = { accountId, iban, transferId: { $ne: transferId } };
+    const released = this.book.items.changed.flatMap((one) => (one.iban ? [] : one._id));
+    const others = {
+      accountId,
+      iban,
+      transferId: { $ne: transferId },
+      _id: { $nin: released },
+    };
     if (await this.#tx.collection<ItemDoc>(ITEMS).findOne(others)) return;
     const { accounts, now } = this.book;
     const account = accounts.get(accountId);

@@ -32,7 +32,15 @@ export const OtherAccountError = invalid(
 export const OtherFormError = conflict(
   "STATEMENT_OTHER_FORM",
   (day: string) =>
-    `What came on ${day} was imported from a file of another form (CAMT, MT940, or a table with other columns), and would be booked twice. Go on with that form, or export the days after it. Nothing was imported.`,
+    `What came on ${day} was imported from a file of another form (CAMT, MT940, or a table with other columns), and would be booked twice. Go on with that form, export the days after it, or withdraw that file. Nothing was imported.`,
+);
+export const StatementWithdrawnError = conflict(
+  "STATEMENT_WITHDRAWN",
+  "The statement is withdrawn already.",
+);
+export const WithdrawalRunningError = conflict(
+  "STATEMENT_BEING_WITHDRAWN",
+  "The entries of a withdrawn statement are still being undone. Try again in a moment.",
 );
 export const OtherCurrencyError = invalid(
   "CURRENCY_MISMATCH",

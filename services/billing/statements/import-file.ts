@@ -15,7 +15,7 @@ import { type StatementDoc, type TransferDoc, transfersOf } from "./model.ts";
 import { entriesOnce, type Keyed } from "./overlap.ts";
 import { readStatements } from "./read.ts";
 import type { ExportRead, ExportSetting } from "./table/read-export.ts";
-import { withoutTwins } from "./twins.ts";
+import { findTwins } from "./twins.ts";
 
 /** More than fit into the largest CAMT.053 file. */
 export const MAX_TRANSFERS = 100_000;
@@ -50,7 +50,8 @@ async function entriesOf(statements: readonly Statement[]): Promise<Keyed[]> {
   let booked: Keyed[] = [];
   for (const message of MOST_DETAILED_FIRST) {
     const told = all.filter((entry) => entry.message === message && !entry.pending);
-    booked = booked.concat(await withoutTwins(told, booked));
+    const twins = await findTwins(told, booked);
+    booked = booked.concat(told.filter(({ key }) => !twins.has(key)));
   }
   return booked.concat(all.filter(({ pending }) => pending));
 }

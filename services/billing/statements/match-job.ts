@@ -5,13 +5,14 @@ import { findSettings } from "../invoicing/repository.ts";
 import type { SettingsDoc } from "../invoicing/settings.ts";
 import type { Debt } from "../payers/book.ts";
 import { loadDebts } from "../payers/load.ts";
-import { accountIdsOf, loadNamed, returnableBy } from "./clues.ts";
+import { accountIdsOf, loadNamed } from "./clues.ts";
 import { Desk } from "./desk.ts";
 import { type Expected, expectedFor, overlaps } from "./expected.ts";
-import { partsOf, returnedBy, type Twin, twinOfCredit, twinOfDebit } from "./matching.ts";
+import { partsOf, type Twin, twinOfCredit, twinOfDebit } from "./matching.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import type { Named } from "./named.ts";
 import { STATEMENTS, TRANSFERS } from "./repository.ts";
+import { findReturnable, returnedBy } from "./returns.ts";
 
 const KIND = "match-statement";
 const BATCH = 100;
@@ -144,7 +145,7 @@ export async function returnBatch(
   const desk = new Desk(tx);
   desk.transfers.load(debits);
   for (const debit of debits) {
-    const found = await returnableBy(tx, debit, true);
+    const found = await findReturnable(tx, debit, true);
     desk.transfers.load(found);
     const credit = returnedBy(
       debit,
@@ -161,11 +162,12 @@ export const matchStatement: JobKind<"billing", Data> = {
   run:
     async ({ data: { statementId, part, after } }): Promise<Settle<"billing">> =>
     async (tx) => {
-      if (after === undefined && (await matchBatch(tx, statementId)))
-        return tx.schedule(matchJob(statementId, part + 1));
       const statement = await tx
         .collection<StatementDoc>(STATEMENTS)
         .findOne({ _id: statementId });
+      if (statement?.withdrawal) return;
+      if (after === undefined && (await matchBatch(tx, statementId)))
+        return tx.schedule(matchJob(statementId, part + 1));
       const last =
         statement && (await returnBatch(tx, statement.buildingId, after ?? ""));
       if (last) await tx.schedule(matchJob(statementId, part + 1, last));

@@ -95,35 +95,3 @@ export function twinOfDebit(transfer: TransferDoc, expected: readonly Expected[]
     ? "unsure"
     : undefined;
 }
-
-/** Whether a debit can be the return of a credit. */
-export const canReturn = (debit: TransferDoc, credit: TransferDoc): boolean =>
-  credit.amount === -debit.amount &&
-  credit.amount > 0 &&
-  credit.currency === debit.currency &&
-  credit.buildingId === debit.buildingId &&
-  ["open", "matched", "ignored"].includes(credit.status);
-
-/** The credit that a reversal takes back: the newest of those that resemble it most, if they are all one payer's. */
-export function returnedBy(
-  debit: TransferDoc,
-  credits: readonly TransferDoc[],
-): TransferDoc | undefined {
-  const likeness = ({ iban, text, references, booking }: TransferDoc): number =>
-    iban && debit.iban && iban !== debit.iban
-      ? 0
-      : 8 *
-          Number(!!booking?.reference && booking.reference === debit.booking?.reference) +
-        4 * Number(references.some((one) => debit.references.includes(one))) +
-        2 * Number(iban !== null && iban === debit.iban) +
-        Number(text !== "" && text === debit.text);
-  const possible = credits.filter((one) => canReturn(debit, one) && one.day <= debit.day);
-  const most = Math.max(1, ...possible.map(likeness));
-  const best = possible.filter((one) => likeness(one) === most);
-  const payerOf = ({ parts, invoiceId, iban, name }: TransferDoc) =>
-    parts?.map(({ accountId }) => accountId).join() || (invoiceId ?? iban ?? name);
-  const ageOf = ({ day, _id }: TransferDoc): string => day + _id;
-  return new Set(best.map(payerOf)).size === 1
-    ? best.sort((a, b) => (ageOf(a) < ageOf(b) ? 1 : -1))[0]
-    : undefined;
-}

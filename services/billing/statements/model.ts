@@ -7,7 +7,7 @@ import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
 import { plainIban } from "../invoicing/iban.ts";
 import { referencesIn } from "../invoicing/reference.ts";
-import { type ReadingSchema, TransferSchema } from "./contract.ts";
+import { type ReadingSchema, StatementSchema, TransferSchema } from "./contract.ts";
 import type { Booking, Message } from "./credit.ts";
 import type { Hold } from "./holds.ts";
 import type { Keyed } from "./overlap.ts";
@@ -17,7 +17,7 @@ import type { ExportRead } from "./table/read-export.ts";
 
 export interface StatementDoc extends ResourceDoc, Partial<ExportRead> {
   buildingId: string;
-  /** The file's checksum, hex. */
+  /** The file's checksum, hex. A withdrawal appends `/{id}`, so that the file can be imported again. */
   sha256: string;
   name: string;
   /** The number of transfers in the file, and how many of them were not imported before. */
@@ -27,11 +27,17 @@ export interface StatementDoc extends ResourceDoc, Partial<ExportRead> {
   /** Like `reading`, absent in statements from earlier releases. */
   freshDebits?: number;
   reading?: Static<typeof ReadingSchema>;
+  /** Its entries from earlier files name it in `alsoIn`. Absent in statements from earlier releases. */
+  marksOverlaps?: true;
+  uploadAgain?: true;
+  withdrawal?: { at: Date; reason: string; isDone: boolean };
 }
 
 export interface TransferDoc extends ResourceDoc {
   buildingId: string;
   statementId: string;
+  /** The later statements that have it too. */
+  alsoIn?: string[];
   /** A fingerprint of the bank's data, unique per building across all files. */
   key: string;
   /** The file's format. Absent in transfers from earlier releases, which were CAMT.053. */
@@ -59,6 +65,10 @@ export interface TransferDoc extends ResourceDoc {
   pairId?: string | null;
   /** It is this payout of the payment provider. */
   payoutId?: string;
+  /** Of a debit that takes back a credit: the bank's fee in it, and the debts that the credit had paid. */
+  fee?: number;
+  reopened?: string[];
+  isCash?: boolean;
 }
 
 /** @param credits booked ones, or booked debits; one without a day gets that of the import */
@@ -99,3 +109,6 @@ export function transfersOf(
 }
 
 export const viewTransfer = viewOf(TransferSchema);
+export const viewStatement = viewOf(StatementSchema, ({ sha256 }: StatementDoc) => ({
+  sha256: sha256.replace(/\/.*/, ""),
+}));

@@ -1,10 +1,40 @@
 import type { Db } from "mongodb";
+import type { Writer } from "../payers/repository.ts";
+import { WithdrawalRunningError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 
 export const STATEMENTS = "statements";
 export const TRANSFERS = "transfers";
 export const statements = (db: Db) => db.collection<StatementDoc>(STATEMENTS);
 export const transfers = (db: Db) => db.collection<TransferDoc>(TRANSFERS);
+
+export const BANK_ACCOUNTS = "bank_accounts";
+
+/** `_id` is the building's id. */
+export interface BankAccountDoc {
+  _id: string;
+  turns: number;
+}
+
+/**
+ * Imports, withdrawals and closes each decide by what the others have stored. All write this document, so that one of
+ * two concurrent transactions runs again.
+ * @throws WithdrawalRunningError
+ */
+export async function lockBankAccount(
+  tx: Writer,
+  buildingId: string,
+): Promise<BankAccountDoc | null> {
+  if (
+    await tx
+      .collection<StatementDoc>(STATEMENTS)
+      .findOne({ buildingId, "withdrawal.isDone": false })
+  )
+    throw new WithdrawalRunningError();
+  return tx
+    .collection<BankAccountDoc>(BANK_ACCOUNTS)
+    .findOneAndUpdate({ _id: buildingId }, { $inc: { turns: 1 } }, { upsert: true });
+}
 
 export async function ensureStatementIndexes(db: Db): Promise<void> {
   await Promise.all([

@@ -10,5 +10,5 @@ export const transferStates = stateMachine(["new"], {
   ignored: ["matched", "open", "returned"],
   outgoing: ["matched", "open"],
   matched: ["open", "returned"],
-  returned: ["open"],
+  returned: ["open", "matched"],
 });

@@ -8,11 +8,11 @@ import type { AccountDoc } from "../payers/account.ts";
 import { Book } from "../payers/book.ts";
 import { ACCOUNTS, OWED } from "../payers/repository.ts";
 import { standingsOf } from "../payers/standing.ts";
-import { returnableBy } from "./clues.ts";
 import type { SuggestionsSchema } from "./contract.ts";
 import { expectedFor, nearTo } from "./expected.ts";
 import { type TransferDoc, viewTransfer } from "./model.ts";
 import { numbersIn, referencesOf } from "./named.ts";
+import { suggestReturns } from "./returns.ts";
 
 type Suggestions = Static<typeof SuggestionsSchema>;
 type Reason = Suggestions["accounts"][number]["reasons"][number];
@@ -86,7 +86,7 @@ export async function suggestionsFor(
   const { amount, buildingId } = transfer;
   const settings = await findSettings(tx, buildingId);
   const expected = await expectedFor(tx, new Book(tx.now), settings, [transfer]);
-  const credits = amount < 0 ? await returnableBy(tx, transfer, false) : [];
+  const credits = amount < 0 ? await suggestReturns(tx, transfer) : [];
   return {
     accounts: await accountsFor(tx, transfer),
     recorded: nearTo(transfer, expected)

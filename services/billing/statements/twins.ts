@@ -1,8 +1,9 @@
 /**
- * Finds the same money in CAMT.052, .053 and .054. Their keys differ where a report shortens a text, or a statement has
- * the sum of a batch and a notification its payments. Pure.
+ * Finds the same money under different keys: a bank spells a name in another way, a report shortens a text, or a
+ * statement has the sum of a batch and a notification its payments. Pure.
  */
 import { inPieces } from "#backbone/basics";
+import { fold } from "#shared/text/fold";
 import type { Booking, Message } from "./credit.ts";
 
 /** What is compared of a payment. Transfers from earlier releases have no `message` and no `booking`. */
@@ -11,6 +12,7 @@ export interface Told {
   day: string | null;
   amount: number;
   currency: string;
+  name: string | null;
   iban: string | null;
   text: string;
   message?: Message;
@@ -23,6 +25,9 @@ interface Sum {
   keys: string[];
   /** Day, amount and currency. */
   money: string;
+  day: string;
+  /** The words of the name, sorted. */
+  name: string[];
   reference: string | null;
   iban: string | null;
   text: string | null;
@@ -49,14 +54,22 @@ const agree = (a: Sum, b: Sum): boolean =>
   (!differ(a.reference, b.reference) ||
     ((a.isComplete || b.isComplete) && !differ(a.text, b.text)));
 
+/** Banks change case and punctuation, and write ü as UE or U. */
+const splitWords = (text: string): string[] =>
+  fold(text)
+    .replace(/([aou])e/g, "$1")
+    .match(/[\p{L}\p{N}]+/gu) ?? [];
+
 function sumOfPayment(told: Told, amount = told.amount): Sum {
   const { key, day, currency, iban, text, booking, message = "camt.053" } = told;
   return {
     keys: [key],
     money: `${day} ${amount} ${currency}`,
+    day: day ?? "",
+    name: splitWords(told.name ?? "").sort(),
     reference: booking?.reference ?? null,
     iban,
-    text: text.replace(/\s+/g, "").toUpperCase() || null,
+    text: splitWords(text.replace(/\s+/g, "")).join("") || null,
     isComplete: message === "camt.053",
   };
 }
@@ -119,15 +132,15 @@ async function pair(
 }
 
 /**
- * The payments that `others` do not tell of. Each of `others` stands for one payment at most.
+ * The keys of the payments and of the `others` that are the same money. Each of `others` stands for one payment at most.
  * @param others from other messages; none has the key of one of `payments`
  */
-export async function withoutTwins<T extends Told>(
-  payments: readonly T[],
+export async function findTwins(
+  payments: readonly Told[],
   others: readonly Told[],
-): Promise<T[]> {
-  if (others.length === 0) return [...payments];
+): Promise<Set<string>> {
   const paired = new Set<string>();
+  if (others.length === 0) return paired;
   const sides = async (by: "booking" | "payment") => {
     const left = (all: readonly Told[]) => all.filter(({ key }) => !paired.has(key));
     return [await sumsOf(left(payments), by), await sumsOf(left(others), by)] as const;
@@ -140,5 +153,46 @@ export async function withoutTwins<T extends Told>(
   }
   for (const by of ["booking", "payment"] as const)
     await pair(await sides(by), paired, () => "", byAmount);
-  return payments.filter(({ key }) => !paired.has(key));
+  return paired;
+}
+
+/** Characters. A shorter text, such as "Fee", is part of many others. */
+const MIN_EXCERPT = 12;
+
+const isExcerpt = ({ text: part }: Sum, { text }: Sum): boolean =>
+  part !== null && text !== null && part.length >= MIN_EXCERPT && text.includes(part);
+
+/** `I. Test` and `TEST IDA` are within `Ida Test`, and so is a missing name. */
+const isNameWithin = (a: Sum, b: Sum): boolean =>
+  a.name.every((word) =>
+    b.name.some((other) => (/\d/.test(other) ? other === word : other.startsWith(word))),
+  );
+
+const isSamePayer = (a: Sum, b: Sum): boolean =>
+  a.iban && b.iban ? a.iban === b.iban : isNameWithin(a, b) || isNameWithin(b, a);
+
+/**
+ * Like `findTwins`, for `others` from the same kind of message.
+ * @param isWholeDay whether the payments' file has all entries of a day. One of `others` must then be among them,
+ * whatever its text. On other days, another text or reference means another payment.
+ */
+export async function findRespelled(
+  payments: readonly Told[],
+  others: readonly Told[],
+  isWholeDay: (day: string) => boolean,
+): Promise<Set<string>> {
+  const paired = new Set<string>();
+  if (others.length === 0) return paired;
+  const sums = [
+    await sumsOf(payments, "payment"),
+    await sumsOf(others, "payment"),
+  ] as const;
+  const isAlike = (a: Sum, b: Sum): boolean =>
+    a.reference && b.reference
+      ? a.reference === b.reference
+      : a.text === b.text || isExcerpt(a, b) || isExcerpt(b, a);
+  for (const fits of [isAlike, ({ day }: Sum) => isWholeDay(day)])
+    for (const clueOf of [...CLUES, ({ name }: Sum) => name.join() || null])
+      await pair(sums, paired, clueOf, (a, b) => isSamePayer(a, b) && fits(a, b));
+  return paired;
 }

@@ -165,6 +165,17 @@ export const invoiceRows: Record<string, Row> = {
     gets: MANAGER,
     asks: idOf(async (house) => (await imported(house)).statement),
   },
+  "billing.withdrawStatement": {
+    gets: MANAGER,
+    asks: idOf(
+      async (house) => (await imported(house)).statement,
+      () => ({ reason: "The wrong file." }),
+    ),
+  },
+  "billing.bookTransferAsCash": {
+    gets: MANAGER,
+    asks: idOf(async (house) => (await imported(house)).transfer),
+  },
   "billing.listTransfers": { gets: MANAGER, asks: building },
   "billing.matchTransfer": {
     gets: MANAGER,

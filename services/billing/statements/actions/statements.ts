@@ -1,33 +1,28 @@
 import type { Tx } from "#backbone";
 import {
-  inPieces,
+  checkVersion,
   MalformedUploadError,
   NotFoundError,
   newId,
-  PIECE,
 } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
-import { isManagerOf } from "#shared/actor";
+import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { readAll } from "#shared/files/stream";
 import { findPage } from "#shared/mongo/find-page";
-import type { TableReport } from "#shared/tables/schemas";
-import { viewOf } from "#shared/view";
 import { unpack } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
+import { completePostingsOf } from "../../books/complete-postings.ts";
 import { knownSettings } from "../../invoicing/house.ts";
 import { checkManages } from "../../invoicing/repository.ts";
-import { StatementSchema } from "../contract.ts";
 import { IbanMissingError } from "../errors.ts";
 import type { transfersInFile } from "../import-file.ts";
-import { matchJob } from "../match-job.ts";
-import type { StatementDoc, TransferDoc } from "../model.ts";
-import { checkForm } from "../other-form.ts";
-import { STATEMENTS, statements, TRANSFERS } from "../repository.ts";
+import { type StatementDoc, type TransferDoc, viewStatement } from "../model.ts";
+import { STATEMENTS, statements } from "../repository.ts";
+import { storeStatement } from "../store.ts";
 import { rememberedFor } from "../table/remembered.ts";
-import { withoutTwins } from "../twins.ts";
+import { withdraw } from "../withdraw.ts";
 
-const viewStatement = viewOf(StatementSchema);
 const readFile = inWorker<typeof transfersInFile>(
   new URL("../import-file.ts", import.meta.url),
   "transfersInFile",
@@ -49,60 +44,6 @@ const previewOf = (fresh: readonly TransferDoc[]) => ({
       text,
     })),
 });
-
-/** They may be cells of debits, of which nothing is kept. */
-const withoutSamples = (table: TableReport): TableReport => ({
-  ...table,
-  columns: table.columns.map(({ samples: _, ...column }) => column),
-});
-
-/** The transfers that were not imported from an earlier file. */
-async function freshOf(
-  tx: Tx<"billing">,
-  buildingId: string,
-  all: readonly TransferDoc[],
-): Promise<TransferDoc[]> {
-  const fresh: TransferDoc[] = [];
-  for await (const some of inPieces(all)) {
-    const keys = some.map(({ key }) => key);
-    const known = await tx
-      .collection<TransferDoc>(TRANSFERS)
-      .find({ buildingId, key: { $in: keys } }, { projection: { key: 1 } })
-      .toArray();
-    const there = new Set(known.map(({ key }) => key));
-    fresh.push(...some.filter(({ key }) => !there.has(key)));
-  }
-  return fresh;
-}
-
-/** Drops what was imported from another CAMT message, in other words. @param all the file's transfers */
-async function withoutImportedTwins(
-  tx: Tx<"billing">,
-  fresh: readonly TransferDoc[],
-  all: readonly TransferDoc[],
-): Promise<TransferDoc[]> {
-  const [first] = fresh;
-  if (first?.form !== "camt") return [...fresh];
-  const keys = new Set<string>();
-  for await (const some of inPieces(all)) for (const { key } of some) keys.add(key);
-  let kept: TransferDoc[] = [];
-  for (const [message, told] of Map.groupBy(fresh, (one) => one.message ?? "camt.053")) {
-    const others: TransferDoc[] = [];
-    const stored = tx.collection<TransferDoc>(TRANSFERS).find(
-      {
-        buildingId: first.buildingId,
-        day: { $in: [...new Set(told.map(({ day }) => day))] },
-        // Earlier releases read only CAMT.053, and did not store the message.
-        message: { $ne: message, ...(message === "camt.053" && { $exists: true }) },
-      },
-      { sort: { _id: 1 }, batchSize: PIECE },
-    );
-    for await (const transfer of stored)
-      if (!keys.has(transfer.key)) others.push(transfer);
-    kept = kept.concat(await withoutTwins(told, others));
-  }
-  return kept;
-}
 
 export const importStatement = implement("billing.importStatement", async (context) => {
   const { params, actor, store, call, now, upload } = context;
@@ -129,40 +70,9 @@ export const importStatement = implement("billing.importStatement", async (conte
   const credits = await unpack(transfers);
   const all = credits.concat(await unpack(outgoing));
   const write = async (tx: Tx<"billing">) => {
-    const collection = tx.collection<StatementDoc>(STATEMENTS);
-    const same = await collection.findOne({ buildingId, sha256 });
-    if (same)
-      return viewStatement({
-        ...same,
-        fresh: 0,
-        freshDebits: 0,
-        ...(dryRun && previewOf([])),
-      });
-    const unknown = await freshOf(tx, buildingId, all);
-    await checkForm(tx, buildingId, unknown, read.layout);
-    const fresh = await withoutImportedTwins(tx, unknown, all);
-    const freshDebits = fresh.filter(({ amount }) => amount < 0).length;
-    const counts = {
-      transfers: credits.length,
-      fresh: fresh.length - freshDebits,
-      freshDebits,
-      ...read,
-    };
-    const statement: StatementDoc = {
-      ...about,
-      ...counts,
-      name,
-      sha256,
-      version: 1,
-      updatedAt: now,
-    };
-    if (dryRun) return viewStatement({ ...statement, ...previewOf(fresh) });
-    if (statement.table) statement.table = withoutSamples(statement.table);
-    await collection.insertOne(statement);
-    for await (const some of inPieces(fresh))
-      await tx.collection<TransferDoc>(TRANSFERS).insertMany(some);
-    if (fresh.length > 0) await tx.schedule(matchJob(statement._id));
-    return viewStatement(statement);
+    const file = { ...about, ...read, name, sha256, transfers: credits.length };
+    const { statement, fresh } = await storeStatement(tx, file, all, dryRun);
+    return { ...viewStatement(statement), ...(dryRun && previewOf(fresh)) };
   };
   const once = () => store.inTransaction(write, { group: `statements of ${buildingId}` });
   // Another process imported the same data concurrently; the retry will find it.
@@ -185,12 +95,43 @@ export const listStatements = implement(
   },
 );
 
+/** @throws NotFoundError */
+function checkManaged(statement: StatementDoc | null, actor: Actor): StatementDoc {
+  if (!statement || !isManagerOf(actor, statement.buildingId))
+    throw new NotFoundError("The statement");
+  return statement;
+}
+
 export const getStatement = implement(
   "billing.getStatement",
-  async ({ params, actor, store }) => {
-    const statement = await statements(store.db).findOne({ _id: params.id });
-    if (!statement || !isManagerOf(actor, statement.buildingId))
-      throw new NotFoundError("The statement");
-    return viewStatement(statement);
+  async ({ params, actor, store }) =>
+    viewStatement(
+      checkManaged(await statements(store.db).findOne({ _id: params.id }), actor),
+    ),
+);
+
+export const withdrawStatement = implement(
+  "billing.withdrawStatement",
+  async ({ params: { id: _id, reason }, actor, ifMatch, store }) => {
+    const { buildingId } = checkManaged(
+      await statements(store.db).findOne({ _id }),
+      actor,
+    );
+    // Postings of earlier releases take their captions from the transfers.
+    await completePostingsOf(store.db, buildingId);
+    return store.inTransaction(
+      async (tx) => {
+        const load = async (): Promise<StatementDoc> =>
+          checkManaged(
+            await tx.collection<StatementDoc>(STATEMENTS).findOne({ _id }),
+            actor,
+          );
+        const statement = await load();
+        checkVersion(statement, ifMatch);
+        await withdraw(tx, statement, reason);
+        return viewStatement(await load());
+      },
+      { group: `statements of ${buildingId}` },
+    );
   },
 );

@@ -1,6 +1,7 @@
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
+import type { PayloadOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { NothingToPayError, NotIssuedError } from "../../invoicing/errors.ts";
@@ -20,9 +21,10 @@ import {
   TransferSettledError,
 } from "../errors.ts";
 import { expectedFor, nearTo, overlaps } from "../expected.ts";
-import { canReturn, type Part, twinOfCredit } from "../matching.ts";
+import { type Part, twinOfCredit } from "../matching.ts";
 import { type TransferDoc, viewTransfer } from "../model.ts";
 import { TRANSFERS, transfers } from "../repository.ts";
+import { canReturn } from "../returns.ts";
 import { suggestionsFor } from "../suggest.ts";
 
 export const listTransfers = implement(
@@ -54,19 +56,39 @@ async function findTransfer(
   return transfer;
 }
 
+type Decision = PayloadOf<"transfer.decided">["decision"];
+
+function publishDecision(
+  tx: Tx<"billing">,
+  transfer: TransferDoc,
+  decision: Decision,
+): void {
+  const { _id: transferId, buildingId, day, amount, currency } = transfer;
+  tx.publish("transfer.decided", {
+    buildingId,
+    transferId,
+    day,
+    amount,
+    currency,
+    decision,
+  });
+}
+
 /** Decides a transfer that is no payer's yet. @throws NotFoundError, VersionMismatchError, TransferSettledError */
 async function decide(
   tx: Tx<"billing">,
+  decision: Decision,
   asked: ManagedChange,
-  decision: (desk: Desk, transfer: TransferDoc) => Promise<void>,
+  carryOut: (desk: Desk, transfer: TransferDoc) => Promise<void>,
 ) {
   const transfer = await findTransfer(tx, asked);
   if (!["open", "ignored", "outgoing"].includes(transfer.status))
     throw new TransferSettledError(transfer.status);
   const desk = new Desk(tx);
   desk.transfers.load([transfer]);
-  await decision(desk, transfer);
+  await carryOut(desk, transfer);
   await desk.close();
+  publishDecision(tx, transfer, decision);
   return viewTransfer(desk.transfers.get(asked.id));
 }
 
@@ -93,7 +115,7 @@ export const matchTransfer = implement(
   "billing.matchTransfer",
   ({ params: { id, invoiceId }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
-      decide(tx, { id, actor, ifMatch }, async (desk, transfer) => {
+      decide(tx, "match", { id, actor, ifMatch }, async (desk, transfer) => {
         const { book } = desk;
         const accountId = await loadInvoice(tx, desk, transfer, { id: invoiceId, actor });
         await loadAccounts(tx, book, [accountId]);
@@ -125,7 +147,7 @@ export const assignTransfer = implement(
   "billing.assignTransfer",
   ({ params: { id, parts: asked }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
-      decide(tx, { id, actor, ifMatch }, async (desk, transfer) => {
+      decide(tx, "assign", { id, actor, ifMatch }, async (desk, transfer) => {
         const whole = Math.abs(transfer.amount);
         const parts: Part[] = asked.map((part) => ({
           amount: whole,
@@ -149,7 +171,7 @@ export const confirmTransfer = implement(
   "billing.confirmTransfer",
   ({ params: { id, recordedIds }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
-      decide(tx, { id, actor, ifMatch }, async (desk, transfer) => {
+      decide(tx, "confirm", { id, actor, ifMatch }, async (desk, transfer) => {
         const settings = await findSettings(tx, transfer.buildingId);
         const near = nearTo(
           transfer,
@@ -172,7 +194,7 @@ export const returnTransfer = implement(
   "billing.returnTransfer",
   ({ params: { id, creditId }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
-      decide(tx, { id, actor, ifMatch }, async (desk, debit) => {
+      decide(tx, "return", { id, actor, ifMatch }, async (desk, debit) => {
         const credit = await findTransfer(tx, {
           id: creditId,
           actor,
@@ -180,7 +202,7 @@ export const returnTransfer = implement(
         });
         if (!canReturn(debit, credit))
           throw new TransferAmountError(
-            "a debit takes back a credit of the same amount that was not taken back yet",
+            "a debit takes back a credit that was not taken back yet, with at most the bank's fee on top",
           );
         desk.transfers.load([credit]);
         await desk.takeBack(id, creditId);
@@ -188,11 +210,19 @@ export const returnTransfer = implement(
     ),
 );
 
+export const bookTransferAsCash = implement(
+  "billing.bookTransferAsCash",
+  ({ params: { id }, actor, ifMatch, store }) =>
+    store.inTransaction((tx) =>
+      decide(tx, "cash", { id, actor, ifMatch }, async (desk) => desk.moveCash(id)),
+    ),
+);
+
 export const ignoreTransfer = implement(
   "billing.ignoreTransfer",
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
-      decide(tx, { id, actor, ifMatch }, async (desk, { status }) => {
+      decide(tx, "ignore", { id, actor, ifMatch }, async (desk, { status }) => {
         if (status !== "open") throw new TransferSettledError(status);
         desk.ignore(id);
       }),
@@ -205,7 +235,9 @@ export const releaseTransfer = implement(
     store.inTransaction(async (tx) => {
       const { status } = await findTransfer(tx, { id, actor, ifMatch });
       if (status === "new" || status === "open") throw new TransferOpenError();
-      return viewTransfer(await Desk.release(tx, id));
+      const transfer = await Desk.release(tx, id);
+      publishDecision(tx, transfer, "release");
+      return viewTransfer(transfer);
     }),
 );
 

@@ -1,0 +1,63 @@
+/** Tells the new transfers of a file from those that earlier files have brought. */
+import type { Tx } from "#backbone";
+import { inPieces, PIECE } from "#backbone/basics";
+import type { Message } from "./credit.ts";
+import type { TransferDoc } from "./model.ts";
+import { checkForm } from "./other-form.ts";
+import { TRANSFERS } from "./repository.ts";
+import { findRespelled, findTwins } from "./twins.ts";
+
+/** Earlier releases did not store the message, and read no other CAMT than .053. */
+const getMessage = ({ message, form = "camt" }: TransferDoc): Message =>
+  message ?? (form === "camt" ? "camt.053" : form);
+
+/**
+ * @param layout of a table
+ * @returns the new transfers, and the keys under which the others are stored
+ * @throws OtherFormError
+ */
+export async function separateKnown(
+  tx: Tx<"billing">,
+  buildingId: string,
+  all: readonly TransferDoc[],
+  layout: string | undefined,
+): Promise<{ fresh: TransferDoc[]; knownKeys: string[] }> {
+  const transfers = tx.collection<TransferDoc>(TRANSFERS);
+  const known = new Set<string>();
+  for await (const some of inPieces(all)) {
+    const found = await transfers
+      .find(
+        { buildingId, key: { $in: some.map(({ key }) => key) } },
+        { projection: { key: 1 } },
+      )
+      .toArray();
+    for (const { key } of found) known.add(key);
+  }
+  const unknown = all.filter(({ key }) => !known.has(key));
+  await checkForm(tx, buildingId, unknown, layout);
+
+  const others: TransferDoc[] = [];
+  const stored = transfers.find(
+    { buildingId, day: { $in: [...new Set(unknown.map(({ day }) => day))] } },
+    { sort: { _id: 1 }, batchSize: PIECE },
+  );
+  for await (const transfer of stored)
+    if (!known.has(transfer.key)) others.push(transfer);
+
+  // A file may begin and end within a day, and notifications and reports tell only of some entries.
+  const innerDays = new Set([...new Set(all.map(({ day }) => day))].sort().slice(1, -1));
+  const paired = new Set<string>();
+  const unpaired = (some: readonly TransferDoc[]): TransferDoc[] =>
+    some.filter(({ key }) => !paired.has(key));
+  for (const [message, told] of Map.groupBy(unknown, getMessage)) {
+    const { same = [], other = [] } = Object.groupBy(unpaired(others), (one) =>
+      getMessage(one) === message ? "same" : "other",
+    );
+    const isWholeDay = (day: string): boolean =>
+      message !== "camt.052" && message !== "camt.054" && innerDays.has(day);
+    for (const key of await findRespelled(told, same, isWholeDay)) paired.add(key);
+    for (const key of await findTwins(unpaired(told), other)) paired.add(key);
+  }
+  for (const { key } of others) if (paired.has(key)) known.add(key);
+  return { fresh: unpaired(unknown), knownKeys: [...known] };
+}

@@ -1,0 +1,55 @@
+/** Stores what was read from a file, and has its new transfers booked. */
+import type { Tx } from "#backbone";
+import { inPieces } from "#backbone/basics";
+import type { TableReport } from "#shared/tables/schemas";
+import { separateKnown } from "./known.ts";
+import { matchJob } from "./match-job.ts";
+import type { StatementDoc, TransferDoc } from "./model.ts";
+import { lockBankAccount, STATEMENTS, TRANSFERS } from "./repository.ts";
+
+/** They may be cells of debits, of which nothing is kept. */
+const withoutSamples = (table: TableReport): TableReport => ({
+  ...table,
+  columns: table.columns.map(({ samples: _, ...column }) => column),
+});
+
+/** @param all the file's transfers @throws OtherFormError, WithdrawalRunningError */
+export async function storeStatement(
+  tx: Tx<"billing">,
+  read: Omit<StatementDoc, "fresh" | "version" | "updatedAt">,
+  all: readonly TransferDoc[],
+  dryRun = false,
+): Promise<{ statement: StatementDoc; fresh: TransferDoc[] }> {
+  const { buildingId, sha256, layout } = read;
+  await lockBankAccount(tx, buildingId);
+  const statements = tx.collection<StatementDoc>(STATEMENTS);
+  const same = await statements.findOne({ buildingId, sha256 });
+  if (same && !same.uploadAgain)
+    return { statement: { ...same, fresh: 0, freshDebits: 0 }, fresh: [] };
+  const { fresh, knownKeys } = await separateKnown(tx, buildingId, all, layout);
+  const freshDebits = fresh.filter(({ amount }) => amount < 0).length;
+  const statementId = (same ?? read)._id;
+  const statement: StatementDoc = {
+    ...read,
+    _id: statementId,
+    fresh: fresh.length - freshDebits,
+    freshDebits,
+    marksOverlaps: true,
+    version: (same?.version ?? 0) + 1,
+    updatedAt: tx.now,
+  };
+  if (dryRun) return { statement, fresh };
+  if (statement.table) statement.table = withoutSamples(statement.table);
+  if (same) await statements.deleteOne({ _id: statementId });
+  await statements.insertOne(statement);
+  const transfers = tx.collection<TransferDoc>(TRANSFERS);
+  for await (const some of inPieces(fresh))
+    await transfers.insertMany(some.map((one) => ({ ...one, statementId })));
+  for await (const keys of inPieces(knownKeys))
+    await transfers.updateMany(
+      { buildingId, key: { $in: keys } },
+      { $addToSet: { alsoIn: statementId } },
+    );
+  if (fresh.length > 0) await tx.reschedule(matchJob(statementId));
+  return { statement, fresh };
+}
