@@ -1,54 +1,92 @@
 /**
  * The tests, on real servers. The last line is `N passed, N failed`.
  *
- *   npm test                        types, lint, and the tests that run the product in their own process
- *   npm run test:system             test/system/ (processes, browser, backup, start-up, fuzz) and the short fault runs
- *   npm test -- relay               only the files whose path matches, of both suites
+ *   npm test                        types, lint and the first tier (lib/testing/suites.ts)
+ *   npm run test:extended           the second tier and the short fault runs
+ *   npm run test:all                everything
+ *   npm run test:system             test/system/ and the short fault runs
+ *   npm test -- relay               only the files whose path matches, of all tiers
  *   npm test -- --changed           what the uncommitted changes concern; `--changed=main`: those since that commit
  */
 import { ensureChromium } from "./lib/chromium.ts";
-import { BIN_DIR } from "./lib/folders.ts";
-import { ensurePrometheus } from "./lib/prometheus.ts";
 import { run, say } from "./lib/say.ts";
-import { startTestServers } from "./lib/test-servers.ts";
+import { startTestServers, type TestServersFile } from "./lib/test-servers.ts";
 import { changedFiles, concernedBy } from "./lib/testing/changed.ts";
 import { runChecks } from "./lib/testing/checks.ts";
+import { measureCosts } from "./lib/testing/costs.ts";
 import { runFaults } from "./lib/testing/faults.ts";
-import { type JestRun, runJest } from "./lib/testing/jest.ts";
+import { type JestRun, runJest, selectsFiles } from "./lib/testing/jest.ts";
 import { stopAllOnInterrupt, withCleanUp } from "./lib/testing/programs.ts";
-import { PATHS, type Suite, suiteOf, testFiles } from "./lib/testing/suites.ts";
-import { printSum } from "./lib/testing/tally.ts";
+import { isSystemTest, QUICK, SUITES, testFiles } from "./lib/testing/suites.ts";
+import { printSum, type Tally } from "./lib/testing/tally.ts";
 
 const CHANGED = /^--changed(?:=(.+))?$/;
+/**
+ * Most tests spend a third of their time waiting, so three of them fill two cores. System tests start processes of their
+ * own, and the fault runs go on beside them.
+ */
+const WORKERS = 3;
+const SYSTEM_WORKERS = 2;
+
+const given = process.argv.slice(2);
+const suite = given.map((arg) => SUITES.get(arg)).find(Boolean) ?? QUICK;
+const changed = given.map((arg) => CHANGED.exec(arg)).find(Boolean);
+const args = given.filter((arg) => !SUITES.has(arg) && !CHANGED.test(arg));
+const files = testFiles().filter(suite.holds);
+const hasSystemTests = files.some(isSystemTest);
 
 stopAllOnInterrupt();
 
 run(async () => {
-  const all = process.argv.slice(2);
-  const suite: Suite = all.includes("--system") ? "system" : "quick";
-  const changed = all.map((arg) => CHANGED.exec(arg)).find((match) => match !== null);
-  const args = all.filter((arg) => arg !== "--system" && !CHANGED.test(arg));
-  const files = testFiles().filter((file) => suiteOf(file) === suite);
-  const isWhole = !changed && args.length === 0;
-  const selection: Pick<JestRun, "args" | "files" | "services"> = changed
-    ? await concernedBy(changedFiles(changed[1] ?? "HEAD"), files)
-    : { ...(isWhole && { args: [PATHS[suite].source] }) };
-  if (changed)
-    say(`changes concern ${selection.files?.length} of ${files.length} test files`);
-  if (suite === "system")
-    await Promise.all([ensureChromium(), ensurePrometheus(BIN_DIR)]);
+  const printCosts = measureCosts();
+  const selection = await select();
+  if (hasSystemTests) await ensureChromium();
   // Nothing else starts before the servers: the fault runs would install the same programs a second time.
   const starting = startTestServers();
   const tallies = await withCleanUp(
     async () => {
       const servers = await starting;
-      return Promise.all([
-        runJest({ suite, servers, args, ...selection }),
-        ...(suite === "quick" && (isWhole || changed) ? [runChecks()] : []),
-        ...(suite === "system" && isWhole ? [runFaults()] : []),
-      ]);
+      return selection ? runSelection(servers, selection) : runSuite(servers);
     },
     async () => (await starting).stop(),
   );
+  printCosts(tallies);
   process.exit(printSum(tallies) ? 0 : 1);
 });
+
+type Selection = Pick<JestRun, "files" | "services">;
+
+/** @returns undefined if the command has no arguments */
+async function select(): Promise<Selection | undefined> {
+  if (changed) {
+    // Most tests that a change concerns are in the second tier, so `npm test` looks there too.
+    const candidates =
+      suite === QUICK ? testFiles().filter((file) => !isSystemTest(file)) : files;
+    const concern = await concernedBy(changedFiles(changed[1] ?? "HEAD"), candidates);
+    say(`changes concern ${concern.files.length} of ${candidates.length} test files`);
+    return concern;
+  }
+  if (args.length === 0) return undefined;
+  return (await selectsFiles(args)) ? {} : { files };
+}
+
+function runSelection(servers: TestServersFile, selection: Selection): Promise<Tally[]> {
+  const workers = hasSystemTests ? SYSTEM_WORKERS : WORKERS;
+  return Promise.all([
+    runJest({ servers, workers, args, ...selection }),
+    ...(changed && suite.checks ? [runChecks()] : []),
+  ]);
+}
+
+async function runSuite(servers: TestServersFile): Promise<Tally[]> {
+  const others = files.filter((file) => !isSystemTest(file));
+  const first = await Promise.all([
+    runJest({ servers, workers: WORKERS, files: others }),
+    ...(suite.checks ? [runChecks()] : []),
+  ]);
+  const second = await Promise.all([
+    runJest({ servers, workers: SYSTEM_WORKERS, files: files.filter(isSystemTest) }),
+    ...(suite.faults ? [runFaults()] : []),
+  ]);
+  return [...first, ...second];
+}

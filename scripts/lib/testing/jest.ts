@@ -1,15 +1,15 @@
 /** Runs jest on the test servers, and reads its report. */
 import { join, relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { buildArgv } from "jest";
 import { ROOT } from "../folders.ts";
 import { compileCacheOf } from "../nodes.ts";
 import type { TestServersFile } from "../test-servers.ts";
 import { execute, withReport } from "./programs.ts";
-import type { Suite } from "./suites.ts";
 import type { Tally } from "./tally.ts";
 
 export interface JestRun {
-  suite: Suite;
+  workers: number;
   servers: TestServersFile;
   /** Default: those that `args` select. */
   files?: readonly string[];
@@ -19,11 +19,11 @@ export interface JestRun {
   services?: readonly string[] | undefined;
 }
 
-/**
- * Quick tests spend a third of their time waiting, so three of them fill two cores. System tests start processes of their
- * own, and the fault runs go on beside them.
- */
-const WORKERS: Record<Suite, number> = { quick: 3, system: 2 };
+/** Whether these arguments for jest include a pattern of paths. Only jest knows which of its options take a value. */
+export async function selectsFiles(args: readonly string[]): Promise<boolean> {
+  const { _: patterns, testPathPatterns = [] } = await buildArgv([...args]);
+  return patterns.length + testPathPatterns.length > 0;
+}
 
 interface Report {
   numPassedTests: number;
@@ -32,12 +32,14 @@ interface Report {
     name: string;
     status: string;
     message: string;
+    startTime: number;
+    endTime: number;
     assertionResults: { fullName: string; status: string; failureMessages: string[] }[];
   }[];
 }
 
 export async function runJest({
-  suite,
+  workers,
   servers,
   files,
   args = [],
@@ -58,7 +60,7 @@ export async function runJest({
         `--outputFile=${path}`,
         ...(args.some((arg) => /^(-i|-w|--runInBand|--maxWorkers)/.test(arg))
           ? []
-          : [`--maxWorkers=${WORKERS[suite]}`]),
+          : [`--maxWorkers=${workers}`]),
         ...args,
         ...(files ? ["--runTestsByPath", ...files] : []),
       ],
@@ -81,6 +83,10 @@ export async function runJest({
     passed: report?.numPassedTests ?? 0,
     skipped: report?.numPendingTests ?? 0,
     failures,
+    durations: (report?.testResults ?? []).map(({ name, startTime, endTime }) => ({
+      file: relative(ROOT, name),
+      ms: endTime - startTime,
+    })),
   };
 }
 

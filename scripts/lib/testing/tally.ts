@@ -4,6 +4,7 @@ export interface Tally {
   skipped?: number;
   /** One line for each. */
   failures: readonly string[];
+  durations?: readonly { file: string; ms: number }[];
 }
 
 /** Repeats the failures, because long logs are often truncated. @returns whether all passed */

@@ -9,14 +9,16 @@ import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { createProductWorld, startProduct } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
+import { BIN_DIR } from "../../../scripts/lib/folders.ts";
 import { freePort } from "../../../scripts/lib/ports.ts";
-import { prometheusBinary } from "../../../scripts/lib/prometheus.ts";
+import { ensurePrometheus, prometheusBinary } from "../../../scripts/lib/prometheus.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { type Defer, setUp } from "../../support/fixtures/set-up.ts";
 
+await ensurePrometheus(BIN_DIR);
+
 const DEPLOY = join(ROOT, "deploy");
-const binary = (name: "prometheus" | "promtool") =>
-  prometheusBinary(join(ROOT, ".data", "bin"), name);
+const binary = (name: "prometheus" | "promtool") => prometheusBinary(BIN_DIR, name);
 const promtool = (args: string[], input = ""): string =>
   execFileSync(binary("promtool") ?? "", args, {
     input,
