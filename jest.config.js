@@ -1,9 +1,24 @@
-/** Tests are ES modules that Node loads directly, with types stripped. Import globals from @jest/globals. */
+import { fileURLToPath } from "node:url";
+import { switchNode } from "./test/support/jest/switch-node.mjs";
+
+// An editor starts Jest with the system's Node, which may be too old for this code.
+if (Number.parseInt(process.versions.node, 10) < 24)
+  await switchNode(fileURLToPath(new URL("node_modules/.bin/node", import.meta.url)));
+
+/** Tests are ES modules that Node loads directly, with types stripped. */
 export default {
-  testEnvironment: "node",
+  transform: {},
+  testEnvironment: "<rootDir>/test/support/jest/environment.cjs",
+  runner: "<rootDir>/test/support/jest/runner.cjs",
   runtime: "<rootDir>/test/support/jest/runtime.cjs",
   testSequencer: "<rootDir>/test/support/jest/sequencer.cjs",
   testMatch: ["<rootDir>/test/**/*.test.ts"],
+  coverageProvider: "v8",
+  collectCoverageFrom: [
+    "{mixins,services,repl}/**/*.ts",
+    "!**/*.d.ts",
+    "!mixins/dist/**",
+  ],
   maxWorkers: 2,
   // A worker's heap grows with each file. At 2.8 GB, garbage collections took seconds and caused missed heartbeats.
   workerIdleMemoryLimit: "1GB",

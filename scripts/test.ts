@@ -10,13 +10,13 @@
  */
 import { ensureChromium } from "./lib/chromium.ts";
 import { run, say } from "./lib/say.ts";
-import { startTestServers, type TestServersFile } from "./lib/test-servers.ts";
+import type { TestServersFile } from "./lib/test-servers.ts";
 import { changedFiles, concernedBy } from "./lib/testing/changed.ts";
 import { runChecks } from "./lib/testing/checks.ts";
 import { measureCosts } from "./lib/testing/costs.ts";
 import { runFaults } from "./lib/testing/faults.ts";
 import { type JestRun, runJest, selectsFiles } from "./lib/testing/jest.ts";
-import { stopAllOnInterrupt, withCleanUp } from "./lib/testing/programs.ts";
+import { withTestServers } from "./lib/testing/servers.ts";
 import { isSystemTest, QUICK, SUITES, testFiles } from "./lib/testing/suites.ts";
 import { printSum, type Tally } from "./lib/testing/tally.ts";
 
@@ -35,20 +35,13 @@ const args = given.filter((arg) => !SUITES.has(arg) && !CHANGED.test(arg));
 const files = testFiles().filter(suite.holds);
 const hasSystemTests = files.some(isSystemTest);
 
-stopAllOnInterrupt();
-
 run(async () => {
   const printCosts = measureCosts();
   const selection = await select();
   if (hasSystemTests) await ensureChromium();
   // Nothing else starts before the servers: the fault runs would install the same programs a second time.
-  const starting = startTestServers();
-  const tallies = await withCleanUp(
-    async () => {
-      const servers = await starting;
-      return selection ? runSelection(servers, selection) : runSuite(servers);
-    },
-    async () => (await starting).stop(),
+  const tallies = await withTestServers((servers) =>
+    selection ? runSelection(servers, selection) : runSuite(servers),
   );
   printCosts(tallies);
   process.exit(printSum(tallies) ? 0 : 1);

@@ -30,6 +30,8 @@ export interface TestServersFile {
   managementUrl: string;
   /** The process that keeps them running. */
   pid: number;
+  /** They stop when the tests of that process end. */
+  isForOneRun: boolean;
 }
 
 export interface TestServers extends TestServersFile {
@@ -37,8 +39,10 @@ export interface TestServers extends TestServersFile {
 }
 
 /** Uses the servers of `npm run test:servers`, or starts new ones. */
-export async function startTestServers(): Promise<TestServers> {
-  const kept = readKept();
+export async function startTestServers({
+  isForOneRun = false,
+} = {}): Promise<TestServers> {
+  const kept = readKeptServers();
   if (kept) return { ...kept, stop: async () => {} };
   clear();
   mkdirSync(dataDir, { recursive: true });
@@ -57,6 +61,7 @@ export async function startTestServers(): Promise<TestServers> {
     amqpUrl: servers.amqpUrl,
     managementUrl: withoutLogin(servers.managementUrl as string),
     pid: process.pid,
+    isForOneRun,
   };
   writeFileSync(file, JSON.stringify(facts), { mode: 0o600 });
   const stop = async (): Promise<void> => {
@@ -85,7 +90,7 @@ function hasRoomInMemory(): boolean {
   }
 }
 
-function readKept(): TestServersFile | undefined {
+export function readKeptServers(): TestServersFile | undefined {
   try {
     const facts = JSON.parse(readFileSync(file, "utf8")) as TestServersFile;
     return isAlive(facts.pid) ? facts : undefined;

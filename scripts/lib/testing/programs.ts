@@ -11,12 +11,14 @@ import { say } from "../say.ts";
 /** Pids of the running programs, each the leader of a process group. */
 const running = new Set<number>();
 const cleanUps = new Set<() => unknown>();
+let isListening = false;
 let interrupted = false;
 /** The short fault runs stop their own servers. */
 const END_MS = 20_000;
 
-/** Call it once, before the first program starts. */
-export function stopAllOnInterrupt(): void {
+function stopAllOnInterrupt(): void {
+  if (isListening) return;
+  isListening = true;
   onInterrupt(async () => {
     interrupted = true;
     say("interrupted: stopping the running programs");
@@ -30,6 +32,7 @@ export async function withCleanUp<T>(
   work: () => Promise<T>,
   cleanUp: () => unknown,
 ): Promise<T> {
+  stopAllOnInterrupt();
   cleanUps.add(cleanUp);
   try {
     return await work();
@@ -60,6 +63,7 @@ export function execute(
   args: readonly string[],
   env: NodeJS.ProcessEnv = process.env,
 ): Promise<number> {
+  stopAllOnInterrupt();
   return new Promise((resolve) => {
     if (interrupted) return;
     const child = spawn(file, args, {

@@ -1,11 +1,9 @@
-/** `@jest/globals`: each name forwards to that of the running test file, because modules outlive it. */
-const forward = (name) => {
-  const current = () => globalThis[Symbol.for("residents.jest")][name];
-  return new Proxy(() => {}, {
-    apply: (_target, _this, args) => current()(...args),
-    get: (_target, key) => current()[key],
+/** `@jest/globals`: each name forwards to the global of the running test file, because modules outlive it. */
+const forward = (name) =>
+  new Proxy(() => {}, {
+    apply: (_target, _this, args) => globalThis[name](...args),
+    get: (_target, key) => globalThis[name][key],
   });
-};
 
 export const afterAll = forward("afterAll");
 export const afterEach = forward("afterEach");
@@ -14,3 +12,5 @@ export const beforeEach = forward("beforeEach");
 export const describe = forward("describe");
 export const expect = forward("expect");
 export const it = forward("it");
+export const jest = forward("jest");
+export const test = forward("test");

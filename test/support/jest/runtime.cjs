@@ -2,12 +2,13 @@
  * Jest's runtime, with Node's module loader instead of Jest's own.
  *
  * Jest loads every module again for each test file, which took a third of the processor time of an end-to-end test. Here a
- * worker loads a module once. Test files therefore share the state of modules, and `jest.*` does not exist: pass collaborators
- * in, and take spies and clocks from `node:test`.
+ * worker loads a module once. Test files therefore share the state of modules, and modules can't be mocked.
  */
 const { registerHooks } = require("node:module");
 const { pathToFileURL } = require("node:url");
 const Runtime = require("jest-runtime").default;
+const { shouldInstrument } = require("@jest/transform");
+const { startCoverage, takeCoverage } = require("./coverage.cjs");
 
 const globalsUrl = pathToFileURL(require.resolve("./globals.mjs")).href;
 registerHooks({
@@ -17,7 +18,29 @@ registerHooks({
       : next(specifier, context),
 });
 
+/** These parts of `jest` need Jest's loader, and would silently do nothing. */
+const MODULE_MOCKS = [
+  "mock",
+  "doMock",
+  "setMock",
+  "unstable_mockModule",
+  "resetModules",
+  "isolateModules",
+  "isolateModulesAsync",
+];
+
 module.exports = class NativeRuntime extends Runtime {
+  #testPath;
+  #isCovered;
+  #coverage = [];
+
+  constructor(...args) {
+    super(...args);
+    const [config, , , , , coverageOptions, testPath] = args;
+    this.#testPath = testPath;
+    this.#isCovered = ({ url }) => shouldInstrument(url, coverageOptions, config);
+  }
+
   unstable_shouldLoadAsEsm() {
     return true;
   }
@@ -33,8 +56,27 @@ module.exports = class NativeRuntime extends Runtime {
     return require(path);
   }
 
-  /** Hands the running file's `it`, `expect` and so on to globals.mjs. */
+  /** Makes the running file's `it`, `expect`, `jest` and so on global, where globals.mjs finds them too. */
   setGlobalsForRuntime(globals) {
-    globalThis[Symbol.for("residents.jest")] = globals;
+    const jest = this.jestGlobals.jestObjectFor(this.#testPath);
+    for (const name of MODULE_MOCKS)
+      jest[name] = () => {
+        throw new Error(
+          `jest.${name} is not available, because test files share their modules. Pass a jest.fn() in, or use jest.spyOn.`,
+        );
+      };
+    Object.assign(globalThis, globals, { jest });
+  }
+
+  collectV8Coverage() {
+    return startCoverage();
+  }
+
+  async stopCollectingV8Coverage() {
+    this.#coverage = (await takeCoverage()).filter(this.#isCovered);
+  }
+
+  getAllV8CoverageInfoCopy() {
+    return this.#coverage.map((result) => ({ result }));
   }
 };

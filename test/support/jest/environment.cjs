@@ -1,0 +1,15 @@
+/** Tests run in Node's own context (see runtime.cjs), so mocks and fake timers must belong to it, not to Jest's sandbox. */
+const { ModernFakeTimers } = require("@jest/fake-timers");
+const { TestEnvironment } = require("jest-environment-node");
+const { ModuleMocker } = require("jest-mock");
+
+module.exports = class NativeEnvironment extends TestEnvironment {
+  constructor(config, context) {
+    super(config, context);
+    this.moduleMocker = new ModuleMocker(globalThis);
+    this.fakeTimersModern = new ModernFakeTimers({
+      config: config.projectConfig,
+      global: globalThis,
+    });
+  }
+};

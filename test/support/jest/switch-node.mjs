@@ -1,0 +1,14 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync } from "node:fs";
+
+/** Runs the command of this process with another Node, and exits as that does. */
+export async function switchNode(node) {
+  if (!existsSync(node))
+    throw new Error(`The tests need ${node}; remedy: run \`node scripts/setup.mjs\`.`);
+  const child = spawn(node, process.argv.slice(1), { stdio: "inherit" });
+  for (const signal of ["SIGINT", "SIGTERM"])
+    process.on(signal, () => child.kill(signal));
+  const [code] = await once(child, "exit");
+  process.exit(code ?? 1);
+}

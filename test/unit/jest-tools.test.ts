@@ -1,0 +1,26 @@
+/** Jest's usual tools work with the runtime of test/support/jest. */
+import { expect, jest, test } from "@jest/globals";
+
+test("jest.fn records its calls, and returns promises of this context", async () => {
+  const send = jest.fn<(to: string) => Promise<number>>().mockResolvedValue(7);
+  const sent = send("Ann");
+  expect(sent).toBeInstanceOf(Promise);
+  expect(await sent).toBe(7);
+  expect(send).toHaveBeenCalledWith("Ann");
+});
+
+test("fake timers move the time that the code sees", () => {
+  jest.useFakeTimers({ now: 0 });
+  try {
+    const ring = jest.fn(() => Date.now());
+    setTimeout(ring, 60_000);
+    jest.runAllTimers();
+    expect(ring).toHaveReturnedWith(60_000);
+  } finally {
+    jest.useRealTimers();
+  }
+});
+
+test("a module mock is refused instead of ignored", () => {
+  expect(() => jest.mock("node:fs")).toThrow("Pass a jest.fn() in");
+});
