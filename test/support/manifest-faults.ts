@@ -5,7 +5,7 @@ import {
   type Manifest,
   templateOf,
   WORKLOADS,
-} from "./kustomize.ts";
+} from "./manifests.ts";
 
 const of = (all: readonly Manifest[], ...kinds: string[]): Manifest[] =>
   all.filter(({ kind }) => kinds.includes(kind));

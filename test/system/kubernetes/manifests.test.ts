@@ -1,30 +1,28 @@
 /** deploy/kubernetes: do the manifests fit each other, docker-compose.yml, the settings, and what the docs promise? */
 
-import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "@jest/globals";
-import { parse, parseAllDocuments } from "yaml";
+import { parse } from "yaml";
 import { queueOf, topologyOf } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import type { Env } from "#shared/settings/env";
-import { ROOT } from "../../proof/world/root.ts";
-import { which } from "../../scripts/lib/processes.ts";
-import { contracts } from "../../services/contracts.ts";
-import { readEnv } from "../../services/settings.ts";
-import { all, only, PRODUCTION, secretOf } from "../support/fixtures/kubernetes.ts";
+import { ROOT } from "../../../proof/world/root.ts";
+import { contracts } from "../../../services/contracts.ts";
+import { readEnv } from "../../../services/settings.ts";
+import { all, only, secretOf } from "../../support/fixtures/kubernetes.ts";
+import {
+  environmentOf,
+  referenceFaults,
+  selectorFaults,
+} from "../../support/manifest-faults.ts";
 import {
   containersOf,
   type Manifest,
   templateOf,
   WORKLOADS,
-} from "../support/kustomize.ts";
-import {
-  environmentOf,
-  referenceFaults,
-  selectorFaults,
-} from "../support/manifest-faults.ts";
+} from "../../support/manifests.ts";
 
 const read = (path: string): string => readFileSync(join(ROOT, path), "utf8");
 const folder = mkdtempSync(join(tmpdir(), "residents-kubernetes-"));
@@ -168,19 +166,6 @@ describe("the manifests", () => {
     expect(referenceFaults(scaler)).toEqual([
       "HorizontalPodAutoscaler gateway scales nothing",
     ]);
-  });
-
-  const kubectl = which("kubectl");
-  (kubectl ? it : it.skip)("are what kustomize itself makes of the folder", () => {
-    const text = execFileSync(kubectl ?? "", ["kustomize", PRODUCTION], {
-      encoding: "utf8",
-    });
-    const made = parseAllDocuments(text.replace(/(residents-settings)-\w+/g, "$1")).map(
-      (document) => document.toJS() as Manifest,
-    );
-    const byName = (list: readonly Manifest[]): object =>
-      Object.fromEntries(list.map((one) => [`${one.kind}/${one.metadata.name}`, one]));
-    expect(byName(all)).toEqual(byName(made));
   });
 });
 

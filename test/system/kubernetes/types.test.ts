@@ -3,11 +3,11 @@ import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, it } from "@jest/globals";
-import { compile, configFor, makeScratch } from "../support/compiler.ts";
-import { build, type Manifest } from "../support/kustomize.ts";
+import { compile, configFor, makeScratch } from "../../support/compiler.ts";
+import { all } from "../../support/fixtures/kubernetes.ts";
+import type { Manifest } from "../../support/manifests.ts";
 
-const DEPLOY = fileURLToPath(new URL("../../deploy/kubernetes/", import.meta.url));
-const CUSTOM = fileURLToPath(new URL("custom-kinds.ts", import.meta.url));
+const CUSTOM = fileURLToPath(new URL("../../types/custom-kinds.ts", import.meta.url));
 const scratch = makeScratch();
 afterAll(() => rmSync(scratch, { recursive: true }));
 
@@ -20,8 +20,8 @@ function moduleOf(apiVersion: string): string {
   return isOwn ? `kubernetes-types/${group?.split(".")[0]}/${version}.js` : CUSTOM;
 }
 
-const sourceOf = (all: readonly Manifest[]): string =>
-  all
+const sourceOf = (manifests: readonly Manifest[]): string =>
+  manifests
     .map((one, index) => {
       const type = `import("${moduleOf(one.apiVersion)}").${one.kind}`;
       return `export const m${index}: ${type} = ${JSON.stringify(one)};`;
@@ -30,7 +30,6 @@ const sourceOf = (all: readonly Manifest[]): string =>
 
 describe("the manifests of deploy/kubernetes", () => {
   it("have the fields and values that Kubernetes and the operators know, and no other", () => {
-    const all = build(join(DEPLOY, "production"));
     expect(all.length).toBeGreaterThan(25);
     const [first] = all.filter(({ kind }) => kind === "Deployment");
     const misspelled = structuredClone(first) as Manifest;

@@ -1,20 +1,16 @@
 /**
- * Optional: Stripe's own stripe-mock checks each request against Stripe's OpenAPI description. It keeps no state and sends
- * no webhooks; the protocol peer of providers.test.ts does. `go install github.com/stripe/stripe-mock@latest` brings it.
+ * Stripe's own stripe-mock checks each request against Stripe's OpenAPI description. It keeps no state and sends
+ * no webhooks; the protocol peer of providers.test.ts does.
  */
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { describe, expect, it } from "@jest/globals";
-import { waitFor } from "../../../proof/world/waits.ts";
-import { isListening, randomPort } from "../../../scripts/lib/ports.ts";
-import { stripeProvider } from "../../../services/billing/payments/providers/stripe.ts";
-import { type Defer, setUp } from "../../support/fixtures/set-up.ts";
+import { waitFor } from "../../proof/world/waits.ts";
+import { isListening, randomPort } from "../../scripts/lib/ports.ts";
+import { ensureTool } from "../../scripts/lib/testing/tools.ts";
+import { stripeProvider } from "../../services/billing/payments/providers/stripe.ts";
+import { type Defer, setUp } from "../support/fixtures/set-up.ts";
 
-const BINARY = process.env.STRIPE_MOCK ?? "stripe-mock";
-const isThere = spawnSync(BINARY, ["-version"]).status === 0;
-if (!isThere)
-  console.info(
-    `skipped: there is no ${BINARY} (go install github.com/stripe/stripe-mock@latest)`,
-  );
+const BINARY = process.env.STRIPE_MOCK ?? (await ensureTool("stripe-mock"));
 
 async function startMock(defer: Defer): Promise<string> {
   const port = await randomPort();
@@ -24,9 +20,9 @@ async function startMock(defer: Defer): Promise<string> {
   return `http://127.0.0.1:${port}`;
 }
 
-const url = isThere ? await setUp(startMock) : "";
+const url = await setUp(startMock);
 
-(isThere ? describe : describe.skip)("Stripe's own description takes", () => {
+describe("Stripe's own description takes", () => {
   it("every request of the adapter", async () => {
     const stripe = stripeProvider({
       secretKey: "sk_test_123",

@@ -9,8 +9,8 @@ import {
   type Secret,
   secretOf,
   secrets,
-} from "../support/fixtures/kubernetes.ts";
-import { secretsUsed } from "../support/manifest-faults.ts";
+} from "../../support/fixtures/kubernetes.ts";
+import { secretsUsed } from "../../support/manifest-faults.ts";
 
 describe("the secrets of secrets.mjs", () => {
   it("are used, each key of them, and none is missing", () => {
