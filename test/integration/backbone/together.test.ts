@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import Type from "typebox";
 import { onTogether } from "#backbone";
-import { newId } from "#backbone/basics";
+import { HOUR_MS, newId } from "#backbone/basics";
 import { OUTBOX } from "#backbone/operations";
 import type { EventName } from "#shared/contract";
 import { defineContract, event } from "#shared/contract";
@@ -19,6 +19,8 @@ import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const LINGER_MS = 300;
+/** The handler of this type waits until the prefetch of ten is full, however slowly the events come. */
+const IN_TENS = "ticket.closed";
 
 interface Arrival {
   event: { eventId: string; payload: ProbePayload };
@@ -32,12 +34,12 @@ const contract = defineContract({
   service: "search",
   summary: "Keeps.",
   events: { "ticket.kept": event({ n: Type.Integer() }) },
-  consumes: ["ticket.created"],
+  consumes: ["ticket.created", IN_TENS],
   actions: {},
 });
 
 const { broker, channel } = await setUp(async (defer) => {
-  const world = await createWorld();
+  const world = await createWorld({ CONSUMER_PREFETCH: 10 });
   defer(() => world.dispose());
   const handler = onTogether<EventName, string>(
     async (arrivals) => {
@@ -60,7 +62,14 @@ const { broker, channel } = await setUp(async (defer) => {
   );
   const broker = await world.startBroker({
     contracts: [producer, contract],
-    services: [domainOf(contract, { handlers: { "ticket.created": handler } })],
+    services: [
+      domainOf(contract, {
+        handlers: {
+          "ticket.created": handler,
+          [IN_TENS]: { ...handler, lingerMs: HOUR_MS },
+        },
+      }),
+    ],
   });
   const connection = await amqp.connect(world.env.AMQP_URL);
   defer(() => connection.close());
@@ -72,23 +81,26 @@ describe("what comes together", () => {
   const db = () => broker.backbone.database("search");
   const kept = () => db().collection<{ _id: string; n: number }>("kept");
   const facts = () => db().collection<OutboxRow>(OUTBOX);
-  const send = (n: number): string => {
+  const send = (n: number, eventType?: string): string => {
     const eventId = newId();
-    publish({ eventId, n });
+    publish({ eventId, n }, eventType);
     return eventId;
   };
-  const publish = ({ eventId, n }: { eventId: string; n: number }): void => {
+  const publish = (
+    { eventId, n }: { eventId: string; n: number },
+    eventType = "ticket.created",
+  ): void => {
     const head = {
       eventId,
       version: "v1",
-      eventType: "ticket.created",
+      eventType,
       timestamp: new Date(),
     };
     const body = Buffer.from(JSON.stringify({ ...head, payload: { n } }));
-    channel.publish("app.events", "ticket.created", body, { persistent: true });
+    channel.publish("app.events", eventType, body, { persistent: true });
   };
-  const sendAll = (from: number, count: number): string[] =>
-    Array.from({ length: count }, (_, index) => send(from + index));
+  const sendAll = (from: number, count: number, eventType?: string): string[] =>
+    Array.from({ length: count }, (_, index) => send(from + index, eventType));
 
   beforeEach(() => {
     calls.length = 0;
@@ -96,7 +108,7 @@ describe("what comes together", () => {
   });
 
   it("is handled by few calls, and what each has caused names it", async () => {
-    const sent = sendAll(100, 30);
+    const sent = sendAll(100, 30, IN_TENS);
     await waitFor(
       async () => (await kept().countDocuments({ n: { $gte: 100, $lt: 130 } })) === 30,
       {
@@ -137,8 +149,8 @@ describe("what comes together", () => {
   it("what is there already stays as it is, and its neighbours get through", async () => {
     const there = newId();
     await kept().insertOne({ _id: there, n: 599 });
-    sendAll(500, 9);
-    publish({ eventId: there, n: 509 });
+    sendAll(500, 9, IN_TENS);
+    publish({ eventId: there, n: 509 }, IN_TENS);
     await waitFor(
       async () =>
         (await db().collection("inbox").countDocuments({ eventId: there })) === 1,

@@ -1,6 +1,6 @@
 /** The way of a fact through the backbone, as a collector of OpenTelemetry gets it. */
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "#backbone/basics";
+import { HOUR_MS, newId } from "#backbone/basics";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,
@@ -15,25 +15,35 @@ import relay from "../../../services/relay/relay.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { Collector, type TakenSpan } from "../../support/peers/collector.ts";
 
+const BATCH = 3;
 const seen = new Set<number>();
 
 const { collector, broker } = await setUp(async (defer) => {
   const collector = await Collector.start();
   defer(() => collector.stop());
-  const world = await createWorld({ OTEL_EXPORTER_OTLP_ENDPOINT: collector.url });
+  const world = await createWorld({
+    OTEL_EXPORTER_OTLP_ENDPOINT: collector.url,
+    CONSUMER_PREFETCH: BATCH,
+  });
   defer(() => world.dispose());
-  const search = handler(
-    async ({ payload: { n, mode } }) => {
-      const isFirst = !seen.has(n);
-      seen.add(n);
-      if (mode === "fail" || (mode === "once" && isFirst))
-        throw new TypeError("Olga's tap does not work");
-    },
-    { lingerMs: 300 },
-  );
+  const search = handler(async ({ payload: { n, mode } }) => {
+    const isFirst = !seen.has(n);
+    seen.add(n);
+    if (mode === "fail" || (mode === "once" && isFirst))
+      throw new TypeError("Olga's tap does not work");
+  });
+  // It waits until the prefetch is full, however slowly the events come.
+  const inBatches = handler(async () => {}, {
+    pattern: "ticket.closed",
+    lingerMs: HOUR_MS,
+  });
   const broker = await world.startBroker({
-    contracts: [producer, consumerContract("search")],
-    services: [producerService(), consumerService("search", [search]), relay],
+    contracts: [producer, consumerContract("search", ["ticket.*"])],
+    services: [
+      producerService(),
+      consumerService("search", [search, inBatches], ["ticket.*"]),
+      relay,
+    ],
   });
   return { collector, broker };
 });
@@ -47,11 +57,11 @@ describe("tracing", () => {
   const publish = (
     traceparent: string,
     facts: readonly { n: number; mode?: string }[],
-    timestamp = new Date(),
+    { timestamp = new Date(), type = "ticket.created" } = {},
   ): Promise<void> =>
     broker.backbone.store("tickets", { traceparent }).inTransaction(async (tx) => {
       const loose = tx as unknown as LooseTx;
-      for (const fact of facts) loose.publish("ticket.created", fact, { timestamp });
+      for (const fact of facts) loose.publish(type, fact, { timestamp });
     });
   /** Waits until the trace has `count` spans with this name, and returns its spans. */
   const spansOf = (traceId: string, name: RegExp, count: number): Promise<TakenSpan[]> =>
@@ -123,9 +133,9 @@ describe("tracing", () => {
   });
 
   it("links those that share a transaction", async () => {
-    const callers = [caller(), caller(), caller()];
+    const callers = Array.from({ length: BATCH }, caller);
     const publishing = callers.map(({ traceparent }, index) =>
-      publish(traceparent, [{ n: 10 + index }]),
+      publish(traceparent, [{ n: 10 + index }], { type: "ticket.closed" }),
     );
     await Promise.all(publishing);
     const traces = await Promise.all(
@@ -139,7 +149,9 @@ describe("tracing", () => {
 
   it("begins a trace of its own for what is sent long after it happened", async () => {
     const { traceparent } = caller();
-    await publish(traceparent, [{ n: 20 }], new Date(Date.now() - 3_600_000));
+    await publish(traceparent, [{ n: 20 }], {
+      timestamp: new Date(Date.now() - HOUR_MS),
+    });
     const late = await waitFor(
       async () => collector.spans.find(({ links }) => links[0] === "00f067aa0ba902b7"),
       { message: "a link to the caller" },
