@@ -1,9 +1,10 @@
 /** The fixture for most community tests: a building whose manager, staff and residents are all in the directory. */
-import type { NodeOptions, World } from "./cluster.ts";
+import type { World } from "./cluster.ts";
 import {
   type Answer,
   type Body,
   type Person,
+  type ProductOptions,
   type Rest,
   startProduct,
 } from "./product.ts";
@@ -32,7 +33,7 @@ export interface Neighbours {
 
 export async function neighbours(
   world: World,
-  options: Partial<NodeOptions> = {},
+  options: ProductOptions = {},
 ): Promise<Neighbours> {
   const { rest, broker } = await startProduct(world, options);
   const admin = await rest.admin();

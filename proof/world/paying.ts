@@ -2,8 +2,14 @@
 import type { ServiceBroker } from "moleculer";
 import type { Env } from "#shared/settings/env";
 import { type Sandbox, type SandboxOptions, startSandbox } from "../../sandbox/server.ts";
-import type { NodeOptions, World } from "./cluster.ts";
-import { type Body, type Person, type Rest, startProduct } from "./product.ts";
+import type { World } from "./cluster.ts";
+import {
+  type Body,
+  type Person,
+  type ProductOptions,
+  type Rest,
+  startProduct,
+} from "./product.ts";
 import { waitFor } from "./waits.ts";
 
 export const CARD = {
@@ -82,7 +88,7 @@ export interface OpenTill extends Till {
 
 export async function startTill(
   world: World,
-  options: Omit<NodeOptions, "contracts" | "services"> = {},
+  options: ProductOptions = {},
   provider: Partial<SandboxOptions> = {},
 ): Promise<OpenTill> {
   const { clock = () => new Date() } = options;

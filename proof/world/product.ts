@@ -24,11 +24,24 @@ const CALM_RELAY = { RELAY_LEASE_MS: 5_000, RELAY_SWEEP_MS: 10_000 };
 export const createProductWorld = (overrides?: Partial<Env>): Promise<World> =>
   createWorld({ ...CALM_RELAY, ...overrides }, testServers(), keptGround);
 
+/** Every test needs these to register people and let them move in. */
+const BASE_SERVICES = ["gateway", "relay", "iam", "notifications", "residency"];
+
+export interface ProductOptions extends Omit<NodeOptions, "contracts" | "services"> {
+  /** The services to start besides the base ones. Default: all. */
+  services?: readonly string[];
+}
+
 export async function startProduct(
   world: World,
-  options: Omit<NodeOptions, "contracts" | "services"> = {},
+  { services: names = allServices, ...options }: ProductOptions = {},
 ): Promise<{ broker: ServiceBroker; rest: Rest }> {
-  const broker = await world.startBroker({ contracts, services: schemas, ...options });
+  const unknown = names.find((name) => !allServices.includes(name));
+  if (unknown)
+    throw new Error(`There is no service ${unknown}; use ${allServices.join(", ")}.`);
+  const wanted = new Set<string | undefined>([...BASE_SERVICES, ...names]);
+  const services = schemas.filter((_, index) => wanted.has(allServices[index]));
+  const broker = await world.startBroker({ contracts, services, ...options });
   return { broker, rest: new Rest(urlOf(broker), undefined, world.settled) };
 }
 

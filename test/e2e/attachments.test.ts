@@ -16,7 +16,11 @@ const SVG = Buffer.from(
 
 const { world, rest, admin, resident, manager, ticket, ticketId } = await setUp(
   async (defer) => {
-    const { world, rest, admin, unitId, manager } = await openHouse(defer);
+    const { world, rest, admin, unitId, manager } = await openHouse(
+      defer,
+      {},
+      { services: ["tickets"] },
+    );
     const resident = await rest.newPerson(admin, "Ann");
     await rest.moveIn(resident, manager, unitId);
     const ticket = async (): Promise<string> => {

@@ -13,7 +13,11 @@ const upstairs: string[] = [];
 
 const { world, rest, admin, manager, elsewhere, ann, bob, cleo, buildingId, unitId } =
   await setUp(async (defer) => {
-    const { world, rest, admin, buildingId, unitId, manager } = await openHouse(defer);
+    const { world, rest, admin, buildingId, unitId, manager } = await openHouse(
+      defer,
+      {},
+      { services: ["tickets"] },
+    );
     const elsewhere = (await rest.newBuilding(admin, "Oak")).manager;
     const [ann, bob, cleo] = [
       await rest.newPerson(admin, "Ann"),

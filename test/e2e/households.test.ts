@@ -4,7 +4,7 @@ import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const { rest, manager, building } = await setUp(async (defer) => {
-  const { rest, admin, home } = await openHouse(defer);
+  const { rest, admin, home } = await openHouse(defer, {}, { services: [] });
   const manager = rest.as(home.manager);
   const building = `/buildings/${home.buildingId}`;
   await rest.moveIn(await rest.newPerson(admin, "Zoe"), home.manager, home.unitId);

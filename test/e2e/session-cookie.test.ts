@@ -4,7 +4,11 @@ import { openProduct } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const { rest } = await setUp((defer) =>
-  openProduct(defer, { DEMO_LOGINS: ["manager:mara@example.com:secret"] }),
+  openProduct(
+    defer,
+    { DEMO_LOGINS: ["manager:mara@example.com:secret"] },
+    { services: [] },
+  ),
 );
 
 const IN_COOKIE = { "refresh-token-in": "cookie" };
