@@ -5,6 +5,7 @@ import type { Body, Person } from "../../proof/world/product.ts";
 import { fault, obedient } from "../support/chat-server.ts";
 import { HEATING, OF_THREAD, setUpAi } from "../support/fixtures/ai.ts";
 import { newStaff, soon } from "../support/fixtures/product.ts";
+import { allowServerErrors } from "../support/server-errors.ts";
 
 const {
   clock,
@@ -80,6 +81,7 @@ it("a ticket is judged again when its text changes, not when only its category d
 });
 
 it("an outage of the provider loses nothing and blocks nobody; each text is judged once afterwards", async () => {
+  allowServerErrors(503);
   server.behave = () => fault(503, "Overloaded.");
   const before = server.requests.length;
   const ids = [];

@@ -126,6 +126,7 @@ describe("the authorization matrix", () => {
           person === undefined && (route.method === "GET" || /^4/.test(outcome));
         const asked = await (changesNothing ? sharedRequest() : askedOf(row, person));
         const { status, problem } = await send(route, asked, as);
+        expect(status).toBeLessThan(500);
         if (outcome === PUBLIC)
           expect(["UNAUTHENTICATED", "FORBIDDEN", "NOT_FOUND"]).not.toContain(
             problem?.code,

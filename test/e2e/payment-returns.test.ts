@@ -6,6 +6,7 @@ import { CARD } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
 import { payments } from "../../services/billing/payments/repository.ts";
 import { setUpProviderMoney } from "../support/fixtures/provider-money.ts";
+import { allowServerErrors } from "../support/server-errors.ts";
 
 const {
   world,
@@ -214,6 +215,7 @@ describe("a refund", () => {
 
 describe("paying", () => {
   it("is possible at once after a failure that the provider repeats for its key", async () => {
+    allowServerErrors(503);
     const id = await askToPay(await invoice());
     sandbox.trouble = { status: 500, isKept: true };
     expect((await rest.as(ann).post(`/payments/${id}/confirm`)).status).toBe(503);

@@ -8,6 +8,7 @@ import { waitFor } from "../../proof/world/waits.ts";
 import { signatureOf } from "../../sandbox/webhooks.ts";
 import { payments } from "../../services/billing/payments/repository.ts";
 import { eventOf, setUpPayments } from "../support/fixtures/payments.ts";
+import { allowServerErrors } from "../support/server-errors.ts";
 
 const {
   world,
@@ -176,6 +177,7 @@ it("a webhook without a signature, with another's, too old or changed by a space
 });
 
 it("a provider that is down, or fails after the work is done, loses nothing and does nothing twice", async () => {
+  allowServerErrors(503);
   const { paymentId } = await paid();
   const next = await till.paymentOf(ann, (await book()).id);
   till.sandbox.trouble = { status: 503 };

@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { AS_USER, JSON_TYPE, setUpSecurity } from "../support/fixtures/security.ts";
+import { allowServerErrors } from "../support/server-errors.ts";
 
 const { world, call, post, rawPost } = await setUpSecurity();
 
@@ -56,6 +57,7 @@ describe("the open defaults of moleculer-web", () => {
   );
 
   it("4: the text of an unexpected error does not reach the client", async () => {
+    allowServerErrors(500);
     const answer = await call("POST", "/api/v1/things/unexpected/fail");
     expect(answer.status).toBe(500);
     expect(answer.body).toEqual({
@@ -113,6 +115,7 @@ describe("the open defaults of moleculer-web", () => {
   );
 
   it("8: no answer names a node, an action or a stack", async () => {
+    allowServerErrors(500, 503);
     const nodeId = `${world.env.DB_PREFIX}-0`;
     const answers = [
       await post("/api/v1/things", "{}"),

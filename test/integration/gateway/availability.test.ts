@@ -16,6 +16,7 @@ import relay from "../../../services/relay/relay.service.ts";
 import { setUpGatewayLimits } from "../../support/fixtures/gateway-limits.ts";
 import { bodyOf, contracts, json } from "../../support/fixtures/gateways.ts";
 import { gatewayServices } from "../../support/gateway-domain.ts";
+import { allowServerErrors } from "../../support/server-errors.ts";
 
 const { world, near, local, api, limited, statuses, freshWindow } =
   await setUpGatewayLimits();
@@ -191,6 +192,7 @@ describe("health", () => {
   });
 
   it("ready is 503 while a service is missing, whose routes are 503 with Retry-After", async () => {
+    allowServerErrors(503);
     const [iam, , gateway] = gatewayServices();
     const broker = await world.startBroker({
       contracts,

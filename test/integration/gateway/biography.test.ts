@@ -15,6 +15,7 @@ import { relay as relayContract } from "../../../services/relay/contract.ts";
 import relay from "../../../services/relay/relay.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { gatewayContracts, gatewayServices } from "../../support/gateway-domain.ts";
+import { allowServerErrors } from "../../support/server-errors.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: answers of the API, checked by the assertions
 type Answer = any;
@@ -180,6 +181,7 @@ describe("the event log", () => {
   });
 
   it("an id that is none is 422; one that nobody knows is 503 as long as someone does not answer", async () => {
+    allowServerErrors(503);
     expect((await ops("/events/nonsense")).status).toBe(422);
     expect((await ops("/events/01932b6e-7c00-7000-8000-000000000001")).status).toBe(503);
     const ai = broker.createService(consumerService("ai", []));

@@ -11,6 +11,7 @@ import { tableBody } from "#shared/tables/schemas";
 import { createWorld, urlOf } from "../../../proof/world/cluster.ts";
 import gateway from "../../../services/gateway/gateway.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
+import { allowServerErrors } from "../../support/server-errors.ts";
 
 const REQUEST_TIMEOUT_MS = 200;
 const digestOf = (bytes) => createHash("sha256").update(bytes).digest("hex");
@@ -77,6 +78,7 @@ const post = await setUp(async (defer) => {
 
 describe("a request that takes longer than REQUEST_TIMEOUT_MS", () => {
   it("is given up, without the advice to repeat what may have been saved", async () => {
+    allowServerErrors(503);
     const answer = await post("/questions", "application/json", "{}");
     expect(answer.status).toBe(503);
     expect(await answer.json()).toMatchObject({ code: "COMMIT_UNKNOWN" });

@@ -9,6 +9,7 @@ import {
   setUpGateways,
 } from "../../support/fixtures/gateways.ts";
 import { gatewayServices } from "../../support/gateway-domain.ts";
+import { allowServerErrors } from "../../support/server-errors.ts";
 
 const { world, local, remote, api } = await setUpGateways();
 
@@ -139,6 +140,7 @@ describe.each([
     ["unexpected", 500, "INTERNAL_ERROR"],
     ["retryable", 503, "UNAVAILABLE"],
   ])("%s is %i %s", async (how, status, code) => {
+    allowServerErrors(status);
     const answer = await api(`/things/${how}/fail`, { method: "POST" }, base());
     const body = await bodyOf(Promise.resolve(answer));
     expect([answer.status, body.code]).toEqual([status, code]);

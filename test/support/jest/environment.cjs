@@ -12,4 +12,9 @@ module.exports = class NativeEnvironment extends TestEnvironment {
       global: globalThis,
     });
   }
+
+  async setup() {
+    await super.setup();
+    this.handleTestEvent = (await import("../server-errors.ts")).failOnServerErrors;
+  }
 };

@@ -14,6 +14,7 @@ import { freePort } from "../../../scripts/lib/ports.ts";
 import { ensurePrometheus, prometheusBinary } from "../../../scripts/lib/prometheus.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { type Defer, setUp } from "../../support/fixtures/set-up.ts";
+import { allowServerErrors } from "../../support/server-errors.ts";
 
 await ensurePrometheus(BIN_DIR);
 
@@ -87,6 +88,8 @@ async function startPrometheus(defer: Defer) {
   );
   defer(() => server.kill("SIGKILL"));
   const api = `http://127.0.0.1:${own}/api/v1`;
+  // Prometheus answers so until it is ready.
+  allowServerErrors(503);
   return { page, api };
 }
 

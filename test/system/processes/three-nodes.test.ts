@@ -7,6 +7,7 @@ import { unpublished } from "../../../proof/world/outbox.ts";
 import type { Person, Rest } from "../../../proof/world/product.ts";
 import { allowedFor, waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
+import { allowServerErrors } from "../../support/server-errors.ts";
 
 const NAMES = ["a", "b", "c"];
 const LEASE_MS = 2_000;
@@ -38,6 +39,7 @@ const { world, nodes, at, admin, resident, unitId } = await setUp(async (defer) 
 
 describe("three processes", () => {
   it("100 tickets at once through all three get the numbers 1 to 100, each once", async () => {
+    allowServerErrors(503);
     const create = (n: number) =>
       at(n)
         .as(resident)

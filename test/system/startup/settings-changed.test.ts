@@ -1,10 +1,12 @@
 /** The same databases, started again with another value of every number and list among the settings. */
+
 import { describe, expect, it } from "@jest/globals";
 import type { Collection } from "mongodb";
 import { ERASED, makeIndexes } from "#backbone/support";
 import type { Env } from "#shared/settings/env";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { startProduct } from "../../../proof/world/product.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const DAY_S = 24 * 3600;
@@ -53,7 +55,9 @@ describe("a start with other settings than the one before", () => {
   it("comes up, and what the settings shape has the new shape", async () => {
     expect(await life("tickets", "inbox")).toEqual([30 * DAY_S]);
     const { rest } = await startProduct(world, { env: changed(world.env) });
-    expect((await rest.get("/health/ready")).status).not.toBe(500);
+    await waitFor(async () => (await fetch(`${rest.url}/health/ready`)).ok, {
+      message: "the product to be ready",
+    });
     for (const service of ["tickets", "iam", "search"])
       for (const collection of ["inbox", "attempts", ERASED])
         expect(await life(service, collection)).toEqual([31 * DAY_S]);

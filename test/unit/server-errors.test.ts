@@ -1,0 +1,35 @@
+/** No test passes on a 5xx of the API that it has not allowed. */
+import { once } from "node:events";
+import { createServer, get } from "node:http";
+import type { AddressInfo } from "node:net";
+import { afterAll, expect, it } from "@jest/globals";
+import { allowServerErrors, failOnServerErrors } from "../support/server-errors.ts";
+
+const server = createServer(({ url = "" }, response) =>
+  response.writeHead(Number(url.slice(-3))).end(),
+).listen(0, "127.0.0.1");
+await once(server, "listening");
+afterAll(() => void server.close());
+const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+
+/** Ends a test as Jest would, so that the real one does not get its errors. */
+function endTest(): string {
+  const test = { errors: [] };
+  failOnServerErrors({ name: "test_done", test });
+  return test.errors.join();
+}
+
+it("allows only the named status, and only in that test", async () => {
+  allowServerErrors(503);
+  for (const path of ["/api/v1/404", "/api/v1/503", "/a-provider/502", "/api/v1/500"])
+    await fetch(url + path);
+  expect(endTest()).toMatch(/^Error: GET \/api\/v1\/500 answered 500\. If/);
+  await fetch(`${url}/api/v1/503`);
+  expect(endTest()).toContain("answered 503");
+});
+
+it("sees the answers to other clients than fetch", async () => {
+  const [response] = await once(get(`${url}/api/v1/500`), "response");
+  await once(response.resume(), "end");
+  expect(endTest()).toContain("answered 500");
+});
