@@ -1,4 +1,4 @@
-/** `npm start`: runs the servers and nodes, and supervises them until SIGINT or SIGTERM. */
+/** `npm start`: runs the servers and nodes, and supervises them until SIGINT or SIGTERM. `npm run dev` adds `--watch`. */
 
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
@@ -21,6 +21,7 @@ import {
   stopLeftOverNodes,
 } from "./lib/nodes.ts";
 import { freePorts } from "./lib/ports.ts";
+import { reloadOnSave } from "./lib/reload.ts";
 import { keepRunFile, refuseSecondStart, removeRunFile } from "./lib/run-file.ts";
 import { sandboxOf } from "./lib/sandbox.ts";
 import { run, StartError, say, seconds, warn } from "./lib/say.ts";
@@ -38,7 +39,9 @@ run(async () => {
   const stopped = Promise.withResolvers<void>();
   for (const signal of ["SIGINT", "SIGTERM"] as const)
     process.on(signal, () => stopped.resolve());
-  const plan = planNodes(env.NODES, env.SERVICES, knownServices(ROOT));
+  const makePlan = (): string[][] =>
+    planNodes(env.NODES, env.SERVICES, knownServices(ROOT));
+  const plan = makePlan();
   const logDir = join(dataDir, "logs");
   await stopLeftOverNodes(logDir, STOP_MS);
   await refuseForeignAddresses(env);
@@ -93,9 +96,16 @@ run(async () => {
     `${specs.length === 1 ? "node" : `${specs.length} nodes`}: starting, logs in ${join(env.DATA_DIR, "logs")}`,
   );
   servers.keep();
+  let stopWatching = async (): Promise<void> => {};
   try {
     await refuseHalf(servers.mongoUrl, env.DB_PREFIX);
     nodes.start();
+    if (process.argv.includes("--watch"))
+      stopWatching = reloadOnSave({
+        // Planned again, because there may be a new domain.
+        restartNodes: () => nodes.restart(makePlan()),
+        waitUntilReady: () => waitUntilReady(url),
+      });
     const isReady = await Promise.race([
       waitUntilReady(url),
       stopped.promise.then(() => false),
@@ -109,6 +119,7 @@ run(async () => {
     await stopped.promise;
     say("stopping");
   } finally {
+    await stopWatching();
     await nodes.stop();
     await sandbox?.close();
     await servers.stop();

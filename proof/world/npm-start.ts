@@ -24,11 +24,12 @@ export interface Started {
 export function npmStart(
   env: Record<string, string>,
   dataDir = mkdtempSync(join(tmpdir(), "residents-start-")),
+  args: readonly string[] = [],
 ): Started {
   const inherited = { PATH: process.env.PATH ?? "", HOME: process.env.HOME ?? "/ROOT" };
   const child = spawn(
     process.execPath,
-    ["--disable-warning=ExperimentalWarning", "scripts/start.ts"],
+    ["--disable-warning=ExperimentalWarning", "scripts/start.ts", ...args],
     {
       cwd: ROOT,
       env: {

@@ -86,7 +86,7 @@ export const stopLeftOverNodes = (logDir: string, stopMs: number): Promise<void>
 
 export class Nodes {
   readonly #options: NodesOptions;
-  readonly #nodes: ReadonlyMap<string, Kept>;
+  #nodes: ReadonlyMap<string, Kept>;
 
   constructor(options: NodesOptions) {
     this.#options = options;
@@ -116,6 +116,18 @@ export class Nodes {
       }),
     );
     await stopLeftOver(logDir, 0);
+  }
+
+  /** @param plan the services of each node from now on */
+  async restart(plan: readonly string[][]): Promise<void> {
+    await this.stop();
+    this.#nodes = new Map(
+      this.#options.specs.map((spec, index) => [
+        spec.id,
+        this.#kept({ ...spec, services: plan[index] ?? spec.services }),
+      ]),
+    );
+    this.start();
   }
 
   logOf(id: string): string {

@@ -1,0 +1,40 @@
+/** `npm run dev`. The files are only touched, so other tests can use them meanwhile. */
+import { utimesSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "@jest/globals";
+import { npmStart } from "../../../proof/world/npm-start.ts";
+import { ROOT } from "../../../proof/world/root.ts";
+import { randomPort } from "../../../scripts/lib/ports.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const START_MS = 180_000;
+const save = (path: string): void => utimesSync(join(ROOT, path), new Date(), new Date());
+
+const dev = await setUp(async (defer) => {
+  const dev = npmStart({ PORT: String(await randomPort()) }, undefined, ["--watch"]);
+  defer(() => dev.dispose());
+  await dev.said("Ctrl-C stops it", START_MS);
+  return dev;
+});
+
+it("rebuilds the portal, and keeps the node", async () => {
+  const before = dev.run()?.pids;
+  save("portal/theme.css");
+  await dev.said("portal: built");
+  expect(dev.run()?.pids).toEqual(before);
+});
+
+it("restarts the node, and keeps the servers", async () => {
+  const { nodes, ...servers } = dev.run()?.pids ?? {};
+  save("services/tickets/tickets.service.ts");
+  await dev.said("ready again", START_MS);
+  expect(dev.run()?.pids).toEqual({ ...servers, nodes: [expect.any(Number)] });
+  expect(dev.run()?.pids.nodes).not.toEqual(nodes);
+});
+
+it("stops in order during a restart", async () => {
+  save("moleculer.config.ts");
+  await dev.said("moleculer.config.ts changed");
+  dev.child.kill("SIGTERM");
+  expect(await dev.exited(60_000)).toBe(0);
+});

@@ -1,0 +1,48 @@
+/** Which saved files `npm run dev` notices. */
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it } from "@jest/globals";
+import { waitFor } from "../../proof/world/waits.ts";
+import { findPart } from "../../scripts/lib/reload.ts";
+import { watchFolders } from "../../scripts/lib/watch-folders.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
+
+const defer = deferPerTest();
+
+it.each([
+  ["services/tickets/contract.ts", "nodes"],
+  ["mixins", "nodes"],
+  ["moleculer.config.ts", "nodes"],
+  ["portal/theme.css", "portal"],
+  [".env", "settings"],
+  ["portal/built", undefined],
+  ["mixins/dist/index.js", undefined],
+  ["mixins/README.md", undefined],
+  ["services/tickets/.contract.ts.swp", undefined],
+  [".data", undefined],
+])("%s belongs to: %s", (path, part) => {
+  expect(findPart(path)).toBe(part);
+});
+
+it("notices each save in a new folder, also by an editor that replaces the file", async () => {
+  const root = mkdtempSync(join(tmpdir(), "residents-watch-"));
+  defer(() => rmSync(root, { recursive: true }));
+  const seen: string[] = [];
+  defer(
+    watchFolders(root, {
+      includes: (path) => !path.endsWith("~"),
+      onChange: async (paths) => void seen.push(...paths),
+    }),
+  );
+  const next = () =>
+    waitFor(() => seen.length > 0 && seen.splice(0), { message: "a change" });
+  mkdirSync(join(root, "parcels/actions"), { recursive: true });
+  expect(await next()).toEqual(["parcels"]);
+  const file = join(root, "parcels/actions/create.ts");
+  for (const text of ["first", "second", "third"]) {
+    writeFileSync(`${file}~`, text);
+    renameSync(`${file}~`, file);
+    expect(await next()).toEqual(["parcels/actions/create.ts"]);
+  }
+});
