@@ -1,19 +1,21 @@
 import type { Channel } from "amqplib";
-import { inTime } from "../time/in-time.ts";
+import { Pause } from "../time/pause.ts";
 
-const CLOSE_MS = 5_000;
+/** How long anybody waits for a channel or a connection to close, in milliseconds. */
+export const CLOSE_TIMEOUT_MS = 3_000;
 
 /**
- * Resolves when the channel is closed for any reason, or at the deadline.
- * amqplib's own `close` waits for the broker's response, which
- * never comes if the connection is lost first. A relay that had been suspended for 30 s hung here.
+ * Resolves when the channel is closed for any reason, or after a short time: a broker in alarm does not reply, and must
+ * not hold up a stop.
  */
 export async function closeChannel(
   channel: Pick<Channel, "close" | "once">,
 ): Promise<void> {
-  const gone = new Promise<void>((resolve) => channel.once("close", () => resolve()));
+  const pause = new Pause();
+  const end = (): void => pause.wake();
+  const ended = pause.wait(CLOSE_TIMEOUT_MS);
+  channel.once("close", end);
   // Closing fails if the connection is already gone, which is fine.
-  const closing = Promise.race([channel.close(), gone]);
-  const late = () => new Error("RabbitMQ did not confirm the close.");
-  await inTime(CLOSE_MS, closing, late).catch(() => {});
+  channel.close().then(end, end);
+  await ended;
 }

@@ -3,7 +3,6 @@
  * asserts the topology in case the broker has lost it. amqplib's own recovery is not used, because Moleculer asks for
  * amqplib 0.10, which has none.
  */
-import type { Writable } from "node:stream";
 import { type Channel, type ChannelModel, type ConfirmChannel, connect } from "amqplib";
 import { messageOfError } from "../errors/failure.ts";
 import { amqpUrls, tlsFilesOf } from "../servers/server-urls.ts";
@@ -12,11 +11,12 @@ import { backOff } from "../time/back-off.ts";
 import { inTime } from "../time/in-time.ts";
 import { Pause } from "../time/pause.ts";
 import { type Deferred, deferred } from "../values/deferred.ts";
+import { CLOSE_TIMEOUT_MS } from "./close-channel.ts";
+import { Deadlines, destroyConnection, REPLY_TIMEOUT_MS } from "./deadlines.ts";
 import { targetOf } from "./url.ts";
 import { writeTogether } from "./write-together.ts";
 
 const CONNECT_TIMEOUT_MS = 5_000;
-const CLOSE_TIMEOUT_MS = 3_000;
 
 export interface ConnectionLogger {
   info(message: string, ...data: unknown[]): void;
@@ -32,6 +32,8 @@ export interface EventConnectionOptions {
   setup?: (model: ChannelModel) => Promise<void>;
   /** Errors of `setup` that a retry can't solve. `start` rejects with them. */
   isFinal?: (error: Error) => boolean;
+  /** After a request has waited this long for its reply, the connection is replaced. */
+  replyTimeoutMs?: number;
 }
 
 /** The time from a start to its stop. */
@@ -46,6 +48,7 @@ export class EventConnection {
   #run: Run | undefined;
   #blocked = false;
   #model: ChannelModel | undefined;
+  #deadlines: Deadlines | undefined;
   #repairing: Promise<void> | undefined;
 
   constructor(options: EventConnectionOptions) {
@@ -110,7 +113,7 @@ export class EventConnection {
 
   /** Connects, and resolves when that connection has ended. @throws if it was never ready */
   async #serve(run: Run, url: string): Promise<void> {
-    const { name, logger, setup } = this.#options;
+    const { name, logger, setup, replyTimeoutMs = REPLY_TIMEOUT_MS } = this.#options;
     const [first = url] = amqpUrls(this.#options.url);
     const model = await connect(targetOf(url) as never, {
       noDelay: true,
@@ -133,6 +136,7 @@ export class EventConnection {
       );
     });
     this.#watchAlarms(model);
+    this.#deadlines = new Deadlines(model, replyTimeoutMs, () => this.#blocked);
     try {
       if (this.#run === run) await setup?.(model);
       if (this.#run !== run || !isOpen) throw new Error("Connection closed");
@@ -187,6 +191,10 @@ export class EventConnection {
   get blocked(): boolean {
     return this.connected && this.#blocked;
   }
+  /** The connection is open, but the broker has left a request unanswered for some seconds. */
+  get stalled(): boolean {
+    return this.connected && this.#deadlines?.stalled === true;
+  }
 
   /** Waits for the connection. Rejects when stopped. */
   async createChannel(): Promise<Channel> {
@@ -214,8 +222,7 @@ async function closed(model: ChannelModel): Promise<void> {
     model.close().then(resolve, () => resolve());
   });
   const late = () => new Error("RabbitMQ did not confirm the close.");
-  // The error makes amqplib end its heartbeat. The socket is not part of its types.
   await inTime(CLOSE_TIMEOUT_MS, closing, late).catch((error: Error) =>
-    (model.connection as { stream?: Writable }).stream?.destroy(error),
+    destroyConnection(model, error),
   );
 }

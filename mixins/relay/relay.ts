@@ -20,7 +20,7 @@ export interface RelayOptions {
 }
 
 export interface RelayStatus {
-  /** `standby`: another relay holds the lease. */
+  /** `standby`: another relay holds the lease, or this one can't reach RabbitMQ. */
   state: "stopped" | "standby" | "holder";
   holder: string | null;
   epoch: number | null;
@@ -84,7 +84,7 @@ export class Relay {
     const { backbone, logger } = this.#options;
     while (this.#running) {
       try {
-        const acquired = await this.#lease.acquire();
+        const acquired = backbone.connection.connected && (await this.#lease.acquire());
         if (acquired) await this.#serve(acquired.token);
       } catch (error) {
         logger.warn(`Relay: ${messageOfError(error)}; trying again.`);
@@ -108,9 +108,22 @@ export class Relay {
     tenure.end();
   }
 
+  /** Another node may still reach RabbitMQ. It takes two checks in a row, so that a quick reconnect keeps the lease. */
+  #watchConnection(tenure: Tenure): NodeJS.Timeout {
+    const { backbone, logger } = this.#options;
+    let misses = 0;
+    return setInterval(() => {
+      misses = backbone.connection.connected ? 0 : misses + 1;
+      if (misses !== 2) return;
+      logger.warn("Relay: gives up the lease, because RabbitMQ is not reachable.");
+      tenure.end();
+    }, backbone.settings.relay.leaseMs / 2);
+  }
+
   async #serve(token: unknown): Promise<void> {
     const { backbone, logger } = this.#options;
     let watching: NodeJS.Timeout | undefined;
+    let connectionWatch: NodeJS.Timeout | undefined;
     try {
       const databases = await this.#databases();
       const tenure = new Tenure({
@@ -126,9 +139,11 @@ export class Relay {
         () => void this.#endIfMore(tenure, databases),
         backbone.settings.relay.leaseMs / 2,
       );
+      connectionWatch = this.#watchConnection(tenure);
       if (this.#running) await tenure.run();
     } finally {
       clearInterval(watching);
+      clearInterval(connectionWatch);
       this.#tenure = undefined;
       const hasLapsed = !this.#lease.valid;
       const releasing = this.#lease.release().catch(() => {});

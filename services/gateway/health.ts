@@ -16,6 +16,7 @@ export interface Readiness {
   status: "ready" | "degraded" | "unavailable" | "stopping";
   dependencies: {
     mongodb: { state: DependencyState };
+    /** `stalled`: connected, but a request has had no reply for some seconds. */
     rabbitmq: { state: DependencyState };
     /** `stalled`: a relay holds the lease and rows are waiting, but nothing was published for a while. */
     relay: {
@@ -74,12 +75,11 @@ async function mongoState({ client }: Backbone): Promise<DependencyState> {
   );
 }
 
-const rabbitState = ({ connection, consuming }: Backbone): DependencyState =>
-  !(connection.connected && consuming.connected)
-    ? "down"
-    : connection.blocked
-      ? "blocked"
-      : "up";
+function rabbitState({ connection, consuming }: Backbone): DependencyState {
+  if (!connection.connected || !consuming.connected) return "down";
+  if (connection.blocked) return "blocked";
+  return connection.stalled || consuming.stalled ? "stalled" : "up";
+}
 
 /** The holder of the relay's lease by MongoDB's clock, with its state at the last renewal. */
 async function relayState(

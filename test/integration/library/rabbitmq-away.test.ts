@@ -1,0 +1,76 @@
+/** No wait for RabbitMQ lasts for ever, and a node without it holds up no other. */
+import { expect, it } from "@jest/globals";
+import { consumerMixin } from "#backbone";
+import { EventConnection } from "../../../mixins/amqp/connection.ts";
+import { TcpProxy } from "../../../proof/world/proxy.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const { ground, proxy, url, connect } = await setUp(async (defer) => {
+  const ground = await libraryGround(defer);
+  const proxy = await TcpProxy.to(ground.options.amqpUrl, 5672);
+  defer(() => proxy.close());
+  const url = proxy.through(ground.options.amqpUrl);
+  const connect = async (options) => {
+    const logger = { info() {}, warn() {} };
+    // Heartbeats must not be what ends the wait.
+    const connection = new EventConnection({
+      url: `${url}?heartbeat=600`,
+      name: "test",
+      logger,
+      ...options,
+    });
+    defer(() => connection.stop());
+    await connection.start();
+    return connection;
+  };
+  return { ground, proxy, url, connect };
+});
+
+it("connects again if the link breaks while the set-up closes a channel", async () => {
+  let setups = 0;
+  const connection = await connect({
+    async setup(model) {
+      const channel = await model.createChannel();
+      if (++setups === 1) proxy.reset();
+      await channel.close();
+    },
+  });
+  expect([setups, connection.connected]).toEqual([2, true]);
+});
+
+it("reports a broker that does not reply, fails the requests, and replaces the connection", async () => {
+  const connection = await connect({ replyTimeoutMs: 2_000 });
+  const channel = await connection.createChannel();
+  proxy.swallow();
+  const replies = Promise.allSettled([
+    channel.checkExchange("amq.topic"),
+    connection.createConfirmChannel(),
+  ]);
+  await waitFor(() => connection.stalled, { message: "the stall", everyMs: 10 });
+  expect((await replies).map(({ status }) => status)).toEqual(["rejected", "rejected"]);
+  expect(connection.connected).toBe(false);
+  proxy.restore();
+  await connection.createChannel();
+  expect([connection.connected, connection.stalled]).toEqual([true, false]);
+});
+
+it("a relay without RabbitMQ leaves the lease to one that has it", async () => {
+  const consumes = {
+    "order.placed": (_, tx) => tx.collection("shipments").insertOne({}),
+  };
+  const services = () => [{ name: "shipping", mixins: [consumerMixin()], consumes }];
+  const cutOff = await ground.start(services(), { amqpUrl: url });
+  const state = async () => (await cutOff.call("relay.status")).state;
+  await waitFor(async () => (await state()) === "holder", { message: "the lease" });
+  const sound = await ground.start(services());
+  proxy.cut();
+  await sound
+    .getLocalService("shipping")
+    .transaction(null, async (tx) => tx.publish("order.placed", {}));
+  await waitFor(async () => (await ground.all("shipping", "shipments")).length === 1, {
+    message: "the shipment",
+  });
+  expect(await state()).toBe("standby");
+});
