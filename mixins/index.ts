@@ -17,6 +17,7 @@ export {
   type HandlerOf,
   type Handlers,
   type HandlersOf,
+  type HandlerTools,
   onTogether,
   SLOW,
 } from "./consumer/handler.ts";

@@ -44,6 +44,12 @@ export class Declarations {
     return topologyOf({ contracts: this.#services }, this.#layout.ordered, this.#layout);
   }
 
+  /** The delays of a service's retry queues, as far as this node knows them. */
+  listDelays(name: string): number[] {
+    const known = this.#services.find(({ service }) => service === name);
+    return [...this.#layout.retryDelaysSeconds, ...(known?.extraDelays ?? [])];
+  }
+
   /** Adds a service, or replaces the one with its name. */
   add(added: Subscriber): void {
     this.#services = [

@@ -10,8 +10,10 @@ export interface DeliveryState {
   /** Deliveries without a result, because the process died or the channel was lost. */
   deliveryCount: number;
   firstFailedAt: string | undefined;
-  /** How often this message has paused its consumer while other messages succeeded. */
-  rounds: number;
+  /** How long it has waited for something that was unavailable. */
+  waitedMs: number;
+  /** That of the last failed attempt. */
+  errorCode: unknown;
 }
 
 const count = (value: unknown, fallback: number): number =>
@@ -28,7 +30,8 @@ export function stateOf(message: ConsumeMessage): DeliveryState {
       typeof firstFailedAt === "string" && isPlain(firstFailedAt)
         ? firstFailedAt
         : undefined,
-    rounds: count(headers[HEADER.rounds], 0),
+    waitedMs: count(headers[HEADER.waitedMs], 0),
+    errorCode: headers[HEADER.errorCode],
   };
 }
 

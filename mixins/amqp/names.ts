@@ -66,7 +66,9 @@ export const HEADER = {
   deliveryCount: "x-delivery-count",
   /** Set by quorum queues since RabbitMQ 4.3: all earlier deliveries. */
   acquiredCount: "x-acquired-count",
-  /** How often this message has paused its consumer while other messages succeeded. */
+  /** Milliseconds for which the event has waited for something that was unavailable. */
+  waitedMs: "x-waited-ms",
+  /** @deprecated Only nodes of 1.0.0 write and read it. */
   rounds: "x-rounds",
   /** In copies: the `user_id` of the original. */
   senderLogin: "x-sender-login",

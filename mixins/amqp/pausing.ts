@@ -1,6 +1,6 @@
 /**
- * Whether a consumer is running, or paused because something it needs is unavailable. While paused, it keeps retrying
- * one delivery (the probe) and returns all others once. This class only decides; the consumer acts.
+ * Whether the archiver is running, or paused because something it needs is unavailable. While paused, it keeps retrying
+ * one delivery (the probe) and returns all others once. This class only decides; `Probing` acts.
  */
 import { backOff } from "../time/back-off.ts";
 
@@ -11,11 +11,6 @@ export type ConsumerState = "stopped" | "running" | "paused";
  * well below the 30 min after which RabbitMQ closes a channel with an unacknowledged message.
  */
 const ROUND_MS = 60_000;
-/**
- * After this many pauses caused by one message, with others succeeding after each, its failures count as its own. A
- * real outage causes only one pause, and ends for every message.
- */
-export const MAX_ROUNDS = 3;
 
 /** `W` represents a delivery. */
 export class Pausing<W> {
@@ -23,8 +18,6 @@ export class Pausing<W> {
   #probe: W | undefined;
   #heldSince = 0;
   #tries = 0;
-  /** The current probe caused the pause. */
-  #hasBegun = false;
 
   get state(): ConsumerState {
     return this.#state;
@@ -45,7 +38,6 @@ export class Pausing<W> {
     if (this.#state === "running") return "work on";
     if (this.#state === "stopped" || this.#probe) return "give back";
     this.#probe = work;
-    this.#hasBegun = false;
     return "probe";
   }
 
@@ -56,7 +48,6 @@ export class Pausing<W> {
     this.#probe = work;
     this.#heldSince = now;
     this.#tries = 0;
-    this.#hasBegun = true;
     return true;
   }
 
@@ -80,11 +71,6 @@ export class Pausing<W> {
   /** The probe has failed again. @returns true if it must go to the end of its queue so that another one can be tried */
   isHeldTooLong(now: number): boolean {
     return now - this.#heldSince > ROUND_MS;
-  }
-
-  /** The header for a probe that goes to the end of its queue. @param before its previous header */
-  roundsOf({ rounds }: { rounds: number }): number {
-    return rounds + (this.#hasBegun ? 1 : 0);
   }
 
   /** Releases the probe. */

@@ -15,7 +15,7 @@ export interface ProbingOptions<W> {
    */
   tryAgain: (probe: W) => Promise<boolean>;
   /** Moves the probe to the end of its queue so that others can be tried. Resolves with the confirm. */
-  toEnd: (probe: W, roundsOf: (before: { rounds: number }) => number) => Promise<void>;
+  toEnd: (probe: W) => Promise<void>;
   /** The probe could not be moved. */
   onFault: (error: unknown) => void;
   /** The consumer has resumed. */
@@ -100,7 +100,7 @@ export class Probing<W extends { readonly delivery: Delivery }> {
     if (await tryAgain(probe)) return true;
     if (!this.#pausing.isHeldTooLong(performance.now())) return false;
     try {
-      await toEnd(probe, (before) => this.#pausing.roundsOf(before));
+      await toEnd(probe);
       subscription.ack(probe.delivery);
       this.#pausing.letGo();
     } catch (error) {

@@ -87,6 +87,8 @@ export function queuesOf(
 export interface Subscriber {
   readonly service: string;
   readonly consumes: readonly string[];
+  /** Its handlers need retry queues for these delays too, in seconds. */
+  readonly extraDelays?: readonly number[];
 }
 
 /** @param ordered services that handle events in order */
@@ -104,14 +106,18 @@ export function topologyOf(
   } = {},
 ): Topology {
   const consuming = contracts.filter((contract) => contract.consumes.length > 0);
-  const names = consuming.map(({ service }) => service);
   return {
     exchange,
     queues: [
       // No delivery limit, because it has no consumer. The same applies to retry queues.
       ...(consuming.length > 0 ? [{ name: queues.parked, arguments: QUORUM }] : []),
-      ...names.flatMap((service) =>
-        queuesOf(service, ordered.includes(service), retryDelaysSeconds, queues),
+      ...consuming.flatMap(({ service, extraDelays = [] }) =>
+        queuesOf(
+          service,
+          ordered.includes(service),
+          [...retryDelaysSeconds, ...extraDelays],
+          queues,
+        ),
       ),
     ],
     bindings: consuming.flatMap((contract) =>

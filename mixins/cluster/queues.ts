@@ -5,11 +5,11 @@ import { type QueueDepth, queueDepths } from "./queue-depths.ts";
 
 /** @throws BrokerAwayError */
 export async function allQueues(backbone: Backbone): Promise<{ items: QueueDepth[] }> {
-  const { connection, heldMessages, settings } = backbone;
+  const { connection, heldMessages, declarations, settings } = backbone;
   const consumers = await consumersOf(backbone);
   const names = consumers
     .flatMap((service) =>
-      queuesOf(service, false, settings.retryDelaysSeconds, settings.queues),
+      queuesOf(service, false, declarations.listDelays(service), settings.queues),
     )
     .map(({ name }) => name);
   if (names.length > 0) names.unshift(settings.queues.parked);

@@ -1,7 +1,6 @@
 /** Carries out the `deliverySteps` of one message, using MongoDB and RabbitMQ. */
 
 import type { Refusal } from "../amqp/envelope.ts";
-import { MAX_ROUNDS } from "../amqp/pausing.ts";
 import { CopyRefusedError } from "../amqp/send-copy.ts";
 import type { Delivery } from "../amqp/subscription.ts";
 import type { Logger } from "../contracts/tools.ts";
@@ -9,18 +8,23 @@ import {
   BookkeepingError,
   bookkeeping,
   codeOf,
-  isInfrastructureFailure,
-  isWriteConflict,
+  countsAsAttempt,
+  messageOfError,
 } from "../errors/failure.ts";
 import { doneOf, isAlreadyDone } from "../idempotency/inbox.ts";
+import { Seldom } from "../process/repeats.ts";
 import { groupBy } from "../values/tables.ts";
 import {
   type AttemptResult,
   type DeliveryStep,
+  type DeliverySteps,
   deliverySteps,
+  waitingSteps,
 } from "./delivery-steps.ts";
 import type { Failures } from "./failures.ts";
+import { isFinalError } from "./handler.ts";
 import type { ConsumerMeter } from "./meter.ts";
+import { mayWait } from "./policy.ts";
 import { traceMove, traceWorks } from "./trace.ts";
 import { runTransaction, type Work, type WorkContext } from "./work.ts";
 
@@ -30,25 +34,48 @@ export interface AttemptsOptions {
   failures: Failures;
   meter: ConsumerMeter;
   ack: (delivery: Delivery) => void;
+  isOrdered: boolean;
+  /** Returns the work to the buffer for that time. */
+  hold: (work: Work, seconds: number) => void;
 }
 
 type Step<K extends DeliveryStep["do"]> = Extract<DeliveryStep, { do: K }>;
 
 export class Attempts {
   readonly #options: AttemptsOptions;
+  readonly #tellingWaits = new Seldom();
   constructor(options: AttemptsOptions) {
     this.#options = options;
   }
 
   /**
-   * @throws after infrastructure failures, and when a failure could not be recorded or moved on. Everything else ends
-   * with an ack.
+   * @throws errors that do not count as an attempt, and when a failure could not be recorded or moved on. Otherwise the
+   * delivery is acked or held.
    */
-  async run(work: Work, isAgain = false): Promise<void> {
-    const { retryDelaysSeconds } = this.#options.context.backbone.settings;
-    const steps = deliverySteps(work.state, isAgain, retryDelaysSeconds);
+  run(work: Work): Promise<void> {
+    const { context, isOrdered } = this.#options;
+    const delays =
+      work.handler?.retryDelaysSeconds ?? context.backbone.settings.retryDelaysSeconds;
+    const isAgain = work.dueAt !== undefined;
+    return this.#follow(deliverySteps(work.state, isAgain, { delays, isOrdered }), work);
+  }
+
+  /** Lets the event wait for what `error` says is unavailable. */
+  wait(work: Work, error: unknown): Promise<void> {
+    const { context, logger, meter, isOrdered } = this.#options;
+    const { eventType, eventId } = work.event;
+    if (this.#tellingWaits.isDue(false))
+      logger.warn(
+        `${context.service}: ${eventType} ${eventId} waits, ${messageOfError(error)}`,
+      );
+    meter.postponed();
+    const delays = context.backbone.settings.retryDelaysSeconds;
+    return this.#follow(waitingSteps(work.state, { delays, isOrdered }), work);
+  }
+
+  async #follow(steps: DeliverySteps, work: Work): Promise<void> {
     let next = steps.next();
-    while (!next.done) next = steps.next(await this.#carryOut(next.value, work, isAgain));
+    while (!next.done) next = steps.next(await this.#carryOut(next.value, work));
   }
 
   /**
@@ -92,18 +119,26 @@ export class Attempts {
     ack(delivery);
   }
 
-  async #carryOut(step: DeliveryStep, work: Work, isAgain: boolean): Promise<unknown> {
+  async #carryOut(step: DeliveryStep, work: Work): Promise<unknown> {
     switch (step.do) {
       case "look up":
         return this.#options.failures.recorded(work);
       case "attempt":
-        return this.#attempt(work, step, isAgain);
+        return this.#attempt(work, step);
       case "record":
         return this.#record(work, step);
       case "move on":
         return this.#moveOn(work, step);
-      case "put back":
-        return this.#putBack(work);
+      case "postpone":
+        return this.#toRetryQueue(
+          this.#options.failures.postpone(
+            work.delivery.message,
+            step.seconds,
+            step.waitedMs,
+          ),
+        );
+      case "hold":
+        return this.#hold(work, step);
       case "ack":
         return this.#ack(work, step.result);
     }
@@ -114,26 +149,24 @@ export class Attempts {
     this.#options.ack(delivery);
   }
 
-  /** @param isAgain the consumer is paused, so an outage can't be distinguished from a failure of this message */
-  async #attempt(
-    work: Work,
-    { attempt }: Step<"attempt">,
-    isAgain: boolean,
-  ): Promise<AttemptResult> {
+  async #attempt(work: Work, { attempt }: Step<"attempt">): Promise<AttemptResult> {
     try {
       await this.#transaction([work], () => attempt);
       return { kind: "done" };
     } catch (error) {
       if (isAlreadyDone(error, this.#options.context.db)) {
-        const left = await this.#notDone([work]);
-        return { kind: left.length === 0 ? "duplicate" : "busy" };
+        if ((await this.#notDone([work])).length === 0) return { kind: "duplicate" };
+        // The entry has not reached a majority, and may still be rolled back.
+        throw new BookkeepingError("The inbox's claim", error);
       }
-      const failsAlone =
-        !isAgain &&
-        work.state.rounds >= MAX_ROUNDS &&
-        !(error instanceof BookkeepingError);
-      if (isInfrastructureFailure(error) && !failsAlone) throw error;
-      return isWriteConflict(error) ? { kind: "busy" } : { kind: "failed", error };
+      if (countsAsAttempt(error))
+        return { kind: "failed", error, isFinal: isFinalError(work.handler, error) };
+      if (
+        mayWait(work.state, this.#options.isOrdered) ||
+        error instanceof BookkeepingError
+      )
+        throw error;
+      return { kind: "failed", error };
     }
   }
 
@@ -159,18 +192,21 @@ export class Attempts {
     const { context, logger, failures, meter } = this.#options;
     const { eventType, eventId } = work.event;
     meter.failed(eventType);
+    work.state.errorCode = codeOf(error);
     logger.warn(
       `${context.service}: ${eventType} ${eventId} failed at attempt ${attempt} (${codeOf(error)}).`,
     );
     return failures.record(work, attempt, error, context.backbone.clock());
   }
 
-  #putBack({ event, delivery }: Work): Promise<void> {
-    const { context, logger, failures } = this.#options;
-    logger.warn(
-      `${context.service}: ${event.eventType} ${event.eventId} is held by another transaction; put back.`,
-    );
-    return failures.requeueAtEnd(delivery.message);
+  #hold(work: Work, { seconds, state }: Step<"hold">): void {
+    const { context, meter, hold } = this.#options;
+    Object.assign(work.state, state);
+    if (state.attempts) {
+      work.state.firstFailedAt ??= context.backbone.clock().toISOString();
+      meter.retried();
+    }
+    hold(work, seconds);
   }
 
   async #moveOn(
@@ -184,14 +220,27 @@ export class Attempts {
     );
     const { tracer, clock } = context.backbone;
     const move = () => failures.moveOn(work, step, attempt, error, clock());
+    const moved = tracer ? traceMove(tracer, context, work, step, move) : move();
+    if (step.kind === "dead-letter") {
+      await moved;
+      meter.deadLettered();
+      return undefined;
+    }
+    const refusal = await this.#toRetryQueue(moved);
+    if (!refusal) meter.retried();
+    return refusal;
+  }
+
+  async #toRetryQueue(sending: Promise<void>): Promise<"refused" | undefined> {
+    const { context, logger, meter } = this.#options;
     try {
-      await (tracer ? traceMove(tracer, context, work, step, move) : move());
+      await sending;
     } catch (refusal) {
-      if (!(refusal instanceof CopyRefusedError) || step.kind !== "delay") throw refusal;
+      if (!(refusal instanceof CopyRefusedError)) throw refusal;
       logger.warn(`${context.service}: ${refusal.message}.`);
       return "refused";
     }
-    meter.movedOn(step.kind);
+    meter.sentToRetryQueue();
     return undefined;
   }
 }

@@ -1,5 +1,6 @@
 /** Selects what a consumer handles next. Pure, except that it removes items from the given buffer. */
 import type { EventHandler } from "./handler.ts";
+import { HandlerTimeoutError } from "./time-limit.ts";
 
 /** Deliveries without a result after which a message is suspected of killing its process. */
 export const SUSPECT_AFTER = 5;
@@ -14,17 +15,21 @@ export interface Candidate {
   readonly handler:
     | Pick<EventHandler, "batch" | "handleAll" | "lingerMs" | "interactive">
     | undefined;
-  readonly state: { readonly deliveryCount: number };
+  readonly state: { readonly deliveryCount: number; readonly errorCode?: unknown };
+  /** It has been tried, and waits until then. Monotonic milliseconds. */
+  dueAt?: number;
+  /** Its batch has failed or was too slow, so it gets a transaction of its own. */
+  split?: "failed" | "slow";
 }
 
 export interface Plan<W extends Candidate = Candidate> {
   /** Run these now; several of them share a transaction. */
   readonly chunk: readonly W[];
   /**
-   * `single`: the handler does not share transactions. `shared`: one transaction for everything available. `suspect`:
+   * `single`: slow work, which runs beside the rest. `shared`: one transaction for everything available. `suspect`:
    * nothing else may run at the same time.
    */
-  readonly kind: "single" | "shared" | "suspect";
+  kind: "single" | "shared" | "suspect";
 }
 
 export interface Limits {
@@ -65,57 +70,68 @@ export function lingerOf(
  * - Handlers that take all events in one call write to the same documents, so their transactions never run in parallel.
  * - Healthy messages go first. Suspects run alone in random order, so that the one that kills the process affects no
  *   others.
+ * - A message that has to wait holds up later ones of its aggregate, and no others.
  */
 export function takeNext<W extends Candidate>(
   buffer: W[],
   running: readonly Plan<W>[],
   limits: Limits,
-  { taken = false, random = Math.random } = {},
+  { taken = false, random = Math.random, now = 0, isOrdered = false } = {},
 ): Plan<W> | undefined {
   if (running.some(({ kind }) => kind === "suspect")) return undefined;
-  if (buffer.every(isSuspect))
-    return running.length === 0 ? takeSuspect(buffer, random) : undefined;
-  const isFree = (work: W): boolean => !isSuspect(work) && !isBusy(work, running);
-  const head = buffer.find(isFree);
-  if (!head) return undefined;
-  if (!isBatchable(head)) {
-    if (running.filter(({ kind }) => kind === "single").length >= limits.singles)
-      return undefined;
-    return take(buffer, [head], "single");
+  const hasRoom = running.filter(({ kind }) => kind === "single").length < limits.singles;
+  const mustWait = (work: W): boolean =>
+    (work.dueAt ?? 0) > now || (!hasRoom && isSlow(work));
+  const { healthy, suspects } = selectReady(buffer, running, mustWait, isOrdered);
+  const [head] = healthy;
+  if (!head) {
+    const one = running.length === 0 && suspects[Math.floor(random() * suspects.length)];
+    return one ? take(buffer, [one], "suspect") : undefined;
   }
+  if (isSlow(head)) return take(buffer, [head], "single");
   const shared = running.filter(({ kind }) => kind === "shared");
+  // One after the other, because the events of a batch often write to the same documents.
+  if (isAlone(head))
+    return shared.length === 0 ? take(buffer, [head], "shared") : undefined;
   if (shared.length >= limits.shared || shared.some(({ chunk }) => chunk.some(takesAll)))
     return undefined;
-  const canShare = (work: W): boolean =>
-    isBatchable(work) && (shared.length === 0 || !takesAll(work));
-  const chunk = firstOf(buffer, isFree, limits.batch, canShare);
+  const end = healthy.findIndex(
+    (work, at) =>
+      at === limits.batch ||
+      isSlow(work) ||
+      isAlone(work) ||
+      (shared.length > 0 && takesAll(work)),
+  );
+  const chunk = end === -1 ? healthy : healthy.slice(0, end);
   const isFirst = shared.length === 0 && !taken;
   return isFirst || chunk.length >= limits.beside || chunk.some(isWatched)
     ? take(buffer, chunk, "shared")
     : undefined;
 }
 
-/** Whether a running transaction has a message of the same aggregate. */
-function isBusy(work: Candidate, running: readonly Plan[]): boolean {
-  const id = aggregateOf(work);
-  const isSame = (other: Candidate): boolean => aggregateOf(other) === id;
-  return id !== undefined && running.some(({ chunk }) => chunk.some(isSame));
-}
-
-/** The first items that count, up to `limit`, until one does not fit. */
-function firstOf<T>(
-  items: Iterable<T>,
-  counts: (item: T) => boolean,
-  limit: number,
-  fits: (item: T) => boolean,
-): T[] {
-  const found: T[] = [];
-  for (const item of items) {
-    if (!counts(item)) continue;
-    if (found.length === limit || !fits(item)) break;
-    found.push(item);
+/** The messages that no running or waiting one of their aggregate holds up. */
+function selectReady<W extends Candidate>(
+  buffer: readonly W[],
+  running: readonly Plan<W>[],
+  mustWait: (work: W) => boolean,
+  isOrdered: boolean,
+): { healthy: W[]; suspects: W[] } {
+  // In an ordered service, the events without an aggregate keep their order among themselves.
+  const toAggregate = ({ event }: W): string | undefined =>
+    event.meta.aggregateId ?? (isOrdered ? "" : undefined);
+  const heldUp = new Set(running.flatMap(({ chunk }) => chunk.map(toAggregate)));
+  const healthy: W[] = [];
+  const suspects: W[] = [];
+  for (const work of buffer) {
+    const aggregate = toAggregate(work);
+    if (aggregate !== undefined && heldUp.has(aggregate)) continue;
+    if (mustWait(work)) heldUp.add(aggregate);
+    else if (isSuspect(work)) {
+      suspects.push(work);
+      if (isOrdered) heldUp.add(aggregate);
+    } else healthy.push(work);
   }
-  return found;
+  return { healthy, suspects };
 }
 
 function take<W extends Candidate>(
@@ -127,22 +143,17 @@ function take<W extends Candidate>(
   return { chunk, kind };
 }
 
-function takeSuspect<W extends Candidate>(
-  buffer: W[],
-  random: () => number,
-): Plan<W> | undefined {
-  const one = buffer[Math.floor(random() * buffer.length)];
-  return one && take(buffer, [one], "suspect");
-}
-
 /** Earlier crashes may have been caused by this message. */
 const isSuspect = ({ state }: Candidate): boolean => state.deliveryCount >= SUSPECT_AFTER;
-
-const aggregateOf = ({ event }: Candidate): string | undefined => event.meta.aggregateId;
 
 const isWatched = ({ handler }: Candidate): boolean => handler?.interactive === true;
 
 const takesAll = ({ handler }: Candidate): boolean => handler?.handleAll !== undefined;
 
-/** Ignored events only get an inbox entry, so they can share a transaction too. */
-const isBatchable = ({ handler }: Candidate): boolean => handler?.batch ?? true;
+const isAlone = ({ split, dueAt }: Candidate): boolean =>
+  split !== undefined || dueAt !== undefined;
+
+const isSlow = ({ handler, split, state }: Candidate): boolean =>
+  handler?.batch === false ||
+  split === "slow" ||
+  state.errorCode === HandlerTimeoutError.code;

@@ -1,15 +1,14 @@
 /**
  * The consumer of a service: decode -> validate -> upcast -> inbox entry, handler and its events in one transaction ->
- * ack.
+ * ack. A failure holds up only what it must:
  *
- *   duplicate        ack only
- *   business failure second attempt immediately, then the retry queues (1, 2, 4, 8 s), then the dead letters
- *   broken message   dead letter immediately
- *   infrastructure   pause: return all messages but one, retry that one with back-off, then resume. A message that keeps
- *                    failing while others succeed is finally treated as a business failure
+ *   broken message, final error   nothing: a dead letter at once
+ *   handler fails or times out    that event: again at once, then after 1, 2, 4 and 8 s, then a dead letter
+ *   something is unavailable      that event, which waits without using up attempts or deliveries
+ *   MongoDB takes no writes       this node, which pauses, and soon leaves its messages to the others
  *
- * An ordered service (the option `ordered`) must not let another node handle later events while it still holds earlier ones. It
- * therefore waits out short outages without a pause, and a stop returns all its messages at once.
+ * Events wait in the retry queues. In an ordered service they wait in the buffer, where they hold up their aggregate.
+ * Such a service returns its messages only all at once, so that no other node gets later ones first.
  */
 import { stateOf } from "../amqp/delivery.ts";
 import {
@@ -21,20 +20,20 @@ import {
 import { metaOf } from "../amqp/message.ts";
 import { misroutingOf } from "../amqp/misrouting.ts";
 import type { ConsumerState } from "../amqp/pausing.ts";
-import { Probing } from "../amqp/probing.ts";
 import { ConfirmedPublisher } from "../amqp/publisher.ts";
 import { CopySender } from "../amqp/send-copy.ts";
 import { type Delivery, Subscription } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
+import { UnavailableError } from "../errors/errors.ts";
 import {
-  concernsAll,
   isInfrastructureFailure,
+  isPassing,
+  isServiceUnavailable,
   messageOfError,
 } from "../errors/failure.ts";
 import type { Worker } from "../process/activity.ts";
 import { withLogContext } from "../process/log-context.ts";
-import { backOff } from "../time/back-off.ts";
 import { Pause } from "../time/pause.ts";
 import { Attempts } from "./attempts.ts";
 import { type Limits, lingerOf, type Plan, takeNext } from "./buffer.ts";
@@ -42,7 +41,9 @@ import { Failures } from "./failures.ts";
 import { foreignEventsOf } from "./foreign.ts";
 import { concerns, type EventHandler, type Handlers, handlerFor } from "./handler.ts";
 import { ConsumerMeter } from "./meter.ts";
-import type { Work } from "./work.ts";
+import { Outage } from "./outage.ts";
+import { HandlerTimeoutError } from "./time-limit.ts";
+import { probeInbox, type Work, type WorkContext } from "./work.ts";
 
 export interface ConsumerOptions {
   service: string;
@@ -54,30 +55,32 @@ export interface ConsumerOptions {
 const LIMITS: Limits = { batch: 64, shared: 2, beside: 32, singles: 32 };
 /** How long a stop waits for running work, in milliseconds. */
 const DRAIN_MS = 10_000;
-/** How long an ordered service waits out an outage before it pauses, in milliseconds. Another node may then continue. */
-const PATIENCE_MS = 60_000;
+/** Other work does not wait longer than this for a running transaction, in milliseconds. */
+const SLOW_MS = 1_000;
+/** How long an ordered service holds a message whose failure could not be processed. */
+const AFTER_FAULT_S = 10;
 
 export class Consumer implements Worker {
   readonly #options: ConsumerOptions;
   readonly #attempts: Attempts;
   readonly #subscription: Subscription;
   readonly #publisher: ConfirmedPublisher;
-  readonly #failures: Failures;
+  readonly #context: Required<WorkContext>;
   readonly #handlers = new Map<string, EventHandler | undefined>();
   readonly #isForeign: TakesUnknown;
   #buffer: Work[] = [];
-  /** Running work that a stop waits for: transactions, refusals, the probe. */
+  /** Running work that a stop waits for: transactions and refusals. */
   #active = 0;
   #running: readonly Plan<Work>[] = [];
   #arriving: NodeJS.Immediate | undefined;
   #lingering: NodeJS.Timeout | undefined;
   readonly #pumpWithSlot = (overdue: boolean): void => this.#pump(overdue);
-  readonly #probing: Probing<Work>;
+  /** undefined: the consumer is stopped. */
+  #outage: Outage | undefined;
   readonly #idle = new Pause();
   #endSamples: (() => void) | undefined;
   readonly #meter: ConsumerMeter;
   readonly #isOrdered: boolean;
-  readonly #patience = new Pause();
 
   constructor(options: ConsumerOptions) {
     const { service, backbone, tools } = options;
@@ -89,18 +92,21 @@ export class Consumer implements Worker {
     this.#meter = new ConsumerMeter(backbone, service);
     this.#isOrdered = backbone.settings.ordered.includes(service);
     this.#publisher = new ConfirmedPublisher({ connection, logger });
-    this.#failures = new Failures(
+    this.#context = { service, backbone, db, tools, running: new Set() };
+    const failures = new Failures(
       service,
       db,
       new CopySender(this.#publisher, () => connection.repair()),
       backbone.settings.queues,
     );
     this.#attempts = new Attempts({
-      context: { service, backbone, db, tools },
+      context: this.#context,
       logger,
-      failures: this.#failures,
+      failures,
       meter: this.#meter,
       ack: (delivery) => this.#subscription.ack(delivery),
+      isOrdered: this.#isOrdered,
+      hold: (work, seconds) => this.#hold(work, seconds),
     });
     this.#subscription = new Subscription({
       connection: consuming,
@@ -110,19 +116,11 @@ export class Consumer implements Worker {
       onDelivery: (delivery) => this.#receive(delivery),
       onLost: () => this.#onLost(),
     });
-    this.#probing = new Probing<Work>({
-      subscription: this.#subscription,
-      prefetch: () => this.#prefetch(),
-      tryAgain: async (probe) => !(await this.#attempt(probe, true)),
-      toEnd: ({ delivery, state }, roundsOf) =>
-        this.#failures.requeueAtEnd(delivery.message, roundsOf(state)),
-      onFault: (error) => this.#fault(error),
-      onResumed: () => logger.info(`${service}: consuming again.`),
-    });
   }
 
   get state(): ConsumerState {
-    return this.#probing.state;
+    if (!this.#outage) return "stopped";
+    return this.#outage.isOngoing ? "paused" : "running";
   }
 
   /** Since the start. */
@@ -132,7 +130,7 @@ export class Consumer implements Worker {
 
   async start(): Promise<void> {
     if (this.state !== "stopped") return;
-    this.#probing.start();
+    this.#outage = this.#watchForOutages();
     this.#options.backbone.activity.workers.add(this);
     this.#endSamples = this.#options.backbone.metrics.sample(() =>
       this.#meter.sample(this.#buffer, this.state === "paused"),
@@ -144,16 +142,18 @@ export class Consumer implements Worker {
   /** Stops consuming, waits for running work and returns the rest. */
   async stop(): Promise<void> {
     if (this.state === "stopped") return;
-    this.#probing.stop();
+    this.#outage?.stop();
+    this.#outage = undefined;
     this.#options.backbone.activity.workers.delete(this);
     clearTimeout(this.#lingering);
     this.#endSamples?.();
-    this.#patience.wake();
     if (!this.#isOrdered) {
       await this.#subscription.pause();
       this.#giveBackWaiting();
     }
     await this.#drained();
+    for (const transaction of this.#context.running)
+      transaction.abort(new UnavailableError("The consumer has stopped."));
     await this.#subscription.close();
     this.#buffer = [];
     await this.#publisher.stop();
@@ -205,7 +205,6 @@ export class Consumer implements Worker {
     if (misrouted) return void this.#track(() => this.#refuse(delivery, misrouted));
     const since = performance.now();
     const work = { delivery, event, handler: this.#handlerOf(event), state, since };
-    if (!this.#probing.takes(work)) return;
     this.#buffer.push(work);
     // Messages that arrived in the same read of the socket can then share a transaction.
     this.#arriving ??= setImmediate(() => {
@@ -233,22 +232,34 @@ export class Consumer implements Worker {
     // The broker sends no more than the prefetch, so a larger batch would never fill.
     const full = Math.min(LIMITS.batch, this.#prefetch());
     while (this.state === "running" && this.#buffer.length > 0) {
-      const lingerMs = lingerOf(this.#buffer, full, performance.now());
+      const now = performance.now();
+      const lingerMs = lingerOf(this.#buffer, full, now);
       if (mayLinger && lingerMs > 0) return this.#pumpAfter(lingerMs);
       const taken =
         slots.taken &&
         !isOverdue &&
         !this.#buffer.some(({ handler }) => handler?.interactive);
-      const plan = takeNext(this.#buffer, this.#running, LIMITS, { taken });
+      const plan = takeNext(this.#buffer, this.#running, LIMITS, {
+        taken,
+        now,
+        isOrdered: this.#isOrdered,
+      });
       if (!plan) {
         // Work that waits for one of our own transactions is reconsidered when that ends.
         if (taken) slots.wait(this.#pumpWithSlot);
-        return;
+        return this.#pumpWhenDue(now);
       }
       isOverdue = false;
       this.#running = [...this.#running, plan];
       void this.#track(() => this.#runPlan(plan));
     }
+  }
+
+  #pumpWhenDue(now: number): void {
+    const waits = this.#buffer.flatMap(({ dueAt = 0 }) =>
+      dueAt > now ? dueAt - now : [],
+    );
+    if (waits.length > 0) this.#pumpAfter(Math.min(...waits));
   }
 
   #pumpAfter(ms: number): void {
@@ -270,63 +281,75 @@ export class Consumer implements Worker {
   }
 
   async #runPlan(plan: Plan<Work>): Promise<void> {
-    const free = plan.kind === "shared" ? this.#options.backbone.slots.begin() : () => {};
+    let free = plan.kind === "shared" ? this.#options.backbone.slots.begin() : undefined;
+    const slow = setTimeout(() => {
+      plan.kind = "single";
+      free?.();
+      free = undefined;
+      this.#pump();
+    }, SLOW_MS);
     try {
       await this.#runChunk(plan.chunk);
     } finally {
+      clearTimeout(slow);
       this.#running = this.#running.filter((one) => one !== plan);
-      free();
+      free?.();
     }
   }
 
   async #runChunk(chunk: readonly Work[]): Promise<void> {
-    let left: readonly Work[] = chunk.filter((work) =>
-      this.#subscription.isLive(work.delivery),
-    );
+    let left: readonly Work[] = chunk.filter((work) => this.#isLive(work));
     try {
       while (left.length > 1) left = await this.#attempts.together(left);
     } catch (error) {
-      if (concernsAll(error) && !this.#isOrdered) return this.#pause(left, error);
+      if (await this.#isOutage(error)) return this.#putBack(left);
       this.#meter.counts.fallbacks++;
+      for (const work of left)
+        work.split = error instanceof HandlerTimeoutError ? "slow" : "failed";
+      return this.#putBack(left);
     }
     for (const work of left) await this.#runOne(work);
   }
 
-  /** Runs attempts until the message is handled, moved on, or meets an outage. */
   async #runOne(work: Work): Promise<void> {
-    const since = performance.now();
-    for (let tries = 0; ; tries++) {
-      // The message has returned to the queue, or will at the stop. Later ones must not overtake it.
-      if (
-        this.#isOrdered &&
-        (this.state === "stopped" || !this.#subscription.isLive(work.delivery))
-      )
-        return;
-      if (this.state === "paused") return this.#subscription.giveBack(work.delivery);
-      const away = await this.#attempt(work, tries > 0);
-      if (!away) return;
-      if (!this.#isOrdered || performance.now() - since > PATIENCE_MS)
-        return this.#pause([work], away);
-      if (tries === 0) this.#tell("waits", away);
-      await this.#patience.wait(backOff(tries));
-    }
-  }
-
-  /** @returns the error of an outage; undefined if the message is finished, or its failure could not be processed */
-  async #attempt(work: Work, isAgain: boolean): Promise<unknown> {
     const { eventId, meta } = work.event;
     const { correlationId: requestId, traceparent } = meta;
     try {
       await withLogContext({ eventId, requestId, traceparent }, () =>
-        this.#attempts.run(work, isAgain),
+        this.#attempts.run(work).catch((error: unknown) => this.#waitAfter(error, work)),
       );
     } catch (error) {
-      if (isInfrastructureFailure(error)) return error;
-      // The delivery limit bounds the repetitions.
-      this.#subscription.reject(work.delivery);
       this.#fault(error);
+      if (this.#isOrdered) this.#hold(work, AFTER_FAULT_S);
+      // The delivery limit bounds the repetitions.
+      else this.#subscription.reject(work.delivery);
     }
-    return undefined;
+  }
+
+  /** Decides who waits: the whole consumer, or this event. @throws the error, if waiting can't help */
+  async #waitAfter(error: unknown, work: Work): Promise<void> {
+    if (!isPassing(error)) throw error;
+    if ((await this.#isOutage(error)) || this.state === "stopped") this.#hold(work, 0);
+    else if (this.#isLive(work)) await this.#attempts.wait(work, error);
+  }
+
+  async #isOutage(error: unknown): Promise<boolean> {
+    const mayBeMongo = isInfrastructureFailure(error) && !isServiceUnavailable(error);
+    return mayBeMongo && (await this.#outage?.check()) === true;
+  }
+
+  #hold(work: Work, seconds: number): void {
+    work.dueAt = performance.now() + seconds * 1000;
+    this.#putBack([work]);
+  }
+
+  /** To the front, because the buffer has only later events of their aggregates. */
+  #putBack(works: readonly Work[]): void {
+    this.#buffer.unshift(...works.filter((work) => this.#isLive(work)));
+  }
+
+  #isLive({ delivery }: Work): boolean {
+    return this.#subscription.isLive(delivery);
   }
 
   async #refuse(delivery: Delivery, refusal: Refusal): Promise<void> {
@@ -339,26 +362,30 @@ export class Consumer implements Worker {
     }
   }
 
-  /**
-   * Pauses the consumer during an outage. One delivery stays and is retried; all others are returned once. An outage
-   * therefore costs each message one delivery and no attempt.
-   */
-  async #pause(failed: readonly Work[], error: unknown): Promise<void> {
-    if (!(await this.#probing.begin(failed))) return;
-    this.#meter.counts.pauses++;
-    this.#tell("paused", error);
-    this.#giveBackWaiting();
-    void this.#track(() => this.#probing.run());
+  /** A short outage costs a message nothing. A long one costs one delivery, however long it lasts. */
+  #watchForOutages(): Outage {
+    const { service, tools } = this.#options;
+    return new Outage({
+      probe: () => probeInbox(this.#context),
+      onBegin: (error) => {
+        this.#meter.counts.pauses++;
+        tools.logger.warn(`${service}: paused, ${messageOfError(error)}`);
+      },
+      onLasting: () => {
+        void this.#subscription.close();
+        this.#onLost();
+      },
+      onEnd: () => {
+        tools.logger.info(`${service}: consuming again.`);
+        this.#subscription.resume(this.#prefetch());
+        this.#pump();
+      },
+    });
   }
 
   #giveBackWaiting(): void {
     for (const { delivery } of this.#buffer.splice(0))
       this.#subscription.giveBack(delivery);
-  }
-
-  #tell(what: string, why: unknown): void {
-    const { service, tools } = this.#options;
-    tools.logger.warn(`${service}: ${what}, ${messageOfError(why)}`);
   }
 
   #fault(error: unknown): void {

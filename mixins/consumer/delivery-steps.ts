@@ -4,7 +4,7 @@
  */
 import type { DeliveryState } from "../amqp/delivery.ts";
 import { RETRY_DELAYS_S } from "../amqp/names.ts";
-import { attemptsWith, type NextStep, nextStep } from "./policy.ts";
+import { attemptsWith, type NextStep, nextStep, nextWait } from "./policy.ts";
 
 export type DeliveryStep =
   /** Reads the recorded attempts of this episode. The answer is `Recorded`. */
@@ -23,8 +23,10 @@ export type DeliveryStep =
       attempt: number;
       error: unknown;
     }
-  /** Sends a copy to the end of the same queue and waits for its confirm. */
-  | { do: "put back" }
+  /** Sends a copy to a retry queue without counting an attempt. The answer is "refused" if the queue does not take it. */
+  | { do: "postpone"; seconds: number; waitedMs: number }
+  /** Keeps the delivery, and later ones of its aggregate, in the consumer's buffer for that time. */
+  | { do: "hold"; seconds: number; state: Partial<DeliveryState> }
   | { do: "ack"; result: "handled" | "duplicate" | "moved on" };
 
 export interface Recorded {
@@ -36,24 +38,32 @@ export interface Recorded {
 export type AttemptResult =
   | { kind: "done" }
   | { kind: "duplicate" }
-  /** Another transaction keeps blocking the inbox entry or the data. This is not a failure of the handler. */
-  | { kind: "busy" }
-  | { kind: "failed"; error: unknown };
+  | { kind: "failed"; error: unknown; isFinal?: boolean };
 
 export type DeliverySteps = Generator<DeliveryStep, void, unknown>;
 
+export interface RetryRules {
+  delays?: readonly number[];
+  /** Later events would overtake one in a retry queue, so it waits in the consumer. */
+  isOrdered?: boolean;
+}
+
 /**
  * If a step meets an outage, the caller throws, which ends the sequence without an ack.
- * @param isAgain this delivery has been ended that way before
+ * @param isAgain this delivery has been tried before
  */
 export function* deliverySteps(
-  { attempts, deliveryCount }: Pick<DeliveryState, "attempts" | "deliveryCount">,
+  {
+    attempts,
+    deliveryCount,
+    waitedMs,
+  }: Pick<DeliveryState, "attempts" | "deliveryCount" | "waitedMs">,
   isAgain = false,
-  delays: readonly number[] = RETRY_DELAYS_S,
+  { delays = RETRY_DELAYS_S, isOrdered = false }: RetryRules = {},
 ): DeliverySteps {
   // The message may not contain all attempts: the process may have died before an ack, or left two copies whose
   // failures count together.
-  const mayBeMore = attempts > 0 || deliveryCount > 0 || isAgain;
+  const mayBeMore = attempts > 0 || deliveryCount > 0 || waitedMs > 0 || isAgain;
   const known = mayBeMore ? ((yield { do: "look up" }) as Recorded) : undefined;
   const made = Math.max(attempts, known?.attempts ?? 0);
   if (made >= attemptsWith(delays))
@@ -63,23 +73,40 @@ export function* deliverySteps(
     if (result.kind === "done") return void (yield { do: "ack", result: "handled" });
     if (result.kind === "duplicate")
       return void (yield { do: "ack", result: "duplicate" });
-    if (result.kind === "busy") {
-      yield { do: "put back" };
-      return void (yield { do: "ack", result: "moved on" });
-    }
     const { error } = result;
     // Another copy of the event may have failed in the meantime; its attempts count too.
     attempt = Math.max(attempt, (yield { do: "record", attempt, error }) as number);
-    const step = nextStep(attempt, delays);
-    if (step.kind !== "again") return yield* movedOn(step, attempt, error);
+    const step: NextStep = result.isFinal
+      ? { kind: "dead-letter" }
+      : nextStep(attempt, delays);
+    if (step.kind !== "again") return yield* movedOn(step, attempt, error, isOrdered);
   }
+}
+
+/** The event needs something that is unavailable. Waiting costs neither an attempt nor a delivery. */
+export function* waitingSteps(
+  state: Pick<DeliveryState, "waitedMs">,
+  { delays, isOrdered }: RetryRules = {},
+): DeliverySteps {
+  const seconds = nextWait(state.waitedMs, delays);
+  const waitedMs = state.waitedMs + Math.round(seconds * 1000);
+  if (isOrdered || (yield { do: "postpone", seconds, waitedMs }) === "refused")
+    yield { do: "hold", seconds, state: { waitedMs } };
+  else yield { do: "ack", result: "moved on" };
 }
 
 function* movedOn(
   step: Exclude<NextStep, { kind: "again" }>,
   attempt: number,
   error: unknown,
+  isOrdered = false,
 ): DeliverySteps {
+  if (step.kind === "delay" && isOrdered)
+    return void (yield {
+      do: "hold",
+      seconds: step.seconds,
+      state: { attempts: attempt },
+    });
   if ((yield { do: "move on", step, attempt, error }) === "refused")
     yield { do: "move on", step: { kind: "dead-letter" }, attempt, error };
   yield { do: "ack", result: "moved on" };

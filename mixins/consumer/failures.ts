@@ -122,13 +122,11 @@ export class Failures {
     crashPoint("consumer.after-dead-letter-confirm");
   }
 
-  /** Moves a message to the end of its own queue with a new delivery count. No attempt is counted. */
-  async requeueAtEnd(message: ConsumeMessage, rounds?: number): Promise<void> {
-    await this.#sender.send(
-      this.#queues.main(this.#service),
-      message,
-      rounds === undefined ? {} : { [HEADER.rounds]: rounds },
-    );
+  /** Sends a copy to a retry queue. It has a new delivery count, and the attempts that it had. */
+  postpone(message: ConsumeMessage, seconds: number, waitedMs: number): Promise<void> {
+    return this.#sender.send(this.#queues.retry(this.#service, seconds), message, {
+      [HEADER.waitedMs]: waitedMs,
+    });
   }
 
   #attempts() {

@@ -30,6 +30,17 @@ interface HandlerOptions {
    * then is discarded.
    */
   readonly pure?: boolean;
+  /** After this time the attempt has failed: its writes are undone, and `signal` aborts. Default and maximum: 60,000. */
+  readonly timeoutMs?: number;
+  /** The delays that follow the immediate retry, instead of those of `backbone()`. */
+  readonly retryDelaysSeconds?: readonly number[];
+  /** Selects the errors that no retry can mend. They make a dead letter at once. It is not asked about outages. */
+  readonly isFinal?: (error: Error & { readonly code?: unknown }) => boolean;
+}
+
+export interface HandlerTools<O extends string = string> extends Tools<O> {
+  /** Aborts when the handler's time is up, or when its node stops without it. Pass it to `fetch` and the like. */
+  readonly signal: AbortSignal;
 }
 
 /** A delay that nobody notices, but that allows several events to be handled together at little extra cost. */
@@ -41,7 +52,7 @@ export const SLOW = { lingerMs: 100 } as const;
 export type Handle<K extends EventName = EventName, O extends string = string> = (
   event: IncomingEvent<K>,
   tx: Tx<O>,
-  tools: Tools<O>,
+  tools: HandlerTools<O>,
 ) => Promise<void>;
 
 /** One of several events in a transaction. Events published through this `tx` name this event as their cause. */
@@ -53,7 +64,7 @@ export interface Arrival<K extends EventName, O extends string> {
 /** Receives at least one event, in order of arrival. All `tx` belong to the same transaction. May run several times. */
 export type HandleAll<K extends EventName, O extends string> = (
   arrivals: readonly [Arrival<K, O>, ...Arrival<K, O>[]],
-  tools: Tools<O>,
+  tools: HandlerTools<O>,
 ) => Promise<void>;
 
 /** `K`: the events it handles. `O`: the service it belongs to. */
@@ -78,6 +89,15 @@ export function concerns({ when }: EventHandler, { payload }: IncomingEvent): bo
   }
 }
 
+/** A condition that throws leaves the event its retries, and its real cause. */
+export function isFinalError(handler: EventHandler | undefined, error: unknown): boolean {
+  try {
+    return handler?.isFinal?.(error as Error) === true;
+  } catch {
+    return false;
+  }
+}
+
 /** A plain function is enough for most events. */
 export type HandlerOf<K extends EventName, O extends string> =
   | Handle<K, O>
@@ -97,7 +117,7 @@ export type HandlersOf<O extends string> = {
  */
 export function onTogether<K extends EventName, O extends string>(
   handleAll: HandleAll<K, O>,
-  options: Pick<HandlerOptions, "lingerMs" | "interactive" | "foreign" | "pure"> = {},
+  options: Omit<HandlerOptions, "batch"> = {},
 ): EventHandler<K, O> {
   const handle: Handle<K, O> = (event, tx, tools) => handleAll([{ event, tx }], tools);
   return { handle, handleAll, ...options };

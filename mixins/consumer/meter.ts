@@ -3,13 +3,19 @@ import type { DeliveryState } from "../amqp/delivery.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Work } from "./work.ts";
 
+/** An event that still waits is postponed again within this time: its delay, and a call that times out. */
+const WAITING_MS = 30_000;
+
 export class ConsumerMeter {
   readonly #backbone: Backbone;
   readonly #consumer: string;
+  /** Until then, events count as waiting for something. Monotonic milliseconds. */
+  #waitingUntil = 0;
   readonly counts = {
     handled: 0,
     duplicates: 0,
     retried: 0,
+    postponed: 0,
     deadLettered: 0,
     refused: 0,
     foreign: 0,
@@ -22,10 +28,11 @@ export class ConsumerMeter {
     this.#consumer = consumer;
   }
 
-  received({ attempts, deliveryCount }: DeliveryState): void {
+  received({ attempts, waitedMs, deliveryCount }: DeliveryState): void {
     const { activity } = this.#backbone;
     activity.steps++;
-    if (attempts > 0 && deliveryCount === 0) activity.countRetry(this.#consumer, -1);
+    if ((attempts > 0 || waitedMs > 0) && deliveryCount === 0)
+      activity.countRetry(this.#consumer, -1);
   }
 
   /** A transaction was committed. @param since monotonic milliseconds */
@@ -56,12 +63,21 @@ export class ConsumerMeter {
     this.counts.refused++;
     this.#count("refused");
   }
-  movedOn(to: "delay" | "dead-letter"): void {
-    if (to === "delay") {
-      this.counts.retried++;
-      this.#backbone.activity.countRetry(this.#consumer, 1);
-    } else this.counts.deadLettered++;
-    this.#count(to === "delay" ? "retried" : "dead_lettered");
+  retried(): void {
+    this.counts.retried++;
+    this.#count("retried");
+  }
+  deadLettered(): void {
+    this.counts.deadLettered++;
+    this.#count("dead_lettered");
+  }
+  postponed(): void {
+    this.counts.postponed++;
+    this.#count("postponed");
+    this.#waitingUntil = performance.now() + WAITING_MS;
+  }
+  sentToRetryQueue(): void {
+    this.#backbone.activity.countRetry(this.#consumer, 1);
   }
   failed(eventType: string): void {
     const labels = { consumer: this.#consumer, event_type: eventType };
@@ -75,7 +91,8 @@ export class ConsumerMeter {
     const times = waiting.map(({ event }) => event.timestamp.getTime());
     const age = times.length === 0 ? 0 : (clock().getTime() - Math.min(...times)) / 1000;
     metrics.set("consumer.oldest.seconds", Math.max(0, age), { consumer });
-    metrics.set("consumer.paused", paused ? 1 : 0, { consumer });
+    const isWaiting = paused || performance.now() < this.#waitingUntil;
+    metrics.set("consumer.paused", isWaiting ? 1 : 0, { consumer });
   }
 
   #count(result: string, by = 1): void {

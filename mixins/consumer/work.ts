@@ -9,14 +9,24 @@ import { goneIn } from "../contracts/personal.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { erasePerson } from "../erasure/erase-person.ts";
 import { bookkeeping, concernsAll, isWriteConflict } from "../errors/failure.ts";
-import { claim, type InboxEntry, inboxKey, isAlreadyDone } from "../idempotency/inbox.ts";
+import {
+  claim,
+  INBOX,
+  type InboxEntry,
+  inboxKey,
+  isAlreadyDone,
+} from "../idempotency/inbox.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { openTx } from "../outbox/transaction.ts";
 import { crashPoint } from "../process/crash-point.ts";
+import { newId } from "../values/ids.ts";
+import type { Candidate } from "./buffer.ts";
 import type { Arrival, EventHandler } from "./handler.ts";
+import { withTimeLimit } from "./time-limit.ts";
 
 /** A decoded delivery with its handler. */
-export interface Work {
+export interface Work extends Candidate {
   readonly delivery: Delivery;
   readonly event: IncomingEvent;
   /** undefined: a binding matched, but the service has no handler for this event. */
@@ -36,6 +46,8 @@ export interface WorkContext {
   readonly backbone: Backbone;
   readonly db: Db;
   readonly tools: Tools<string>;
+  /** The transactions that are running, so that a stop can abort them. */
+  readonly running?: Set<AbortController>;
 }
 
 /**
@@ -47,22 +59,54 @@ export async function runTransaction<W extends Handled>(
   works: readonly W[],
   attempt: (work: W) => number,
 ): Promise<void> {
+  const abort = new AbortController();
+  context.running?.add(abort);
+  try {
+    await claimAndHandle(context, works, attempt, abort);
+  } finally {
+    context.running?.delete(abort);
+  }
+}
+
+/** Commits what every delivery needs, an inbox entry, and leaves nothing behind. */
+export function probeInbox({ backbone, service, db }: WorkContext): Promise<void> {
+  const eventId = newId();
+  const _id = inboxKey(service, eventId);
+  const about = {
+    _id,
+    consumer: service,
+    eventId,
+    eventType: "probe",
+    at: backbone.clock(),
+  };
+  return withTransaction(backbone.client, async (_, collected) => {
+    claim(db, collected, [{ ...about, attempt: 1, episode: 1, result: "ignored" }]);
+    collected.add(ownCollection(db, INBOX), { name: "deleteOne", filter: { _id } });
+  });
+}
+
+async function claimAndHandle<W extends Handled>(
+  context: WorkContext,
+  works: readonly W[],
+  attempt: (work: W) => number,
+  abort: AbortController,
+): Promise<void> {
   const mayClaimLast =
     works.some(({ handler }) => handler) &&
     works.every((work) => work.handler?.pure ?? !work.handler) &&
     works.every((work) => attempt(work) === 1);
   if (mayClaimLast) {
     try {
-      return await transact(context, works, attempt, "last");
+      return await transact(context, works, attempt, "last", abort);
     } catch (error) {
       const isCertain =
         isAlreadyDone(error, context.db) || concernsAll(error) || isWriteConflict(error);
       // Several events are tried one by one anyway.
-      if (isCertain || works.length > 1) throw error;
+      if (isCertain || abort.signal.aborted || works.length > 1) throw error;
       // The handler may have failed only because the event is a duplicate, which a claim before it finds out.
     }
   }
-  await transact(context, works, attempt, "first");
+  await transact(context, works, attempt, "first", abort);
 }
 
 async function transact<W extends Handled>(
@@ -70,40 +114,53 @@ async function transact<W extends Handled>(
   works: readonly W[],
   attempt: (work: W) => number,
   claims: "first" | "last",
+  abort: AbortController,
 ): Promise<void> {
-  const { backbone, service, db, tools } = context;
+  const { backbone, service, db } = context;
+  const { signal } = abort;
+  const tools = { ...context.tools, signal };
   const { registry } = backbone;
   const goneOf = ({ event }: Handled) =>
     goneIn(registry.event(event.eventType)?.def, event.payload);
   const effective = works.filter((work) => work.handler ?? goneOf(work));
-  const committed = await withTransaction(backbone.client, async (session, collected) => {
-    const hooks: (() => void)[] = [];
-    const now = backbone.clock();
-    const entries = works.map((work) => inboxEntry(service, work, attempt(work), now));
-    claim(db, collected, entries);
-    if (claims === "first") await bookkeeping("The inbox's claim", collected.send());
-    for (const group of groupsOf(effective)) {
-      const { handler } = group[0];
-      const gone = group.flatMap((work) => goneOf(work) ?? []);
-      const arrivals = group.map(({ event }) => {
-        const options = {
-          ...backbone.transactionOptions(service, causeOf(event, service)),
-          now,
-        };
-        const { tx, committed } = openTx(options, session, collected, works.length > 1);
-        hooks.push(committed);
-        return { event, tx };
-      }) as [Arrival<EventName, string>, ...Arrival<EventName, string>[]];
-      const [{ event, tx }] = arrivals;
-      if (arrivals.length > 1) await handler?.handleAll?.(arrivals, tools);
-      else await handler?.handle(event, tx, tools);
-      for (const personId of gone) await erasePerson(tx, registry, personId);
-    }
-    await collected.end();
-    await collected.send();
-    crashPoint("consumer.mid-handler");
-    return hooks;
-  });
+  const committed = await withTransaction(
+    backbone.client,
+    async (session, collected) => {
+      const hooks: (() => void)[] = [];
+      const now = backbone.clock();
+      const entries = works.map((work) => inboxEntry(service, work, attempt(work), now));
+      claim(db, collected, entries);
+      if (claims === "first") await bookkeeping("The inbox's claim", collected.send());
+      for (const group of groupsOf(effective)) {
+        // A handler that has passed its time limit may still return.
+        signal.throwIfAborted();
+        const { handler } = group[0];
+        const gone = group.flatMap((work) => goneOf(work) ?? []);
+        const arrivals = group.map(({ event }) => {
+          const options = {
+            ...backbone.transactionOptions(service, causeOf(event, service)),
+            now,
+          };
+          const { tx, committed } = openTx(options, session, collected, works.length > 1);
+          hooks.push(committed);
+          return { event, tx };
+        }) as [Arrival<EventName, string>, ...Arrival<EventName, string>[]];
+        const [{ event, tx }] = arrivals;
+        if (handler)
+          await withTimeLimit(handler, works.length > 1, abort, () =>
+            arrivals.length > 1
+              ? handler.handleAll?.(arrivals, tools)
+              : handler.handle(event, tx, tools),
+          );
+        for (const personId of gone) await erasePerson(tx, registry, personId);
+      }
+      await collected.end();
+      await collected.send();
+      crashPoint("consumer.mid-handler");
+      return hooks;
+    },
+    { signal },
+  );
   crashPoint("consumer.before-ack");
   for (const hook of committed) hook();
 }

@@ -1,6 +1,7 @@
 /** Typed calls to other services through Moleculer. */
 import { type Context, Errors, type ServiceBroker } from "moleculer";
 import { UnavailableError } from "../errors/errors.ts";
+import { isServiceUnavailable } from "../errors/failure.ts";
 import type { ActionName } from "./contract.ts";
 import type { Call } from "./tools.ts";
 
@@ -10,7 +11,10 @@ export function callOf(caller: Context | ServiceBroker): Call {
     try {
       return (await caller.call(action, params)) as never;
     } catch (error) {
-      if (error instanceof Errors.MoleculerRetryableError) {
+      if (
+        error instanceof Errors.MoleculerRetryableError &&
+        isServiceUnavailable(error)
+      ) {
         throw new UnavailableError(
           `${String(action).split(".")[0]} is currently unavailable.`,
           {

@@ -17,7 +17,7 @@ export interface Logger {
 
 /** What the actions, handlers and jobs of service `O` receive. */
 export interface Tools<O extends string> {
-  /** Calls another service. If it is unavailable, a consumer pauses without counting an attempt. */
+  /** Calls another service. If it is unavailable, an event waits without counting an attempt. */
   readonly call: Call;
   /** All contracts of this cluster. */
   readonly registry: Registry;

@@ -5,8 +5,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db } from "mongodb";
-import { deliveryCountOf, stateOf } from "../amqp/delivery.ts";
-import { HEADER } from "../amqp/names.ts";
+import { deliveryCountOf } from "../amqp/delivery.ts";
 import { Probing } from "../amqp/probing.ts";
 import { ConfirmedPublisher } from "../amqp/publisher.ts";
 import { CopySender } from "../amqp/send-copy.ts";
@@ -98,8 +97,7 @@ export class DeadLetterArchiver {
       subscription: this.#subscription,
       prefetch: () => PREFETCH,
       tryAgain: async (letter) => (await this.#writer.write([letter])) === undefined,
-      toEnd: ({ delivery }, roundsOf) =>
-        this.#toEnd(delivery, { [HEADER.rounds]: roundsOf(stateOf(delivery.message)) }),
+      toEnd: ({ delivery }) => this.#toEnd(delivery),
       onFault: (error) =>
         logger.error(`${service}: archiver fault, ${messageOfError(error)}`),
       onResumed: () => logger.info(`${service}: dead letters are archived again.`),
@@ -165,12 +163,9 @@ export class DeadLetterArchiver {
     }
   }
 
-  #toEnd(
-    { message }: Delivery,
-    headers?: Readonly<Record<string, unknown>>,
-  ): Promise<void> {
+  #toEnd({ message }: Delivery): Promise<void> {
     const { service, backbone } = this.#options;
-    const added = { ...brokerCauseHeaders(message, service), ...headers };
+    const added = brokerCauseHeaders(message, service);
     return this.#sender.send(
       backbone.settings.queues.deadLetters(service),
       message,

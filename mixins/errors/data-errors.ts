@@ -59,13 +59,14 @@ const CODES = {
   QueryExceededMemoryLimitNoDiskUseAllowed: 292,
   TransactionTooLargeForCache: 388,
   // Assertions: document too large after an update or upsert, unknown expression or stage, conflicting paths, invalid
-  // pattern.
+  // pattern or coordinates.
   UpdatedDocumentTooLarge: 17419,
   UpsertedDocumentTooLarge: 17420,
   UnknownExpression: 31325,
   UnknownStage: 40324,
   PathCollision: 31249,
   InvalidRegularExpression: 51108,
+  InvalidGeometry: 16755,
 } as const;
 
 export const DATA_ERRORS: ReadonlySet<unknown> = new Set(Object.values(CODES));

@@ -1,7 +1,7 @@
 /**
  * Errors are declared with a fixed code, an HTTP status, a message and optional data. Code must check the status and
- * code, never the message. Final errors are returned to the caller or create dead letters; infrastructure errors pause
- * a consumer. They are declared in files named errors.ts, from which docs/errors.md is generated.
+ * code, never the message. Final errors are returned to the caller or create dead letters; infrastructure errors make
+ * an event wait. They are declared in files named errors.ts, from which docs/errors.md is generated.
  */
 export interface FieldError {
   /** JSON pointer into the input, such as `/title`. */
@@ -114,7 +114,7 @@ export const NotFoundError = notFound(
 export const ConflictError = conflict("CONFLICT", told, given);
 export const InvalidInputError = invalid("INVALID_INPUT", told, given);
 export const RateLimitedError = rateLimited("RATE_LIMITED", told, given);
-/** Pauses consumers. */
+/** From a handler, it makes the event wait without counting an attempt. */
 export const UnavailableError = unavailable("UNAVAILABLE", told, given);
 /** `If-Match` names another version than the stored one. */
 export const VersionMismatchError = errorsOf(412)(

@@ -41,16 +41,16 @@ export const isAllDuplicateKeys = (error: unknown): boolean =>
  */
 function isMongoAway(error: MongoError): boolean {
   if (isWriteConflict(error)) return false;
-  if (
-    error.hasErrorLabel("TransientTransactionError") ||
-    error.hasErrorLabel("RetryableWriteError")
-  )
-    return true;
+  if (hasRetryLabel(error)) return true;
   if (error instanceof MongoServerError) return !codesOf(error).every(isOfTheData);
   return (
     !(error instanceof MongoAPIError) || CLOSED.some((closed) => error instanceof closed)
   );
 }
+
+const hasRetryLabel = (error: MongoError): boolean =>
+  error.hasErrorLabel("TransientTransactionError") ||
+  error.hasErrorLabel("RetryableWriteError");
 
 /** Misuse errors of the driver that are caused by the state of the client. All others are bugs in our code. */
 const CLOSED = [
@@ -100,18 +100,25 @@ export async function bookkeeping<T>(what: string, work: Promise<T>): Promise<T>
 
 /**
  * True if something that is needed is unavailable, such as MongoDB or another service. The same work may succeed later:
- * consumers pause, and requests are answered with 503.
+ * jobs wait, and requests are answered with 503.
  */
 export function isInfrastructureFailure(error: unknown): boolean {
   if (error instanceof MongoError) return isMongoAway(error);
-  if (
+  return (
     error instanceof BookkeepingError ||
-    error instanceof Errors.MoleculerRetryableError
-  )
-    return true;
-  // UnavailableError, also from another node.
-  return partOf(error, "code") === "UNAVAILABLE" || isServerOutOfReach(error);
+    isServiceUnavailable(error) ||
+    isServerOutOfReach(error)
+  );
 }
+
+/** Moleculer's codes for a service that is unknown, overloaded, disconnected, stopping or silent. */
+const NOT_SERVED: readonly unknown[] = [404, 429, 502, 503, 504];
+
+/** A called service has not served the call. Moleculer calls an error 500 retryable too, but that is the service's answer. */
+export const isServiceUnavailable = (error: unknown): boolean =>
+  error instanceof Errors.MoleculerRetryableError
+    ? NOT_SERVED.includes(error.code)
+    : partOf(error, "code") === "UNAVAILABLE";
 
 /** There was no response: the server or the network is down. */
 export const isServerOutOfReach = (error: unknown): boolean =>
@@ -132,6 +139,27 @@ export const concernsAll = (error: unknown): boolean =>
 /** An outage or a conflict. The work itself is not to blame and can be repeated. */
 export const isPassing = (error: unknown): boolean =>
   isInfrastructureFailure(error) || isWriteConflict(error);
+
+/** MongoDB is overloaded: it has timed out on a lock or a pool, is short of cache, or limits the rate. */
+const OVERLOADED: readonly unknown[] = [24, 202, 262, 365, 462];
+
+/**
+ * Whether a handler's error counts as an attempt. MongoDB has thousands of codes for refusing a document, so an unknown one
+ * counts. If it is the server's state after all, recording the attempt fails too, and nothing is counted.
+ */
+export function countsAsAttempt(error: unknown): boolean {
+  if (!isPassing(error)) return true;
+  return (
+    error instanceof MongoServerError &&
+    typeof error.code === "number" &&
+    !(
+      isWriteConflict(error) ||
+      hasRetryLabel(error) ||
+      concernsAll(error) ||
+      OVERLOADED.includes(error.code)
+    )
+  );
+}
 
 /** A stable word for logs, headers and dead letters: the error's code, or its class name. */
 export function codeOf(error: unknown): string {

@@ -6,7 +6,7 @@ export const METRICS = {
     type: "counter",
     labels: ["consumer", "result"],
     description:
-      "Deliveries by result: handled, duplicate, retried (moved to a retry queue), dead_lettered, refused.",
+      "Deliveries by result: handled, duplicate, retried (failed, and waits for its next attempt), postponed (waits for something that is unavailable), dead_lettered, refused.",
   },
   "consumer.foreign.total": {
     type: "counter",
@@ -38,7 +38,7 @@ export const METRICS = {
     type: "gauge",
     labels: ["consumer"],
     description:
-      "1 while the consumer is paused because something it needs is unavailable.",
+      "1 while the consumer, or some of its events, wait for something that is unavailable.",
   },
   "consumer.oldest.seconds": {
     type: "gauge",

@@ -1,6 +1,7 @@
 /** `consumerMixin()`: the queue of a service, with inbox, retries and dead letters. */
 import type { Service, ServiceSchema } from "moleculer";
 import { Consumer } from "../consumer/consumer.ts";
+import { listExtraDelays } from "../consumer/handler-options.ts";
 import { deadLetterActions } from "../dead-letters/actions.ts";
 import { DeadLetterArchiver } from "../dead-letters/archiver.ts";
 import { SetupError } from "../errors/setup-error.ts";
@@ -36,8 +37,11 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       const service = nameOf(this);
       const handlers = handlersOf(this);
       refuseRival(this);
-      if (!backbone.registry.contract(service))
-        backbone.declarations.add({ service, consumes: Object.keys(handlers) });
+      const contract = backbone.registry.contract(service);
+      const consumes = contract?.consumes ?? Object.keys(handlers);
+      const extraDelays = listExtraDelays(handlers, backbone.settings.retryDelaysSeconds);
+      if (!contract || extraDelays.length > 0)
+        backbone.declarations.add({ service, consumes, extraDelays });
       this.consumer = new Consumer({ service, backbone, handlers, tools: toolsOf(this) });
       this.archiver = new DeadLetterArchiver({ service, backbone, logger: this.logger });
     },

@@ -1,9 +1,14 @@
 /** `consumes` in the schema of a service: handlers by event type or pattern. */
 import type { Service } from "moleculer";
 import type { IncomingEvent } from "../amqp/envelope.ts";
-import { type EventHandler, type Handlers, matches } from "../consumer/handler.ts";
+import {
+  type EventHandler,
+  type Handlers,
+  type HandlerTools,
+  matches,
+} from "../consumer/handler.ts";
+import { checkHandlerOptions } from "../consumer/handler-options.ts";
 import type { EventName } from "../contracts/contract.ts";
-import type { Tools } from "../contracts/tools.ts";
 import { SetupError } from "../errors/setup-error.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { nameOf } from "../schema/checked-action.ts";
@@ -16,7 +21,7 @@ export type Consume<K extends EventName = EventName, This = Service> = (
   this: This,
   event: IncomingEvent<K>,
   tx: Tx,
-  tools: Tools<string>,
+  tools: HandlerTools,
 ) => unknown;
 
 type Entry<K extends EventName, This> =
@@ -76,6 +81,8 @@ function bound(service: Service, entry: unknown, about: string): EventHandler {
       `${about} is no function`,
       "make it async (event, tx) => { … }, or an object with such a `handle`",
     );
+  const isOrdered = backboneOf(service).settings.ordered.includes(nameOf(service));
+  checkHandlerOptions(handler, about, isOrdered);
   const own: EventHandler["handle"] = handle.bind(service);
   if (!needsScope(service)) return { ...handler, handle: own };
   return {

@@ -25,9 +25,9 @@ export function sampleService(
   ];
   if (consumes) {
     const { queues } = backbone.settings;
-    const retries = backbone.settings.retryDelaysSeconds.map((seconds) =>
-      queues.retry(service, seconds),
-    );
+    const retries = backbone.declarations
+      .listDelays(service)
+      .map((seconds) => queues.retry(service, seconds));
     const others = [...retries, queues.deadLetters(service), queues.parked];
     ends.push(
       sampleBacklog(backbone, queues.main(service)),

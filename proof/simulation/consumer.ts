@@ -1,10 +1,9 @@
-/** A consumer process: it carries out what the real `takeNext`, `deliverySteps` and `Pausing` decide. */
+/** A consumer process: it carries out what the real `takeNext`, `deliverySteps` and `waitingSteps` decide. */
 
 import { deadLetterQueueOf, HEADER, queueOf } from "#backbone/operations";
 import { stateOf } from "../../mixins/amqp/delivery.ts";
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
-import { retryQueueOf } from "../../mixins/amqp/names.ts";
-import { Pausing } from "../../mixins/amqp/pausing.ts";
+import { RETRY_DELAYS_S, retryQueueOf } from "../../mixins/amqp/names.ts";
 import { type Candidate, type Plan, takeNext } from "../../mixins/consumer/buffer.ts";
 import type {
   DeliveryStep,
@@ -12,12 +11,15 @@ import type {
 } from "../../mixins/consumer/delivery-steps.ts";
 import type { Stored } from "./broker.ts";
 import { kindOf } from "./facts.ts";
+import { Violation } from "./ledger.ts";
 import type { Action, Caller } from "./network.ts";
 import { Publishing } from "./publishing.ts";
 import type { Committed, Delivered } from "./services.ts";
 import type { World } from "./world.ts";
 
 const PREFETCH = 3;
+/** A held message waits until an action makes it due. */
+const LATER = Number.POSITIVE_INFINITY;
 const LIMITS = { batch: 2, shared: 2, beside: 1, singles: 2 };
 
 /** A delivery being processed. */
@@ -32,6 +34,8 @@ interface Item extends Candidate {
 
 /** MongoDB did not answer. */
 const AWAY = Symbol("away");
+/** A called service is unavailable, or another transaction is in the way. */
+const UNAVAILABLE = Symbol("unavailable");
 /** No queue takes the copy, so the delivery returns to its own. */
 const REJECTED = Symbol("rejected");
 
@@ -47,6 +51,10 @@ export function deliveredOf({ options }: OutgoingMessage): Delivered {
   };
 }
 
+/** There are two aggregates. */
+const toAggregate = ({ message }: Stored): string =>
+  String((message.content.at(-1) ?? 0) % 2);
+
 export class SimConsumer implements Caller {
   life = 0;
   up = true;
@@ -54,28 +62,26 @@ export class SimConsumer implements Caller {
   readonly #world: World;
   readonly #service: string;
   #publishing: Publishing;
-  #pausing = new Pausing<Item>();
+  readonly #isOrdered: boolean;
+  #isPaused = false;
   #channel: object | undefined;
-  /** The current prefetch; 0 while paused. */
-  #prefetch = PREFETCH;
   #held: Item[] = [];
   #buffer: Item[] = [];
   #running: readonly Plan<Item>[] = [];
   #isProbing = false;
 
-  constructor(world: World, service: string) {
+  constructor(world: World, service: string, isOrdered = false) {
     this.#world = world;
     this.#service = service;
     this.#publishing = this.#newPublishing();
-    this.#pausing.start();
+    this.#isOrdered = isOrdered;
   }
 
   /** What it is busy with; undefined: nothing. */
   get busy(): string | undefined {
     if (this.#held.length > 0) return `${this.#service} holds ${this.#held.length}`;
     if (this.#running.length > 0) return `${this.#service} is at work`;
-    // A paused consumer without a probe message is idle: it only waits for the next delivery.
-    return this.#pausing.probe ? `${this.#service} is paused` : undefined;
+    return this.#isPaused ? `${this.#service} is paused` : undefined;
   }
 
   #newPublishing(): Publishing {
@@ -92,9 +98,10 @@ export class SimConsumer implements Caller {
       { name: "stop consumer", weight: 1, fault: true, run: () => this.#sleep(true) },
       ...this.#publishing.actions(),
     ];
-    if (!this.#channel)
+    if (!this.#channel && !this.#isPaused)
       found.push({ name: "subscribe", weight: 4, run: () => this.#subscribe() });
-    else
+    // A consumer also closes it by itself, after a long outage.
+    if (this.#channel)
       found.push({
         name: "consumer's channel lost",
         weight: 1,
@@ -104,8 +111,15 @@ export class SimConsumer implements Caller {
     if (this.#canReceive)
       found.push({ name: "deliver", weight: 6, run: () => this.#receive() });
     if (this.#canPump) found.push({ name: "pump", weight: 6, run: () => this.#pump() });
-    if (this.#pausing.state === "paused" && !this.#isProbing)
-      found.push({ name: "probe", weight: 4, run: () => this.#probeNext() });
+    if (this.#isPaused && !this.#isProbing)
+      found.push({ name: "probe", weight: 4, run: () => this.#probe() });
+    const waiting = this.#buffer.find(({ dueAt }) => dueAt === LATER);
+    if (waiting)
+      found.push({
+        name: "held message is due",
+        weight: 3,
+        run: () => this.#setDue(waiting),
+      });
     return found;
   }
 
@@ -125,9 +139,10 @@ export class SimConsumer implements Caller {
   #start(): void {
     this.up = true;
     this.#publishing = this.#newPublishing();
-    this.#pausing = new Pausing<Item>();
-    this.#pausing.start();
-    this.#prefetch = PREFETCH;
+    this.#isPaused = false;
+  }
+  #setDue(item: Item): void {
+    item.dueAt = 0;
   }
   #sleep(asleep: boolean): void {
     this.asleep = asleep;
@@ -158,7 +173,7 @@ export class SimConsumer implements Caller {
   get #canReceive(): boolean {
     return (
       this.#channel !== undefined &&
-      this.#held.length < this.#prefetch &&
+      this.#held.length < PREFETCH &&
       this.#ready !== undefined
     );
   }
@@ -174,27 +189,27 @@ export class SimConsumer implements Caller {
     };
     const state = stateOf({ properties: { headers } } as never);
     const decides = {
-      event: { meta: {} },
+      event: { meta: this.#isOrdered ? { aggregateId: toAggregate(stored) } : {} },
       handler: { batch: work.kind !== "chain" },
       state,
     };
     const item: Item = { ...decides, stored, channel, work, isRetried: false };
     this.#held.push(item);
-    const place = this.#pausing.receive(item);
-    if (place === "give back") this.#giveBack(item);
-    else if (place === "probe") this.#prefetch = 0;
-    else this.#buffer.push(item);
+    this.#buffer.push(item);
   }
 
   get #canPump(): boolean {
     return (
-      this.#pausing.state === "running" &&
-      takeNext([...this.#buffer], this.#running, LIMITS) !== undefined
+      !this.#isPaused &&
+      takeNext([...this.#buffer], this.#running, LIMITS, {
+        isOrdered: this.#isOrdered,
+      }) !== undefined
     );
   }
 
   #pump(): void {
     const plan = takeNext(this.#buffer, this.#running, LIMITS, {
+      isOrdered: this.#isOrdered,
       random: () => this.#world.roll(100) / 100,
     });
     if (!plan) return;
@@ -203,31 +218,40 @@ export class SimConsumer implements Caller {
     const done = (): void => {
       this.#running = this.#running.filter((one) => one !== plan);
     };
+    if (this.#isOrdered) this.#checkOrder(chunk);
+    const [only] = chunk;
     if (chunk.length > 1) this.#together(chunk, done);
-    else this.#oneByOne(chunk, done);
+    else if (only) this.#handle(only, done);
+    else done();
+  }
+
+  /** Checks I11 against the broker's queues. */
+  #checkOrder(chunk: readonly Item[]): void {
+    const { broker } = this.#world;
+    const unfinished = [
+      ...RETRY_DELAYS_S.flatMap((s) => broker.queue(retryQueueOf(this.#service, s))),
+      ...broker.queue(queueOf(this.#service)),
+    ];
+    for (const { stored, work } of chunk) {
+      const first = unfinished.findIndex(
+        (one) => toAggregate(one) === toAggregate(stored),
+      );
+      if (unfinished.splice(first, 1)[0] !== stored)
+        throw new Violation(`I11: ${work.eventId} overtakes an event of its aggregate`);
+    }
   }
 
   #together(chunk: Item[], done: () => void): void {
+    const putBack = (): void => {
+      if (!this.#isPaused) for (const item of chunk) item.split = "failed";
+      this.#putBack(chunk);
+      done();
+    };
     this.#transaction(chunk, (result) => {
-      if (result === AWAY) {
-        this.#pause(chunk);
-        return done();
-      }
-      if (result !== "done") return this.#oneByOne(chunk, done);
+      if (result === AWAY) return this.#probe(putBack);
+      if (result !== "done") return putBack();
       for (const item of chunk) this.#ack(item);
       done();
-    });
-  }
-
-  #oneByOne([first, ...rest]: Item[], done: () => void): void {
-    if (!first) return done();
-    if (this.#pausing.state === "paused") {
-      this.#giveBack(first);
-      return this.#oneByOne(rest, done);
-    }
-    this.#handle(first, (isAway) => {
-      if (isAway) this.#pause([first]);
-      this.#oneByOne(rest, done);
     });
   }
 
@@ -245,27 +269,37 @@ export class SimConsumer implements Caller {
     );
   }
 
-  #handle(item: Item, end: (isAway: boolean) => void, isAgain = false): void {
-    this.#follow(
-      item,
-      this.#world.parts.deliverySteps(item.state, isAgain),
-      undefined,
-      end,
+  #handle(item: Item, end: () => void): void {
+    const rules = { isOrdered: this.#isOrdered };
+    const steps = this.#world.parts.deliverySteps(
+      item.state,
+      item.dueAt !== undefined,
+      rules,
     );
+    this.#follow(item, steps, undefined, end);
   }
 
-  #follow(
-    item: Item,
-    steps: DeliverySteps,
-    answer: unknown,
-    end: (isAway: boolean) => void,
-  ): void {
+  #wait(item: Item, end: () => void): void {
+    if (this.#isPaused || !this.#isLive(item)) {
+      this.#hold(item, 0);
+      return end();
+    }
+    const steps = this.#world.parts.waitingSteps(item.state, {
+      isOrdered: this.#isOrdered,
+    });
+    this.#follow(item, steps, undefined, end);
+  }
+
+  #follow(item: Item, steps: DeliverySteps, answer: unknown, end: () => void): void {
     const next = steps.next(answer);
-    if (next.done) return end(false);
+    if (next.done) return end();
     this.#carryOut(item, next.value, (result) => {
-      if (result === REJECTED) this.#giveBack(item);
-      if (result === AWAY || result === REJECTED) end(result === AWAY);
-      else this.#follow(item, steps, result, end);
+      if (result === AWAY) return this.#probe(() => this.#wait(item, end));
+      if (result === UNAVAILABLE) return this.#wait(item, end);
+      if (result !== REJECTED) return this.#follow(item, steps, result, end);
+      if (this.#isOrdered) this.#hold(item, LATER);
+      else this.#giveBack(item);
+      end();
     });
   }
 
@@ -285,7 +319,7 @@ export class SimConsumer implements Caller {
           away,
         );
       case "attempt":
-        if (this.#world.isContested()) return answer({ kind: "busy" });
+        if (this.#world.isContested()) return answer(UNAVAILABLE);
         return this.#transaction([item], (result) =>
           answer(result === AWAY ? AWAY : { kind: result }),
         );
@@ -298,11 +332,22 @@ export class SimConsumer implements Caller {
         );
       case "move on":
         return this.#moveOn(item, step, answer);
-      case "put back":
-        item.isRetried = true;
-        return this.#copy(item, queueOf(this.#service), {}, (isTaken) =>
-          answer(isTaken ? undefined : REJECTED),
+      case "postpone": {
+        const queue = retryQueueOf(this.#service, step.seconds);
+        return this.#copy(
+          item,
+          queue,
+          { [HEADER.waitedMs]: step.waitedMs },
+          (isTaken) => {
+            item.isRetried = isTaken;
+            answer(isTaken ? undefined : "refused");
+          },
         );
+      }
+      case "hold":
+        Object.assign(item.state, step.state);
+        this.#hold(item, LATER);
+        return answer(undefined);
       case "ack":
         this.#ack(item);
         return answer(undefined);
@@ -345,27 +390,24 @@ export class SimConsumer implements Caller {
     follow();
   }
 
-  /** Keeps one delivery as the probe and requeues the rest. */
-  #pause([first, ...rest]: Item[]): void {
-    for (const item of rest) this.#giveBack(item);
-    if (!first) return;
-    if (!this.#pausing.fail(first, this.#world.monotonic)) return this.#giveBack(first);
-    this.#prefetch = 0;
-    for (const item of this.#buffer.splice(0)) this.#giveBack(item);
+  /** A write without an event decides whether the consumer is paused. */
+  #probe(then?: () => void): void {
+    this.#isProbing = true;
+    const end = (isPaused: boolean) => (): void => {
+      this.#isProbing = false;
+      this.#isPaused = isPaused;
+      then?.();
+    };
+    this.#world.network.request(this, () => undefined, end(false), end(true));
   }
 
-  #probeNext(): void {
-    this.#pausing.waitMs();
-    const next = this.#pausing.next((item) => this.#isLive(item), this.#world.monotonic);
-    if (next === "fetch") this.#prefetch = 1;
-    if (next !== "try") return;
-    const probe = this.#pausing.probe as Item;
-    this.#isProbing = true;
-    const end = (isAway: boolean): void => {
-      this.#isProbing = false;
-      if (!isAway && this.#pausing.recover()) this.#prefetch = PREFETCH;
-    };
-    this.#handle(probe, end, true);
+  #hold(item: Item, dueAt: number): void {
+    item.dueAt = dueAt;
+    this.#putBack([item]);
+  }
+
+  #putBack(items: readonly Item[]): void {
+    this.#buffer.unshift(...items.filter((item) => this.#isLive(item)));
   }
 
   #isLive({ channel }: Item): boolean {

@@ -13,6 +13,7 @@ import {
   type DeliveryStep,
   type DeliverySteps,
   deliverySteps,
+  waitingSteps,
 } from "../../mixins/consumer/delivery-steps.ts";
 import { type Command, Pipeline } from "../../mixins/relay/pipeline.ts";
 import { Place, type Verdict } from "../../mixins/relay/place.ts";
@@ -36,6 +37,7 @@ export interface Parts {
   horizon: () => Horizon;
   sweep: typeof sweep;
   deliverySteps: typeof deliverySteps;
+  waitingSteps: typeof waitingSteps;
   copySteps: typeof copySteps;
   inboxKey: typeof inboxKey;
   /** Whether the inbox entry rolls back with the handler's effects. */
@@ -52,6 +54,7 @@ export const realParts: Parts = {
   horizon: () => new Horizon(LONGEST_TRANSACTION_MS),
   sweep,
   deliverySteps,
+  waitingSteps,
   copySteps,
   inboxKey,
   inboxInTransaction: true,
@@ -175,6 +178,12 @@ export const mutants: Readonly<Record<string, Partial<Parts>>> = {
   "a return that nobody hears": { unconfirmed: () => new ReturnUnheard() },
   "ack before the copy is confirmed": { deliverySteps: ackBeforeCopy },
   "retries without an end": { deliverySteps: forEver },
+  "an ordered service that retries through queues": {
+    deliverySteps: (state, isAgain) => deliverySteps(state, isAgain),
+  },
+  "an ordered service that waits in queues": {
+    waitingSteps: (state) => waitingSteps(state),
+  },
   "a sweep that finds nothing": { sweep: blindSweep },
   "a copy that closes every channel": { unconfirmed: () => new NobodyBlamed() },
   "ack although the copy was refused": { copySteps: anyAnswerWillDo },

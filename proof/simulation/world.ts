@@ -1,5 +1,5 @@
 /**
- * Two relays, two services (one of them with two consumer processes), a store, a broker and a clock. A tape of numbers
+ * Two relays, two services (one ordered, one with two consumer processes), a store, a broker and a clock. A tape of numbers
  * chooses what happens next; then the faults stop, and the system has to come to rest.
  */
 import { RETRY_DELAYS_S, retryQueueOf } from "../../mixins/amqp/names.ts";
@@ -66,7 +66,7 @@ export class World {
     this.services = new Services(parts, this.store);
     this.#relays = [new SimRelay(this, "one"), new SimRelay(this, "two")];
     this.#consumers = [
-      new SimConsumer(this, "ai"),
+      new SimConsumer(this, "ai", true),
       new SimConsumer(this, "search"),
       new SimConsumer(this, "search"),
     ];
@@ -79,7 +79,7 @@ export class World {
     return (this.#tape[this.#at++] ?? 0) % sides;
   }
 
-  /** Decides at random whether a transaction hits a write conflict. */
+  /** Decides at random whether a transaction hits a write conflict, or a service that is unavailable. */
   isContested(): boolean {
     const isContested = this.roll(16) === 15;
     if (isContested) this.log.push("contested");

@@ -14,7 +14,12 @@ import {
   takeNext,
 } from "../../mixins/consumer/buffer.ts";
 import { handlerFor } from "../../mixins/consumer/handler.ts";
-import { MAX_ATTEMPTS, nextStep } from "../../mixins/consumer/policy.ts";
+import {
+  MAX_ATTEMPTS,
+  mayWait,
+  nextStep,
+  nextWait,
+} from "../../mixins/consumer/policy.ts";
 import { groupsOf, type Work } from "../../mixins/consumer/work.ts";
 
 describe("the consumer", () => {
@@ -120,6 +125,35 @@ describe("the consumer", () => {
       const shared = [...beside, plan].filter(({ kind }) => kind === "shared");
       if (shared.some(takesAll)) expect(shared).toHaveLength(1);
     });
+  });
+
+  it("lets nothing of an ordered aggregate overtake a message that waits or is suspect, and runs all others", () => {
+    const mayWait = fc
+      .tuple(candidate, fc.nat(5))
+      .map(([one, n]) => (n === 0 ? { ...one, dueAt: 2 } : one));
+    fc.assert(
+      fc.property(fc.array(mayWait, { maxLength: 40 }), (all) => {
+        const buffer = [...all];
+        const next = () => takeNext(buffer, [], limits, { isOrdered: true, now: 1 });
+        const taken: Candidate[] = [];
+        for (let plan = next(); plan; plan = next()) taken.push(...plan.chunk);
+        for (const id of [undefined, "a", "b", "c", "d"]) {
+          const isIts = ({ event }: Candidate) => event.meta.aggregateId === id;
+          const waits = all.findIndex((one) => isIts(one) && one.dueAt);
+          const before = waits === -1 ? all : all.slice(0, waits);
+          const places = (some: Candidate[]) =>
+            some.filter(isIts).map((one) => all.indexOf(one));
+          expect(places(taken)).toEqual(places(before));
+        }
+      }),
+    );
+  });
+
+  it("runs quick handlers while slow ones take all their places", () => {
+    const quick = { state: { deliveryCount: 0 }, handler: {}, event: { meta: {} } };
+    const slow = { ...quick, handler: { batch: false } };
+    const running = Array(limits.singles).fill({ chunk: [slow], kind: "single" });
+    expect(takeNext([slow, quick], running, limits)?.chunk).toEqual([quick]);
   });
 
   it("begins a second shared transaction while the first one runs if enough is there", () => {
@@ -251,6 +285,20 @@ describe("a retry", () => {
     const delays = [1, 2, 4, 8].map((seconds) => ({ kind: "delay", seconds }));
     const end = { kind: "dead-letter" };
     expect(steps).toEqual([{ kind: "again" }, ...delays, end, end, end]);
+  });
+
+  it("waits for a service in the short retry queues, longer each time", () => {
+    expect([0, 1, 2, 4, 8, 3_600].map((s) => nextWait(s * 1000))).toEqual([
+      1, 1, 2, 4, 8, 8,
+    ]);
+    expect([[], [3_600], [5, 60]].map((delays) => nextWait(9e6, delays))).toEqual([
+      10, 10, 5,
+    ]);
+  });
+
+  it("ends the wait of an ordered service before RabbitMQ's delivery limit does", () => {
+    const state = { waitedMs: 0, deliveryCount: 16 };
+    expect([mayWait(state, false), mayWait(state, true)]).toEqual([true, false]);
   });
 
   it("the pause while something is away grows to 10 s and no further", () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
+import { Errors } from "moleculer";
 import {
   MongoBulkWriteError,
   MongoInvalidArgumentError,
@@ -9,7 +10,11 @@ import {
 import { UnavailableError } from "#backbone/basics";
 import { isInfrastructureFailure } from "#backbone/support";
 import { Pausing } from "../../mixins/amqp/pausing.ts";
-import { bookkeeping, concernsAll } from "../../mixins/errors/failure.ts";
+import {
+  bookkeeping,
+  concernsAll,
+  countsAsAttempt,
+} from "../../mixins/errors/failure.ts";
 
 const server = (code: number) =>
   new MongoServerError({ ok: 0, code, errmsg: `code ${code}` });
@@ -98,17 +103,42 @@ describe("a failure of a batch", () => {
 
 describe("a pause", () => {
   const minute = 60_001;
-  it("counts a round for the message that has begun it, and none for those that are held after it", () => {
+  it("holds each message for a minute, and then another one", () => {
     const pausing = new Pausing<string>();
     pausing.start();
     expect(pausing.fail("first", 0)).toBe(true);
     expect(pausing.isHeldTooLong(minute)).toBe(true);
-    expect(pausing.roundsOf({ rounds: 2 })).toBe(3);
     pausing.letGo();
     expect(pausing.next(() => true, minute)).toBe("fetch");
     expect(pausing.receive("second")).toBe("probe");
     expect(pausing.isHeldTooLong(minute + 100)).toBe(false);
-    // An outage of hours: everybody is held for a while, and nobody is to blame.
-    expect(pausing.roundsOf({ rounds: 0 })).toBe(0);
   });
+});
+
+describe("a handler's error", () => {
+  const call = { action: "prices.get", nodeID: "far" };
+
+  it.each([
+    new TypeError("a bug"),
+    new Errors.MoleculerServerError("no price"),
+    new Errors.MoleculerRetryableError("no price yet"),
+    new Errors.MoleculerClientError("no such article", 404),
+    server(121),
+    server(50),
+    server(5_999_123),
+  ])("counts as an attempt: %s", (error) => expect(countsAsAttempt(error)).toBe(true));
+
+  it.each([
+    new UnavailableError("iam is away"),
+    new Errors.ServiceNotFoundError(call),
+    new Errors.ServiceNotAvailableError(call),
+    new Errors.RequestTimeoutError(call),
+    new Errors.RequestRejectedError(call),
+    new Errors.QueueIsFullError(call),
+    new Errors.BrokerDisconnectedError(),
+    new MongoNetworkError("reset"),
+    server(112),
+    server(462),
+    server(10_107),
+  ])("lets the event wait: %s", (error) => expect(countsAsAttempt(error)).toBe(false));
 });

@@ -1,8 +1,8 @@
 /** How a consumer deals with duplicates, failing handlers, broken messages and outages. */
 
 import { describe, expect, it } from "@jest/globals";
+import { DAY_MS } from "#backbone/basics";
 import { Subscription } from "#backbone/operations";
-import { MAX_ROUNDS } from "../../../mixins/amqp/pausing.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { bestOf, waitFor } from "../../../proof/world/waits.ts";
 import { envelope, setUpConsumer } from "../../support/fixtures/consumer.ts";
@@ -65,7 +65,7 @@ describe("a consumer", () => {
     const events = Array.from({ length: 20 }, () => envelope(13));
     const failing = {
       failCommands: ["insert", "bulkWrite"],
-      errorCode: 371,
+      errorCode: 9_999,
       appName: broker.nodeID,
     };
     await withFailCommand(world.client, "alwaysOn", failing, async () => {
@@ -188,13 +188,14 @@ describe("a consumer", () => {
     });
   });
 
-  it("pauses while a service that it asks is away, burns no attempt, and goes on by itself", async () => {
+  it("waits while a service that it asks is away, burns no attempt, and goes on by itself", async () => {
     iam.away = true;
     const events = Array.from({ length: 20 }, () => envelope(7));
     for (const event of events) publish(event);
-    await waitFor(() => consumer().state === "paused", { message: "the pause" });
-    const probes = runs.length;
-    await waitFor(() => runs.length >= probes + 2, { message: "two probes" });
+    const { postponed } = consumer().counts;
+    await waitFor(() => consumer().counts.postponed >= postponed + 20, {
+      message: "all to wait",
+    });
     iam.away = false;
     await waitFor(async () => (await effects().countDocuments({ n: 7 })) === 20, {
       message: "all of them, later",
@@ -215,12 +216,12 @@ describe("a consumer", () => {
 
   it("lets a question that never gets its answer fail by itself in the end, while its neighbours flow", async () => {
     const { pauses } = consumer().counts;
-    // The header makes the event look as if it had already paused the consumer for all its rounds.
+    // The header makes the event look as if it had already waited for a day.
     const body = envelope(14, {}, { mode: "never answered" });
-    const rounds = { headers: { "x-rounds": MAX_ROUNDS } };
+    const waited = { headers: { "x-waited-ms": DAY_MS } };
     channel.publish("app.events", "ticket.created", Buffer.from(JSON.stringify(body)), {
       persistent: true,
-      ...rounds,
+      ...waited,
     });
     const neighbours = Array.from({ length: 20 }, () => envelope(15));
     for (const event of neighbours) publish(event);
@@ -234,17 +235,15 @@ describe("a consumer", () => {
     expect(consumer().counts.pauses).toBe(pauses);
   });
 
-  it("pauses on the first rounds of such a question, and finds out which of a batch it is", async () => {
+  it("finds out which of a batch has such a question, and lets only that one wait", async () => {
     const { deadLettered } = consumer().counts;
     unanswered.add(17);
     const body = envelope(17);
     const neighbours = Array.from({ length: 10 }, () => envelope(16));
     for (const event of [...neighbours.slice(5), body, ...neighbours.slice(0, 5)])
       publish(event);
-    await waitFor(() => consumer().state === "paused", { message: "the pause" });
-    // Those before it in the batch are done, although the transaction of all of them has failed.
-    await waitFor(async () => (await effects().countDocuments({ n: 16 })) >= 5, {
-      message: "who came before it",
+    await waitFor(async () => (await effects().countDocuments({ n: 16 })) === 10, {
+      message: "the neighbours",
     });
     unanswered.delete(17);
     await waitFor(

@@ -1,0 +1,55 @@
+/** Checks the options that say how a handler fails, and lists the retry queues that they need. */
+import { SetupError } from "../errors/setup-error.ts";
+import type { EventHandler, Handlers } from "./handler.ts";
+import { selectWaitDelays } from "./policy.ts";
+import { HANDLER_TIMEOUT_MS } from "./time-limit.ts";
+
+/** An ordered service holds a waiting message, which RabbitMQ takes back after 30 minutes. */
+const MAX_HELD_S = 900;
+
+const isBetween = (value: unknown, least: number, most: number): boolean =>
+  typeof value === "number" && value >= least && value <= most;
+
+/** @throws SetupError */
+export function checkHandlerOptions(
+  {
+    timeoutMs = HANDLER_TIMEOUT_MS,
+    retryDelaysSeconds: delays = [],
+    isFinal,
+  }: EventHandler,
+  about: string,
+  isOrdered: boolean,
+): void {
+  const wrong = (option: string, remedy: string): SetupError =>
+    new SetupError(`${about} has a wrong ${option}`, remedy);
+  if (!isBetween(timeoutMs, 1, HANDLER_TIMEOUT_MS))
+    throw wrong(
+      "timeoutMs",
+      `give milliseconds from 1 to ${HANDLER_TIMEOUT_MS}, and move longer work to a job`,
+    );
+  if (!Array.isArray(delays) || !delays.every((one) => isBetween(one, 0.001, 86_400)))
+    throw wrong(
+      "retryDelaysSeconds",
+      "list seconds from 0.001 to 86400, such as [10, 60, 600]",
+    );
+  if (isOrdered && delays.reduce((sum, one) => sum + one, 0) > MAX_HELD_S)
+    throw wrong(
+      "retryDelaysSeconds",
+      `in an ordered service, let them add up to at most ${MAX_HELD_S}`,
+    );
+  if (isFinal !== undefined && typeof isFinal !== "function")
+    throw wrong(
+      "isFinal",
+      'make it a function, such as (error) => error.code === "NO_STOCK"',
+    );
+}
+
+/** The delays for which a service needs retry queues besides those of `usual`. */
+export function listExtraDelays(handlers: Handlers, usual: readonly number[]): number[] {
+  const own = Object.values(handlers).flatMap((handler) =>
+    typeof handler === "function" ? [] : (handler.retryDelaysSeconds ?? []),
+  );
+  return [...new Set([...own, ...selectWaitDelays(usual)])].filter(
+    (one) => !usual.includes(one),
+  );
+}

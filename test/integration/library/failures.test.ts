@@ -1,0 +1,220 @@
+/** A failure holds up only what it must. */
+import { describe, expect, it } from "@jest/globals";
+import { Errors } from "moleculer";
+import { consumerMixin, outboxMixin } from "#backbone";
+import { withFailCommand } from "../../../proof/world/fail-point.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+/** What a handler does before its effect, by the name in the payload. */
+const before = new Map();
+
+async function handle({ payload: { name } }, tx, tools) {
+  await before.get(name)?.(tools, tx);
+  await tx.collection("effects").insertOne({ name });
+}
+
+const consumer = (name, consumes) => ({ name, mixins: [consumerMixin()], consumes });
+
+const { ground, shop } = await setUp(async (defer) => {
+  const ground = await libraryGround(defer);
+  const broken = () => Promise.reject(new Errors.MoleculerServerError("No price."));
+  const services = [
+    { name: "orders", mixins: [outboxMixin()], actions: { broken } },
+    consumer("shipping", {
+      "order.placed": handle,
+      "order.rushed": { handle, timeoutMs: 50, pure: true },
+      "order.paid": {
+        handle,
+        retryDelaysSeconds: [0.02],
+        isFinal: ({ message }) => message !== "Not yet.",
+      },
+    }),
+    consumer("stock", { "stock.moved": handle }),
+  ];
+  return { ground, shop: await ground.start(services, { ordered: ["stock"] }) };
+});
+
+/** A name is an aggregate, and maybe a number after a space. */
+const publish = (type, ...names) =>
+  shop
+    .getLocalService("orders")
+    .transaction(null, async (tx) =>
+      names.map((name) =>
+        tx.publish(type, { name }, { aggregateId: name.split(" ")[0] }),
+      ),
+    );
+const effects = async (service, names) =>
+  (await ground.all(service, "effects", { name: { $in: names } })).map(
+    ({ name }) => name,
+  );
+const handled = (service, ...names) =>
+  waitFor(async () => (await effects(service, names)).length === names.length, {
+    message: `the effects of ${names}`,
+  });
+const attempts = (service, ids) =>
+  ground.all(service, "attempts", { eventId: { $in: ids } });
+const deadLetter = (service, eventId) =>
+  waitFor(async () => (await ground.all(service, "dead_letters", { eventId }))[0], {
+    message: "the dead letter",
+  });
+const counts = (service) => shop.getLocalService(service).consumer.counts;
+const fail = (message) => () => Promise.reject(new Error(message));
+const callMissing = ({ call }) => call("missing.get", {});
+
+describe("a handler that hangs", () => {
+  it("holds up neither its batch nor later events", async () => {
+    const answer = Promise.withResolvers();
+    const met = Promise.withResolvers();
+    before.set("hangs", () => {
+      met.resolve();
+      return answer.promise;
+    });
+    const ids = await publish("order.placed", "left", "hangs", "right");
+    await met.promise;
+    await publish("order.placed", "later");
+    await handled("shipping", "left", "right", "later");
+    answer.resolve();
+    await handled("shipping", "hangs");
+    expect(await attempts("shipping", ids)).toEqual([]);
+  });
+
+  it("is aborted at its time limit, writes nothing, and ends as a dead letter", async () => {
+    const aborted = [];
+    before.set("slow", ({ signal }, tx) => {
+      tx.collection("effects").later.insertOne({ name: "slow" });
+      return new Promise((resolve) =>
+        signal.addEventListener("abort", () => resolve(aborted.push(signal.reason.code))),
+      );
+    });
+    const [eventId] = await publish("order.rushed", "slow");
+    expect(await deadLetter("shipping", eventId)).toMatchObject({
+      code: "HANDLER_TIMEOUT",
+      attempts: 4,
+    });
+    expect(aborted).toEqual(Array(4).fill("HANDLER_TIMEOUT"));
+    expect(await effects("shipping", ["slow"])).toEqual([]);
+  });
+});
+
+describe("a dead letter has the real cause", () => {
+  const refusedByMongo = (_, tx) =>
+    tx.collection("effects").findOne({ $expr: { $size: { $literal: "no list" } } });
+
+  it.each([
+    [
+      "an error 500",
+      "order.placed",
+      ({ call }) => call("orders.broken", {}),
+      "No price.",
+      4,
+    ],
+    ["an unlisted code of MongoDB", "order.placed", refusedByMongo, "$size", 4],
+    ["the handler's own delays", "order.paid", fail("Not yet."), "Not yet.", 3],
+    ["a final error", "order.paid", fail("Never."), "Never.", 1],
+  ])("after %s", async (name, type, failure, message, attempts) => {
+    before.set(name, failure);
+    const [eventId] = await publish(type, name);
+    expect(await deadLetter("shipping", eventId)).toMatchObject({
+      message: expect.stringContaining(message),
+      attempts,
+    });
+    expect(counts("shipping").pauses).toBe(0);
+  });
+});
+
+describe("an event waits at no cost, and alone", () => {
+  const reset = () =>
+    Promise.reject(Object.assign(new Error("reset"), { code: "ECONNRESET" }));
+
+  it.each([
+    ["service", callMissing, 22],
+    ["socket", reset, 5],
+  ])("for a %s that is away", async (name, failure, waits) => {
+    const { postponed } = counts("shipping");
+    before.set(name, failure);
+    const ids = await publish("order.paid", name, `beside-${name}`);
+    await handled("shipping", `beside-${name}`);
+    await waitFor(() => counts("shipping").postponed >= postponed + waits, {
+      message: `${waits} waits`,
+    });
+    before.delete(name);
+    await ground.settled();
+    expect(await effects("shipping", [name])).toEqual([name]);
+    expect(await attempts("shipping", ids)).toEqual([]);
+    expect(counts("shipping").pauses).toBe(0);
+  });
+});
+
+describe("in an ordered service, later events of the aggregate wait", () => {
+  it("until the failed one is done", async () => {
+    before.set("a 2", async () => {
+      if (counts("stock").retried < 2) throw new Error("Not yet.");
+    });
+    const names = ["a 1", "a 2", "a 3"];
+    await publish("stock.moved", ...names);
+    await ground.settled();
+    expect(await effects("stock", names)).toEqual(names);
+  });
+
+  it("until it is a dead letter", async () => {
+    const seen = [];
+    before.set("b 1", fail("Never."));
+    before.set("b 2", () => seen.push(counts("stock").deadLettered));
+    const [eventId] = await publish("stock.moved", "b 1", "b 2");
+    await handled("stock", "b 2");
+    expect(seen).toEqual([1]);
+    expect(await deadLetter("stock", eventId)).toMatchObject({ attempts: 4 });
+  });
+
+  it("until a called service is back, while other aggregates go on", async () => {
+    before.set("c 1", callMissing);
+    const names = ["c 1", "c 2", "d 1"];
+    await publish("stock.moved", ...names);
+    await handled("stock", "d 1");
+    before.delete("c 1");
+    await ground.settled();
+    expect(await effects("stock", names)).toEqual(["d 1", "c 1", "c 2"]);
+  });
+});
+
+it("a node without MongoDB leaves its messages to another one, in order, and consumes again later", async () => {
+  const start = () =>
+    ground.start([consumer("ledger", { "sum.booked": handle })], {
+      ordered: ["ledger"],
+      relay: false,
+    });
+  const cutOff = await start();
+  await ground.settled();
+  const sound = await start();
+  const names = ["e 1", "e 2", "e 3"];
+  const refusing = {
+    failCommands: ["insert", "bulkWrite"],
+    errorCode: 371,
+    appName: cutOff.nodeID,
+  };
+  await withFailCommand(ground.client, "alwaysOn", refusing, async () => {
+    await publish("sum.booked", ...names);
+    await handled("ledger", ...names);
+    expect(cutOff.getLocalService("ledger").consumer.state).toBe("paused");
+  });
+  expect(await effects("ledger", names)).toEqual(names);
+  await sound.stop();
+  await publish("sum.booked", "e 4");
+  await handled("ledger", "e 4");
+  expect(await ground.all("ledger", "inbox")).toHaveLength(4);
+});
+
+it.each([
+  [{ timeoutMs: 0 }, "from 1 to 60000"],
+  [{ timeoutMs: 600_000 }, "move longer work to a job"],
+  [{ retryDelaysSeconds: 5 }, "list seconds"],
+  [{ retryDelaysSeconds: [3_600] }, "in an ordered service"],
+  [{ isFinal: ["NO_STOCK"] }, "make it a function"],
+])("a handler with %j is refused", (options, remedy) => {
+  const schema = consumer("wrong", { "order.placed": { handle, ...options } });
+  expect(() => ground.create({ ordered: ["wrong"] }).createService(schema)).toThrow(
+    remedy,
+  );
+});
