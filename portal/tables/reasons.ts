@@ -24,6 +24,7 @@ const reasons: Readonly<Record<string, string>> = words({
     "повторює заголовки",
   ],
   "is a sum": ["is a sum", "ist eine Summe", "це підсумок"],
+  "is a balance": ["is a balance", "ist ein Kontostand", "це залишок"],
   "is a remark": ["is a remark", "ist eine Anmerkung", "це примітка"],
   "is a subheading": [
     "is a subheading",

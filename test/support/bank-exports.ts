@@ -46,6 +46,7 @@ export const EXPORTS = {
     ],
   },
   "Volksbank, with S and H": {
+    balanced: true,
     ...german,
     payer: named,
     lines: [
@@ -87,6 +88,7 @@ export const EXPORTS = {
     ],
   },
   Postbank: {
+    balanced: true,
     ...german,
     payer: named,
     lines: [

@@ -4,7 +4,7 @@
  */
 import sax, { type QualifiedTag } from "sax";
 import { type Element, entriesOf, minorIn, textAt } from "./camt-entry.ts";
-import type { Message, Statement } from "./credit.ts";
+import { dayOf, type Message, type Statement } from "./credit.ts";
 import { failIn } from "./errors.ts";
 
 /** Austrian and Swiss banks put the message's name into namespaces of their own. */
@@ -50,7 +50,7 @@ export function parseCamt(xml: string, file?: string): Statement[] {
         account:
           accountOf(values) ?? fail("A statement does not name its account.", line),
         entries,
-        balances: balancesOf(balances),
+        ...readBalances(balances),
         continues: [...header, ...values].some(
           ({ place, text }) => place.endsWith("Pgntn/PgNb") && Number(text) > 1,
         ),
@@ -124,16 +124,22 @@ function accountOf(statement: Element): string | undefined {
 }
 
 /** The booked balances. Those between the pages of a statement are interim ones (`ITBD`). */
-function balancesOf(all: readonly Element[]): Statement["balances"] {
+function readBalances(all: readonly Element[]): Pick<Statement, "balances" | "closing"> {
   const ofType = (...types: readonly string[]): Element[] =>
     all.filter((one) => types.includes(textAt(one, "Tp/CdOrPrtry/Cd", "Tp/Cd") ?? ""));
   const interim = ofType("ITBD");
   const first = ofType("OPBD")[0] ?? ofType("PRCD")[0] ?? interim.shift();
-  const last = ofType("CLBD")[0] ?? interim.pop();
-  const currency = first?.find(({ place }) => place === "Amt")?.currency ?? "";
+  const [final] = ofType("CLBD");
+  const last = final ?? interim.pop();
+  const currency = (first ?? last)?.find(({ place }) => place === "Amt")?.currency ?? "";
   const [opening, closing] = [first, last].map((balance = []) => {
     const minor = minorIn(balance, currency, "Amt");
     return minor && textAt(balance, "CdtDbtInd") === "DBIT" ? -minor : minor;
   });
-  return opening === undefined || closing === undefined ? null : { opening, closing };
+  if (closing === undefined) return { balances: null };
+  const day = dayOf(textAt(final ?? [], "Dt/Dt", "Dt/DtTm")?.slice(0, 10) ?? "");
+  return {
+    balances: opening === undefined ? null : { opening, closing },
+    ...(day && { closing: { day, amount: closing } }),
+  };
 }

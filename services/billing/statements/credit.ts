@@ -59,6 +59,8 @@ export interface Statement {
   entries: Entry[];
   /** Minor units; null unless the statement has both, in one currency. */
   balances: { opening: number; closing: number } | null;
+  /** The booked balance with which the statement ends, and its day. Some files give it without an opening balance. */
+  closing?: { day: string; amount: number };
   /** It calls itself a second or later page. */
   continues: boolean;
 }

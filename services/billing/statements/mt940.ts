@@ -23,6 +23,8 @@ const UNEVEN = "The entries do not add up to the closing balance. Is the file wh
 
 interface Field {
   tag: string;
+  /** As :62M:, the balance between two pages. */
+  isInterim: boolean;
   rows: string[];
   /** The line in the file, from 1. */
   line: number;
@@ -55,7 +57,7 @@ function* fieldsOf(text: string): Generator<Field> {
       continue;
     }
     if (field) yield field;
-    field = { tag, rows, line: index + 1 };
+    field = { tag, isInterim: row[3] === "M", rows, line: index + 1 };
   }
   if (field) yield field;
 }
@@ -92,15 +94,17 @@ export function parseMt940(text: string, file?: string): Statement[] {
       const { currency, entries } = page ?? fail(UNBEGUN);
       entries.push(entryOf(field, currency, fail));
     },
-    62: (first) => {
+    62: (first, { isInterim }) => {
       const { currency, opening, entries } = page ?? fail(UNBEGUN);
       const closing =
         balanceOf(first, currency) ?? fail(`${first} is no balance in ${currency}.`);
+      const day = dayOf(first.slice(1, 7).replace(/(..)(..)(..)/, "20$1-$2-$3"));
       const statement: Statement = {
         message: "mt940",
         account,
         entries,
         balances: { opening, closing },
+        ...(day && !isInterim && { closing: { day, amount: closing } }),
         continues: false,
       };
       if (!addsUp(statement)) fail(UNEVEN);

@@ -19,13 +19,15 @@ export interface Values {
 
 export interface ColumnDef {
   type: keyof Values;
-  /** Separated by commas. Case, accents, spaces and punctuation do not matter. The column's own name counts too. */
+  /** Separated by commas. Case, accents, spaces and punctuation do not matter. The column's own name counts too, unless it is in `otherwise`. */
   headings: string;
   /** They count if the table has none of `headings`. If it has several of these, the sender is asked. */
   otherwise?: string;
   /** They may mean something else, as `Status` and `Nr`. They count last, and only if a cell below passes `fits`. */
   vague?: string;
   fits?(text: string): boolean;
+  /** Whatever its heading says, a column is not this one if most of its cells pass. */
+  misfits?(text: string): boolean;
   /** A table may have several, such as `Telefon 1` and `Telefon 2`. The first with a value counts. */
   several?: true;
   /** With `several`, for text: all of them count, separated by spaces. */

@@ -8,7 +8,9 @@ import type { DateOrder } from "./conventions.ts";
 const MAX_LENGTH = 60;
 /** A year of two digits lies at most this far ahead. */
 const YEARS_AHEAD = 20;
-const TIME = /[t ]\d\d?:\d\d(?::\d\d(?:\.\d{1,9})?)?(?: ?[ap]m|z|[+-]\d\d:?\d\d)?$/;
+/** The day counts as it is written, whatever the zone. */
+const TIME =
+  /[t ]\d\d?:\d\d(?::\d\d(?:[.,]\d{1,9})?)?(?: ?[ap]m)?(?: ?[a-z]{1,4})?(?: ?[+-]\d\d?(?::?\d\d)?)?(?: ?[([]?[a-z][a-z_/]+[)\]]?)?$/;
 const YEAR_FIRST = /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)$|^(\d{4})(\d\d)(\d\d)$/;
 const DOTTED = /^(\d\d?)\. ?(\d\d?)\. ?(\d{4}|\d\d)$/;
 const SLASHED = /^(\d\d?)[/-](\d\d?)[/-](\d{4}|\d\d)$/;

@@ -21,10 +21,11 @@ export const IGNORED = "it is ignored on request";
 const MAPPING = "/columns";
 const MAX_HEADING = 100;
 
-/** Makes `E-Mail` and `email` equal, and `Eigentuemer` and `Eigentümer`. */
+/** Makes `E-Mail` and `email` equal, and `Eigentuemer` and `Eigentümer`, and the Cyrillic and the Latin i. */
 const keyOf = (heading: string): string =>
   fold(heading.slice(0, MAX_HEADING))
     .replace(/[^\p{L}\p{N}]/gu, "")
+    .replaceAll("і", "i")
     .replace(/(?<=[aou])e/g, "");
 
 /** `Anteil (‰)` and `Fläche in m²` without their remarks. */
@@ -69,7 +70,7 @@ function isCalled(
   if (rank === 0) return has(0, key);
   // Beside a name or an address, a remark may say that it is somebody else's.
   const plain = type === "text" || type === "phone" ? key : stem;
-  const word = several ? plain.replace(/\d$/, "") : plain;
+  const word = several ? plain.replace(/\d\d?$/, "") : plain;
   return has(rank, word) || (rank === 1 && has(0, word));
 }
 
@@ -120,7 +121,11 @@ export class HeaderFinder {
     this.#columns = Object.entries(columns).map(([name, def]) => ({
       ...def,
       name,
-      ranks: [`${name},${def.headings}`, def.otherwise, def.vague].map(keysOf),
+      ranks: [
+        keysOf(def.otherwise).has(keyOf(name)) ? def.headings : `${name},${def.headings}`,
+        def.otherwise,
+        def.vague,
+      ].map(keysOf),
     }));
   }
 
@@ -177,10 +182,15 @@ export class HeaderFinder {
     const mapped = new Set(places.keys());
     const below = head.filter((one) => one.line > line.line);
     const seek = (sought: Sought, rank: number): void => {
-      const { name, several, fits } = sought;
+      const { name, several, fits, misfits } = sought;
+      const isMisfit = (at: number): boolean => {
+        const texts = below.flatMap(({ cells }) => cells[at]?.text ?? []);
+        return texts.filter((text) => misfits?.(text)).length > texts.length / 2;
+      };
       const found = headings
         .filter((heading) => !taken.has(heading.at) && isCalled(sought, rank, heading))
         .map(({ at }) => at)
+        .filter((at) => !isMisfit(at))
         .filter(
           (at) =>
             rank < 2 || !fits || below.some(({ cells }) => fits(cells[at]?.text ?? "")),

@@ -10,9 +10,9 @@ import {
 } from "#backbone/basics";
 import { phoneReader } from "../formats/phone.ts";
 import { TooMuchWorkError } from "../workers/errors.ts";
-import { isNothing, readerOf, type Setting } from "./cells.ts";
+import { isNothing, type ReadCell, readerOf, type Setting } from "./cells.ts";
 import type { Columns, Read, Values } from "./columns.ts";
-import { type Line, letterOf } from "./grid.ts";
+import { type Cell, type Line, letterOf } from "./grid.ts";
 import { type Header, HeaderFinder } from "./header.ts";
 import { TABLE_LIMITS } from "./limits.ts";
 import { type Opened, openTable } from "./open.ts";
@@ -29,6 +29,8 @@ export interface TableDef<C extends Columns> {
   currency?: string;
   /** Lines with content. */
   maxLines?: number;
+  /** The import itself judges the rows of a CSV file that have more cells than the header. */
+  allowsLongRows?: boolean;
 }
 
 export interface Row<C extends Columns> {
@@ -36,6 +38,8 @@ export interface Row<C extends Columns> {
   /** Blank cells and those with a fault are absent. */
   values: { -readonly [K in keyof C]?: Values[C[K]["type"]] };
   faults?: Partial<Record<keyof C, string>>;
+  /** How many cells it has beyond the header. They continue the last column, if that is `joined`. */
+  extraCells?: number;
 }
 
 export interface Table<C extends Columns> {
@@ -45,12 +49,27 @@ export interface Table<C extends Columns> {
   leftOut: LeftOut[];
   /** The whole file, for what stands above the header or in columns that are not read. */
   lines: Line[];
+  /** For cells outside the rows. `examples` decide what a cell leaves open, such as the decimal mark. */
+  createReader<T extends keyof Values>(
+    type: T,
+    examples: readonly Cell[],
+  ): ReadCell<Values[T]>;
 }
+
+export const TOO_MANY_CELLS =
+  "has more cells than the first line; put text that contains the separator in quotes";
 
 /** @throws InvalidInputError if the file as a whole is wrong or ambiguous, MalformedBodyError, TooMuchWorkError */
 export async function readTable<C extends Columns>(
   file: string | Buffer,
-  { columns, required, now, currency, maxLines = TABLE_LIMITS.maxLines }: TableDef<C>,
+  {
+    columns,
+    required,
+    now,
+    currency,
+    allowsLongRows,
+    maxLines = TABLE_LIMITS.maxLines,
+  }: TableDef<C>,
   options: TableOptions = {},
 ): Promise<Table<C>> {
   const finder = new HeaderFinder(columns, required, options);
@@ -72,28 +91,28 @@ export async function readTable<C extends Columns>(
     if (reason) leftOut.push({ path: `line ${line}`, reason });
     return !reason;
   });
-  // In these lines, a name such as `Smith, John` would lose its end or push the other cells aside.
-  if (delimiter && header.cells.length > 0)
-    refuse(
-      data
-        .filter(({ cells }) => cells.slice(header.cells.length).some(Boolean))
-        .map(({ line }) => ({
-          path: `line ${line}`,
-          message:
-            "has more cells than the first line; put text that contains the separator in quotes",
-        })),
-      seen,
-    );
   const report = reportOf(opened, data, options.country);
   const phoneOf = await phoneReader(options.country);
   const setting = { ...options, now, currency, delimiter, phoneOf };
   const rows = rowsOf(data, header, columns, setting, leftOut);
-  return { rows, report, leftOut, lines };
+  // In these lines, a name such as `Smith, John` would lose its end or push the other cells aside.
+  const long = allowsLongRows ? [] : rows.filter(({ extraCells }) => extraCells);
+  refuse(
+    long.map(({ line }) => ({ path: `line ${line}`, message: TOO_MANY_CELLS })),
+    seen,
+  );
+  return {
+    rows,
+    report,
+    leftOut,
+    lines,
+    createReader: (type, examples) => readerOf(type, examples, setting),
+  };
 }
 
 function rowsOf<C extends Columns>(
   lines: readonly Line[],
-  { places }: Header,
+  { places, cells: { length: width } }: Header,
   columns: C,
   setting: Setting,
   leftOut: LeftOut[],
@@ -104,6 +123,12 @@ function rowsOf<C extends Columns>(
       return { name, at, read: readerOf(columns[name]?.type ?? "text", column, setting) };
     }),
   );
+  const last = readers.find(({ name, at }) => at === width - 1 && columns[name]?.joined);
+  const putExtra = (row: Row<Columns>, extra: Line["cells"]): void => {
+    if (extra.some(Boolean)) row.extraCells = extra.length;
+    for (const cell of extra)
+      if (cell && last) put(row, last.name, last.read(cell), true);
+  };
   return lines.map(({ line, cells }) => {
     const row: Row<Columns> = { line, values: {} };
     for (const { name, at, read } of readers) {
@@ -112,6 +137,7 @@ function rowsOf<C extends Columns>(
         cell && !isNothing(cell) && put(row, name, read(cell), columns[name]?.joined);
       if (reason) leftOut.push({ path: `line ${line}, column ${letterOf(at)}`, reason });
     }
+    if (setting.delimiter && width > 0) putExtra(row, cells.slice(width));
     return row as Row<C>;
   });
 }

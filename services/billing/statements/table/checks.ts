@@ -3,9 +3,8 @@ import { indexOfLetter } from "#shared/tables/grid";
 import { IGNORED } from "#shared/tables/header";
 import { REPEATED_HEADER } from "#shared/tables/other-lines";
 import { secondValue } from "#shared/tables/read-table";
-import { type Statement, sumOf } from "../credit.ts";
 import { columnOf, type Export, fail, type Movement } from "./rows.ts";
-import { isDebit } from "./words.ts";
+import { suggestsDebit } from "./words.ts";
 
 /** Two columns may have a heading for the same thing. That is harmless only while they agree. */
 export function checkRivals({ leftOut, report }: Export): void {
@@ -21,14 +20,29 @@ export function checkRivals({ leftOut, report }: Export): void {
   }
 }
 
+/** A house that collects its fees has credits that are called direct debits. The balances prove all but the oldest row. */
+function provesCredits(movements: readonly Movement[]): boolean {
+  return [movements, movements.toReversed()].some(
+    ([oldest, ...later]) =>
+      later.length > 0 &&
+      later.every(({ balance, entries }, at) => {
+        const before = (later[at - 1] ?? oldest)?.balance;
+        return before !== undefined && balance === before + (entries[0]?.amount ?? 0);
+      }) &&
+      later.some(({ cells }) => cells.some((cell) => suggestsDebit(cell?.text))) &&
+      (oldest?.entries[0]?.day ?? "") < (later.at(-1)?.entries[0]?.day ?? ""),
+  );
+}
+
 /** Without this, an export whose direction stands in an unknown column would turn every debit into a payment. */
 export function checkSigns(table: Export, movements: readonly Movement[]): void {
   const isTold = columnOf(table, "direction") ?? columnOf(table, "debit");
   if (isTold || movements.some(({ entries }) => (entries[0]?.amount ?? 0) < 0)) return;
+  if (provesCredits(movements)) return;
   for (const { column, readAs, reason } of table.report.columns) {
     if (reason === IGNORED || (readAs !== null && readAs !== "kind")) continue;
     const at = indexOfLetter(column);
-    const debit = movements.find(({ cells }) => isDebit(cells[at]?.text));
+    const debit = movements.find(({ cells }) => suggestsDebit(cells[at]?.text));
     if (debit)
       fail(
         debit.line,
@@ -58,44 +72,4 @@ export function checkOneExport(
       );
     parts.set(key, part);
   }
-}
-
-interface Step {
-  line: number;
-  amount: number;
-  balance: number;
-}
-
-const firstBreak = (steps: readonly Step[], sized = (n: number) => n): Step | undefined =>
-  steps.find(({ amount, balance }, index) => {
-    const before = steps[index - 1];
-    return before && sized(balance - before.balance) !== sized(amount);
-  });
-
-/** @param movements of one account @throws StatementInvalidError if the balances prove a sign wrong */
-export function balancesOf(movements: readonly Movement[]): Statement["balances"] {
-  const booked = movements.filter(({ entries }) => !entries[0]?.pending);
-  const steps = booked.flatMap(({ line, entries, balance }) =>
-    balance === undefined ? [] : [{ line, amount: sumOf(entries), balance }],
-  );
-  const currencies = new Set(booked.map(({ entries }) => entries[0]?.currency));
-  if (steps.length < Math.max(2, booked.length) || currencies.size > 1) return null;
-  const [from, to] = [booked[0], booked.at(-1)].map((one) => one?.entries[0]?.day ?? "");
-  // Banks put the newest row first or last. Within one day, only the balances tell which.
-  const orders = [
-    ...((from ?? "") <= (to ?? "") ? [steps] : []),
-    ...((from ?? "") >= (to ?? "") ? [steps.toReversed()] : []),
-  ];
-  const whole = orders.find((order) => !firstBreak(order));
-  const unsigned = whole
-    ? undefined
-    : orders.find((order) => !firstBreak(order, Math.abs));
-  if (unsigned)
-    fail(
-      firstBreak(unsigned)?.line ?? 1,
-      "The balance moves against the sign of the amount. Name the column that tells debits from credits, as in columns=direction:C.",
-    );
-  const order = whole ?? orders[0] ?? steps;
-  const [first, last] = [order[0], order.at(-1)] as [Step, Step];
-  return { opening: first.balance - first.amount, closing: last.balance };
 }

@@ -1,5 +1,6 @@
 /** The columns of banks' exports. A column's own name is a heading too. */
 import type { Columns } from "#shared/tables/columns";
+import { isIban } from "../../invoicing/iban.ts";
 import { isBooked, isPending } from "./words.ts";
 
 const hasDigit = (text: string): boolean => /\d/.test(text);
@@ -10,8 +11,7 @@ export const EXPORT = {
     headings: `booking date, date booked, booked at, posting date, posted date, completed date, date completed,
       date completed (UTC), Buchungstag, Buchungsdatum, Buchung, boekingsdatum, boekdatum, date de comptabilisation,
       дата проведення, дата проводки`,
-    otherwise: `date, transaction date, Datum, transactiedatum, дата, дата операції, дата і час операції,
-      дата i час операції`,
+    otherwise: `date, transaction date, Datum, transactiedatum, дата, дата операції, дата і час операції`,
     vague: "value date, Valuta, Valutadatum, Wertstellung, Abschlussdatum",
     fits: hasDigit,
   },
@@ -55,8 +55,12 @@ export const EXPORT = {
     type: "text",
     headings: `counterparty, counter party, counterparty name, partner name, Name Zahlungsbeteiligter,
       Begünstigter/Zahlungspflichtiger, Begünstigter/Auftraggeber, Auftraggeber/Begünstigter, Auftraggeber/Empfänger,
-      Empfänger/Auftraggeber, Empfänger/Zahlungspflichtiger, Sender/Empfänger, Naam tegenpartij, Naam/Omschrijving, naam,
+      Empfänger/Auftraggeber, Empfänger/Zahlungspflichtiger, Sender/Empfänger, Naam tegenpartij, Naam/Omschrijving, Partnername,
+      Name Gegenkonto, nom contrepartie, nom de la contrepartie, назва кореспондента, найменування контрагента,
       кореспондент, контрагент, назва контрагента`,
+    // Beside one of the above, this is the account's holder.
+    otherwise: "name, naam",
+    misfits: isIban,
   },
   payer: {
     type: "text",
@@ -70,14 +74,17 @@ export const EXPORT = {
   iban: {
     type: "text",
     headings: `counterparty IBAN, partner IBAN, sender account, IBAN Zahlungsbeteiligter, Kontonummer/IBAN, IBAN/Kontonummer,
-      Zahlungsempfänger IBAN, Tegenrekening, Tegenrekening IBAN/BBAN, рахунок кореспондента, рахунок контрагента`,
-    otherwise: "Kontonummer",
+      Zahlungsempfänger IBAN, Tegenrekening, Tegenrekening IBAN/BBAN, рахунок кореспондента, рахунок контрагента,
+      counterparty account, IBAN Gegenkonto, rekening tegenpartij, rekeningnummer tegenpartij, compte contrepartie`,
+    otherwise: "IBAN",
+    vague: "Kontonummer, counterparty",
   },
   text: {
     type: "text",
     headings: `description, transaction description, details, memo, narrative, reference, payment reference, purpose,
       Verwendungszweck, Vorgang/Verwendungszweck, Zahlungszweck, Beschreibung, Avisierungstext, Mitteilung, omschrijving,
-      mededeling, mededelingen, betalingskenmerk, libellé, призначення платежу, деталі операції, опис операції`,
+      mededeling, mededelingen, betalingskenmerk, libellé, призначення платежу, деталі операції, опис операції,
+      VWZ, Verwendungszweckzeile, Zahlungsreferenz, gestructureerde mededeling, vrije mededeling, communication`,
     several: true,
     joined: true,
   },
@@ -98,7 +105,8 @@ export const EXPORT = {
   },
   ownAccount: {
     type: "text",
-    headings: "Auftragskonto, IBAN Auftragskonto, IBAN/BBAN, rekening, рахунок",
+    headings: `Auftragskonto, IBAN Auftragskonto, IBAN Auftraggeberkonto, IBAN Kontoinhaber, eigene IBAN, eigenes Konto,
+      own IBAN, IBAN/BBAN, rekening, рахунок`,
     vague: "account, account number",
     // British banks write their own number here, others the IBAN of the other side or a nickname.
     fits: (text) => /^[\d -]{6,20}$/.test(text),

@@ -5,11 +5,12 @@ import { TABLE_LIMITS } from "#shared/tables/limits";
 import { readTable } from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { CurrencyMissingError } from "../../invoicing/errors.ts";
-import { isIban, plainIban } from "../../invoicing/iban.ts";
 import type { Statement } from "../credit.ts";
 import { StatementInvalidError } from "../errors.ts";
-import { balancesOf, checkOneExport, checkRivals, checkSigns } from "./checks.ts";
+import { readBalanceLines, readBalances } from "./balances.ts";
+import { checkOneExport, checkRivals, checkSigns } from "./checks.ts";
 import { EXPORT } from "./columns.ts";
+import { findAccount } from "./own-account.ts";
 import { columnOf, type Export, fail, movementsOf } from "./rows.ts";
 
 /** What a manager has said about tables with these headings. */
@@ -72,6 +73,7 @@ async function open(
         now,
         currency: currency ?? "EUR",
         maxLines: MAX_EXPORT_LINES,
+        allowsLongRows: true,
       },
       { country: own.slice(0, 2), ...used },
     ),
@@ -100,17 +102,6 @@ function checkAmounts(table: Export): void {
       Math.max(1, table.report.headerLine),
       "The table must have a column of amounts, or one of credits and one of debits. Name them like this: columns=amount:C, or columns=credit:C,debit:D.",
     );
-}
-
-/** The IBAN that stands above the header. A file that names none is taken to be the building's. */
-function accountAbove({ lines, report }: Export, own: string): string {
-  const ibans = lines
-    .filter(({ line }) => line < report.headerLine)
-    .flatMap(({ cells }) => cells.flatMap((cell) => cell?.text.slice(0, 200) ?? []))
-    .flatMap((text) => [text, ...text.split(/[\s/]/)])
-    .filter(isIban)
-    .map(plainIban);
-  return ibans.includes(own) ? own : (ibans[0] ?? own);
 }
 
 /** With the columns, a screen can offer a mapping. */
@@ -162,19 +153,21 @@ function statementsOf(table: Export, { own, currency }: ExportSetting): Statemen
   if (!currency) throw new CurrencyMissingError();
   const movements = movementsOf(table, own, currency);
   checkSigns(table, movements);
-  const above = accountAbove(table, own);
+  const named = findAccount(table, movements, own);
   const byAccount = Map.groupBy(
     movements,
-    ({ account }) => account?.replace(/^'/, "") ?? above,
+    ({ account }) => account?.replace(/^'/, "") ?? named,
   );
-  if (byAccount.size === 0) byAccount.set(above, []);
+  if (byAccount.size === 0) byAccount.set(named, []);
+  // With several accounts, nothing says whose balance a line gives.
+  const lines = byAccount.size === 1 ? readBalanceLines(table, movements) : [];
   return [...byAccount].map(([account, some]): Statement => {
     checkOneExport(table, some);
     return {
       message: "csv",
       account,
       entries: some.flatMap(({ entries }) => entries),
-      balances: balancesOf(some),
+      ...readBalances(some, lines),
       continues: false,
     };
   });

@@ -1,12 +1,14 @@
 /** Decides what each row of a bank's export is. Pure. */
 import { currencyFault, exponentOf } from "#shared/formats/currency";
 import { indexOfLetter, type Line } from "#shared/tables/grid";
-import type { Row, Table } from "#shared/tables/read-table";
+import { writtenOf } from "#shared/tables/numbers";
+import { type Row, type Table, TOO_MANY_CELLS } from "#shared/tables/read-table";
 import { isIban, plainIban } from "../../invoicing/iban.ts";
 import type { Details, Entry } from "../credit.ts";
 import { failIn } from "../errors.ts";
 import type { EXPORT } from "./columns.ts";
 import {
+  isAccountLabel,
   isBalance,
   isBooked,
   isCredit,
@@ -14,6 +16,7 @@ import {
   isFailed,
   isPending,
   isReversal,
+  parseBalanceLabel,
 } from "./words.ts";
 
 export type Export = Table<typeof EXPORT>;
@@ -95,6 +98,10 @@ function whyLeftOut(
 ): string | undefined {
   const isNamed = values.name ?? values.payer ?? values.payee ?? values.iban;
   if (!isNamed && cells.some((cell) => isBalance(cell?.text))) return "is a balance";
+  if (values.day === undefined && values.status === undefined) {
+    if (cells.some((cell) => parseBalanceLabel(cell?.text))) return "is a balance";
+    if (isAccountLabel(cells[0]?.text)) return "is a remark";
+  }
   if (![...MONEY, "fee" as const].some((name) => name in values || name in faults))
     return "has no amount";
   return isFailed(values.status) ? "was not carried out" : undefined;
@@ -114,6 +121,27 @@ function checkRow(
   for (const name of [...MONEY, "fee", "direction", "text", "status"] as const)
     if (faults[name]) fail(line, `Its ${name} ${faults[name]}.`);
   if (day === undefined && !pending) fail(line, `Its day ${faults.day ?? "is missing"}.`);
+}
+
+/** A row with more cells than the header is safe unless a separator in a text or number may have moved its amounts. */
+function checkLongRow(
+  { line, faults, extraCells = 0 }: ExportRow,
+  cells: Line["cells"],
+  { letters }: Layout,
+): void {
+  if (extraCells === 0) return;
+  const places = [...MONEY, "balance"]
+    .flatMap((name) => letters[name] ?? [])
+    .map(indexOfLetter);
+  const fitsMovedBy = (by: number): boolean => {
+    const moved = places.flatMap((at) => cells[at + by] ?? []);
+    return (
+      moved.length > 0 &&
+      moved.every(({ text }) => writtenOf(text) && !/\p{L}{4}/u.test(text))
+    );
+  };
+  if (faults || Array.from({ length: extraCells }, (_, at) => at + 1).some(fitsMovedBy))
+    fail(line, `It ${TOO_MANY_CELLS}.`);
 }
 
 function currencyOf({ line, values }: ExportRow, layout: Layout): string {
@@ -185,6 +213,7 @@ export function movementsOf(table: Export, own: string, currency: string): Movem
     const { line, values } = row;
     const cells = cellsOf.get(line) ?? [];
     const reason = whyLeftOut(row, cells);
+    if (reason !== "is a balance" && "day" in values) checkLongRow(row, cells, layout);
     if (reason) {
       table.leftOut.push({ path: `line ${line}`, reason });
       return [];
