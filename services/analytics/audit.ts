@@ -31,6 +31,7 @@ const SHOWN = {
   "intervention.made": ["step", "subject", "paymentId", "refundId", "reason"],
   "statement.withdrawn": ["statementId"],
   "transfer.decided": ["transferId", "decision", "day", "amount", "currency"],
+  "books.corrected": ["step", "subjectId", "amount", "currency", "day", "count"],
   "document.created": ["documentId", "title", "audience"],
   "document.revised": ["documentId", "title", "revision"],
   "document.updated": ["documentId", "title", "audience"],

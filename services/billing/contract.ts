@@ -4,7 +4,12 @@ import Type from "typebox";
 import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
 import { exportPerson } from "#shared/fields";
 import { billActions, billSchemas, billStateMachines } from "./bills/contract.ts";
-import { bookActions, bookSchemas, bookStateMachines } from "./books/contract.ts";
+import {
+  bookActions,
+  bookEvents,
+  bookSchemas,
+  bookStateMachines,
+} from "./books/contract.ts";
 import { connectActions, connectSchemas } from "./connect/contract.ts";
 import { metrics } from "./contract-metrics.ts";
 import { settings } from "./contract-settings.ts";
@@ -57,7 +62,13 @@ export const billing = defineContract({
       webhook_refusals: { what: "how many notices were refused", period: "90 days" },
     },
   },
-  events: { ...paymentEvents, ...invoicingEvents, ...payoutEvents, ...opsEvents },
+  events: {
+    ...paymentEvents,
+    ...invoicingEvents,
+    ...bookEvents,
+    ...payoutEvents,
+    ...opsEvents,
+  },
   consumes: [
     ...paymentConsumes,
     ...invoicingConsumes,

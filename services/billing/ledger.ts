@@ -38,6 +38,8 @@ export interface PostingDoc extends Partial<Dated>, Partial<Caption> {
   countedOn?: string;
   /** The idempotency key, which names the business event: `payment.succeeded/{id}`. */
   cause: string;
+  /** The cause of the entry that it takes back. */
+  undoes?: string;
   subject: About;
   /** Identifies the originating request. */
   correlationId: string | null;
@@ -51,6 +53,11 @@ export interface Entry {
   buildingId: string;
   /** When the money moved, if not now: a day (`2026-12-01`) in the building's time zone, or an instant. */
   movedOn?: string | Date;
+  /**
+   * The cause of a mistaken entry that this one takes back. It is dated like that one, whatever `movedOn` says, so that
+   * the two cancel out on every open day.
+   */
+  undoes?: string;
   /** The name of the payer's `receivable`, for an entry that concerns them and has no line on it. */
   payer?: string | undefined;
   /** Replaces what the ledger finds by the cause, the subject and the payer's account. */
@@ -101,11 +108,18 @@ export async function postEntries(
     lines: balanced(entry),
   }));
   const postings = tx.collection<PostingDoc>(POSTINGS);
-  const causes = entries.map(({ cause }) => cause);
+  const causes = entries.flatMap(({ cause, undoes }) =>
+    undoes ? [cause, undoes] : cause,
+  );
   const there = await postings
-    .find({ cause: { $in: causes } }, { projection: { cause: 1 } })
+    .find(
+      { cause: { $in: causes } },
+      { projection: { cause: 1, movedOn: 1, day: 1, at: 1 } },
+    )
     .toArray();
-  const known = new Set(there.map(({ cause }) => cause));
+  const known = new Map(
+    there.map((one) => [one.cause, one.movedOn ?? one.day ?? one.at]),
+  );
   const fresh = whole.filter(
     ({ entry, lines }) => lines.length > 0 && !known.has(entry.cause),
   );
@@ -120,11 +134,14 @@ export async function postEntries(
     );
     const posted = some.map((one) => ({
       ...one,
-      ...dated(one.entry.movedOn ?? tx.now, calendar),
+      ...dated(
+        known.get(one.entry.undoes ?? "") ?? one.entry.movedOn ?? tx.now,
+        calendar,
+      ),
     }));
     await postings.insertMany(
       posted.flatMap(({ entry, lines, ...stamp }) => {
-        const { cause, subject, currency } = entry;
+        const { cause, subject, currency, undoes } = entry;
         const about = { cause, subject, currency, buildingId, correlationId };
         const caption = captionOf(entry);
         return lines.map((line) => ({
@@ -132,6 +149,7 @@ export async function postEntries(
           at: tx.now,
           ...stamp,
           ...about,
+          ...(undoes && { undoes }),
           ...caption,
           ...line,
         }));

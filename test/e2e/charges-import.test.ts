@@ -3,12 +3,13 @@ import { expect, it } from "@jest/globals";
 import type { Body } from "../../proof/world/product.ts";
 import { setUpFeeHouses } from "../support/fixtures/fee-house.ts";
 
+const YEAR = new Date().getFullYear() + 1;
 const { api, get, post, issue, newHouse } = await setUpFeeHouses();
 
 async function open(name: string) {
   const house = await newHouse(name);
-  await house.list({ name: "Sam", to: "2090-03-31" });
-  await house.list({ name: "Bea", from: "2090-04-01" });
+  await house.list({ name: "Sam", to: `${YEAR}-03-31` });
+  await house.list({ name: "Bea", from: `${YEAR}-04-01` });
   const send = (file: string | Buffer, query = "") =>
     api.call("POST", `${house.path}/charges/import?country=DE&${query}`, file, {
       "content-type": "text/csv",
@@ -19,10 +20,10 @@ async function open(name: string) {
 const FILE = [
   "Nachzahlungen",
   "Wohnung;Buchungstext;Betrag;Fällig am;Konto",
-  "a 1;Heizung für 2089;1.234,50 €;15.03.2090;8400",
-  "A1;Schlüssel;15;15.04.2090;8400",
-  "A1;Schlüssel;15;15.04.2090;8400",
-  "A1;Wasser;0,00;15.04.2090;8400",
+  `a 1;Heizung für Mai;1.234,50 €;15.03.${YEAR};8400`,
+  `A1;Schlüssel;15;15.04.${YEAR};8400`,
+  `A1;Schlüssel;15;15.04.${YEAR};8400`,
+  `A1;Wasser;0,00;15.04.${YEAR};8400`,
   "Summe;;1.264,50;;",
 ].join("\r\n");
 
@@ -42,9 +43,9 @@ it("shows in a dry run what it then drafts, once, for the owner of the due day",
     {
       line: 3,
       name: "Sam",
-      text: "Heizung für 2089",
+      text: "Heizung für Mai",
       amount: 123_450,
-      due: "2090-03-15",
+      due: `${YEAR}-03-15`,
     },
     { name: "Bea" },
     { name: "Bea" },
@@ -64,7 +65,7 @@ it("shows in a dry run what it then drafts, once, for the owner of the due day",
   const [again, first] = both.toSorted((a, b) => a.added - b.added);
   expect(first?.charges).toEqual(dry.charges);
   expect(again).toMatchObject({ runId: null, added: 0, unchanged: 3 });
-  const rows = [{ unit: "A1", text: "Schlüssel", amount: 1_500, due: "2090-04-15" }];
+  const rows = [{ unit: "A1", text: "Schlüssel", amount: 1_500, due: `${YEAR}-04-15` }];
   expect(await post(200, `${house.path}/charges/import`, { rows })).toMatchObject({
     added: 0,
     unchanged: 1,
@@ -79,8 +80,8 @@ it("shows in a dry run what it then drafts, once, for the owner of the due day",
   expect(heating).toMatchObject({
     total: 123_450,
     buyer: { name: "Sam" },
-    lines: [{ text: "Heizung für 2089, A1" }],
-    dueAt: expect.stringMatching(/^2090-03-15T/),
+    lines: [{ text: "Heizung für Mai, A1" }],
+    dueAt: expect.stringContaining(`${YEAR}-03-15T`),
   });
 
   const corrected = FILE.replace("1.234,50", "1.200,00");
@@ -100,10 +101,10 @@ it("names every wrong cell, and imports the other rows only if asked", async () 
   await post(201, `${house.path}/units`, { name: "Empty" });
   const file = [
     "Objekt;Was;Wieviel;Wann",
-    "A1;Key;11,90;2090-01-31",
-    "Z9;Key;1;2090-01-31",
-    "A1;;-5;2090-02-30",
-    "Empty;Key;1;2090-01-31",
+    `A1;Key;11,90;${YEAR}-01-31`,
+    `Z9;Key;1;${YEAR}-01-31`,
+    `A1;;-5;${YEAR}-02-30`,
+    `Empty;Key;1;${YEAR}-01-31`,
   ].join("\n");
   expect((await house.send(file)).status).toBe(422);
   const columns = "columns=unit:Objekt,text:B,amount:Wieviel,due:D";

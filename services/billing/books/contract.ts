@@ -1,12 +1,13 @@
 /** The bookkeeping part of billing's contract. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
-import { action } from "#shared/contract";
-import { byId, command, Id } from "#shared/fields";
+import { action, event } from "#shared/contract";
+import { byId, command, described, Id } from "#shared/fields";
 import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import { Day, Reason } from "../invoicing/schemas.ts";
 import { MAX_AMOUNT } from "../money.ts";
 import { BalanceSchema, Separate } from "../payers/schemas.ts";
+import { Amount, Currency } from "../payments/schemas.ts";
 import {
   AccountBalanceSchema,
   DebtorSchema,
@@ -17,6 +18,26 @@ import { receiptStates } from "./states.ts";
 
 export const bookStateMachines = { "a receipt": receiptStates };
 export const bookSchemas = { Receipt: ReceiptSchema, Debtor: DebtorSchema };
+
+export const bookEvents = {
+  /** A manager has corrected the books. */
+  "books.corrected": event({
+    step: Type.String({
+      description: "What was done, such as `item_reversed` or `run_credited`.",
+    }),
+    buildingId: Id,
+    subjectId: described(
+      Id,
+      "The item, invoice, run or other thing that the step names.",
+    ),
+    amount: Type.Optional(Amount),
+    currency: Type.Optional(Currency),
+    day: Type.Optional(described(Day, "The day that it concerns, or the first one.")),
+    count: Type.Optional(
+      Type.Integer({ description: "How many invoices or transfers it concerns." }),
+    ),
+  }),
+};
 
 export const bookActions = {
   createReceipt: action({

@@ -21,3 +21,9 @@ export const JournalTooLongError = invalid(
     `There are more than ${most} lines between these days. Ask for a shorter time, a quarter for instance.`,
   () => at("/to", "is too long after from"),
 );
+export const DayImplausibleError = invalid(
+  "DAY_IMPLAUSIBLE",
+  (_path: string, day: string, first: number, last: number) =>
+    `Check the year of ${day}: it must be between ${first} and ${last}.`,
+  (path, _day, first, last) => at(path, `must be in the years ${first} to ${last}`),
+);

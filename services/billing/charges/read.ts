@@ -15,6 +15,7 @@ import { TooMuchWorkError } from "#shared/workers/errors";
 import { type Holder, within } from "../fees/holders.ts";
 import type { UnitFacts } from "../fees/plan.ts";
 import { MAX_AMOUNT } from "../money.ts";
+import { isPlausibleDay, plausibleYears } from "../plausible-days.ts";
 import { MAX_CHARGE_TEXT, MAX_CHARGES } from "./schemas.ts";
 
 const CHARGES = {
@@ -121,7 +122,7 @@ export async function readCharges(sent: SentCharges, house: House): Promise<Read
       continue;
     }
     const unit = unitNamed(byKey, values.unit ?? "");
-    const faults = faultsOf(row, unit);
+    const faults = faultsOf(row, unit, house.now);
     read.faults.push(...faults);
     if (unit && faults.length === 0) read.rows.push(chargeOf(row, unit));
   }
@@ -142,8 +143,9 @@ function unitNamed(
 function faultsOf(
   { line, values, faults }: Row<typeof CHARGES>,
   unit: Unit | undefined,
+  now: Date,
 ): FieldError[] {
-  const { text = "", amount = 1 } = values;
+  const { text = "", amount = 1, due = "" } = values;
   const wrong: Partial<Record<Column, string | false | undefined>> = {
     unit: !unit && "does not name one unit of this building",
     text:
@@ -154,6 +156,9 @@ function faultsOf(
       amount < 0
         ? "must not be negative; issue a credit note instead"
         : amount > MAX_AMOUNT && "is more than an invoice can have",
+    due:
+      !isPlausibleDay(due, now) &&
+      `must be in the years ${plausibleYears(now).join(" to ")}`,
   };
   return REQUIRED.flatMap((column) => {
     const message =

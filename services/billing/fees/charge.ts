@@ -1,6 +1,7 @@
 /** Loads what a plan's charges and their invoices depend on. */
 import { CurrencyMissingError } from "../invoicing/errors.ts";
 import { type Asking, knownSettings } from "../invoicing/house.ts";
+import { checkPlausibleDay } from "../plausible-days.ts";
 import { chargesOf, type PlanDoc } from "./plan.ts";
 import { type Charging, namesOf } from "./run.ts";
 import { occupancyOf } from "./units.ts";
@@ -20,12 +21,13 @@ export async function houseFor(asking: Asking, buildingId: string) {
   return { settings, currency, occupancy };
 }
 
-/** @throws CurrencyMissingError, and whatever `chargesOf` throws */
+/** @throws CurrencyMissingError, DayImplausibleError, and whatever `chargesOf` throws */
 export async function charge(
   asking: Asking,
   plan: PlanDoc,
   period: string,
 ): Promise<Charging> {
+  checkPlausibleDay("/period", period, asking.now);
   const { settings, currency, occupancy } = await houseFor(asking, plan.buildingId);
   const units = occupancy.unitsFor(plan.payer);
   const { charges } = chargesOf(plan, period, units);

@@ -97,7 +97,8 @@ export const feeActions = {
     rest: { method: "GET", path: "/charge-plans/{id}" },
   }),
   updatePlan: action({
-    summary: "Change a charge plan's name, amount or last day for future periods",
+    summary:
+      "Change a charge plan's name, amount or last day. Issued invoices are not affected",
     access: "manager",
     params: { id: Id, ...PlanChangeSchema.properties },
     result: PlanSchema,

@@ -3,9 +3,14 @@ import { pointed } from "../invoicing/decimals.ts";
 
 export const PeriodUnknownError = invalid(
   "PERIOD_UNKNOWN",
-  (interval: string, example: string) =>
+  (interval: string, example: string, _path: string) =>
     `The plan is charged every ${interval}: name a period as ${example}.`,
-  (interval, example) => at("/period", `must be a ${interval}, as ${example}`),
+  (interval, example, path) => at(path, `must be a ${interval}, as ${example}`),
+);
+export const AmountMissingError = invalid(
+  "PLAN_AMOUNT_MISSING",
+  "Say which amount holds from that period on.",
+  at("/amount", "is required with amountFrom"),
 );
 export const PlanNotDueError = invalid(
   "PLAN_NOT_DUE",

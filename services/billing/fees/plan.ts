@@ -23,14 +23,14 @@ import {
   SharesNotWholeError,
 } from "./errors.ts";
 import { type Holder, within } from "./holders.ts";
+import { findRate, type Rate, type Rates } from "./rates.ts";
 import { type PlanInputSchema, PlanSchema } from "./schemas.ts";
 
-export interface PlanDoc extends ResourceDoc {
+export interface PlanDoc extends ResourceDoc, Rates {
   buildingId: string;
   name: string;
   /** What `amount` applies to: each unit, the whole building (split by shares), or one square metre. */
   basis: "unit" | "share" | "area";
-  amount: number;
   taxRate: number;
   taxCategory: TaxCategory;
   interval: Interval;
@@ -110,6 +110,17 @@ export interface Standing {
 export const windowOf = ({ from, to }: PlanDoc, span: Span): Span | undefined =>
   common(span, { from, to: to ?? span.to });
 
+/** @throws PeriodUnknownError */
+export function parsePeriod(
+  { interval }: PlanDoc,
+  period: string,
+  path = "/period",
+): Span {
+  const span = spanOf(interval, period);
+  if (!span) throw new PeriodUnknownError(interval, EXAMPLES[interval], path);
+  return span;
+}
+
 /** Hundredths in a square metre. */
 const SQUARE_METRE = 100;
 
@@ -127,7 +138,11 @@ function sharesOf(units: readonly UnitFacts[]): number[] {
 }
 
 /** @throws SharesNotWholeError, ShareMissingError, AreaMissingError */
-function fullAmounts({ basis, amount }: PlanDoc, units: readonly UnitFacts[]): number[] {
+function fullAmounts(
+  { basis }: PlanDoc,
+  { amount }: Rate,
+  units: readonly UnitFacts[],
+): number[] {
   if (basis === "unit") return units.map(() => amount);
   if (basis === "share") return split(amount, sharesOf(units));
   const unmeasured = units.find(({ area }) => area === null);
@@ -147,12 +162,11 @@ export function chargesOf(
   units: readonly UnitFacts[],
   standing: readonly Standing[] = [],
 ): Charges {
-  const span = spanOf(plan.interval, period);
-  if (!span) throw new PeriodUnknownError(plan.interval, EXAMPLES[plan.interval]);
+  const span = parsePeriod(plan, period);
   const window = windowOf(plan, span);
   if (!window) throw new PlanNotDueError(plan.from, plan.to);
   if (units.length === 0) throw new PlanWithoutUnitsError();
-  const full = fullAmounts(plan, units);
+  const full = fullAmounts(plan, findRate(plan, span.from), units);
   const coveredIn = Map.groupBy(standing, ({ unitId }) => unitId);
   const result: Charges = { span: window, charges: [], missing: [], open: [] };
   units.forEach(({ unitId, name: unitName, holders }, index) => {
@@ -174,6 +188,10 @@ export function chargesOf(
   return result;
 }
 
-export const viewPlan = viewOf(PlanSchema, ({ automatic = null }: PlanDoc) => ({
-  automatic,
-}));
+export const viewPlan = viewOf(
+  PlanSchema,
+  ({ automatic = null, earlierRates = [] }: PlanDoc) => ({
+    earlierRates,
+    automatic,
+  }),
+);

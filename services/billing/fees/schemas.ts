@@ -19,6 +19,14 @@ const Interval = oneOf("month", "quarter", "year");
 const PayerKind = oneOf("owner", "tenant");
 const Automatic = oneOf("draft", "issue");
 
+export const Period = Type.String({
+  minLength: 4,
+  maxLength: 7,
+  examples: ["2026-01"],
+  pattern: "^[0-9]{4}(-(Q[1-4]|[0-9]{2}))?$",
+  errorMessage: "must be a month, quarter or year, as 2026-01, 2026-Q1 or 2026",
+});
+
 const planFields = {
   name: line(120),
   basis: described(
@@ -55,6 +63,10 @@ export const PlanChangeSchema = Type.Partial(
   Type.Object({
     name: planFields.name,
     amount: planFields.amount,
+    amountFrom: described(
+      Period,
+      "The first period of the new amount; earlier periods keep theirs. Without it, the newest amount is corrected.",
+    ),
     to: nullable(Day),
     automatic: nullable(Automatic),
   }),
@@ -66,7 +78,13 @@ export const PlanSchema = Type.Object({
   buildingId: Id,
   name: Type.String(),
   basis: Basis,
-  amount: Amount,
+  amount: described(
+    Amount,
+    "The newest amount, in minor units. It holds after all `earlierRates`.",
+  ),
+  earlierRates: Type.Array(Type.Object({ until: Day, amount: Amount }), {
+    description: "The amounts of earlier periods with their last days, oldest first.",
+  }),
   taxRate: Type.Integer({ description: "Basis points." }),
   taxCategory: TaxCategorySchema,
   interval: Interval,
@@ -144,14 +162,6 @@ export const FeeUnitSchema = Type.Object({
       }),
     ),
   ),
-});
-
-export const Period = Type.String({
-  minLength: 4,
-  maxLength: 7,
-  examples: ["2026-01"],
-  pattern: "^[0-9]{4}(-(Q[1-4]|[0-9]{2}))?$",
-  errorMessage: "must be a month, quarter or year, as 2026-01, 2026-Q1 or 2026",
 });
 
 const OpenUnitSchema = Type.Object(

@@ -66,7 +66,8 @@ export function entryOfManual(
     currency,
     buildingId,
     ...(subject.type === "account" && { caption: { name: account.name } }),
-    ...(step === "booked" && { movedOn: day }),
+    movedOn: day,
+    ...(step === "reversed" && { undoes: `${kind}.booked/${_id}` }),
   };
 }
 

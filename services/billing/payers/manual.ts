@@ -1,11 +1,13 @@
 /** Books and reverses what a manager records: receipts, repayments and opening balances. */
 import type { Tx } from "#backbone";
+import { publishCorrection } from "../books/audit.ts";
 import { DayAheadError, ReceiptReversedError } from "../books/errors.ts";
 import { reverseReceipts } from "../books/repository.ts";
 import { dayIn, daysAround } from "../invoicing/days.ts";
 import type { InvoiceDoc } from "../invoicing/model.ts";
 import type { SettingsDoc } from "../invoicing/settings.ts";
 import { postEntry } from "../ledger.ts";
+import { checkPlausibleDay } from "../plausible-days.ts";
 import { Desk } from "../statements/desk.ts";
 import { SAME_DAYS } from "../statements/expected.ts";
 import type { TransferDoc } from "../statements/model.ts";
@@ -18,10 +20,11 @@ import { loadAccounts, loadAllocations, loadItems } from "./load.ts";
 import { ITEMS } from "./repository.ts";
 import { debtsOf } from "./sales.ts";
 
-/** @throws DayAheadError */
+/** @throws DayAheadError, DayImplausibleError */
 export function checkDay(day: string, { house }: SettingsDoc, now: Date): void {
   const today = dayIn(now, house.timeZone);
   if (day > today) throw new DayAheadError(today);
+  checkPlausibleDay("/day", day, now);
 }
 
 /** @throws InStatementError if a bank statement has brought the same money, or has it as outgoing to the payer's IBAN */
@@ -81,7 +84,7 @@ export async function reverseManual(
   note: string,
   invoice?: InvoiceDoc,
 ): Promise<ItemDoc> {
-  const { _id, accountId, transferId } = stored;
+  const { _id, accountId, transferId, currency, day } = stored;
   if (!stored.isManual) throw new NotManualError();
   if (netOf(stored) === 0) throw new ReceiptReversedError();
   if (transferId) await Desk.release(tx, transferId);
@@ -95,5 +98,6 @@ export async function reverseManual(
   await reverseReceipts(tx, [_id], { note });
   const account = book.accounts.get(accountId);
   await postEntry(tx, entryOfManual(item, account, "reversed", subjectOf(invoice)));
+  publishCorrection(tx, "item_reversed", item, { amount: netOf(stored), currency, day });
   return item;
 }

@@ -1,6 +1,7 @@
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { findSettings } from "../invoicing/repository.ts";
+import { checkPlausibleDay } from "../plausible-days.ts";
 import type { TransferDoc } from "../statements/model.ts";
 import { lockBankAccount, TRANSFERS } from "../statements/repository.ts";
 import { dayAfter, dayIn } from "./calendar.ts";
@@ -16,6 +17,7 @@ export async function closeUntil(
   const { house, accountNumbers = {} } = await findSettings(tx, buildingId);
   const today = dayIn(tx.now, house.timeZone);
   if (until >= today) throw new PeriodNotOverError(today);
+  checkPlausibleDay("/until", until, tx.now);
   const last = await tx
     .collection<PeriodDoc>(PERIODS)
     .findOne({ buildingId }, { sort: { until: -1 } });

@@ -1,11 +1,15 @@
 import { checkVersion, NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { publishCorrection } from "../../books/audit.ts";
 import { PeriodBackwardsError, TaxRateError } from "../../invoicing/errors.ts";
 import { checkManages, findSettings, invoices } from "../../invoicing/repository.ts";
+import { checkPlausibleDay, checkPlausibleTerm } from "../../plausible-days.ts";
 import { chargeNext } from "../by-itself.ts";
 import { charge, settingsFor } from "../charge.ts";
-import { chargesOf, newPlan, type PlanDoc, viewPlan } from "../plan.ts";
+import { AmountMissingError } from "../errors.ts";
+import { chargesOf, newPlan, type PlanDoc, parsePeriod, viewPlan } from "../plan.ts";
+import { keepRatesBefore } from "../rates.ts";
 import { findPlan, PLANS, plans, runs, standingIn } from "../repository.ts";
 import { viewCharge } from "../views.ts";
 import { wrongAmong } from "../wrong.ts";
@@ -16,6 +20,7 @@ export const createPlan = implement(
     const { id: buildingId, ...input } = params;
     checkManages(actor, buildingId);
     const { settings } = await settingsFor({ db: store.db, call, now }, buildingId);
+    checkPlausibleTerm("", input, now);
     const plan = newPlan(newId(), input, buildingId, now);
     if (plan.to !== null && plan.to < plan.from) throw new PeriodBackwardsError();
     if ((plan.taxCategory === "S") !== plan.taxRate > 0) throw new TaxRateError();
@@ -41,15 +46,25 @@ export const getPlan = implement("billing.getPlan", async ({ params, actor, stor
 
 export const updatePlan = implement(
   "billing.updatePlan",
-  async ({ params, actor, ifMatch, store }) => {
-    const { id, ...changes } = params;
+  async ({ params, actor, ifMatch, store, now }) => {
+    const { id, amountFrom, ...changes } = params;
     await findPlan(store.db, id, actor);
+    checkPlausibleTerm("", changes, now);
+    if (amountFrom) checkPlausibleDay("/amountFrom", amountFrom, now);
+    if (amountFrom && changes.amount === undefined) throw new AmountMissingError();
     return store.inTransaction(async (tx) => {
       const collection = tx.collection<PlanDoc>(PLANS);
       const plan = await collection.findOne({ _id: id });
       if (!plan) throw new NotFoundError("The charge plan");
       checkVersion(plan, ifMatch);
-      const after = { ...plan, ...changes, version: plan.version + 1, updatedAt: tx.now };
+      const day = amountFrom && parsePeriod(plan, amountFrom, "/amountFrom").from;
+      const after = {
+        ...plan,
+        ...changes,
+        ...(day && { earlierRates: keepRatesBefore(plan, day) }),
+        version: plan.version + 1,
+        updatedAt: tx.now,
+      };
       if (after.to !== null && after.to < after.from) throw new PeriodBackwardsError();
       const { _id, ...fields } = after;
       await collection.updateOne({ _id }, { $set: fields });
@@ -57,6 +72,11 @@ export const updatePlan = implement(
         const { house } = await findSettings(tx, plan.buildingId);
         await chargeNext(tx, after, house.timeZone);
       }
+      if (day || after.amount !== plan.amount)
+        publishCorrection(tx, "plan_amount_changed", plan, {
+          amount: after.amount,
+          ...(day && { day }),
+        });
       return viewPlan(after);
     });
   },

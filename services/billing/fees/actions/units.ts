@@ -6,6 +6,7 @@ import { findPage } from "#shared/mongo/find-page";
 import { PayerUnknownError } from "../../invoicing/errors.ts";
 import { strangerAmong } from "../../invoicing/payers.ts";
 import { checkManages } from "../../invoicing/repository.ts";
+import { checkPlausibleTerm } from "../../plausible-days.ts";
 import { HoldersOverlapError, UnitUnknownError } from "../errors.ts";
 import { overlap } from "../holders.ts";
 import { FEE_UNITS, type FeeUnitDoc, feeUnits } from "../repository.ts";
@@ -37,7 +38,7 @@ async function checkPayers(
 
 export const putFeeUnits = implement(
   "billing.putFeeUnits",
-  async ({ params, actor, store, call }) => {
+  async ({ params, actor, store, call, now }) => {
     const { id: buildingId, units } = params;
     checkManages(actor, buildingId);
     const house = await call("residency.occupancy", { buildingId });
@@ -45,6 +46,8 @@ export const putFeeUnits = implement(
     const changes = units.map(({ unitId, holders, ...rest }, index) => {
       if (!known.has(unitId)) throw new UnitUnknownError(index);
       const whole = holders?.map((holder) => ({ ...NOBODY, ...holder }));
+      for (const [at, holder] of (whole ?? []).entries())
+        checkPlausibleTerm(`/units/${index}/holders/${at}`, holder, now);
       const day = whole && overlap(whole);
       if (day) throw new HoldersOverlapError(index, day);
       return {

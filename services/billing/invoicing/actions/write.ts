@@ -4,6 +4,7 @@ import { NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { OtherLoginError } from "../../payers/errors.ts";
 import { findAccount } from "../../payers/repository.ts";
+import { checkPlausibleDay } from "../../plausible-days.ts";
 import {
   BuyerMissingError,
   CurrencyMissingError,
@@ -20,6 +21,7 @@ import {
   type Line,
   newDraft,
   type Party,
+  type Period,
 } from "../model.ts";
 import { strangerAmong } from "../payers.ts";
 import {
@@ -64,6 +66,13 @@ const lineOf = (
   ...line,
 });
 
+/** @throws PeriodBackwardsError, DayImplausibleError */
+function checkPeriod({ from, to }: Period, now: Date): void {
+  if (to < from) throw new PeriodBackwardsError();
+  checkPlausibleDay("/period/from", from, now);
+  checkPlausibleDay("/period/to", to, now);
+}
+
 export const createInvoice = implement(
   "billing.createInvoice",
   async ({ params, actor, call, store, now }) => {
@@ -72,7 +81,7 @@ export const createInvoice = implement(
     const settings = await knownSettings({ db: store.db, call, now }, buildingId);
     const { currency, language, paymentDays } = settings;
     if (currency === null) throw new CurrencyMissingError();
-    if (period && period.to < period.from) throw new PeriodBackwardsError();
+    if (period) checkPeriod(period, now);
     if (payerId !== undefined && (await strangerAmong(call, buildingId, [payerId])))
       throw new PayerUnknownError();
     const account = accountId ? await findAccount(store.db, accountId, actor) : undefined;

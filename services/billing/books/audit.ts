@@ -1,0 +1,25 @@
+/** Tells the building's audit log of a manager's correction. The reason stays in billing, because it may name people. */
+import type { Tx } from "#backbone";
+import type { PayloadOf } from "#shared/contract";
+
+export type CorrectionStep =
+  | "item_reversed"
+  | "debt_written_off"
+  | "invoice_credited"
+  | "plan_amount_changed"
+  | "run_redrafted"
+  | "run_discarded"
+  | "run_credited";
+
+export function publishCorrection(
+  tx: Tx<"billing">,
+  step: CorrectionStep,
+  { _id: subjectId, buildingId }: { _id: string; buildingId: string },
+  detail: Omit<PayloadOf<"books.corrected">, "step" | "subjectId" | "buildingId"> = {},
+): void {
+  tx.publish(
+    "books.corrected",
+    { step, subjectId, buildingId, ...detail },
+    { aggregateId: subjectId },
+  );
+}
