@@ -15,6 +15,8 @@ import { DAY_MS } from "../time/clock.ts";
 
 export interface JobTools<O extends string> extends Tools<O> {
   readonly store: BackgroundStore<O>;
+  /** Aborted when the run has passed its time limit, or has lost its job. */
+  readonly signal?: AbortSignal;
 }
 
 /** `free`: the failure was not caused by the job and does not count. */
@@ -49,6 +51,8 @@ export type EndTogether<O extends string, E> = (
 
 interface Work<O extends string, D extends object, E> {
   readonly kind: string;
+  /** A run that takes longer has failed. Default: an hour. */
+  readonly timeoutMs?: number;
   /**
    * The work itself. It may run again after a crash, so pass the job's id as idempotency key if the other side supports
    * one.
@@ -87,7 +91,7 @@ export async function ensureJobIndexes(db: Db): Promise<void> {
   await ownCollection<JobDoc>(db, JOBS).createIndex({ lane: 1, dueAt: 1 });
 }
 
-/** Maximum duration of a run in milliseconds. Then another node may take the job. */
+/** Another node may take a job this many milliseconds after the last renewal of its lease. */
 export const LEASE_MS = 60_000;
 /**
  * Up to this number, expired leases are considered accidents. Each further one doubles the lease, because the job
@@ -95,8 +99,7 @@ export const LEASE_MS = 60_000;
  */
 export const ACCIDENTS = 10;
 /**
- * Limit for the lease, in milliseconds. A job that kills its process does so only once in this time, and a slow job
- * gets it to finish.
+ * Limit for the lease, in milliseconds. A job that kills its process does so only once in this time.
  */
 const LONGEST_LEASE_MS = 3_600_000;
 

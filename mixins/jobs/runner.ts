@@ -29,6 +29,7 @@ import {
 } from "./job.ts";
 import { NextDue } from "./next-due.ts";
 import { JobPool, type PoolOptions } from "./pool.ts";
+import { JobLostError, runLeased } from "./run-limits.ts";
 import { jobSpan } from "./trace.ts";
 
 const DEFAULT_POOL: PoolOptions = { concurrency: 4, lanes: { [DEFAULT_LANE]: 1 } };
@@ -36,8 +37,6 @@ const DEFAULT_POOL: PoolOptions = { concurrency: 4, lanes: { [DEFAULT_LANE]: 1 }
 const END_LINGER_MS = 10;
 /** Earlier failures are not worth a warning. */
 const TELL_FROM = 3;
-/** Another node has taken over the job, so nothing is written. */
-class JobLostError extends Error {}
 
 /** @throws JobLostError unless these runs still hold all their claims */
 async function deleteClaimed<O extends string>(
@@ -57,6 +56,8 @@ export interface JobRunnerOptions<O extends string> {
   tools: Tools<O>;
   /** Pools in addition to the default one, which has one lane and runs four jobs at a time. */
   pools?: readonly PoolOptions[];
+  /** Interval at which the leases of running jobs are renewed, in milliseconds. */
+  renewMs?: number;
 }
 
 export class JobRunner<O extends string> implements Worker {
@@ -194,7 +195,10 @@ export class JobRunner<O extends string> implements Worker {
       );
     let done = false;
     try {
-      const end = await kind.run(job as never, this.#toolsOf(job));
+      const limits = { timeoutMs: kind.timeoutMs, renewMs: this.#options.renewMs };
+      const end = await runLeased(this.#jobs, job, limits, async (signal) =>
+        kind.run(job as never, { ...this.#toolsOf(job), signal }),
+      );
       done = true;
       await this.#end(job, kind, end);
     } catch (error) {
@@ -233,12 +237,12 @@ export class JobRunner<O extends string> implements Worker {
     const retry: Retry | null =
       isPassing(error) && !isAwayTooLong(job, now)
         ? { inMs: awayPauseMs(job, now), free: true }
-        : kind.retryAfter(failures, error, job as never, now);
+        : (kind.retryAfter(failures, error, job as never, now) ?? null);
     if (retry === null) {
       logger.warn(
         `job ${job._id}: given up after ${failures} failures (${codeOf(error)})`,
       );
-      return this.#end(job, kind, kind.giveUp(job as never, error));
+      return this.#end(job, kind, await kind.giveUp(job as never, error));
     }
     const { inMs, free } =
       typeof retry === "number" ? { inMs: retry, free: false } : retry;
@@ -277,7 +281,8 @@ export class JobRunner<O extends string> implements Worker {
     if (!endTogether)
       return store.inTransaction(async (tx) => {
         await deleteClaimed(tx, [job]);
-        await (end as Settle<O>)(tx);
+        // Anything else is what the work happened to return, such as the answer of a mail server.
+        if (typeof end === "function") await (end as Settle<O>)(tx);
       });
     const endAll = async (
       members: readonly Member<O, { job: JobDoc; end: unknown }>[],

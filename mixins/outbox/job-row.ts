@@ -27,7 +27,7 @@ export interface JobDoc<D extends object = object> extends Doc {
    * Number of failures caused by the job itself, without runs whose process died. Absent in rows of earlier versions.
    */
   failures?: number;
-  /** Number of expired leases, because the process died or the run took too long. Absent in rows of earlier versions. */
+  /** Number of expired leases, because the process died or hung. Absent in rows of earlier versions. */
   lapses?: number;
   /** No other node may claim it until then (server time). */
   leasedUntil: Date;

@@ -2,6 +2,7 @@
 import type { Service, ServiceSchema } from "moleculer";
 import Type from "typebox";
 import type { AnyJobKind } from "../jobs/job.ts";
+import { completeKind, type DeclaredJobKind } from "../jobs/kinds.ts";
 import type { PoolOptions } from "../jobs/pool.ts";
 import { JobRunner } from "../jobs/runner.ts";
 import { jobsState } from "../jobs/state.ts";
@@ -15,8 +16,8 @@ interface WorkingService extends Service {
   jobs: JobRunner<string>;
 }
 
-export interface JobsOptions {
-  kinds: readonly AnyJobKind<never>[];
+export interface JobsOptions<K = AnyJobKind<never>> {
+  kinds: readonly K[];
   /** Pools in addition to the default one. */
   pools?: ((deps: never) => readonly PoolOptions[]) | undefined;
 }
@@ -29,7 +30,10 @@ export const jobActions: Actions = {
 };
 
 /** Runs the jobs that `tx.schedule` has written. It includes `outboxMixin()`. */
-export const jobsMixin = ({ kinds, pools }: JobsOptions): Partial<ServiceSchema> =>
+export const jobsMixin = ({
+  kinds,
+  pools,
+}: JobsOptions<DeclaredJobKind>): Partial<ServiceSchema> =>
   mixinOf({
     mixins: [outboxMixin()],
     actions: jobActions,
@@ -47,7 +51,7 @@ export const jobsMixin = ({ kinds, pools }: JobsOptions): Partial<ServiceSchema>
         tools,
         pools: pools?.(tools.deps) ?? [],
       });
-      for (const kind of kinds) this.jobs.add(kind);
+      for (const kind of kinds) this.jobs.add(completeKind(kind));
     },
     async started(this: WorkingService) {
       // Here, because a failure in an event handler would only be logged.

@@ -282,3 +282,29 @@ it("a dead runner's job is taken when its lease has run out", async () => {
   expect(await effects().countDocuments({})).toBe(0);
   await waitFor(() => effects().findOne({ n: 8 }), { message: "the takeover" });
 });
+
+it("a long run renews its lease, and is told when it has lost its job", async () => {
+  const signals = [];
+  const hang = (_, { signal }) => new Promise(() => signals.push(signal));
+  const on = runner(kind(hang), { renewMs: 20 });
+  await on.start();
+  await schedule(on, 20);
+  await waitFor(() => signals[0], { message: "the run" });
+  const { leasedUntil } = await jobs().findOne();
+  await waitFor(
+    () => jobs().findOne({ leasedUntil: { $gt: leasedUntil }, attempts: 1 }),
+    { message: "a renewal" },
+  );
+  await store().inTransaction((tx) => tx.unschedule({ kind: "probe", key: "20" }));
+  await waitFor(() => signals[0].aborted, { message: "the signal" });
+});
+
+it("a run that hangs fails at its time limit", async () => {
+  const codes = [];
+  const retryAfter = (_, { code }) => void codes.push(code);
+  const on = runner(kind(() => new Promise(() => {}), { timeoutMs: 20, retryAfter }));
+  await on.start();
+  await schedule(on, 21);
+  await waitFor(() => effects().findOne({ _id: "given up 21" }), { message: "the end" });
+  expect(codes).toEqual(["JOB_TIMEOUT"]);
+});
