@@ -45,6 +45,7 @@ export { consumerMixin } from "./service/consumer-mixin.ts";
 export type { Consume, Consumes } from "./service/consumes.ts";
 export { type IdempotencyMeta, idempotencyMixin } from "./service/idempotency-mixin.ts";
 export { type JobsOptions, jobsMixin } from "./service/jobs-mixin.ts";
+export { idempotencyKeys } from "./service/key-scope.ts";
 export { backbone } from "./service/middleware.ts";
 export {
   type OutboxMethods,

@@ -48,7 +48,7 @@ export interface BackboneOptions {
   contracts?: readonly Contract[] | undefined;
   /**
    * Who acts in a call, for events, the audit of dead letters and idempotency keys. undefined refuses operators' steps.
-   * Default: `ctx.meta.user.id`, or else `system`.
+   * Default: the id of `ctx.meta.user` under one of its usual names, and `system` without a user.
    */
   actorOf?: ((ctx: Context) => string | undefined) | undefined;
   /** The field of a payload that names its tenant. Dead letters show it, and an edit can't change it. */

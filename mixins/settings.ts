@@ -1,9 +1,10 @@
 /** Checks the options of `backbone()`, and adds their defaults. */
-import type { Context } from "moleculer";
 import { EVENTS_EXCHANGE, queueNames, RETRY_DELAYS_S } from "./amqp/names.ts";
 import { SetupError } from "./errors/setup-error.ts";
 import type { BackboneOptions, RelayLimits, Retention, Settings } from "./options.ts";
+import { defaultActor } from "./process/actor.ts";
 import { amqpFault, mongoFault } from "./servers/server-urls.ts";
+import { formatId } from "./values/ids.ts";
 import { partOf } from "./values/part-of.ts";
 
 /** Returns the end of "… must be", or undefined for a valid value. */
@@ -125,11 +126,6 @@ function conflictsOf(options: BackboneOptions): string[] {
   ].filter((fault) => typeof fault === "string" && fault !== "") as string[];
 }
 
-function userOf({ meta }: Context): string {
-  const id = partOf(partOf(meta, "user"), "id");
-  return id === undefined || id === null ? "system" : String(id);
-}
-
 /** @throws SetupError that names every wrong option */
 export function settingsOf(options: BackboneOptions): Settings {
   const wrong = faultsOf(options, RULES);
@@ -158,6 +154,6 @@ export function settingsOf(options: BackboneOptions): Settings {
     },
     hasAmqp: options.amqpUrl !== false,
     databaseOf: options.database ?? ((service) => `app_${service}`),
-    actorOf: options.actorOf ?? userOf,
+    actorOf: (ctx) => formatId((options.actorOf ?? defaultActor)(ctx)),
   };
 }

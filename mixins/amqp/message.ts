@@ -65,6 +65,10 @@ function headersOf(meta: EventMeta): Record<string, string | number> {
 const text = (value: unknown): string | undefined =>
   typeof value === "string" && value !== "" ? canonicalIds(value) : undefined;
 
+/** Other publishers send numeric ids as they are. */
+const numberAsText = (value: unknown): unknown =>
+  typeof value === "number" ? String(value) : value;
+
 /** Never throws. Missing or invalid values are omitted. */
 export function metaOf(message: Pick<ConsumeMessage, "properties">): EventMeta {
   const {
@@ -77,8 +81,8 @@ export function metaOf(message: Pick<ConsumeMessage, "properties">): EventMeta {
     correlationId: text(correlationId),
     producer: text(appId),
     causationId: text(headers[HEADER.causationId]),
-    actorId: text(headers[HEADER.actorId]),
-    aggregateId: text(headers[HEADER.aggregateId]),
+    actorId: text(numberAsText(headers[HEADER.actorId])),
+    aggregateId: text(numberAsText(headers[HEADER.aggregateId])),
     traceparent: text(headers[HEADER.traceparent]),
     aggregateVersion: typeof version === "number" ? version : undefined,
   };

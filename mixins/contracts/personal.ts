@@ -1,5 +1,6 @@
 /** Finds and removes personal data in events, as declared by the contracts. */
 
+import { formatId } from "../values/ids.ts";
 import { partOf } from "../values/part-of.ts";
 import type { EventDef } from "./contract.ts";
 import type { Registry } from "./registry.ts";
@@ -11,7 +12,7 @@ export function personIn(
 ): string | undefined {
   const of = def?.personal?.of;
   const value = of === undefined ? undefined : partOf(payload, of);
-  return typeof value === "string" ? value : undefined;
+  return formatId(value);
 }
 
 export const blanked = (def: EventDef, payload: object): object => ({
@@ -29,7 +30,7 @@ export const personalTypes = (registry: Registry): string[] =>
 /** The id of the deleted person, if the event reports a deletion. */
 export function goneIn(def: EventDef | undefined, payload: unknown): string | undefined {
   const value = def?.erases === undefined ? undefined : partOf(payload, def.erases);
-  return typeof value === "string" ? value : undefined;
+  return formatId(value);
 }
 
 /** Removes the person's data from the body of an event. An unreadable body is emptied. */

@@ -1,5 +1,6 @@
 /** The tenant of a dead letter. It is stored and shown under the name that it has in payloads: the option `tenantField`. */
 import type { Registry } from "../contracts/registry.ts";
+import { formatId } from "../values/ids.ts";
 import { partOf } from "../values/part-of.ts";
 
 /** One field, to be spread into a letter; none without the option. */
@@ -12,5 +13,5 @@ export function tenantOf(
 ): Tenant {
   if (tenantField === undefined) return {};
   const value = partOf(source, tenantField);
-  return { [tenantField]: typeof value === "string" ? value : null };
+  return { [tenantField]: formatId(value) ?? null };
 }

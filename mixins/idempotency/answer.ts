@@ -1,4 +1,8 @@
 /** The stored response to a command with an idempotency key. */
+import type { Collection, Db } from "mongodb";
+import { ownCollection } from "../mongo/own-collection.ts";
+import { oncePerTurn } from "../mongo/per-turn.ts";
+
 export const IDEMPOTENCY = "idempotency";
 
 export interface AnswerDoc {
@@ -12,6 +16,9 @@ export interface AnswerDoc {
   actorId?: string;
   /** The encrypted JSON of a `sealed` response. `answer` is then `ERASED_ANSWER`. */
   sealed?: string;
+  /** Of an action that may go on after its commit (`progress.ts`). Absent: the answer is final. */
+  state?: "running" | "finished" | "failed";
+  heartbeats?: number;
   /** Used by the TTL index. */
   at: Date;
 }
@@ -20,3 +27,20 @@ export interface AnswerDoc {
  * equal it.
  */
 export const ERASED_ANSWER = "erased";
+
+export const serializeAnswer = (value: unknown): string =>
+  JSON.stringify(value) ?? "null";
+
+export const answers = (db: Db): Collection<AnswerDoc> =>
+  ownCollection<AnswerDoc>(db, IDEMPOTENCY);
+
+const readAnswers = oncePerTurn(async (db, ids: string[]) => {
+  const docs = await answers(db)
+    .find({ _id: { $in: ids } })
+    .toArray();
+  return new Map(docs.map((doc) => [doc._id, doc]));
+});
+
+/** Simultaneous calls share one read. */
+export const readAnswer = async (db: Db, id: string): Promise<AnswerDoc | undefined> =>
+  (await readAnswers(db, id)).get(id);

@@ -6,21 +6,31 @@
  */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
-import { isDuplicateKey, isWriteConflict } from "../errors/failure.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { concernsAll, isDuplicateKey } from "../errors/failure.ts";
+import { ownCollection, ownName } from "../mongo/own-collection.ts";
 import type { Store } from "../outbox/store.ts";
+import type { Tx } from "../outbox/transaction.ts";
 import { canonicalJson } from "../values/canonical.ts";
-import { type AnswerDoc, ERASED_ANSWER, IDEMPOTENCY } from "./answer.ts";
+import {
+  type AnswerDoc,
+  answers,
+  ERASED_ANSWER,
+  IDEMPOTENCY,
+  readAnswer,
+  serializeAnswer,
+} from "./answer.ts";
 import { namesErased } from "./blank-answers.ts";
 import {
+  ActionIncompleteError,
   AnswerErasedError,
   AnswerShownOnceError,
   KeyInUseError,
   KeyReusedError,
 } from "./errors.ts";
+import { waitForEnd } from "./progress.ts";
 import { openAnswer, sealAnswer, sealOf } from "./seal.ts";
 
-export type CommandKey = Pick<AnswerDoc, "_id" | "hash"> &
+export type CommandKey = Pick<AnswerDoc, "_id" | "hash" | "state"> &
   Pick<Command, "actorId" | "shownOnce"> & { seal?: Uint8Array };
 
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
@@ -57,14 +67,16 @@ const withoutPasswords = (params: unknown): object =>
     Object.entries(params ?? {}).filter(([name]) => !/password/i.test(name)),
   );
 
-/** @returns undefined if the command has not been executed @throws KeyReusedError, AnswerErasedError, AnswerShownOnceError */
-export async function findAnswer(
+/** @returns undefined if the command has not been executed @throws the errors of this folder */
+async function findAnswer(
   db: Db,
   { _id, hash, shownOnce, seal }: CommandKey,
 ): Promise<{ answer: unknown } | undefined> {
-  const doc = await ownCollection<AnswerDoc>(db, IDEMPOTENCY).findOne({ _id });
-  if (!doc) return undefined;
-  if (doc.hash !== hash) throw new KeyReusedError();
+  const found = await readAnswer(db, _id);
+  if (!found) return undefined;
+  if (found.hash !== hash) throw new KeyReusedError();
+  const doc = found.state === "running" ? await waitForEnd(db, found) : found;
+  if (doc.state === "failed") throw new ActionIncompleteError();
   if (doc.sealed && seal) return { answer: JSON.parse(openAnswer(doc.sealed, seal)) };
   if (doc.answer === ERASED_ANSWER && shownOnce) throw new AnswerShownOnceError();
   if (doc.answer === ERASED_ANSWER || (await namesErased(db, doc.answer)))
@@ -72,10 +84,13 @@ export async function findAnswer(
   return { answer: JSON.parse(doc.answer) };
 }
 
+/** The keys whose commands run in this process. Between processes, the first commit wins. */
+const runningKeys = new WeakMap<Db, Set<string>>();
+
 /**
  * Runs a command unless it has run before, and then repeats its answer.
  * @param project turns a result into the answer
- * @param run gets the store that it must use
+ * @param run gets the store that it must use, for one transaction. The stored answer is what that transaction returns
  */
 export async function runOnce<O extends string>(
   store: Store<O>,
@@ -83,65 +98,58 @@ export async function runOnce<O extends string>(
   project: (value: unknown) => unknown,
   run: (store: Store<O>) => Promise<unknown>,
 ): Promise<{ answer: unknown; isRepeated: boolean }> {
-  const known = await findAnswer(store.db, command);
+  const { db } = store;
+  const running = runningKeys.get(db) ?? new Set<string>();
+  runningKeys.set(db, running);
+  const known = !running.has(command._id) && (await findAnswer(db, command));
   if (known) return { ...known, isRepeated: true };
-  const once = storeOnce(store, command, project);
-  const result = await run(once);
-  // The command used no transaction. Its answer is stored anyway, for repeated requests.
-  if (!once.wasUsed()) await once.inTransaction(async () => result);
-  return { answer: project(result), isRepeated: false };
+  if (running.has(command._id)) throw new KeyInUseError();
+  running.add(command._id);
+  try {
+    let wasUsed = false;
+    const inTransaction: Store<O>["inTransaction"] = (work, options) => {
+      wasUsed = true;
+      return store
+        .inTransaction(async (tx) => {
+          const result = await work(tx);
+          storeAnswer(tx, command, command.shownOnce ? null : project(result));
+          return result;
+        }, options)
+        .catch(async (error: unknown) => {
+          throw (await hasRival(db, command, error)) ? new KeyInUseError() : error;
+        });
+    };
+    const result = await run({ db, inTransaction });
+    // The command used no transaction. Its answer is stored anyway, for repeated requests.
+    if (!wasUsed) await inTransaction(async () => result);
+    return { answer: project(result), isRepeated: false };
+  } finally {
+    running.delete(command._id);
+  }
 }
 
-/** For a command that answers with more than its transaction returns. An erased answer stays erased. */
-export async function replaceAnswer(
-  db: Db,
-  { _id }: CommandKey,
-  stored: unknown,
-  answer: unknown,
-): Promise<void> {
-  const [before, after] = [stored, answer].map(
-    (value) => JSON.stringify(value) ?? "null",
-  ) as [string, string];
-  if (before !== after)
-    await ownCollection<AnswerDoc>(db, IDEMPOTENCY).updateOne(
-      { _id, answer: before },
-      { $set: { answer: after } },
-    );
+/** One more collected write, so a key costs no command, and transactions with keys can share a commit. */
+function storeAnswer(
+  tx: Pick<Tx, "db" | "collection" | "now">,
+  { _id, hash, actorId, state, shownOnce, seal }: CommandKey,
+  value: unknown,
+): void {
+  const answer = shownOnce ? ERASED_ANSWER : serializeAnswer(value);
+  ownCollection<AnswerDoc>(tx, IDEMPOTENCY).later.insertOne({
+    _id,
+    hash,
+    actorId,
+    at: tx.now,
+    ...(state && { state }),
+    ...(seal ? { answer: ERASED_ANSWER, sealed: sealAnswer(answer, seal) } : { answer }),
+  });
 }
 
-/**
- * The store for a command with an idempotency key. Its only transaction first reserves the key and finally stores its
- * own result. An action must therefore return what its transaction returns.
- * @throws KeyInUseError (from the transaction) if the same key is in use
- */
-export function storeOnce<O extends string>(
-  store: Store<O>,
-  { _id, hash, actorId, shownOnce, seal }: CommandKey,
-  project: (value: unknown) => unknown,
-): Store<O> & { wasUsed(): boolean } {
-  let used = false;
-  const inTransaction: Store<O>["inTransaction"] = (work, options) => {
-    used = true;
-    return store.inTransaction(async (tx) => {
-      const answers = ownCollection<AnswerDoc>(tx, IDEMPOTENCY);
-      await answers
-        .insertOne({ _id, hash, actorId, answer: "null", at: tx.now })
-        .catch(refuseRival);
-      const result = await work(tx);
-      const answer = shownOnce
-        ? ERASED_ANSWER
-        : (JSON.stringify(project(result)) ?? "null");
-      const kept = seal
-        ? { answer: ERASED_ANSWER, sealed: sealAnswer(answer, seal) }
-        : { answer };
-      answers.later.updateOne({ _id }, { $set: kept });
-      return result;
-    }, options);
-  };
-  return { db: store.db, inTransaction, wasUsed: () => used };
-}
-
-function refuseRival(error: unknown): never {
-  const rival = isDuplicateKey(error) || isWriteConflict(error);
-  throw rival ? new KeyInUseError() : error;
+/** A command can also fail because of what its twin in another process has just done, such as taking the last seat. */
+async function hasRival(db: Db, { _id }: CommandKey, error: unknown): Promise<boolean> {
+  if (concernsAll(error)) return false;
+  if (isDuplicateKey(error) && error.message.includes(`.${ownName(db, IDEMPOTENCY)} `))
+    return true;
+  // A transaction may have seen the twin's commit before the majority has.
+  return (await answers(db).findOne({ _id }, { readConcern: "local" })) !== null;
 }

@@ -21,3 +21,8 @@ export const AnswerShownOnceError = conflict(
   "IDEMPOTENCY_ANSWER_SHOWN_ONCE",
   "The command with this Idempotency-Key was executed. Its response contained a secret and can't be shown again. Use a new key for a new secret.",
 );
+/** The action has committed its transaction, and failed afterwards. */
+export const ActionIncompleteError = conflict(
+  "IDEMPOTENCY_ACTION_INCOMPLETE",
+  "The command with this Idempotency-Key saved a change and then failed, so it is not repeated. Check what it has left.",
+);

@@ -8,7 +8,7 @@ import type { Sendable } from "../amqp/message.ts";
 import type { Version } from "../contracts/contract.ts";
 import { personIn } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { newId } from "../values/ids.ts";
+import { formatId, newId } from "../values/ids.ts";
 import { ContractViolatedError, NotOwnerError, PayloadTooLargeError } from "./errors.ts";
 
 export const OUTBOX = "outbox";
@@ -145,10 +145,11 @@ export function outboxRow(
     eventType,
     timestamp: timestamp.toISOString(),
   });
+  const aggregateId = formatId(options.aggregateId);
   const meta: EventMeta = {
     ...cause,
     producer: service,
-    ...(options.aggregateId !== undefined && { aggregateId: options.aggregateId }),
+    ...(aggregateId !== undefined && { aggregateId }),
     ...(options.aggregateVersion !== undefined && {
       aggregateVersion: options.aggregateVersion,
     }),

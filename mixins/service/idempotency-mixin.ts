@@ -6,14 +6,19 @@ import {
   type Service,
   type ServiceSchema,
 } from "moleculer";
+import type { Db } from "mongodb";
 import { SetupError } from "../errors/setup-error.ts";
-import { commandKey, replaceAnswer, runOnce } from "../idempotency/command.ts";
+import { readAnswer, serializeAnswer } from "../idempotency/answer.ts";
+import { type Command, commandKey, runOnce } from "../idempotency/command.ts";
 import {
+  ActionIncompleteError,
   AnswerErasedError,
   KeyInUseError,
   KeyReusedError,
 } from "../idempotency/errors.ts";
+import { Progress } from "../idempotency/progress.ts";
 import type { Store } from "../outbox/store.ts";
+import { FINGERPRINT, fingerprintUser, SYSTEM } from "../process/actor.ts";
 import { mixinOf } from "../process/moleculer.ts";
 import { nameOf } from "../schema/checked-action.ts";
 import { partOf } from "../values/part-of.ts";
@@ -102,36 +107,89 @@ async function once(
   const store = backboneOf(service).store(nameOf(service), cause);
   // As JSON, so that a date is the same on this node as it is after a transporter.
   const params: unknown = JSON.parse(JSON.stringify(ctx.params ?? {}));
-  const command = commandKey({ actorId: cause.actorId ?? "", action, key, params });
-  let committed: { result: unknown } | undefined;
+  const { actorId = SYSTEM } = cause;
+  const asked = { actorId, action, key, params };
+  // The fingerprint of a user without a known id may change between two calls. As a part of the parameters, a change is
+  // refused; as the actor, it would run the action again.
+  const isUnknown =
+    actorId.startsWith(FINGERPRINT) ||
+    backboneOf(service).settings.actorOf(ctx) === undefined;
+  const user = isUnknown && fingerprintUser(ctx);
+  const command = commandKey(
+    user ? { ...asked, actorId: SYSTEM, params: [params, user] } : asked,
+  );
+  const earlier = actorId !== SYSTEM && wasUsedByAnyone(store.db, asked);
   const { answer, isRepeated } = await runOnce(
     store,
-    command,
+    { ...command, state: "running" },
     (value) => value,
-    (keyed) => {
-      const inTransaction: Store<string>["inTransaction"] = async (work) => {
-        if (committed)
-          throw new Error(
-            `${action} was called with an idempotency key, so all its writes must be in one transaction.`,
-          );
-        const result = await keyed.inTransaction(work);
-        committed = { result: JSON.parse(JSON.stringify(result) ?? "null") };
-        return result;
-      };
-      stores.set(ctx, { db: store.db, inTransaction });
-      return next(ctx).finally(() => stores.delete(ctx));
+    async (keyed) => {
+      if (await earlier) throw new KeyReusedError();
+      return runAction(ctx, next, keyed, command._id);
     },
   );
   (ctx.meta as IdempotencyMeta).idempotencyReplayed = isRepeated;
-  if (committed) await replaceAnswer(store.db, command, committed.result, answer);
   return answer;
+}
+
+/**
+ * Release 1.0.0 stores the answers of all users without `user.id` as those of `system`, and with no state. Such a call
+ * must not run again, and nobody can tell whose the answer is.
+ */
+function wasUsedByAnyone(db: Db, asked: Command): Promise<boolean> {
+  const { _id, hash } = commandKey({ ...asked, actorId: SYSTEM });
+  // It shares its read with that of the key, which reports a failure.
+  return readAnswer(db, _id).then(
+    (doc) => doc?.hash === hash && !doc.state,
+    () => false,
+  );
+}
+
+/** Lets the action commit one transaction, and records how it ends after that. */
+async function runAction(
+  ctx: Context,
+  next: Handler,
+  keyed: Store<string>,
+  id: string,
+): Promise<unknown> {
+  const { db } = keyed;
+  /** Set while a transaction runs, and for good if it has committed. */
+  let committed: Promise<Progress | undefined> | undefined;
+  const inTransaction: Store<string>["inTransaction"] = async (work) => {
+    if (committed)
+      throw new Error(
+        `${ctx.action?.name} was called with an idempotency key, so all its writes must be in one transaction.`,
+      );
+    const result = keyed.inTransaction(work);
+    committed = result.then(
+      (value) => new Progress(db, id, serializeAnswer(value)),
+      () => (committed = undefined),
+    );
+    return result;
+  };
+  stores.set(ctx, { db, inTransaction });
+  try {
+    const answer = await next(ctx);
+    if (!(await committed)) await inTransaction(async () => answer);
+    await (await committed)?.finish(serializeAnswer(answer));
+    return answer;
+  } catch (error) {
+    await (await committed)?.fail();
+    throw error;
+  } finally {
+    stores.delete(ctx);
+  }
 }
 
 /** Moleculer's gateway reads the status from `code`, and its retry policy reads `retryable`. */
 function forMoleculer(error: unknown): unknown {
   if (error instanceof KeyInUseError)
     return new Errors.MoleculerRetryableError(error.message, error.status, error.code);
-  if (error instanceof KeyReusedError || error instanceof AnswerErasedError)
+  if (
+    error instanceof KeyReusedError ||
+    error instanceof AnswerErasedError ||
+    error instanceof ActionIncompleteError
+  )
     return new Errors.MoleculerClientError(error.message, error.status, error.code);
   return error;
 }

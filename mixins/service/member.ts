@@ -6,6 +6,7 @@ import { callOf } from "../contracts/call.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { SetupError } from "../errors/setup-error.ts";
 import { nameOf } from "../schema/checked-action.ts";
+import { formatId } from "../values/ids.ts";
 import { partOf } from "../values/part-of.ts";
 
 /** @throws SetupError without the middleware */
@@ -35,7 +36,7 @@ export function causeOf(service: Service, ctx: Context | null | undefined): Even
   >;
   const actorId = backboneOf(service).settings.actorOf(ctx) ?? itself;
   return {
-    correlationId: header(correlationId) ?? header(ctx.requestID) ?? ctx.id,
+    correlationId: header(formatId(correlationId)) ?? header(ctx.requestID) ?? ctx.id,
     actorId,
     ...(header(traceparent) && { traceparent: String(traceparent) }),
   };

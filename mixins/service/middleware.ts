@@ -15,6 +15,7 @@ import { middlewareOf, serviceOf } from "../process/moleculer.ts";
 import { settingsOf } from "../settings.ts";
 import { partOf } from "../values/part-of.ts";
 import { withIdempotency } from "./idempotency-mixin.ts";
+import { scopeKeys } from "./key-scope.ts";
 import { relayMixin } from "./relay-mixin.ts";
 import { inScope, needsScope } from "./scope.ts";
 import { beginStart, endStart } from "./start-step.ts";
@@ -59,6 +60,7 @@ export function backbone(options: BackboneOptions): Middleware {
           "add consumerMixin() to its mixins",
         );
     },
+    call: scopeKeys,
     localAction(next: Handler, action: ActionSchema & { service: Service }): Handler {
       const { service } = action;
       const once = withIdempotency(next, action);

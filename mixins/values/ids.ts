@@ -24,3 +24,12 @@ export function firstIdAt(at: Date): string {
   const hex = Math.max(0, at.getTime()).toString(16).padStart(12, "0");
   return `${hex.slice(0, 8)}-${hex.slice(8)}-7000-8000-000000000000`;
 }
+
+/** An application's id as a text. It may be a number, bytes, or an object with a text of its own, such as an ObjectId. */
+export function formatId(id: unknown): string | undefined {
+  if (typeof id === "string") return id || undefined;
+  if (typeof id === "number" || typeof id === "bigint") return String(id);
+  if (Buffer.isBuffer(id)) return id.toString("hex");
+  const text = typeof id === "object" ? id?.toString?.() : undefined;
+  return text === "[object Object]" ? undefined : text;
+}

@@ -1,0 +1,181 @@
+/** Idempotent calls on two nodes, the ids of their users, and jobs with nothing but `run`. */
+import { describe, expect, it } from "@jest/globals";
+import { ObjectId } from "mongodb";
+import { idempotencyKeys, idempotencyMixin, jobsMixin } from "#backbone";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const programs = new Map();
+const runs = [];
+const kinds = [
+  { kind: "silent", run: async () => void runs.push("silent") },
+  { kind: "talkative", run: async () => ({ accepted: runs.push("talkative") }) },
+];
+const orders = {
+  name: "orders",
+  mixins: [jobsMixin({ kinds }), idempotencyMixin()],
+  actions: {
+    place(ctx) {
+      const { sku } = ctx.params;
+      const write = (more = () => {}) =>
+        this.transaction(ctx, async (tx) => {
+          tx.collection("orders").later.insertOne({ sku });
+          return more(tx);
+        });
+      return programs.get(sku)?.(write) ?? write((tx) => tx.cause.actorId);
+    },
+  },
+};
+const basket = {
+  name: "basket",
+  actions: {
+    async fill(ctx) {
+      await ctx.call("orders.place", ctx.params, { meta: { idempotencyKey: "fill" } });
+      await ctx.call("orders.place", ctx.params);
+    },
+  },
+};
+const { one, two, gateway, all } = await setUp(async (defer) => {
+  const { start, all } = await libraryGround(defer);
+  const remote = { transporter: "Fake", namespace: crypto.randomUUID() };
+  return {
+    all,
+    one: await start([orders, basket], { amqpUrl: false }),
+    two: await start([orders], { amqpUrl: false }, remote),
+    gateway: await start([basket], {}, { ...remote, middlewares: [idempotencyKeys()] }),
+  };
+});
+const place = (node, sku, meta = {}) =>
+  node
+    .call("orders.place", { sku }, { meta: { idempotencyKey: sku, ...meta } })
+    .catch((error) => error.type ?? error.message);
+const count = async (sku) => (await all("orders", "orders", { sku })).length;
+const answers = one.backbone.database("orders").collection("idempotency");
+const lastAnswer = async () => {
+  await waitFor(async () => !(await answers.findOne({ state: "running" })), {
+    message: "the end of all calls",
+  });
+  return answers.findOne({}, { sort: { $natural: -1 }, projection: { _id: 1 } });
+};
+
+describe("a repeat", () => {
+  it("between the commit and the answer is told to wait, on any node", async () => {
+    const end = Promise.withResolvers();
+    programs.set("early", (write) => write().then(() => end.promise));
+    const first = place(one, "early");
+    await waitFor(() => count("early"), { message: "the commit" });
+    for (const node of [one, two])
+      expect(await place(node, "early")).toBe("IDEMPOTENCY_KEY_IN_USE");
+    end.resolve("$5");
+    expect([await first, await place(two, "early"), await count("early")]).toEqual([
+      "$5",
+      "$5",
+      1,
+    ]);
+  });
+
+  it.each([
+    ["one after the other", (write) => write().then(() => write())],
+    ["at once", (write) => Promise.all([write(), write()])],
+  ])("does not report success for one of two transactions, %s", async (sku, program) => {
+    programs.set(sku, program);
+    expect(await place(one, sku)).toContain("in one transaction");
+    expect([await place(two, sku), await count(sku)]).toEqual([
+      "IDEMPOTENCY_ACTION_INCOMPLETE",
+      1,
+    ]);
+  });
+
+  it.each([
+    ["would succeed", () => "second"],
+    ["fails because of it", () => Promise.reject(new Error("Sold out."))],
+  ])("that is overtaken by its twin and %s commits nothing", async (sku, end) => {
+    const overtaken = async () => {
+      programs.delete(sku);
+      await place(two, sku);
+      return end();
+    };
+    programs.set(sku, (write) => write(overtaken));
+    expect([await place(one, sku), await place(one, sku), await count(sku)]).toEqual([
+      "IDEMPOTENCY_KEY_IN_USE",
+      "system",
+      1,
+    ]);
+  });
+
+  it("gets the transaction's result if the process has died after the commit", async () => {
+    await place(one, "died");
+    await answers.updateOne(await lastAnswer(), { $set: { state: "running" } });
+    expect([await place(two, "died"), await count("died")]).toEqual(["system", 1]);
+  });
+
+  it("does not run again if 1.0.0 has stored its user's answer as that of system", async () => {
+    await place(one, "old");
+    await answers.updateOne(await lastAnswer(), { $unset: { state: 1 } });
+    expect([
+      await place(one, "old", { user: { _id: 7 } }),
+      await place(one, "old"),
+      await count("old"),
+    ]).toEqual(["IDEMPOTENCY_KEY_REUSED", "system", 1]);
+  });
+});
+
+it("a key that is passed to ctx.call is not that of the next call", async () => {
+  await one.call("basket.fill", { sku: "lines" });
+  expect(await count("lines")).toBe(2);
+  await gateway.waitForServices("orders");
+  await gateway.call("basket.fill", { sku: "lines" });
+  expect(await count("lines")).toBe(3);
+});
+
+describe("ids", () => {
+  const [a, b] = [new ObjectId(), new ObjectId()];
+
+  it("of users are found under their usual names, and keep their answers apart", async () => {
+    const metas = [
+      {},
+      { user: { _id: a } },
+      { user: b },
+      { user: { id: 0 } },
+      { user: { sub: "s" } },
+      { userID: 7 },
+    ];
+    expect(await Promise.all(metas.map((meta) => place(one, "same", meta)))).toEqual([
+      "system",
+      `${a}`,
+      `${b}`,
+      "0",
+      "s",
+      "7",
+    ]);
+  });
+
+  it("under another name give nobody else's answer or actor", async () => {
+    const [ann, bob] = ["ann", "bob"].map((login) => ({ user: { login } }));
+    const hers = await place(one, "login", ann);
+    expect([await place(one, "login", ann), await place(one, "login", bob)]).toEqual([
+      hers,
+      "IDEMPOTENCY_KEY_REUSED",
+    ]);
+    expect(await place(one, "other", bob)).not.toBe(hers);
+    expect([await count("login"), await count("other")]).toEqual([1, 1]);
+  });
+
+  it("of aggregates may be ObjectIds and numbers", async () => {
+    await one.getLocalService("orders").transaction(null, async (tx) => {
+      for (const aggregateId of [a, 0]) tx.publish("order.placed", {}, { aggregateId });
+    });
+    const rows = await all("orders", "outbox", { eventType: "order.placed" });
+    expect(rows.map(({ meta }) => meta.aggregateId)).toEqual([`${a}`, "0"]);
+  });
+});
+
+it("a job that returns no function is done after one run", async () => {
+  const jobs = kinds.map(({ kind }) => ({ kind, key: "1", data: {} }));
+  await one.getLocalService("orders").transaction(null, (tx) => tx.schedule(...jobs));
+  await waitFor(async () => (await all("orders", "jobs")).length === 0, {
+    message: "the end of the jobs",
+  });
+  expect(runs.sort()).toEqual(["silent", "talkative"]);
+});
