@@ -16,11 +16,7 @@ const { world, rest, manager, ann, bob, buildingId, unitId, photo } = await setU
       .withExif({ IFD0: { Make: "Camera" } })
       .jpeg()
       .toBuffer();
-    const { world, rest, admin, buildingId, unitId, manager } = await openHouse(
-      defer,
-      {},
-      { services: ["tickets", "community"] },
-    );
+    const { world, rest, admin, buildingId, unitId, manager } = await openHouse(defer);
     const [ann, bob] = await Promise.all([
       rest.newPerson(admin, "Ann"),
       rest.newPerson(admin, "Bob"),
