@@ -15,6 +15,7 @@ module.exports = class NativeEnvironment extends TestEnvironment {
 
   async setup() {
     await super.setup();
+    await import("../undefined-filters.ts");
     this.handleTestEvent = (await import("../server-errors.ts")).failOnServerErrors;
   }
 };
