@@ -3,18 +3,23 @@
  * After the first failure, and after its function has ended, it sends nothing more.
  *
  * Writes whose results nobody reads are collected, and sent together before the commit or before another operation on one
- * of their collections. A command costs both sides much more than a document does.
+ * of their collections. A command costs both sides much more than a document does. Awaited inserts are deferred in the
+ * same way, because their result is known in advance. If that turns out wrong, the function runs again without it.
  */
 import {
   type ClientSession,
   type Collection,
+  type Db,
+  type Document,
   type MongoClient,
   MongoInvalidArgumentError,
 } from "mongodb";
 import { TransactionEndedError } from "../errors/errors.ts";
 import { BookkeepingError, concernsAll, isDuplicateKey } from "../errors/failure.ts";
 import { isTransient } from "./commit.ts";
+import { Operation } from "./operation.ts";
 import { sendWrites, type Write, type WritesOf } from "./send-writes.ts";
+import { isCopyable, snapshot } from "./snapshot.ts";
 
 const CAUGHT =
   ". MongoDB aborts a transaction at a duplicate key, even if the error is caught; remedy: use updateOne with upsert, look first, or catch the error outside of the transaction.";
@@ -26,31 +31,22 @@ const STRAY_MS = 1_000;
 const settlePromises = (): Promise<void> =>
   new Promise((resolve) => process.nextTick(resolve));
 
+/** More documents are worth a command of their own. */
+const MAX_DEFERRED = 100;
+
+/** The function must run again with immediate inserts, so that it sees what they do. */
+export class DeferralFailed extends Error {}
+
+/** The databases of services that take `tx.session` after an insert. Their functions would run twice every time. */
+const neverDeferring = new WeakSet<Db>();
+
 const attempts = new WeakMap<object, TransactionAttempt>();
 
 /** The attempt that owns the session, if it is one of ours. */
 export const findAttempt = (session: unknown): TransactionAttempt | undefined =>
   attempts.get(session as object);
 
-/** The result of an operation, which knows whether any code waits for it. */
-class Operation<T> extends Promise<T> {
-  static override readonly [Symbol.species] = Promise;
-  isAwaited = false;
-
-  // biome-ignore lint/suspicious/noThenProperty: it is a promise
-  override then<A = T, B = never>(
-    onValue?: ((value: T) => A | PromiseLike<A>) | null,
-    onError?: ((error: unknown) => B | PromiseLike<B>) | null,
-  ): Promise<A | B> {
-    this.isAwaited = true;
-    return super.then(onValue, onError);
-  }
-
-  /** The transaction reports the error, so it must not end the process as an unhandled one. */
-  markHandled(): void {
-    super.then(undefined, () => {});
-  }
-}
+type SendWrites = (writes: readonly WritesOf[]) => Promise<void>;
 
 interface Failure {
   readonly error: unknown;
@@ -69,8 +65,12 @@ export class TransactionAttempt {
   #hasEnded = false;
   #isCommitting = false;
   #isBlind = true;
+  #mayDefer: boolean;
+  /** Set while deferred inserts wait to be sent. */
+  #deferredTo: Db | undefined;
 
-  constructor(client: MongoClient, session: ClientSession) {
+  constructor(client: MongoClient, session: ClientSession, mayDefer: boolean) {
+    this.#mayDefer = mayDefer;
     this.#client = client;
     this.#session = session;
     attempts.set(session, this);
@@ -89,10 +89,55 @@ export class TransactionAttempt {
     throw error;
   }
 
-  /** Says that the session is or may be used for more than collected writes. */
-  noteUse(): void {
+  /** For operations that the attempt may not see, and that therefore can't wait for deferred inserts. */
+  lendSession(): ClientSession {
     this.assertOpen();
     this.#isBlind = false;
+    this.#mayDefer = false;
+    if (!this.#deferredTo) return this.#session;
+    neverDeferring.add(this.#deferredTo);
+    throw this.abort(new DeferralFailed());
+  }
+
+  /**
+   * Collects inserts that the function awaits. As with the driver, a document without an id gets one.
+   * @returns undefined if they must be sent at once
+   */
+  defer<T>(
+    collection: Collection,
+    documents: readonly Document[],
+    toResult: () => T,
+  ): Promise<T> | undefined {
+    const isPossible =
+      this.#mayDefer &&
+      !this.#hasEnded &&
+      !neverDeferring.has(collection.db) &&
+      documents?.length > 0 &&
+      documents.length <= MAX_DEFERRED &&
+      documents.every(
+        (one) => Object.isExtensible(one) && !Array.isArray(one) && isCopyable(one),
+      );
+    if (!isPossible) return undefined;
+    for (const document of documents) {
+      document._id ??= this.#client.options.pkFactory.createPk();
+      this.add(collection, {
+        name: "insertOne",
+        document: snapshot(document) as Document,
+      });
+    }
+    this.#deferredTo = collection.db;
+    const result = toResult();
+    // It takes longer than the pause in `end`, so that stray code which waits for it is noticed.
+    return this.#enqueue(() =>
+      settlePromises()
+        .then(settlePromises)
+        .then(() => result),
+    );
+  }
+
+  /** For a function that has thrown: had its inserts been immediate, one of them might have thrown first. */
+  async sendDeferred(): Promise<void> {
+    if (this.#deferredTo && !this.#failure) await this.send();
   }
 
   /** Collects a write, which must not be changed afterwards. */
@@ -110,14 +155,19 @@ export class TransactionAttempt {
    */
   run<T>(namespaces: readonly string[] | "all", command: () => Promise<T>): Promise<T> {
     try {
-      this.noteUse();
+      this.assertOpen();
     } catch (error) {
       const refused = new Operation<T>((_, reject) => reject(error));
       if (!this.#isCommitting) refused.markHandled();
       return refused;
     }
+    this.#isBlind = false;
     if (namespaces === "all" || namespaces.some((name) => this.#collected.has(name)))
       this.#flush();
+    return this.#enqueue(command);
+  }
+
+  #enqueue<T>(command: () => Promise<T>): Promise<T> {
     const operation: Operation<T> = new Operation((resolve, reject) => {
       this.#queue = this.#queue.then(async () => {
         try {
@@ -177,28 +227,35 @@ export class TransactionAttempt {
     return this.#failure.wasTold || error instanceof BookkeepingError ? error : first;
   }
 
-  /** Hands the collected writes over to be committed elsewhere, if they are the whole transaction. */
-  takeIfBlind(): WritesOf[] | undefined {
-    return this.#isBlind && this.#collected.size > 0 ? this.#take() : undefined;
+  /** If the collected writes are the whole transaction, returns the step that commits them elsewhere. */
+  handOver(commit: SendWrites): (() => Promise<void>) | undefined {
+    return this.#isBlind && this.#collected.size > 0 ? this.#take(commit) : undefined;
   }
 
   #flush(): void {
     if (this.#collected.size === 0) return;
     this.#isBlind = false;
-    const writes = this.#take();
+    const send = this.#take((writes) => sendWrites(this.#client, this.#session, writes));
     this.#queue = this.#queue.then(async () => {
       try {
-        if (!this.#failure) await sendWrites(this.#client, this.#session, writes);
+        if (!this.#failure) await send();
       } catch (error) {
         this.#failure ??= { error, wasTold: false };
       }
     });
   }
 
-  #take(): WritesOf[] {
-    const all = [...this.#collected.values()];
+  #take(send: SendWrites): () => Promise<void> {
+    const writes = [...this.#collected.values()];
+    const hasDeferred = this.#deferredTo !== undefined;
     this.#collected.clear();
-    return all;
+    this.#deferredTo = undefined;
+    return () =>
+      send(writes).catch((error: unknown) => {
+        throw hasDeferred && !isTransient(error) && !concernsAll(error)
+          ? new DeferralFailed()
+          : error;
+      });
   }
 
   #throwFailure(): void {

@@ -4,6 +4,7 @@ import { TransactionEndedError } from "../errors/errors.ts";
 import type { TransactionAttempt } from "./attempt.ts";
 import { keepFilters } from "./filters.ts";
 import type { Write } from "./send-writes.ts";
+import { snapshot } from "./snapshot.ts";
 
 type Update<T> = UpdateFilter<T> | UpdateFilter<T>[];
 type Options = Pick<UpdateOptions, "upsert" | "arrayFilters">;
@@ -41,24 +42,7 @@ export class Later<T extends Document> {
 
   #add(write: Write): void {
     if (!this.#attempt) throw new TransactionEndedError();
-    const copy = copyOf(keepFilters(write, this.#collection.collectionName));
+    const copy = snapshot(keepFilters(write, this.#collection.collectionName));
     this.#attempt.add(this.#collection, copy as Write);
   }
-}
-
-/** The caller may change its objects before they are sent. Instances of other classes, such as ids, are values. */
-function copyOf(value: unknown): unknown {
-  if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return value.map(copyOf);
-  if (value instanceof Date) return new Date(value);
-  if (!isPlain(value)) return value;
-  const copy: Record<string, unknown> = { ...value };
-  for (const key of Object.keys(copy)) copy[key] = copyOf(copy[key]);
-  return copy;
-}
-
-/** Also for objects of another realm, whose `Object.prototype` is not ours. */
-function isPlain(value: object): boolean {
-  const prototype: unknown = Object.getPrototypeOf(value);
-  return prototype === null || Object.getPrototypeOf(prototype) === null;
 }

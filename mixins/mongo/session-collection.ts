@@ -9,6 +9,8 @@ import type {
   FindCursor,
   FindOneAndUpdateOptions,
   FindOptions,
+  InsertManyResult,
+  InsertOneResult,
   OptionalUnlessRequiredId,
   UpdateFilter,
   UpdateOptions,
@@ -46,16 +48,29 @@ export class SessionCollection<T extends Document> {
     return new Later(this.#collection, this.#attempt);
   }
 
-  insertOne(document: T) {
-    return this.#collection.insertOne(document as OptionalUnlessRequiredId<T>, {
-      session: this.#session,
-    });
+  insertOne(document: T): Promise<InsertOneResult<T>> {
+    const toResult = () => ({ acknowledged: true, insertedId: document._id });
+    return (
+      this.#attempt?.defer(this.#collection as never, [document], toResult) ??
+      this.#collection.insertOne(document as OptionalUnlessRequiredId<T>, {
+        session: this.#session,
+      })
+    );
   }
-  insertMany(documents: T[], options: BulkWriteOptions = {}) {
-    return this.#collection.insertMany(documents as OptionalUnlessRequiredId<T>[], {
-      ...options,
-      session: this.#session,
+  insertMany(documents: T[], options?: BulkWriteOptions): Promise<InsertManyResult<T>> {
+    const toResult = () => ({
+      acknowledged: true,
+      insertedCount: documents.length,
+      insertedIds: { ...documents.map(({ _id }) => _id) },
     });
+    return (
+      (!options &&
+        this.#attempt?.defer(this.#collection as never, documents, toResult)) ||
+      this.#collection.insertMany(documents as OptionalUnlessRequiredId<T>[], {
+        ...options,
+        session: this.#session,
+      })
+    );
   }
   /**
    * Inserts the missing documents with one command and leaves existing ones unchanged. In a shared transaction all are

@@ -8,7 +8,7 @@ import { CommitUnknownError } from "../errors/errors.ts";
 import { isWriteConflict } from "../errors/failure.ts";
 import { type CrashPoint, crashPoint } from "../process/crash-point.ts";
 import { abortable } from "../time/abortable.ts";
-import { TransactionAttempt } from "./attempt.ts";
+import { DeferralFailed, TransactionAttempt } from "./attempt.ts";
 import { TRANSACTION } from "./client.ts";
 import { commit, isTransient } from "./commit.ts";
 import { endOrphans } from "./orphans.ts";
@@ -43,39 +43,58 @@ export async function withTransaction<R>(
   const { deadlineMs = DEADLINE_MS, signal } = options;
   const since = performance.now();
   let seen: Timestamp | undefined;
+  let mayDefer = true;
   for (let tries = 1; ; tries++) {
     signal?.throwIfAborted();
     const session = client.startSession();
     // The snapshot must include what the last attempt has conflicted with.
     if (seen) session.advanceOperationTime(seen);
     try {
-      return await runAttempt(client, session, work, options);
+      const attempt = new TransactionAttempt(client, session, mayDefer);
+      return await runAttempt(attempt, session, work, options);
     } catch (error) {
+      if (error instanceof DeferralFailed && mayDefer) {
+        mayDefer = false;
+        continue;
+      }
       const spent = performance.now() - since;
       if (!isTransient(error) || spent > deadlineMs) throw error;
-      if (isWriteConflict(error) && spent > CONFLICT_MS) await endOrphans(client);
       seen = session.operationTime;
-      await delay(Math.random() * Math.min(500, 5 * 1.5 ** tries));
+      await prepareRetry(client, error, tries, spent);
     }
   }
 }
 
-async function runAttempt<R>(
+async function prepareRetry(
   client: MongoClient,
+  error: unknown,
+  tries: number,
+  spentMs: number,
+): Promise<void> {
+  if (isWriteConflict(error) && spentMs > CONFLICT_MS) await endOrphans(client);
+  await delay(Math.random() * Math.min(500, 5 * 1.5 ** tries));
+}
+
+async function runAttempt<R>(
+  attempt: TransactionAttempt,
   session: ClientSession,
   work: Work<R>,
   { signal, blindCommits, beforeCommit }: RunOptions,
 ): Promise<R> {
-  const attempt = new TransactionAttempt(client, session);
   session.startTransaction(TRANSACTION);
   try {
-    const result = await abortable(work(session, attempt), signal);
+    const working = work(session, attempt).catch(async (error: unknown) => {
+      await attempt.sendDeferred();
+      throw error;
+    });
+    const result = await abortable(working, signal);
     await abortable(attempt.end(), signal);
-    const blind = blindCommits && attempt.takeIfBlind();
+    const blind =
+      blindCommits && attempt.handOver((writes) => blindCommits.commit(writes));
     await abortable(attempt.send(), signal);
     if (beforeCommit && !blind) crashPoint(beforeCommit);
     attempt.beginCommit();
-    if (blind) await blindCommits.commit(blind);
+    if (blind) await blind();
     // A function may end the transaction itself, as with the driver's `withTransaction`.
     else if (session.inTransaction()) await commit(session, signal);
     await session.endSession();

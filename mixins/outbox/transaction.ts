@@ -138,8 +138,7 @@ export function openTx<O extends string>(
   };
   const tx: Tx<O> = {
     get session() {
-      attempt.noteUse();
-      return session;
+      return attempt.lendSession();
     },
     ...writer,
     publish: (eventType, payload, factOptions = {}) => {

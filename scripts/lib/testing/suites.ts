@@ -12,6 +12,8 @@ const FOLDER_TIERS: Record<string, Tier> = { integration: 2, e2e: 2, system: 3 }
 export const PROMOTED: readonly string[] = [
   // The core of the backbone.
   "integration/backbone/outbox",
+  "integration/backbone/transaction",
+  "integration/backbone/careless-programs",
   "integration/backbone/collected-writes",
   "integration/backbone/relay",
   "integration/backbone/publisher",

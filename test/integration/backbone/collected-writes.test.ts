@@ -248,6 +248,14 @@ describe("simultaneous transactions that only collect writes", () => {
     expect(await published()).toEqual(twenty.map(({ _id }) => _id).sort());
   });
 
+  it("stay together if all of them change one counter", async () => {
+    const countUp = async (tx) =>
+      things(tx).later.updateOne({ _id: "all" }, { $inc: { n: 1 } }, { upsert: true });
+    await Promise.all(twenty.map(() => store.inTransaction(countUp)));
+    expect(await stored()).toEqual([{ _id: "all", n: 20 }]);
+    expect(commands.length).toBeLessThan(10);
+  });
+
   it("fail alone", async () => {
     await make({ _id: "first", code: "7" });
     const results = await Promise.allSettled(twenty.map(make));
@@ -292,6 +300,73 @@ describe("simultaneous transactions that only collect writes", () => {
     });
     await expect(ended).rejects.toMatchObject({ code: 11_000 });
     expect(await stored()).toEqual([{ _id: "first" }]);
+  });
+});
+
+describe("awaited inserts", () => {
+  it("share a command, and are taken as they are at their call", async () => {
+    const [one, two] = [{ n: 1 }, { n: 2 }];
+    const results = await store.inTransaction(async (tx) => {
+      const first = await things(tx).insertOne(one);
+      one.n = 7;
+      return [first, await things(tx).insertMany([two])];
+    });
+    expect(commands).toEqual(["insert"]);
+    expect(await stored()).toEqual([{ _id: one._id, n: 1 }, two]);
+    expect(results).toEqual([
+      { acknowledged: true, insertedId: one._id },
+      { acknowledged: true, insertedCount: 1, insertedIds: { 0: two._id } },
+    ]);
+  });
+
+  it("are sent at once if they hold what can't be copied", async () => {
+    const bytes = Buffer.from("a");
+    await store.inTransaction(async (tx) => {
+      await things(tx).insertOne({ bytes });
+      bytes.write("b");
+    });
+    expect(String((await stored())[0].bytes)).toBe("a");
+  });
+
+  it.each([
+    ["returns", () => {}],
+    ["reads", (tx) => things(tx).findOne({})],
+    ["throws", () => Promise.reject(new Error("Something else."))],
+  ])("fail at their await, also if the function then %s", async (_, next) => {
+    await db.collection("things").insertOne({ _id: "a" });
+    const ended = store.inTransaction(async (tx) => {
+      await things(tx)
+        .insertOne({ _id: "a" })
+        .catch(() => Promise.reject(new Error("It is taken.")));
+      await next(tx);
+    });
+    await expect(ended).rejects.toThrow("It is taken.");
+  });
+
+  it("in code that nobody awaits commit nothing", async () => {
+    const ended = store.inTransaction(async (tx) => {
+      void things(tx)
+        .insertOne({ _id: "a" })
+        .then(() => new Promise(() => {}));
+    });
+    await expect(ended).rejects.toMatchObject({ code: "TRANSACTION_ENDED" });
+    expect(await count("things")).toBe(0);
+  });
+
+  it("are seen through the session, for which only a service's first function runs twice", async () => {
+    let runs = 0;
+    const insertAndCount = async (tx) => {
+      runs++;
+      await things(tx).insertOne({});
+      const plain = tx.db.client.db(tx.db.databaseName).collection("things");
+      return plain.countDocuments({}, { session: tx.session });
+    };
+    const counts = [
+      await other.store.inTransaction(insertAndCount),
+      await other.store.inTransaction(insertAndCount),
+    ];
+    expect([counts, runs]).toEqual([[1, 2], 3]);
+    other.commands.length = 0;
   });
 });
 

@@ -1,6 +1,6 @@
 /** What the runner makes of ordinary slips, and of a commit that fails. */
 import { setImmediate as turn } from "node:timers/promises";
-import { beforeEach, describe, expect, it } from "@jest/globals";
+import { beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { CommitUnknownError, outboxMixin, TransactionEndedError } from "#backbone";
 import { isPassing, matching, readTogether } from "#backbone/support";
@@ -115,7 +115,8 @@ describe("a caught error", () => {
       code: 11_000,
       message: expect.stringContaining("remedy: use updateOne with upsert"),
     });
-    expect([runs, await taken()]).toEqual([1, [0, 0, 0]]);
+    // The first run has deferred its insert.
+    expect([runs, await taken()]).toEqual([2, [0, 0, 0]]);
   });
 
   it("may be replaced by the function's own, unless another attempt can succeed", async () => {
@@ -148,6 +149,7 @@ describe("undefined", () => {
   const more = { $inc: { taken: 1 } };
 
   it("in a filter matches no other rows, in a transaction and outside", async () => {
+    using warnings = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
     const before = await stock.find().toArray();
     const tryAll = async (rows) => {
       expect([
@@ -180,6 +182,7 @@ describe("undefined", () => {
       await stock.aggregate([{ $facet: { rows: [{ $match: none }] } }]).toArray(),
     ]).toEqual([[], [], [{ rows: [] }]]);
     expect(await stock.find().toArray()).toEqual(before);
+    expect(warnings.mock.calls[0][0]).toContain("on stock has undefined for _id");
   });
 
   it("is left out of documents, however they are written", async () => {
