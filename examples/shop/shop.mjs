@@ -6,7 +6,6 @@ import {
   outboxMixin,
 } from "@residents/backbone";
 import { ServiceBroker } from "moleculer";
-import { ObjectId } from "mongodb";
 
 const { MONGO_URL, AMQP_URL, DB_PREFIX = "app", LOG_LEVEL = "warn" } = process.env;
 
@@ -30,10 +29,8 @@ broker.createService({
       handler(ctx) {
         const { sku } = ctx.params;
         return this.transaction(ctx, async (tx) => {
-          const _id = new ObjectId();
-          const orderId = _id.toHexString();
-          // `later`: the order and its event go to MongoDB together.
-          tx.collection("orders").later.insertOne({ _id, sku });
+          const { insertedId } = await tx.collection("orders").insertOne({ sku });
+          const orderId = insertedId.toHexString();
           tx.publish("order.placed", { orderId, sku });
           return { orderId };
         });
@@ -46,16 +43,10 @@ broker.createService({
   name: "shipping",
   mixins: [consumerMixin()],
   consumes: {
-    "order.*": {
-      // It uses nothing but `tx`, so its inbox entry can go with its write.
-      pure: true,
-      // The customer is waiting, so it does not wait for a larger batch.
-      interactive: true,
-      handle({ payload: { orderId, sku } }, tx) {
-        if (!/^[A-Z]-\d+$/.test(sku)) throw new Error(`${sku} is not in the warehouse.`);
-        tx.collection("shipments").later.insertOne({ orderId, sku });
-        tx.afterCommit(() => broker.localBus.emit("shipped", orderId));
-      },
+    async "order.*"(event, tx) {
+      const { orderId, sku } = event.payload;
+      if (!/^[A-Z]-\d+$/.test(sku)) throw new Error(`${sku} is not in the warehouse.`);
+      await tx.collection("shipments").insertOne({ orderId, sku });
     },
   },
 });

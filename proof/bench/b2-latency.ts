@@ -13,12 +13,13 @@ import {
 const LOAD = { orders: 200, perSecond: 100 };
 const BOUNDS = [
   [BY_DEBEZIUM, 0.3],
+  [POLLING, 0.5],
   [BY_HAND, 1.1],
 ] as const;
 
 export const b2: Bench = {
   id: "B2",
-  title: `the library's shop at ${LOAD.perSecond} orders a second: order committed -> shipment committed`,
+  title: `the first program of the library's README at ${LOAD.perSecond} orders a second: from the call to the commit of the shipment`,
   units: { p50: "ms", p99: "ms" },
   goals: BOUNDS.map(([peer, atMost]) => ({
     name: `p50 relative to ${peer}`,
@@ -26,7 +27,7 @@ export const b2: Bench = {
     atMost,
   })),
   limit:
-    "Two waits for the disk, one after the other: the quorum queue's, and that of the shipment's commit.",
+    "Three waits for the disk, one after the other: the order's commit, the quorum queue, and the shipment's commit.",
   warmUp: false,
   open: (options) =>
     openShops(

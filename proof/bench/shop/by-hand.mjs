@@ -1,6 +1,6 @@
 // The shop with a hand-written outbox and inbox. RELAY says what carries the events: `stream`, `polling` or `debezium`.
 import { randomUUID } from "node:crypto";
-import { setTimeout as delay } from "node:timers/promises";
+import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
 import amqp from "amqplib";
 import { ServiceBroker } from "moleculer";
 import { MongoClient, ObjectId } from "mongodb";
@@ -9,6 +9,7 @@ import { drive, shipped } from "./drive.mjs";
 const { MONGO_URL, AMQP_URL, DB_PREFIX, RELAY } = process.env;
 const POLL_MS = 10;
 const POLL_BATCH = 500;
+const SHIP_BATCH = 64;
 const writeConcern = { w: "majority", journal: true };
 
 const client = await MongoClient.connect(MONGO_URL, { writeConcern });
@@ -18,7 +19,7 @@ const outbox = orders.collection("outbox");
 const inbox = shipping.collection("inbox");
 await orders.createCollection("orders");
 await orders.createCollection("outbox");
-await shipping.createCollection("shipments");
+const shipments = await shipping.createCollection("shipments");
 await inbox.createIndex({ at: 1 }, { expireAfterSeconds: 30 * 24 * 3_600 });
 
 const connect = () => amqp.connect(AMQP_URL, { noDelay: true });
@@ -71,22 +72,41 @@ broker.createService({
   },
 });
 
-async function ship(message) {
-  const { eventId, payload } = JSON.parse(message.content.toString());
-  const { orderId, sku } = payload;
-  try {
+/** Commits the inbox entries and shipments of several messages together. After a duplicate, each has its own turn. */
+async function ship(messages) {
+  const events = messages
+    .map(({ content }) => JSON.parse(content.toString()))
     // Others are the rows that show that Debezium has caught up.
-    if (orderId) {
-      await insertTogether(
-        [inbox, { _id: eventId, at: new Date() }],
-        [shipping.collection("shipments"), { orderId, sku }],
-      );
-      shipped(orderId);
-    }
+    .filter(({ payload }) => payload.orderId);
+  if (events.length === 0) return;
+  try {
+    await insertTogether(
+      ...events.map(({ eventId }) => [inbox, { _id: eventId, at: new Date() }]),
+      ...events.map(({ payload }) => [shipments, payload]),
+    );
+    for (const { payload } of events) shipped(payload.sku);
   } catch (error) {
     if (error.code !== 11_000) throw error;
+    if (messages.length > 1) for (const one of messages) await ship([one]);
   }
-  consuming.ack(message);
+}
+
+const backlog = [];
+let draining;
+
+async function drain() {
+  await nextTurn();
+  while (backlog.length > 0) {
+    const messages = backlog.splice(0, SHIP_BATCH);
+    await ship(messages);
+    consuming.ack(messages.at(-1), true);
+  }
+  draining = undefined;
+}
+
+function receive(message) {
+  backlog.push(message);
+  if (!draining) draining = drain();
 }
 
 const publish = ({ _id, eventType, body }) =>
@@ -138,7 +158,7 @@ await broker.start();
 drive({
   broker,
   async wake() {
-    const { consumerTag } = await consuming.consume(queue, ship);
+    const { consumerTag } = await consuming.consume(queue, receive);
     const end = await relays[RELAY]();
     rest = () => Promise.all([end(), consuming.cancel(consumerTag)]);
   },

@@ -44,7 +44,7 @@ broker.createService({
   channels: {
     async "order.placed"({ orderId, sku }) {
       await shipments.insertOne({ orderId, sku });
-      shipped(orderId);
+      shipped(sku);
     },
   },
 });

@@ -1,28 +1,17 @@
 // Places orders in a shop, and reports when their shipments are committed. Each shop has its own process, which includes this load.
 import { setTimeout as delay } from "node:timers/promises";
 
-/** By order: when it or its shipment was committed, whichever was reported first. */
-const placedAt = new Map();
-const shippedAt = new Map();
+/** When each open order was called, by its article, which is unique. */
+const calledAt = new Map();
 let latencies = [];
 let onShipment = () => {};
 
-function sample(milliseconds) {
-  latencies.push(milliseconds);
-  onShipment();
-}
-
 /** A shop calls this after the commit of a shipment. */
-export function shipped(orderId) {
-  const at = placedAt.get(orderId);
-  if (placedAt.delete(orderId)) sample(performance.now() - at);
-  else shippedAt.set(orderId, performance.now());
-}
-
-function placed(orderId) {
-  // A shipment can be faster than the acknowledgement of its order.
-  if (shippedAt.delete(orderId)) sample(0);
-  else placedAt.set(orderId, performance.now());
+export function shipped(sku) {
+  const at = calledAt.get(sku);
+  if (!calledAt.delete(sku)) return;
+  latencies.push(performance.now() - at);
+  onShipment();
 }
 
 /** The library's relay begins with a sweep of the last minutes, which a running one does not repeat. */
@@ -35,10 +24,17 @@ async function quiet() {
 }
 
 /** @param shop `wake` starts its background work and `rest` ends it, so that it does not slow down the other shops */
-export function drive({ broker, wake, rest }) {
+export function drive({ broker, wake, rest, hasKeys }) {
   let number = 0;
-  const order = async () =>
-    placed((await broker.call("orders.place", { sku: `A-${number++}` })).orderId);
+  function order() {
+    const sku = `A-${number++}`;
+    calledAt.set(sku, performance.now());
+    return broker.call(
+      "orders.place",
+      { sku },
+      hasKeys ? { meta: { idempotencyKey: sku } } : {},
+    );
+  }
 
   async function untilShipped(count, place) {
     latencies = [];

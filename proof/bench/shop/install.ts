@@ -1,6 +1,13 @@
 /** A scratch folder with the packed library, its example and its peers, as a user would install them. */
 import { execFile } from "node:child_process";
-import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { buildLibrary } from "../../../scripts/lib/build-library.ts";
@@ -9,6 +16,27 @@ import { ROOT } from "../../world/root.ts";
 export const CHANNELS = "@moleculer/channels@0.1.8";
 /** The same for all shops. Channels needs Moleculer 0.14, which needs amqplib 0.10. */
 const PACKAGES = [CHANNELS, "moleculer@0.14.36", "mongodb@7.9.0", "amqplib@0.10.9"];
+
+type Edit = readonly [find: RegExp, replace: string];
+
+/** The programs only get a report of each shipment, and names of their own on the shared servers. */
+const REPORT =
+  'tx.afterCommit(() => broker.localBus.emit("shipped", event.payload.sku));';
+const SHOP_EDITS: readonly Edit[] = [
+  [/"shipments"\).*;/, `$& ${REPORT}`],
+  [/backbone\(\{/, '$& queuePrefix: process.env.RELAY + ".",'],
+];
+const README_EDITS: readonly Edit[] = [
+  ...SHOP_EDITS,
+  [/backbone\(\{/, '$& database: (name) => process.env.DB_PREFIX + "_" + name,'],
+  [/const broker = .*/, 'export $& logLevel: "warn",'],
+];
+
+const instrument = (program: string, edits: readonly Edit[]): string =>
+  edits.reduce((text, [find, replace]) => {
+    if (!find.test(text)) throw new Error(`The shop's program lacks ${find}.`);
+    return text.replace(find, replace);
+  }, program);
 
 let installed: Promise<string> | undefined;
 
@@ -32,7 +60,13 @@ async function install(folder: string): Promise<string> {
   writeFileSync(join(folder, "package.json"), "{}");
   const quiet = ["--prefer-offline", "--no-audit", "--no-fund"];
   await npm(folder, "install", ...quiet, ...PACKAGES, join(staged, tarball.trim()));
-  cpSync(join(ROOT, "examples", "shop", "shop.mjs"), join(folder, "shop.mjs"));
+  const read = (path: string): string => readFileSync(join(ROOT, path), "utf8");
+  const printed = /```js\n(.*?)await broker\.start/s.exec(read("mixins/README.md"))?.[1];
+  writeFileSync(join(folder, "readme.mjs"), instrument(printed ?? "", README_EDITS));
+  writeFileSync(
+    join(folder, "shop.mjs"),
+    instrument(read("examples/shop/shop.mjs"), SHOP_EDITS),
+  );
   for (const file of readdirSync(import.meta.dirname))
     if (file.endsWith(".mjs"))
       cpSync(join(import.meta.dirname, file), join(folder, file));

@@ -11,13 +11,15 @@ import type { BenchOptions } from "../lib/options.ts";
 import { installShops } from "./install.ts";
 
 export const LIBRARY = "this library (exactly once)";
+export const WITH_KEYS = "this library, with idempotency keys";
 export const CHANNELS = "@moleculer/channels (may lose or double)";
-export const BY_DEBEZIUM = "Debezium Server and an inbox (exactly once)";
-export const POLLING = "polling outbox and an inbox (exactly once)";
-export const BY_HAND = "change stream by hand and an inbox (a restart loses)";
+export const BY_DEBEZIUM = "Debezium Server and a batching inbox (exactly once)";
+export const POLLING = "polling outbox and a batching inbox (exactly once)";
+export const BY_HAND = "change stream by hand and a batching inbox (a restart loses)";
 
 const PROGRAMS = {
   [LIBRARY]: { file: "library.mjs", key: "library" },
+  [WITH_KEYS]: { file: "library.mjs", key: "keys" },
   [CHANNELS]: { file: "channels.mjs", key: "channels" },
   [BY_DEBEZIUM]: { file: "by-hand.mjs", key: DEBEZIUM },
   [POLLING]: { file: "by-hand.mjs", key: "polling" },
@@ -30,7 +32,7 @@ export type Load = { orders: number } & ({ customers: number } | { perSecond: nu
 export interface Measured {
   /** From the first order to the last shipment. */
   milliseconds: number;
-  /** From the commit of each order to that of its shipment, in milliseconds. */
+  /** From the call of each order to the commit of its shipment, in milliseconds. */
   latencies: number[];
 }
 
