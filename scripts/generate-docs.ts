@@ -61,7 +61,11 @@ async function freezePrograms(release: string): Promise<void> {
   const { freeze } = await import("./lib/released/releases.ts");
   const { recipeDomain } = await import("./lib/released/recipe-domain.ts");
   const { todaysSurface } = await import("./lib/released/today.ts");
-  freeze(release, await todaysSurface(), recipeDomain);
+  const { readLibrary } = await import("./lib/released/library.ts");
+  await freeze(release, await todaysSurface(), async () => ({
+    domain: recipeDomain(),
+    library: await readLibrary(),
+  }));
   console.log(`Written: test/released/programs/${release}`);
 }
 

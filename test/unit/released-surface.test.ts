@@ -313,17 +313,18 @@ it("a change that is listed as harmless is not reported, but the others are", ()
 
 describe("freezing", () => {
   const domain = { "contract.ts": "export {};\n" };
-  function frozenOnce(surface: Surface): string {
+  const makeParts = async () => ({ domain });
+  async function frozenOnce(surface: Surface): Promise<string> {
     const folder = mkdtempSync(join(tmpdir(), "frozen-"));
     defer(() => rmSync(folder, { recursive: true }));
-    freeze("1.0", surface, () => domain, folder);
+    await freeze("1.0", surface, makeParts, folder);
     return folder;
   }
 
-  it("loses nothing, and leaves earlier releases as they are", () => {
+  it("loses nothing, and leaves earlier releases as they are", async () => {
     const first = { "npm start": today["npm start"] ?? {} };
-    const folder = frozenOnce(first);
-    freeze("1.1", today, () => domain, folder);
+    const folder = await frozenOnce(first);
+    await freeze("1.1", today, makeParts, folder);
     expect(frozenSurface("1.0", folder)).toEqual(first);
     expect(JSON.stringify(frozenSurface("1.1", folder))).toBe(JSON.stringify(today));
     expect(frozenDomain("1.1", folder)).toEqual(domain);
@@ -333,9 +334,9 @@ describe("freezing", () => {
     ["1.1", "1.0 npm start: it was removed"],
     ["1.0", "is no name for a new release"],
     ["--help", "is no name for a new release"],
-  ])("refuses %s, and writes nothing: %s", (release, reason) => {
-    const folder = frozenOnce({ "npm start": {} });
-    expect(() => freeze(release, {}, () => domain, folder)).toThrow(reason);
+  ])("refuses %s, and writes nothing: %s", async (release, reason) => {
+    const folder = await frozenOnce({ "npm start": {} });
+    await expect(freeze(release, {}, makeParts, folder)).rejects.toThrow(reason);
     expect(releasesIn(folder)).toEqual(["1.0"]);
   });
 });

@@ -12,12 +12,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ROOT } from "../folders.ts";
 import { applyDiffs } from "../recipes.ts";
-import type { DomainFiles } from "./releases.ts";
+import type { Files } from "./releases.ts";
 
 const FOLDERS = ["mixins", "services", "scripts"];
 const FILES = ["package.json", "biome.json", "docker-compose.yml"];
 
-export function recipeDomain(): DomainFiles {
+export function recipeDomain(): Files {
   const copy = mkdtempSync(join(tmpdir(), "recipe-domain-"));
   try {
     for (const name of [...FOLDERS, ...FILES])

@@ -4,13 +4,14 @@ import { join } from "node:path";
 import { ROOT } from "../folders.ts";
 import { StartError } from "../say.ts";
 import { surfaceBreaks } from "./breaks.ts";
+import { type FrozenLibrary, libraryBreaks } from "./library.ts";
 import type { Surface } from "./offer.ts";
 import { packed, unpacked } from "./packing.ts";
 
 const FROZEN = join(ROOT, "test/released/programs");
 
-/** The texts of a domain by their path in its folder. */
-export type DomainFiles = Record<string, string>;
+/** Texts by their path in a folder. */
+export type Files = Record<string, string>;
 
 export const releasesIn = (folder = FROZEN): string[] =>
   existsSync(folder)
@@ -22,16 +23,23 @@ export const releasesIn = (folder = FROZEN): string[] =>
 export const frozenSurface = (release: string, folder = FROZEN): Surface =>
   unpacked(readFileSync(join(folder, release, "surface.json"), "utf8"));
 
-export const frozenDomain = (release: string, folder = FROZEN): DomainFiles =>
+export const frozenDomain = (release: string, folder = FROZEN): Files =>
   JSON.parse(readFileSync(join(folder, release, "domain.json"), "utf8"));
 
+/** By release. Those before 1.0.0 had no library. */
+export const frozenLibraries = (folder = FROZEN): [string, FrozenLibrary][] =>
+  releasesIn(folder).flatMap((release) => {
+    const file = join(folder, release, "library.json");
+    return existsSync(file) ? [[release, JSON.parse(readFileSync(file, "utf8"))]] : [];
+  });
+
 /** @throws StartError if the name is invalid or taken, or if an earlier release's promise is broken */
-export function freeze(
+export async function freeze(
   release: string,
   surface: Surface,
-  makeDomain: () => DomainFiles,
+  makeParts: () => Promise<{ domain: Files; library?: FrozenLibrary }>,
   folder = FROZEN,
-): void {
+): Promise<void> {
   const earlier = releasesIn(folder);
   if (!/^\w[\w.-]*$/.test(release) || earlier.includes(release))
     throw new StartError(
@@ -41,13 +49,19 @@ export function freeze(
   const breaks = earlier.flatMap((old) =>
     surfaceBreaks(frozenSurface(old, folder), surface).map((line) => `${old} ${line}`),
   );
+  for (const [old, library] of frozenLibraries(folder))
+    breaks.push(...(await libraryBreaks(library)).map((line) => `${old} ${line}`));
   if (breaks.length > 0)
     throw new StartError(
       `${breaks.join("\n")}\nNothing was written`,
       "keep the old form beside the new one",
     );
-  const domain = `${JSON.stringify(makeDomain(), null, 1)}\n`;
+  const parts = await makeParts();
   mkdirSync(join(folder, release), { recursive: true });
   writeFileSync(join(folder, release, "surface.json"), packed(surface));
-  writeFileSync(join(folder, release, "domain.json"), domain);
+  for (const [name, part] of Object.entries(parts))
+    writeFileSync(
+      join(folder, release, `${name}.json`),
+      `${JSON.stringify(part, null, 1)}\n`,
+    );
 }

@@ -1,0 +1,30 @@
+/** Joins the examples of the library's README into programs that run. */
+
+export function findExample(readme: string, text: string): string {
+  const examples = [...readme.matchAll(/^```[jt]s\n(.*?)^```/gms)].map(
+    ([, code]) => code,
+  );
+  const found = examples.find((code) => code?.includes(text));
+  if (!found) throw new Error(`The library's README has no example with ${text}.`);
+  return found;
+}
+
+/** The first program with the moleculer-db service, the job and the test. It ends by itself. */
+export function joinExamples(readme: string): string {
+  const [head, tail] = findExample(readme, "await broker.start()").split(
+    "await broker.start();",
+  );
+  return `${head}
+import { jobsMixin } from "@residents/backbone";
+const sendMail = async (sku) => console.log("mail for", sku);
+${findExample(readme, "OutboxAdapter")}
+${findExample(readme, "jobsMixin")}
+await broker.start(); ${tail}
+const { _id } = await broker.call("products.create", { name: "Lamp" });
+console.log("found", (await broker.call("products.get", { id: _id })).name);
+const shippingSchema = broker.getLocalService("shipping").originalSchema;
+const mongoUrl = process.env.MONGO_URL;
+${findExample(readme, "isolate(")}
+await broker.stop();
+`;
+}

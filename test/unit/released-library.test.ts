@@ -1,0 +1,63 @@
+/** Today's library against the entries, exports, types and options of every release. */
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "@jest/globals";
+import { ROOT } from "../../proof/world/root.ts";
+import { libraryBreaks, writeFiles } from "../../scripts/lib/released/library.ts";
+import { readEntries } from "../../scripts/lib/released/of-library.ts";
+import { frozenLibraries } from "../../scripts/lib/released/releases.ts";
+import { makeScratch } from "../support/compiler.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
+
+const defer = deferPerTest();
+const libraries = frozenLibraries();
+
+it.each(libraries)("keeps what the library of %s offered", async (_, library) => {
+  expect(await libraryBreaks(library)).toEqual([]);
+});
+
+it("reports planted breaks, and no additions", async () => {
+  const real = join(ROOT, "mixins");
+  const planted = makeScratch();
+  defer(() => rmSync(planted, { recursive: true }));
+  const manifest = JSON.parse(readFileSync(join(real, "package.json"), "utf8"));
+  const entries = readEntries(real).map((entry) => join(entry, "index.ts"));
+  const files = Object.fromEntries(
+    entries.map((file) => [
+      file,
+      `export * from "${real}/${file}"; import * as real from "${real}/${file}";`,
+    ]),
+  );
+  delete manifest.exports["./repl"];
+  manifest.peerDependencies.moleculer = "^0.15.0";
+  files["package.json"] = JSON.stringify(manifest);
+  files["db/index.ts"] = "export {};";
+  files["index.ts"] += `
+    export type BackboneOptions = Omit<real.BackboneOptions, "clock">;
+    export type OutboxOptions = real.OutboxOptions & { added?: string };
+    export function backbone(options: BackboneOptions) {
+      if (options.prefetch === 2000) throw new real.SetupError("Too many", "take fewer");
+      return real.backbone({ exchange: "events", ...options });
+    }`;
+  files["testing/index.ts"] += `
+    export type Isolated = Omit<real.Isolated, "published">;
+    export type SettleOptions = real.SettleOptions & { everyMs: number };`;
+  files["basics/index.ts"] += `
+    export const newId = (kind: string): string => kind;
+    export const added = 1;`;
+  writeFiles(planted, files);
+
+  const breaks = await libraryBreaks(new Map(libraries).get("1.0.0"), planted);
+  expect([...new Set(breaks.map((line) => line.split(":")[0]))].sort()).toEqual([
+    "defaults of backbone()",
+    "entry @residents/backbone/db",
+    "entry @residents/backbone/repl",
+    "option prefetch",
+    "peer moleculer",
+    "type BackboneOptions",
+    "type Isolated",
+    "type OutboxAdapter",
+    "type SettleOptions",
+    "type newId",
+  ]);
+});
