@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { generate } from "otplib";
 import { FORGOTTEN_TOKEN } from "#backbone/operations";
 import { createWorld, urlOf } from "../../proof/world/cluster.ts";
+import { accountFaults, readAccounts } from "../../proof/world/payer-accounts.ts";
 import { paidAt, SECRET } from "../../proof/world/paying.ts";
 import { ADMIN, allServices, type Body, Rest } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -57,12 +58,17 @@ async function open(recording: Recording, opened: AsyncDisposableStack) {
     await putMessages(AMQP_URL, recording.rabbit.messages);
     await start(["relay"]);
   };
-  return { rest: new Rest(urlOf(broker)), letEventsGo, time };
+  return {
+    rest: new Rest(urlOf(broker)),
+    letEventsGo,
+    time,
+    billing: broker.backbone.database("billing"),
+  };
 }
 
 it("the formats are recorded without a gap", () => {
   const formats = recordedFormats();
-  expect(formats.length).toBeGreaterThanOrEqual(2);
+  expect(formats.length).toBeGreaterThanOrEqual(3);
   expect(formats).toEqual(formats.map((_, index) => index + 1));
 });
 
@@ -138,6 +144,13 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     await waitFor(isSame, { message: "the same effects", everyMs: 200 }).catch(() => {});
     expect(await effectsOf(rest, sessions)).toEqual(recording.effects);
   });
+
+  if (format >= 3)
+    it("has payer accounts that agree with the ledger and the statements", async () => {
+      const books = await readAccounts(product.billing);
+      expect(books.transfers.length).toBeGreaterThan(0);
+      expect(accountFaults(books)).toEqual([]);
+    });
 
   it("finds the same once an outdated search index is rebuilt", async () => {
     const { rest, time } = product;

@@ -52,3 +52,20 @@ export async function loadDatabases(
     if (documents.length > 0) await collection.insertMany(documents);
   }
 }
+
+/** MongoDB writes these by its own clock, which stays in the present. Left there, they would expire within a week. */
+export async function movePublicationTimes(
+  client: MongoClient,
+  prefix: string,
+): Promise<void> {
+  const { localTime } = await client.db("admin").command({ hello: 1 });
+  const ahead = Date.now() - localTime.getTime();
+  const fields = { outbox: "publishedAt", outbox_receipts: "at" };
+  for (const db of await databasesOf(client, prefix))
+    for (const [name, field] of Object.entries(fields))
+      await db
+        .collection(name)
+        .updateMany({ [field]: { $lte: localTime } }, [
+          { $set: { [field]: { $add: [`$${field}`, ahead] } } },
+        ]);
+}

@@ -23,12 +23,14 @@ import {
   report,
 } from "./activity.ts";
 import { type Reading, read, readEverything, storedRoutes } from "./answers.ts";
-import { dumpDatabases } from "./databases.ts";
+import { keepBooks } from "./books.ts";
+import { dumpDatabases, movePublicationTimes } from "./databases.ts";
 import { effectsOf, replayAll } from "./effects.ts";
 import { putMessages, takeMessages, topologyAt, withChannel } from "./queues.ts";
 import {
   API_KEY,
   INVITED,
+  LINKED,
   MANAGER,
   NEIGHBOUR,
   PASSWORD,
@@ -71,6 +73,11 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
   let node = await start(services);
   const house = await moveIn(release, node.rest, later);
   const secrets = services.includes("integrations") ? await entrust(house) : undefined;
+  const others = services.includes("marketplace") ? ["clara.clean@example.com"] : [];
+  if (await release.load("services/billing/payers/contract.ts")) {
+    await keepBooks(house, sandbox.url, () => quiet(world));
+    others.push(LINKED);
+  }
   const links = await mailLinks(world, house);
   await failThree(world, house, () => node.broker.stop());
 
@@ -89,11 +96,11 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
   const published = await outboxIds(world);
   node = await start(withoutRelay);
   await bustle({ ...house, rest: node.rest }, "Unsent");
-  const sessions = await signIn(node.rest, services.includes("marketplace"));
+  const sessions = await signIn(node.rest, others);
   // A code of the second factor counts only once in its 30 s, so the reader needs a later one.
   stoppedAt = new Date(Date.now() + MINUTE_MS);
   await quiet(world);
-  await movePublicationTimes(world);
+  await movePublicationTimes(world.client, DB_PREFIX);
   const collections = await dumpDatabases(world.client, DB_PREFIX);
   const waitingInOutboxes = [...(await outboxIds(world)).difference(published)];
   const rabbit = { ...(await topologyAt(AMQP_URL)), messages };
@@ -212,10 +219,9 @@ async function refuseWrites(db: Db, refuses: boolean): Promise<void> {
     });
 }
 
-async function signIn(rest: Rest, hasProviders: boolean): Promise<Recording["sessions"]> {
-  const providers = hasProviders ? ["clara.clean@example.com"] : [];
+async function signIn(rest: Rest, others: string[]): Promise<Recording["sessions"]> {
   const people = [await rest.admin()];
-  for (const email of [MANAGER, STAFF, RESIDENT, NEIGHBOUR, ...providers])
+  for (const email of [MANAGER, STAFF, RESIDENT, NEIGHBOUR, ...others])
     people.push(await rest.login(email, PASSWORD));
   return Object.fromEntries(
     people.map(({ email, token, refreshToken }) => [email, { token, refreshToken }]),
@@ -261,20 +267,6 @@ const hasMessages = (amqpUrl: string): Promise<boolean> =>
     amqpUrl,
     async (channel) => (await channel.checkQueue("search.q")).messageCount > 0,
   );
-
-/** MongoDB writes these by its own clock, which stays in the present. Left there, they would expire within a week. */
-async function movePublicationTimes({ client, env }: World): Promise<void> {
-  const { localTime } = await client.db("admin").command({ hello: 1 });
-  const ahead = Date.now() - localTime.getTime();
-  const fields = { outbox: "publishedAt", outbox_receipts: "at" };
-  for (const db of await databasesOf(client, env.DB_PREFIX))
-    for (const [name, field] of Object.entries(fields))
-      await db
-        .collection(name)
-        .updateMany({ [field]: { $lte: localTime } }, [
-          { $set: { [field]: { $add: [`$${field}`, ahead] } } },
-        ]);
-}
 
 async function outboxIds({ client, env }: World): Promise<Set<string>> {
   const ids: string[] = [];

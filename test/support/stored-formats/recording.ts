@@ -38,6 +38,7 @@ export const MANAGER = "mara.manager@example.com";
 export const STAFF = "sam.staff@example.com";
 export const RESIDENT = "rita.resident@example.com";
 export const NEIGHBOUR = "ned.neighbour@example.com";
+export const LINKED = "lena.linked@example.com";
 export const UNVERIFIED = "una.unverified@example.com";
 export const INVITED = "ida.invited@example.com";
 

@@ -1,0 +1,44 @@
+/** The library's shop in an empty folder, on servers of its own, because it uses the default names of databases and queues. */
+import { cpSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { MongoClient } from "mongodb";
+import { ROOT } from "../../../proof/world/root.ts";
+import { buildLibrary } from "../../../scripts/lib/build-library.ts";
+import { startMongod } from "../../../scripts/lib/mongod.ts";
+import { writeFiles } from "../../../scripts/lib/released/library.ts";
+import { makeScratch } from "../compiler.ts";
+import type { Defer } from "../fixtures/set-up.ts";
+import type { StoredCollection } from "./databases.ts";
+import type { StoredQueues } from "./queues.ts";
+
+export interface ShopRecording {
+  at: string;
+  collections: StoredCollection[];
+  rabbit: StoredQueues;
+  /** The answers to `orders.place`, by article. The article is also the idempotency key. */
+  placed: Record<string, { orderId: string }>;
+}
+
+export const shopRecordingFile = (release: string): string =>
+  join(ROOT, "test/released/programs", release, "shop.json");
+
+/** Builds the library of the checkout `root`, and installs it in a new folder. Its peers are those of this repository. */
+export async function installLibrary(root: string, defer: Defer) {
+  const folder = makeScratch();
+  defer(() => rmSync(folder, { recursive: true, force: true }));
+  const installed = join(folder, "node_modules/@residents/backbone");
+  await buildLibrary(root, join(installed, "dist"));
+  cpSync(join(root, "mixins/package.json"), join(installed, "package.json"));
+  cpSync(join(ROOT, "test/support/stored-formats/shop"), folder, { recursive: true });
+  writeFiles(folder, { "package.json": "{}" });
+  const mongod = await startMongod({
+    dataDir: folder,
+    binDir: join(ROOT, ".data/bin"),
+    port: 28_380,
+    forTests: true,
+  });
+  defer(() => mongod.stop());
+  const client = new MongoClient(mongod.url);
+  defer(() => client.close());
+  return { folder, mongoUrl: mongod.url, client };
+}

@@ -1,0 +1,37 @@
+// `resume.mjs <article>...` opens the shop again: customers repeat their orders, and an operator corrects the dead letters.
+import { setTimeout as delay } from "node:timers/promises";
+import { settled } from "@residents/backbone/testing";
+import { broker } from "./shop.mjs";
+import { survey } from "./survey.mjs";
+
+const skus = process.argv.slice(2);
+broker.createService(survey);
+await broker.start();
+
+const placed = {};
+for (const sku of skus)
+  placed[sku] = await broker.call(
+    "orders.place",
+    { sku },
+    { meta: { idempotencyKey: sku } },
+  );
+
+const attempts = {};
+const shipments = broker.backbone.database("shipping").collection("shipments");
+while ((await shipments.distinct("sku")).length < skus.length) {
+  const { items } = await broker.call("shipping.deadLetters.list", { status: "open" });
+  for (const { id } of items) {
+    const letter = await broker.call("shipping.deadLetters.show", { id });
+    const { sku } = letter.payload;
+    attempts[sku] = letter.attempts;
+    await broker.call("shipping.deadLetters.edit", {
+      id,
+      payload: { ...letter.payload, sku: sku.replace("a", "A-") },
+    });
+    await broker.call("shipping.deadLetters.replay", { id });
+  }
+  await delay(100);
+}
+await settled(broker);
+await broker.stop();
+console.log(JSON.stringify({ placed, attempts }));

@@ -1,0 +1,127 @@
+/** Today's built library under the programs of each release, and on what that release's shop has left. */
+import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { describe, expect, it } from "@jest/globals";
+import { HOUR_MS } from "#backbone/basics";
+import { FORGOTTEN_TOKEN } from "#backbone/operations";
+import { dropDatabases } from "../../proof/world/databases.ts";
+import { ROOT } from "../../proof/world/root.ts";
+import { createVhost } from "../../proof/world/servers.ts";
+import { waitFor } from "../../proof/world/waits.ts";
+import { writeFiles } from "../../scripts/lib/released/library.ts";
+import { frozenLibraries } from "../../scripts/lib/released/releases.ts";
+import { compile } from "../support/compiler.ts";
+import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
+import { loadDatabases } from "../support/stored-formats/databases.ts";
+import {
+  declareQueues,
+  putMessages,
+  takeMessages,
+} from "../support/stored-formats/queues.ts";
+import {
+  installLibrary,
+  type ShopRecording,
+  shopRecordingFile,
+} from "../support/stored-formats/shop.ts";
+
+const { folder, mongoUrl, client } = await setUp((defer) => installLibrary(ROOT, defer));
+const defer = deferPerTest();
+
+const listArticles = async (service: string, collection: string): Promise<string[]> =>
+  (await client.db(`app_${service}`).collection(collection).find().toArray())
+    .map(({ sku }) => sku)
+    .sort();
+
+describe.each(frozenLibraries())(
+  "a program written against %s",
+  (release, { programs }) => {
+    async function emptyServers() {
+      writeFiles(folder, programs);
+      await dropDatabases(client, "app");
+      const { amqpUrl, dispose } = await createVhost();
+      defer(dispose);
+      // moleculer-repl keeps its history in the home folder.
+      const env = { MONGO_URL: mongoUrl, AMQP_URL: amqpUrl, HOME: folder };
+      const run = (...args: string[]) =>
+        promisify(execFile)(process.execPath, args, {
+          cwd: folder,
+          env,
+          timeout: 120_000,
+          killSignal: "SIGKILL",
+        });
+      return { amqpUrl, run };
+    }
+
+    it.each(["first.mts", "contract.mts"])("compiles: %s", (file) => {
+      const compilerOptions = {
+        strict: true,
+        module: "nodenext",
+        skipLibCheck: true,
+        types: ["node"],
+      };
+      writeFiles(folder, {
+        ...programs,
+        "tsconfig.json": JSON.stringify({ compilerOptions, files: [file] }),
+      });
+      expect(compile(folder)).toBe("");
+    });
+
+    it("runs the README's services, job, contract and test", async () => {
+      const { run } = await emptyServers();
+      const { stdout } = await run("--import", "./contract.mts", "all.mjs");
+      expect(stdout).toContain("mail for A-1");
+      expect(stdout).toContain("found Lamp");
+      expect(await listArticles("shipping", "shipments")).toEqual(["A-1"]);
+    });
+
+    it("opens the README's REPL", async () => {
+      const shell = (await emptyServers()).run("shell.mjs");
+      const ended = shell.catch(() => {});
+      defer(() => shell.child.kill("SIGKILL") && ended);
+      let output = "";
+      shell.child.stdout?.on("data", (text) => {
+        output += text;
+      });
+      await waitFor(() => output.includes("mol $"), { message: () => output });
+      shell.child.stdin?.write("dlq --help\n");
+      await waitFor(() => output.includes("dry-run"), { message: () => output });
+    });
+
+    it("finishes what its shop has left waiting, and does nothing twice", async () => {
+      const { at, collections, rabbit, placed }: ShopRecording = JSON.parse(
+        readFileSync(shopRecordingFile(release), "utf8"),
+      );
+      const { amqpUrl, run } = await emptyServers();
+      await loadDatabases(client, "app", collections);
+      // The resume token is a place in the history of another MongoDB.
+      await client.db("app_relay").collection("leases").updateMany({}, FORGOTTEN_TOKEN);
+      await declareQueues(amqpUrl, rabbit);
+      await putMessages(amqpUrl, rabbit.messages);
+      expect(await listArticles("shipping", "shipments")).toEqual(["A-1"]);
+      expect(await listArticles("survey", "surveys")).toEqual([]);
+
+      writeFiles(folder, {
+        "later.mjs": `import { travelTo } from "${join(ROOT, "test/support/stored-formats/time.ts")}";
+        travelTo(new Date(${Date.parse(at) + 2 * HOUR_MS}));`,
+      });
+      const ordered = Object.keys(placed).sort();
+      const { stdout } = await run("--import", "./later.mjs", "resume.mjs", ...ordered);
+      expect(JSON.parse(stdout.trim().split("\n").at(-1) ?? "")).toEqual({
+        placed,
+        attempts: { a2: 6, a3: 6 },
+      });
+      expect(await listArticles("orders", "orders")).toEqual(ordered);
+      expect(await listArticles("survey", "surveys")).toEqual(ordered);
+      expect(await listArticles("shipping", "shipments")).toEqual([
+        "A-1",
+        "A-2",
+        "A-3",
+        "A-4",
+        "A-5",
+      ]);
+      expect(await takeMessages(amqpUrl)).toEqual([]);
+    });
+  },
+);
