@@ -10,7 +10,11 @@ import { run } from "./lib/say.ts";
 run(async () => {
   const [plural = "", singular = plural.replace(/s$/, "")] = process.argv.slice(2);
   addDomain(ROOT, { plural, singular });
-  const touched = [`services/${plural}`, "services/contracts.ts"];
+  const touched = [
+    `services/${plural}`,
+    `test/services/${plural}.test.ts`,
+    "services/contracts.ts",
+  ];
   execFileSync("node_modules/.bin/biome", ["check", "--write", ...touched], {
     cwd: ROOT,
     stdio: "pipe",

@@ -2,6 +2,7 @@
 import {
   cpSync,
   existsSync,
+  mkdirSync,
   readdirSync,
   readFileSync,
   renameSync,
@@ -57,14 +58,18 @@ export function addDomain(root: string, domain: DomainNames): void {
       `npm run new:domain -- ${plural} <singular>`,
     );
   const folder = join(root, "services", plural);
-  if (existsSync(folder))
-    throw new StartError(`services/${plural} already exists`, "choose another name");
+  const test = `test/services/${plural}.test.ts`;
+  for (const path of [`services/${plural}`, test])
+    if (existsSync(join(root, path)))
+      throw new StartError(`${path} already exists`, "choose another name");
   cpSync(join(root, "scripts/domain-template"), folder, { recursive: true });
   renameSync(join(folder, "things.service.ts"), join(folder, `${plural}.service.ts`));
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(
     (name) => name.endsWith(".ts"),
   );
   for (const name of files) change(join(folder, name), (text) => renamed(text, domain));
+  mkdirSync(join(root, "test/services"), { recursive: true });
+  renameSync(join(folder, "service-test.ts"), join(root, test));
   change(join(root, "services/contracts.ts"), (text) => withContract(text, domain));
   change(join(root, "docker-compose.yml"), (text) => withContainer(text, domain));
 }
@@ -78,6 +83,7 @@ export const nextSteps = ({
   singular,
 }: DomainNames): string => `services/${plural} works. Now:
   1. Change contract.ts, states.ts and model.ts into what ${plural} shall be; the rest follows the types.
+     Test its rules in test/services/${plural}.test.ts: npm test -- services/${plural}
   2. npm run docs && npm run contracts:release   references, docs/domains/${plural}.md, frozen schemas of its events
   3. A row per route in test/support/rows/${plural}.ts (add it to all.ts there), to begin with:
        "${plural}.create": { gets: "401 ok 404 ok ok 404 ok ok", asks: ({ buildingId }) => ({ buildingId, title: "One" }) },

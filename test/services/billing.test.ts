@@ -1,5 +1,6 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { workTime } from "../../proof/world/market.ts";
 import { newActor } from "../support/services/actors.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 
@@ -62,5 +63,28 @@ it("reports an invoice that has become overdue", async () => {
   await billing.clock.advance(40 * 86_400_000);
   expect(await billing.published("invoice.overdue", { invoiceId })).toMatchObject([
     { level: 1, rest: 25_000 },
+  ]);
+});
+
+it("asks for the price of a new booking", async () => {
+  const { id: buildingId } = await billing.openHouse();
+  const [bookingId, userId] = [newId(), newId()];
+  const { from, to } = workTime(billing.clock());
+  await billing.deliver("booking.created", {
+    bookingId,
+    resourceId: newId(),
+    resourceName: "Sauna",
+    buildingId,
+    userId,
+    from,
+    to,
+    amount: 1_200,
+    currency: "EUR",
+    status: "pending_payment",
+    holdExpiresAt: from,
+    version: 1,
+  });
+  expect(await billing.published("payment.initiated", { buildingId })).toMatchObject([
+    { subject: { type: "booking", id: bookingId }, payerId: userId, amount: 1_200 },
   ]);
 });

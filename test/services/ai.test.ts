@@ -1,0 +1,27 @@
+import { expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import schema from "../../services/ai/ai.service.ts";
+import { newResident } from "../support/services/actors.ts";
+import { ticketCreated } from "../support/services/events.ts";
+import { setUpService } from "../support/services/service.ts";
+
+const ai = await setUpService(schema);
+
+it("proposes the trade for a request", async () => {
+  const text = "The kitchen tap leaks and the drain is blocked.";
+  expect(await ai.as(newResident(newId()))("ai.proposeRequest", { text })).toMatchObject({
+    category: "plumbing",
+  });
+});
+
+it.each([
+  ["Water leaks from the kitchen tap.", false],
+  ["Fix it, you fucking idiot, or I will kill you.", true],
+])("moderates a new ticket: %s", async (description, flagged) => {
+  const ticket = ticketCreated({ description });
+  await ai.deliver("ticket.created", ticket);
+  expect((await ai.published("ai.moderation_result")).at(-1)).toMatchObject({
+    subject: { type: "ticket", id: ticket.ticketId },
+    flagged,
+  });
+});

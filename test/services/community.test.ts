@@ -1,0 +1,60 @@
+import { expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import schema from "../../services/community/community.service.ts";
+import { newResident } from "../support/services/actors.ts";
+import { residentVerified, userCreated } from "../support/services/events.ts";
+import { setUpService } from "../support/services/service.ts";
+
+const [buildingId, unitId] = [newId(), newId()];
+const home = { buildingId, unitId, since: "2020-01-01T00:00:00.000Z" };
+const community = await setUpService(schema, {
+  answers: {
+    "residency.residentSince": ({ userIds }) => ({
+      homes: userIds.map((userId) => ({ userId, ...home })),
+    }),
+  },
+});
+const [ann, ben] = [newResident(buildingId, unitId), newResident(buildingId, unitId)];
+for (const { userId } of [ann, ben]) {
+  await community.deliver("user.created", userCreated(userId));
+  await community.deliver(
+    "resident.verified",
+    residentVerified({ userId, buildingId, unitId }),
+  );
+}
+const post = (title: string) =>
+  community.as(ann)("community.createPost", { buildingId, title, body: "In the yard." });
+
+it("shows a post to the neighbours only, and publishes it", async () => {
+  const { id } = await post("Bicycles");
+  expect(await community.as(ben)("community.getPost", { id })).toMatchObject({
+    title: "Bicycles",
+    authorName: "Ann Oak",
+  });
+  await expect(
+    community.as(newResident(newId()))("community.getPost", { id }),
+  ).rejects.toMatchObject({ code: "NOT_FOUND" });
+  expect(await community.published("post.created", { postId: id })).toMatchObject([
+    { authorId: ann.userId, buildingId },
+  ]);
+});
+
+it("hides a flagged post until a moderator decides", async () => {
+  const { id, revision } = await post("Cheap watches");
+  await community.deliver("ai.moderation_result", {
+    subject: { type: "post", id },
+    revision,
+    flagged: true,
+    categories: ["spam"],
+    scores: { spam: 0.99 },
+    provider: "local",
+    model: "rules",
+    inputHash: "0",
+  });
+  await expect(community.as(ben)("community.getPost", { id })).rejects.toMatchObject({
+    code: "NOT_FOUND",
+  });
+  expect(await community.published("moderation_case.created")).toMatchObject([
+    { buildingId },
+  ]);
+});

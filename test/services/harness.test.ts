@@ -1,0 +1,36 @@
+import { expect, it } from "@jest/globals";
+import { InvalidInputError } from "#backbone/basics";
+import schema from "../../services/stream/stream.service.ts";
+import { newUser } from "../support/services/actors.ts";
+import { ticketCreated } from "../support/services/events.ts";
+import { setUpService } from "../support/services/service.ts";
+
+const stream = await setUpService(schema, {
+  answers: { "community.countUnread": { messages: 0, conversations: 0 } },
+});
+const ask = () => stream.as(newUser())("stream.unread", {});
+
+it("names a call that the test does not answer, even if the service swallows the error", async () => {
+  await expect(stream.as(newUser())("stream.start", {})).rejects.toThrow(
+    /stream calls tickets\.\w+, which the test does not answer/,
+  );
+});
+
+it("refuses an answer that the real service could not give", async () => {
+  stream.answers["notifications.countUnread"] = { notifications: "many" };
+  await expect(ask()).rejects.toThrow(
+    "answer to notifications.countUnread breaks its contract: /notifications",
+  );
+});
+
+it("checks access, parameters and payloads as a node does", async () => {
+  await expect(stream.call("stream.unread", {})).rejects.toMatchObject({
+    code: "UNAUTHENTICATED",
+  });
+  await expect(
+    stream.as(newUser())("stream.missed", { topics: ["weather"] }),
+  ).rejects.toBeInstanceOf(InvalidInputError);
+  await expect(
+    stream.deliver("ticket.created", ticketCreated({ number: "one" })),
+  ).rejects.toThrow("number");
+});

@@ -1,0 +1,71 @@
+import { expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import { line, WINDOWS, workTime } from "../../proof/world/market.ts";
+import schema from "../../services/marketplace/marketplace.service.ts";
+import { newActor, newResident, newUser } from "../support/services/actors.ts";
+import { paymentSucceeded } from "../support/services/events.ts";
+import { setUpService } from "../support/services/service.ts";
+
+const [buildingId, unitId] = [newId(), newId()];
+const market = await setUpService(schema, {
+  answers: {
+    "billing.currenciesOf": { currencies: [{ buildingId, currency: "EUR" }] },
+    "residency.homes": { unitIds: [unitId] },
+  },
+});
+const ann = newResident(buildingId, unitId);
+const [asAnn, asPat] = [market.as(ann), market.as(newUser())];
+const provider = await asPat("marketplace.createProvider", {
+  name: "Bright Windows",
+  categories: ["cleaning"],
+  buildingIds: [buildingId],
+  email: "pat@example.com",
+  business: { address: "2 Elm Street", country: "DE", taxId: "DE987654321" },
+});
+await asPat("marketplace.submitProvider", { id: provider.id });
+await market.as(newActor("manager", buildingId))("marketplace.verifyProvider", {
+  id: provider.id,
+});
+const listing = await asPat("marketplace.createListing", WINDOWS);
+
+async function acceptOffer(inHours: number): Promise<string> {
+  const { id } = await asAnn("marketplace.createQuote", {
+    listingId: listing.id,
+    description: "Six windows.",
+  });
+  await asPat("marketplace.makeOffer", {
+    id,
+    lines: line(8_000),
+    ...workTime(market.clock(), inHours),
+  });
+  await asAnn("marketplace.acceptQuote", { id, offerVersion: 1 });
+  return id;
+}
+
+it("asks for the payment of an accepted offer", async () => {
+  const quoteId = await acceptOffer(48);
+  expect(await market.published("quote.accepted", { quoteId })).toMatchObject([
+    { customerId: ann.userId, amount: 8_000, currency: "EUR" },
+  ]);
+  expect(await market.published("job.booked", { quoteId })).toEqual([]);
+});
+
+it("books the job with the first payment, and refuses a second", async () => {
+  const quoteId = await acceptOffer(72);
+  const first = paymentSucceeded({
+    subject: { type: "quote", id: quoteId },
+    payerId: ann.userId,
+    buildingId,
+    amount: 8_000,
+    currency: "EUR",
+  });
+  const second = { ...first, paymentId: newId() };
+  await market.deliver("payment.succeeded", first);
+  await market.deliver("payment.succeeded", second);
+  expect(await market.published("job.booked", { quoteId })).toMatchObject([
+    { paymentId: first.paymentId },
+  ]);
+  expect(await market.published("job.refused")).toMatchObject([
+    { paymentId: second.paymentId },
+  ]);
+});

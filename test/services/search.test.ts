@@ -1,0 +1,31 @@
+import { expect, it } from "@jest/globals";
+import schema from "../../services/search/search.service.ts";
+import { newActor } from "../support/services/actors.ts";
+import { ticketCreated } from "../support/services/events.ts";
+import { setUpService } from "../support/services/service.ts";
+
+const search = await setUpService(schema, {
+  answers: { "residency.listResidencies": { items: [], nextCursor: null } },
+});
+
+async function indexTicket() {
+  const ticket = ticketCreated();
+  await search.deliver("ticket.created", ticket);
+  return { ...ticket, asManager: search.as(newActor("manager", ticket.buildingId)) };
+}
+
+it("finds a new ticket for the manager of its building only", async () => {
+  const { ticketId, asManager } = await indexTicket();
+  await indexTicket();
+  expect((await asManager("search.query", { q: "kitchen" })).items).toMatchObject([
+    { type: "ticket", id: ticketId },
+  ]);
+});
+
+it("finds it by a mistyped word, and not by an unrelated one", async () => {
+  const { ticketId, asManager } = await indexTicket();
+  expect((await asManager("search.query", { q: "kitchn" })).items).toMatchObject([
+    { id: ticketId },
+  ]);
+  expect((await asManager("search.query", { q: "zeppelin" })).items).toEqual([]);
+});

@@ -1,0 +1,32 @@
+import { expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import schema from "../../services/stream/stream.service.ts";
+import { newActor, newUser } from "../support/services/actors.ts";
+import { ticketCreated } from "../support/services/events.ts";
+import { setUpService } from "../support/services/service.ts";
+
+const stream = await setUpService(schema);
+
+it("tells the staff of a building what they have missed, and nobody else", async () => {
+  await stream.deliver("ticket.created", ticketCreated());
+  const ticket = ticketCreated();
+  const asStaff = stream.as(newActor("staff", ticket.buildingId));
+  const { position: after } = await asStaff("stream.missed", {});
+  await stream.deliver("ticket.created", ticket);
+  expect((await asStaff("stream.missed", { after })).items).toMatchObject([
+    { event: { type: "ticket.created", subject: { id: ticket.ticketId } } },
+  ]);
+  expect(
+    (await stream.as(newActor("staff", newId()))("stream.missed", { after })).items,
+  ).toEqual([]);
+});
+
+it("joins the unread counts of notifications and community", async () => {
+  stream.answers["notifications.countUnread"] = { notifications: 3 };
+  stream.answers["community.countUnread"] = { messages: 2, conversations: 1 };
+  expect(await stream.as(newUser())("stream.unread", {})).toEqual({
+    notifications: 3,
+    messages: 2,
+    conversations: 1,
+  });
+});
