@@ -22,6 +22,7 @@ import { buildLibrary } from "../../scripts/lib/build-library.ts";
 import { startMongod } from "../../scripts/lib/mongod.ts";
 import { findMongod } from "../../scripts/lib/mongod-binary.ts";
 import { freePort } from "../../scripts/lib/ports.ts";
+import { findExample, joinExamples } from "../../scripts/lib/released/readme-programs.ts";
 import { compile } from "../support/compiler.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 
@@ -89,12 +90,8 @@ const { apps, tarball, mongoUrl, client } = await setUp(async (defer) => {
 const [, newest] = apps;
 const defer = deferPerTest();
 
-const examples = [
-  ...readFileSync(join(ROOT, "mixins/README.md"), "utf8").matchAll(
-    /^```[jt]s\n(.*?)^```/gms,
-  ),
-].map(([, code]) => code);
-const exampleWith = (text) => examples.find((code) => code.includes(text));
+const readme = readFileSync(join(ROOT, "mixins/README.md"), "utf8");
+const exampleWith = (text) => findExample(readme, text);
 const program = exampleWith("await broker.start()");
 const asCommonJs = (code) => {
   const lines = code.split("\n");
@@ -223,20 +220,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
   });
 
   it("goes on with its moleculer-db service, job, contract and test", async () => {
-    const [head, tail] = program.split("await broker.start();");
-    const code = `${head}
-      import { jobsMixin } from "@residents/backbone";
-      import { isolate, settled } from "@residents/backbone/testing";
-      const sendMail = async (sku) => console.log("mail for", sku);
-      ${exampleWith("OutboxAdapter")} ${exampleWith("jobsMixin")}
-      await broker.start(); ${tail}
-      const { _id } = await broker.call("products.create", { name: "Lamp" });
-      console.log("found", (await broker.call("products.get", { id: _id })).name);
-      const shippingSchema = broker.getLocalService("shipping").originalSchema;
-      const mongoUrl = process.env.MONGO_URL;
-      ${exampleWith("isolate(").replace(/^import .*/, "")}
-      await broker.stop();`;
-    writeFileSync(join(folder, "all.mjs"), code);
+    writeFileSync(join(folder, "all.mjs"), joinExamples(readme));
     const started = (await emptyServers(app))(["all.mjs"]);
     expect([await started.ended, started.output()]).toEqual([
       0,

@@ -31,6 +31,7 @@ export const PROMOTED: readonly string[] = [
   "system/stored-formats",
   "system/earlier-version",
   "system/released-domain",
+  "system/released-library",
   "system/library",
   "system/startup/supervisor",
   "system/portal/daily",

@@ -19,6 +19,7 @@ import { createWorld } from "../../../proof/world/cluster.ts";
 import { startNode } from "../../../proof/world/node-process.ts";
 import { allServices } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
+import { testServers, useServers } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { renamed, withContainer, withContract } from "../../../scripts/lib/new-domain.ts";
 import { applyDiffs } from "../../../scripts/lib/recipes.ts";
@@ -31,12 +32,15 @@ const COPIED = [
   "deploy",
   "repl",
   "docs",
+  "proof",
   "test/released/events",
+  "test/support",
 ];
 const FILES = [
   "package.json",
   "tsconfig.json",
   "biome.json",
+  "jest.config.js",
   "moleculer.config.ts",
   "docker-compose.yml",
 ];
@@ -155,6 +159,18 @@ describe("npm run new:domain", () => {
     expect(readFileSync(join(copy, "docs/api.md"), "utf8")).toContain(
       "`POST /parcels/{id}/finish`",
     );
+  });
+
+  it("writes a service test that passes", async () => {
+    // The copy finds the servers through the environment.
+    useServers(testServers());
+    const report = await node(
+      copy,
+      "node_modules/jest/bin/jest.js",
+      "--json",
+      "services/parcels",
+    );
+    expect(JSON.parse(report)).toMatchObject({ success: true, numPassedTests: 2 });
   });
 
   it("refuses what is no name, is taken, or is the same for one and many", async () => {
