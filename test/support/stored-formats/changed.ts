@@ -49,7 +49,7 @@ export const CHANGED: readonly Changed[] = [
     reason: "A credit note gave its number to all entries about its invoice.",
   },
   {
-    route: /^\/earnings\.pdf$/,
+    route: /\/(earnings|letters|statement)\.pdf$/,
     field: /^sha256$/,
     reason: "The file is made at each request, and no two have the same bytes.",
   },
