@@ -12,9 +12,8 @@ import { ROOT } from "../folders.ts";
 import { surfaceBreaks } from "./breaks.ts";
 import { HARMLESS } from "./harmless.ts";
 import { librarySurface, readEntries, toSpecifier } from "./of-library.ts";
-import type { Surface } from "./offer.ts";
+import type { Files, Surface } from "./offer.ts";
 import { findExample, joinExamples } from "./readme-programs.ts";
-import type { Files } from "./releases.ts";
 import { LABEL, toTypeChecks } from "./type-checks.ts";
 
 export interface FrozenLibrary {

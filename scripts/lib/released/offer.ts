@@ -20,6 +20,9 @@ export interface Offer {
 /** Offers by a name that begins with their kind, such as `route GET /api/v1/tickets`. */
 export type Surface = Record<string, Offer>;
 
+/** Texts by their path in a folder. */
+export type Files = Record<string, string>;
+
 export const mapValues = <A, B>(
   table: Readonly<Record<string, A>>,
   change: (value: A) => B,

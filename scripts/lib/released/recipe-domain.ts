@@ -12,7 +12,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ROOT } from "../folders.ts";
 import { applyDiffs } from "../recipes.ts";
-import type { Files } from "./releases.ts";
+import type { Files } from "./offer.ts";
 
 const FOLDERS = ["mixins", "services", "scripts"];
 const FILES = ["package.json", "biome.json", "docker-compose.yml"];

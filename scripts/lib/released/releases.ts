@@ -5,13 +5,10 @@ import { ROOT } from "../folders.ts";
 import { StartError } from "../say.ts";
 import { surfaceBreaks } from "./breaks.ts";
 import { type FrozenLibrary, libraryBreaks } from "./library.ts";
-import type { Surface } from "./offer.ts";
+import type { Files, Surface } from "./offer.ts";
 import { packed, unpacked } from "./packing.ts";
 
 const FROZEN = join(ROOT, "test/released/programs");
-
-/** Texts by their path in a folder. */
-export type Files = Record<string, string>;
 
 export const releasesIn = (folder = FROZEN): string[] =>
   existsSync(folder)

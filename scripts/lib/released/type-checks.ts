@@ -7,7 +7,7 @@
 import { join } from "node:path";
 import { parse } from "@babel/parser";
 import { toSpecifier } from "./of-library.ts";
-import type { Files } from "./releases.ts";
+import type { Files } from "./offer.ts";
 
 type Statement = ReturnType<typeof parse>["program"]["body"][number];
 interface Place {
