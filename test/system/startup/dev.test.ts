@@ -4,14 +4,13 @@ import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { npmStart } from "../../../proof/world/npm-start.ts";
 import { ROOT } from "../../../proof/world/root.ts";
-import { randomPort } from "../../../scripts/lib/ports.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const START_MS = 180_000;
 const save = (path: string): void => utimesSync(join(ROOT, path), new Date(), new Date());
 
 const dev = await setUp(async (defer) => {
-  const dev = npmStart({ PORT: String(await randomPort()) }, undefined, ["--watch"]);
+  const dev = npmStart({}, undefined, ["--watch"]);
   defer(() => dev.dispose());
   await dev.said("Ctrl-C stops it", START_MS);
   return dev;
