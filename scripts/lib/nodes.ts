@@ -187,6 +187,7 @@ export class Nodes {
 
   #line(id: string, line: string, log: WriteStream): void {
     log.write(`${line}\n`);
-    if (/\b(WARN|ERROR|FATAL)\b/.test(line)) console.log(`[${id}] ${line}`);
+    // moleculer-runner reports code that it can't load without a level.
+    if (/\b(WARN|ERROR|FATAL)\b|\[Runner\]/.test(line)) console.log(`[${id}] ${line}`);
   }
 }

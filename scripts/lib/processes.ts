@@ -90,11 +90,17 @@ const TAIL_BYTES = 64 * 1024;
 /** Terminal colours in RabbitMQ's output. */
 const COLOURS = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, "g");
 
+/** Node's own part of a stack trace is long enough to hide the error above it. */
+const isInternalFrame = (line: string): boolean =>
+  line.startsWith("    at ") && line.includes("node:internal/");
+
 /** The last lines of a log, which show why a server died. @param most maximum number of characters per line */
 export function lastLines(file: string, count = 5, most = 10_000): string {
   try {
-    const lines = tailOf(file).replace(COLOURS, "").trim().split("\n").slice(-count);
+    const lines = tailOf(file).replace(COLOURS, "").trim().split("\n");
     return lines
+      .filter((line) => !isInternalFrame(line))
+      .slice(-count)
       .map((line) => (line.length > most ? `${line.slice(0, most)}...` : line))
       .join("\n");
   } catch {

@@ -1,9 +1,12 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { mock } from "node:test";
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { waitFor } from "../../proof/world/waits.ts";
 import { Kept, pauseBeforeStart } from "../../scripts/lib/kept.ts";
-import { isAlive } from "../../scripts/lib/processes.ts";
+import { isAlive, lastLines } from "../../scripts/lib/processes.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const script = (program: string): ChildProcess =>
@@ -39,6 +42,18 @@ describe("a process that is kept alive", () => {
       /it exited \(exit code 3\).*in 0.5 s[\s\S]*it exited \(too many open files\).*in 1 s/,
     );
     expect(pids).toEqual([expect.any(Number), undefined, kept.pid]);
+  });
+
+  it("has its error among its last lines, instead of Node's own stack", () => {
+    const folder = mkdtempSync(join(tmpdir(), "residents-kept-"));
+    afterTest(() => rmSync(folder, { recursive: true }));
+    const log = join(folder, "log");
+    const env = { NO_COLOR: "1" };
+    writeFileSync(
+      log,
+      spawnSync(process.execPath, ["--eval", "const = ;"], { env }).stderr,
+    );
+    expect(lastLines(log)).toContain("SyntaxError");
   });
 
   it("stays away when it is told to stop", async () => {
