@@ -11,7 +11,6 @@ const FOLDER_TIERS: Record<string, Tier> = { integration: 2, e2e: 2, system: 3 }
 /** The files that run one tier earlier than the rest of their folder. Each one costs every run of that tier its time. */
 export const PROMOTED: readonly string[] = [
   // The core of the backbone.
-  "integration/backbone/transaction",
   "integration/backbone/outbox",
   "integration/backbone/transaction",
   "integration/backbone/careless-programs",
