@@ -57,6 +57,8 @@ async function makeRabbitUsers(root) {
   };
   // The names of our queues. amq.default is the default exchange, used for retries, dead letters and replays.
   const queues = "[a-z]+\\.(q|dlq|retry\\.[1248]s)";
+  // The marks that say to which installation the queues belong.
+  const names = `${queues}|.+\\.owner`;
   const events = settingOf("EVENTS_VHOST") || "events";
   const transporter = settingOf("TRANSPORTER_VHOST") || "transporter";
   const users = [
@@ -66,9 +68,9 @@ async function makeRabbitUsers(root) {
       password: required("EVENTS_PASSWORD"),
       // Shows the figures of this vhost, among them the retries that RabbitMQ holds.
       tags: "management",
-      configure: `^(app\\.events|${queues})$`,
-      write: `^(app\\.events|amq\\.default|${queues})$`,
-      read: `^(app\\.events|${queues})$`,
+      configure: `^(app\\.events|${names})$`,
+      write: `^(app\\.events|amq\\.default|${names})$`,
+      read: `^(app\\.events|${names})$`,
     },
     {
       // Whoever can write here can call any action, so no other program may use this login.

@@ -3,11 +3,12 @@
 import type { ServiceBroker } from "moleculer";
 import type { Db, MongoClient } from "mongodb";
 import { EventConnection } from "./amqp/connection.ts";
-import { Declarations } from "./amqp/declarations.ts";
 import type { EventMeta } from "./amqp/envelope.ts";
 import { type HeldMessages, heldMessages } from "./amqp/held-messages.ts";
-import { type Subscriber, TopologyMismatchError } from "./amqp/topology.ts";
+import type { Subscriber } from "./amqp/topology.ts";
 import { createRegistry, type Registry } from "./contracts/registry.ts";
+import { Declarations, isContradiction } from "./installation/declarations.ts";
+import { InstallationRecord } from "./installation/record.ts";
 import type { Metrics } from "./metrics/metrics.ts";
 import { metricsOf } from "./metrics/of-broker.ts";
 import { samplePool } from "./metrics/pool.ts";
@@ -53,6 +54,9 @@ export interface Backbone extends BackboneExtras {
   /** Set before the first service starts if tracing is enabled. */
   tracer?: Tracer;
   readonly declarations: Declarations;
+  readonly record: InstallationRecord;
+  /** Run when MongoDB answers, before the node writes anything. An error ends the start. */
+  readonly startChecks: (() => Promise<void>)[];
   /** Those of the contracts, and those of this node. */
   services(): readonly Subscriber[];
   /** The service's database, which only it may read. All reads have a deadline. */
@@ -85,13 +89,22 @@ export function createBackbone(
   const metrics = options.metrics ?? metricsOf(broker, options.metricPrefix);
   samplePool(metrics, client);
   const amqp = { url: options.amqpUrl || "", logger: broker.getLogger("EVENTS") };
-  const declarations = new Declarations(registry.contracts, settings, amqp.logger);
+  const record = new InstallationRecord(
+    client.db(settings.databaseOf("relay")),
+    settings,
+    clock,
+  );
+  const declarations = new Declarations(
+    registry.contracts,
+    settings,
+    record,
+    amqp.logger,
+  );
   const connection = new EventConnection({
     ...amqp,
     name: `events ${broker.nodeID}`,
     setup: (model) => declarations.assert(model),
-    isFinal: (error) =>
-      error instanceof TopologyMismatchError || /ACCESS.REFUSED/.test(error.message),
+    isFinal: (error) => isContradiction(error) || /ACCESS.REFUSED/.test(error.message),
   });
   const consuming = new EventConnection({ ...amqp, name: `consumers ${broker.nodeID}` });
   // Cached, because creating a Db object parses its options again, which took a quarter of the time of a read through
@@ -135,6 +148,8 @@ export function createBackbone(
   return {
     settings,
     declarations,
+    record,
+    startChecks: [],
     services: () => declarations.services,
     registry,
     client,

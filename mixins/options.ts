@@ -26,6 +26,8 @@ export interface BackboneOptions {
   collectionPrefix?: string | undefined;
   /** Begins the names of the queues and of the default exchange, such as `trial.` for a second application on a vhost. */
   queuePrefix?: string | undefined;
+  /** Takes the queues of another installation if nobody consumes them. Use it for one start, after the data has moved. */
+  takeOverQueues?: boolean | undefined;
   /** Delays after the first retry, which is immediate. Each has its own queue. Default: `[1, 2, 4, 8]`. */
   retryDelaysSeconds?: readonly number[] | undefined;
   /** Unacknowledged messages that a consumer may hold. Default: 128. */
@@ -83,6 +85,7 @@ export interface Settings {
   readonly exchange: string;
   readonly queues: QueueNames;
   readonly collectionPrefix: string;
+  readonly takeOverQueues: boolean;
   readonly retryDelaysSeconds: readonly number[];
   readonly prefetch: number;
   readonly ordered: readonly string[];

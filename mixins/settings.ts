@@ -30,6 +30,7 @@ const url =
     typeof value === "string" ? fault(value) : "a URL";
 const hasMethod = (method: string) => (value: unknown) =>
   typeof partOf(value, method) === "function";
+const aBoolean = rule("true or false", (value) => typeof value === "boolean");
 const aFunction = rule("a function", (value) => typeof value === "function");
 
 const RULES: Rules<BackboneOptions> = {
@@ -47,6 +48,7 @@ const RULES: Rules<BackboneOptions> = {
     'a word of at most 32 letters, digits, _ and - with a dot after it, such as "trial."',
     /^((?!amq\.)[\w-]{1,32}\.)?$/,
   ),
+  takeOverQueues: aBoolean,
   retryDelaysSeconds: listOf(
     "a list of seconds from 0.001 to 86400, such as [1, 2, 4, 8]",
     (one) => typeof one === "number" && one >= 0.001 && one <= 86_400,
@@ -58,7 +60,7 @@ const RULES: Rules<BackboneOptions> = {
     inboxDays: whole(1, 3_650),
     deadLetterDays: whole(0, 3_650),
   } satisfies Rules<Retention>,
-  relay: rule("true or false", (value) => typeof value === "boolean"),
+  relay: aBoolean,
   relayOptions: {
     leaseMs: whole(500, 60_000),
     // A round of the sweep must be larger than twice the window.
@@ -138,6 +140,7 @@ export function settingsOf(options: BackboneOptions): Settings {
     exchange: options.exchange ?? `${queuePrefix}${EVENTS_EXCHANGE}`,
     queues: queueNames(queuePrefix),
     collectionPrefix,
+    takeOverQueues: options.takeOverQueues === true,
     retryDelaysSeconds: options.retryDelaysSeconds ?? RETRY_DELAYS_S,
     prefetch: options.prefetch ?? 128,
     ordered: options.ordered ?? [],

@@ -1,29 +1,32 @@
 /**
  * Lists bindings and queues in RabbitMQ left by earlier versions; with `--remove` it deletes the bindings. An operator
- * must decide this, because only they know that no old node is running. A node that removed unknown bindings itself
- * would take events away from nodes of other versions.
+ * must decide this, because only they know that an earlier version will not return.
  *
  *   npm run bindings                    lists what the contracts of this version do not contain
  *   npm run bindings -- --remove        after the last node of the earlier version has stopped
  *   RABBITMQ_ROOT_URL, EVENTS_VHOST     management API with login; default: the server of `npm start`
+ *   MONGO_URL, DB_PREFIX                the record of the installation; what a running release binds is kept
  */
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { type Db, MongoClient } from "mongodb";
 import {
   type BindingSpec,
   EVENTS_EXCHANGE,
   type FoundQueue,
+  readReleases,
+  retireService,
   staleIn,
   topologyOf,
 } from "#backbone/operations";
-import { createRegistry } from "#shared/domain/registry";
+import { mongoFilesOf } from "#backbone/support";
 import { contracts } from "../services/contracts.ts";
 import { readEnv } from "../services/settings.ts";
 import { commandLine } from "./lib/command-line.ts";
 import { WORK_DIR } from "./lib/folders.ts";
 import { intoEnvironment } from "./lib/load-settings.ts";
 import { readRunFile } from "./lib/run-file.ts";
-import { run, StartError, say } from "./lib/say.ts";
+import { run, StartError, say, warn } from "./lib/say.ts";
 import { type Management, managementOf } from "./lib/teams/management.ts";
 
 interface Binding {
@@ -37,7 +40,19 @@ run(async () => {
   const { values } = parseArgs({
     options: { remove: { type: "boolean", default: false } },
   });
-  const api = reach();
+  const { api, record } = reach();
+  if (!record)
+    warn(
+      "MONGO_URL is not set, so running releases are not seen, and the relay binds the queue of a removed service again",
+    );
+  await listStale(api, record, values.remove).finally(() => record?.client.close());
+});
+
+async function listStale(
+  api: Management,
+  record: Db | undefined,
+  remove: boolean,
+): Promise<void> {
   const { vhost } = api;
   const source = ["exchanges", vhost, EVENTS_EXCHANGE, "bindings", "source"];
   const found = await api.get<Binding[]>(source);
@@ -48,9 +63,12 @@ run(async () => {
       "set EVENTS_VHOST to the vhost of AMQP_URL",
     );
   const bindings = found.filter(({ destination_type }) => destination_type === "queue");
+  const releases = record ? await readReleases(record) : [];
+  const wanted = [...contracts, ...releases.filter(({ isRunning }) => isRunning)];
+  if (remove && record) await retireOthers(record, releases, wanted);
   const stale = staleIn(
     { queues, bindings: bindings.map(specOf) },
-    topologyOf(createRegistry(contracts)),
+    topologyOf({ contracts: wanted }),
   );
   for (const queue of stale.queues)
     say(
@@ -60,29 +78,51 @@ run(async () => {
     const { properties_key: key } = bindings.find(
       (one) => one.destination === queue && one.routing_key === pattern,
     ) as Binding;
-    if (values.remove)
+    if (remove)
       await api.delete(["bindings", vhost, "e", EVENTS_EXCHANGE, "q", queue, key]);
     say(
-      `${queue} <- ${pattern}: ${values.remove ? "removed" : "not in the contracts of this version"}`,
+      `${queue} <- ${pattern}: ${remove ? "removed" : "not in the contracts of this version"}`,
     );
   }
   if (stale.bindings.length === 0)
-    say("every binding is in the contracts of this version");
-  else if (!values.remove)
+    say("every binding is in the contracts of this version, or of a running one");
+  else if (!remove)
     say(
       `to remove them, once no node of an earlier version runs: ${commandLine("bindings", "--remove")}`,
     );
-});
+}
+
+type Named = readonly { service: string }[];
+
+/** Otherwise the relay would bind their queues again. */
+async function retireOthers(record: Db, recorded: Named, wanted: Named): Promise<void> {
+  for (const { service } of recorded)
+    if (!wanted.some((one) => one.service === service))
+      await retireService(record, service);
+}
 
 const specOf = ({ destination, routing_key }: Binding): BindingSpec => ({
   queue: destination,
   pattern: routing_key,
 });
 
-function reach(): Management {
-  intoEnvironment(WORK_DIR, ["RABBITMQ_ROOT_URL", "EVENTS_VHOST", "DATA_DIR"]);
-  const { RABBITMQ_ROOT_URL, DATA_DIR } = process.env;
-  const dataDir = resolve(WORK_DIR, readEnv({ DATA_DIR }).DATA_DIR);
-  const own = RABBITMQ_ROOT_URL ? undefined : readRunFile(dataDir)?.amqpUrl;
-  return managementOf(process.env, dataDir, URL.parse(own ?? ""));
+function reach(): { api: Management; record: Db | undefined } {
+  intoEnvironment(WORK_DIR, [
+    "RABBITMQ_ROOT_URL",
+    "EVENTS_VHOST",
+    "DATA_DIR",
+    "MONGO_URL",
+    "DB_PREFIX",
+  ]);
+  const { RABBITMQ_ROOT_URL, DATA_DIR, DB_PREFIX, MONGO_URL } = process.env;
+  const env = readEnv({ DATA_DIR, DB_PREFIX });
+  const dataDir = resolve(WORK_DIR, env.DATA_DIR);
+  const own = RABBITMQ_ROOT_URL ? undefined : readRunFile(dataDir);
+  const url = MONGO_URL || own?.mongoUrl;
+  return {
+    api: managementOf(process.env, dataDir, URL.parse(own?.amqpUrl ?? "")),
+    record: url
+      ? new MongoClient(url, mongoFilesOf(url)).db(`${env.DB_PREFIX}_relay`)
+      : undefined,
+  };
 }

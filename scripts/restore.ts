@@ -11,6 +11,7 @@
 import { rmSync } from "node:fs";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { SetupError } from "#backbone";
 import { VERSION } from "#shared/node/version";
 import { readEnv } from "../services/settings.ts";
 import { refuseWhileWorking } from "./lib/backup/at-rest.ts";
@@ -20,7 +21,7 @@ import { filesOf, type Manifest, readManifest, sumOf } from "./lib/backup/manife
 import { nextSteps } from "./lib/backup/next-steps.ts";
 import { isLater } from "./lib/backup/product.ts";
 import { megabytes } from "./lib/backup/progress.ts";
-import { emptyQueues } from "./lib/backup/queues.ts";
+import { claimForRestore, emptyQueues } from "./lib/backup/queues.ts";
 import { type Reached, reachMongo } from "./lib/backup/reach.ts";
 import { restoreServices } from "./lib/backup/restore.ts";
 import { verifyFiles } from "./lib/backup/verify.ts";
@@ -59,6 +60,7 @@ run(async () => {
     const lastly = async () => void (!only && (await takeMessages(target, all)));
     const options = { ...target, folder, manifest, services: all, replace, lastly };
     if (target.how === "given") await refuseWhileWorking(options);
+    if (target.how === "given" && !only) await refuseOthersQueues(target);
     await restoreServices(options);
   } finally {
     await target.close();
@@ -66,6 +68,22 @@ run(async () => {
   tell(manifest, only);
   process.exit(0);
 });
+
+async function refuseOthersQueues({ amqpUrl, client, prefix }: Reached): Promise<void> {
+  if (!amqpUrl) return;
+  const { TAKE_OVER_QUEUES } = readEnv({
+    TAKE_OVER_QUEUES: process.env.TAKE_OVER_QUEUES,
+  });
+  await claimForRestore(amqpUrl, client.db(`${prefix}_relay`), TAKE_OVER_QUEUES).catch(
+    (error: unknown) => {
+      if (!(error instanceof SetupError)) throw error;
+      throw new StartError(
+        "The queues of AMQP_URL belong to another installation; nothing was restored",
+        "give a copy its own vhost; if it replaces the other installation, set TAKE_OVER_QUEUES=true",
+      );
+    },
+  );
+}
 
 /** Otherwise messages from after the backup would be handled like new ones. */
 async function takeMessages(

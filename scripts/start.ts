@@ -174,6 +174,8 @@ function nodeEnv(
     METRICS_PORT: String(node.metricsPort),
     MONGO_URL: servers.mongoUrl,
     AMQP_URL: servers.amqpUrl,
+    // The private RabbitMQ serves only this data directory, whose MongoDB may get another port.
+    ...(!process.env.AMQP_URL && { TAKE_OVER_QUEUES: "true" }),
     TRANSPORTER_URL: servers.transporterUrl,
     RABBITMQ_MANAGEMENT_URL: servers.managementUrl ?? "",
     ADMIN_PASSWORD: node.adminPassword,

@@ -3,7 +3,6 @@
  * are kept even for services that have not started yet.
  */
 import type { Channel, ChannelModel, Options } from "amqplib";
-import { closeChannel } from "./close-channel.ts";
 import {
   DEAD_LETTER_LIMIT,
   DELIVERY_LIMIT,
@@ -13,6 +12,7 @@ import {
   queueNames,
   RETRY_DELAYS_S,
 } from "./names.ts";
+import { ignoreReplies, onOwnChannel, REPLY } from "./own-channel.ts";
 
 type QueueArguments = Readonly<Record<string, string | number | boolean>>;
 
@@ -87,6 +87,8 @@ export function queuesOf(
 export interface Subscriber {
   readonly service: string;
   readonly consumes: readonly string[];
+  /** The patterns that its handlers take. Absent: this node does not run its consumer. */
+  readonly handles?: readonly string[];
   /** Its handlers need retry queues for these delays too, in seconds. */
   readonly extraDelays?: readonly number[];
 }
@@ -160,11 +162,18 @@ export const earlierRemedy = (names: readonly string[]): string =>
  */
 export async function assertTopology(
   model: ChannelModel,
-  { exchange, ...topology }: Topology,
+  topology: Topology,
 ): Promise<string[]> {
   const changed = topology.queues.filter(({ earlier }) => earlier);
   const older = await Promise.all(changed.map((queue) => isOlder(model, queue)));
-  const channel = await openQuietly(model);
+  await onOwnChannel(model, (channel) => declareAll(channel, topology));
+  return changed.filter((_, at) => older[at]).map(({ name }) => name);
+}
+
+async function declareAll(
+  channel: Channel,
+  { exchange, ...topology }: Topology,
+): Promise<void> {
   const declare = async (name: string, call: () => Promise<unknown>): Promise<void> => {
     try {
       await call();
@@ -188,8 +197,28 @@ export async function assertTopology(
       channel.bindQueue(queue, exchange, pattern),
     ),
   );
-  await closeChannel(channel);
-  return changed.filter((_, index) => older[index]).map(({ name }) => name);
+}
+
+/**
+ * Declares what other nodes need beyond `declared`. An existing queue keeps its arguments, and what this login may not
+ * declare is left to its own service.
+ */
+export async function completeTopology(
+  model: ChannelModel,
+  { exchange, queues, bindings }: Topology,
+  declared: Topology,
+): Promise<void> {
+  const send = (request: (channel: Channel) => Promise<unknown>) =>
+    onOwnChannel(model, request).catch(ignoreReplies(...Object.values(REPLY)));
+  const toKey = ({ queue, pattern }: BindingSpec): string => `${queue} ${pattern}`;
+  const known = new Set([
+    ...declared.queues.map(({ name }) => name),
+    ...declared.bindings.map(toKey),
+  ]);
+  for (const queue of queues.filter(({ name }) => !known.has(name)))
+    await send((channel) => channel.assertQueue(queue.name, asOptions(queue)));
+  for (const { queue, pattern } of bindings.filter((one) => !known.has(toKey(one))))
+    await send((channel) => channel.bindQueue(queue, exchange, pattern));
 }
 
 /** Tries the current arguments, then the earlier ones. A refusal closes the channel, so each attempt needs its own. */
@@ -205,21 +234,14 @@ async function isOlder(model: ChannelModel, queue: QueueSpec): Promise<boolean> 
 
 /** @returns the error, if any */
 async function declaredAlone(model: ChannelModel, queue: QueueSpec): Promise<unknown> {
-  const channel = await openQuietly(model);
   try {
-    await channel.assertQueue(queue.name, asOptions(queue));
-    await closeChannel(channel);
+    await onOwnChannel(model, (channel) =>
+      channel.assertQueue(queue.name, asOptions(queue)),
+    );
     return undefined;
   } catch (error) {
     return mismatch(queue.name, error);
   }
-}
-
-async function openQuietly(model: ChannelModel): Promise<Channel> {
-  const channel = await model.createChannel();
-  // The pending call also gets the reason for a closed channel. Without a listener it would be an uncaught 'error'.
-  channel.on("error", () => {});
-  return channel;
 }
 
 const asOptions = (queue: QueueSpec): Options.AssertQueue => ({

@@ -1,6 +1,6 @@
 import { queuesOf } from "../amqp/topology.ts";
 import type { Backbone } from "../backbone.ts";
-import { allServices } from "../relay/outboxes.ts";
+import { readDatabases } from "../installation/databases.ts";
 import { type QueueDepth, queueDepths } from "./queue-depths.ts";
 
 /** @throws BrokerAwayError */
@@ -16,10 +16,16 @@ export async function allQueues(backbone: Backbone): Promise<{ items: QueueDepth
   return { items: await queueDepths(connection, names, heldMessages) };
 }
 
-/** A service that this node does not know is a consumer if it has a queue for dead letters. */
+/** A service without a release in the record (retired, or on 1.0.0) is a consumer if it has a queue for dead letters. */
 async function consumersOf(backbone: Backbone): Promise<string[]> {
-  const known = new Map(backbone.services().map((one) => [one.service, one.consumes]));
-  const all = (await allServices(backbone)).sort();
+  await backbone.record.refresh();
+  const known = new Map(
+    [...backbone.services(), ...backbone.record.subscribers].map((one) => [
+      one.service,
+      one.consumes,
+    ]),
+  );
+  const all = [...(await readDatabases(backbone)).keys()].sort();
   const others = all.filter((service) => !known.has(service));
   const depths = await queueDepths(
     backbone.connection,

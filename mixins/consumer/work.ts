@@ -23,6 +23,7 @@ import { crashPoint } from "../process/crash-point.ts";
 import { newId } from "../values/ids.ts";
 import type { Candidate } from "./buffer.ts";
 import type { Arrival, EventHandler } from "./handler.ts";
+import { hasHandler, withSkipping } from "./skipped.ts";
 import { withTimeLimit } from "./time-limit.ts";
 
 /** A decoded delivery with its handler. */
@@ -62,7 +63,9 @@ export async function runTransaction<W extends Handled>(
   const abort = new AbortController();
   context.running?.add(abort);
   try {
-    await claimAndHandle(context, works, attempt, abort);
+    await withSkipping(context, works, () =>
+      claimAndHandle(context, works, attempt, abort),
+    );
   } finally {
     context.running?.delete(abort);
   }
@@ -128,7 +131,7 @@ async function transact<W extends Handled>(
     async (session, collected) => {
       const hooks: (() => void)[] = [];
       const now = backbone.clock();
-      const entries = works.map((work) => inboxEntry(service, work, attempt(work), now));
+      const entries = works.map((work) => inboxEntry(context, work, attempt(work), now));
       claim(db, collected, entries);
       if (claims === "first") await bookkeeping("The inbox's claim", collected.send());
       for (const group of groupsOf(effective)) {
@@ -180,11 +183,12 @@ export function groupsOf<
 }
 
 function inboxEntry(
-  consumer: string,
+  context: WorkContext,
   { event, handler, state }: Handled,
   attempt: number,
   at: Date,
 ): InboxEntry {
+  const consumer = context.service;
   return {
     _id: inboxKey(consumer, event.eventId),
     consumer,
@@ -194,6 +198,9 @@ function inboxEntry(
     attempt,
     episode: state.episode,
     result: handler ? "handled" : "ignored",
+    ...(!handler && {
+      reason: hasHandler(context, { event, handler }) ? "condition" : "no handler",
+    }),
   };
 }
 

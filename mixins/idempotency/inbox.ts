@@ -3,7 +3,7 @@
  * delivery gets a duplicate-key error and does nothing. Of two simultaneous deliveries, the second waits for the first
  * (WriteConflict, which the runner tries again).
  */
-import type { Db } from "mongodb";
+import type { Db, Filter } from "mongodb";
 import { isDuplicateKey } from "../errors/failure.ts";
 import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
@@ -20,9 +20,25 @@ export interface InboxEntry {
   /** The attempt that succeeded, 1 to 6. */
   attempt: number;
   episode: number;
-  /** `ignored`: a binding matched, but the service has no handler for this event. */
+  /** `ignored`: a binding matched, but no handler has run. */
   result: "handled" | "ignored";
+  /**
+   * Why it was ignored. `condition`: by the handler's `when`. `in no outbox`: there was no handler, and the relay can't
+   * send it again. Nodes of 1.0.0 give no reason.
+   */
+  reason?: "condition" | "no handler" | "in no outbox" | null;
 }
+
+/** Entries of events that no handler has decided on. */
+export const SKIPPED: Filter<InboxEntry> = {
+  result: "ignored",
+  reason: { $ne: "condition" },
+};
+/** Those of them that the relay may be able to send again. */
+export const RECOVERABLE: Filter<InboxEntry> = {
+  result: "ignored",
+  reason: { $in: [null, "no handler"] },
+};
 
 export const inboxKey = (consumer: string, eventId: string): string =>
   `${consumer}/${eventId}`;

@@ -6,6 +6,7 @@
 import { randomUUID } from "node:crypto";
 import type { Collection, Db, Document, Filter } from "mongodb";
 import type { Tools } from "../contracts/tools.ts";
+import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { BackgroundStore } from "../outbox/store.ts";
@@ -86,6 +87,12 @@ export const untilDone = {
   retryAfter: (failures: number): Retry => backOff(failures, 1_000, 60_000),
   giveUp: () => async () => {},
 };
+
+/** @throws SetupError if the application has a collection with that name */
+export const checkJobsName = (db: Db): Promise<void> =>
+  refuseForeignCollections(db, { [JOBS]: lacking("leasedUntil") }, () =>
+    ownCollection(db, JOBS).indexExists("lane_1_dueAt_1"),
+  );
 
 export async function ensureJobIndexes(db: Db): Promise<void> {
   await ownCollection<JobDoc>(db, JOBS).createIndex({ lane: 1, dueAt: 1 });

@@ -8,6 +8,12 @@ export const METRICS = {
     description:
       "Deliveries by result: handled, duplicate, retried (failed, and waits for its next attempt), postponed (waits for something that is unavailable), dead_lettered, refused.",
   },
+  "consumer.skipped.total": {
+    type: "counter",
+    labels: ["consumer"],
+    description:
+      "Events that a binding has brought, and that no running release of the service has a handler for.",
+  },
   "consumer.foreign.total": {
     type: "counter",
     labels: ["consumer"],

@@ -16,10 +16,14 @@ const CONCERNS = {
   ignoreUndefined: true,
 } as const;
 
+/** MongoDB shows it with every session, which tells the backbone's transactions from those of other code. */
+export const DRIVER_NAME = "moleculer-backbone";
+
 export function createMongoClient(url: string, appName: string): MongoClient {
   return new MongoClient(url, {
     ...mongoFilesOf(url),
     appName,
+    driverInfo: { name: DRIVER_NAME },
     ...CONCERNS,
     retryWrites: true,
     maxPoolSize: 50,

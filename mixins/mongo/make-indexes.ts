@@ -31,11 +31,11 @@ async function changeLives<T extends Document>(
   collection: Collection<T>,
   wanted: readonly IndexDescription[],
 ): Promise<void> {
-  const present = new Map(
-    (await collection.indexes()).map((index) => [patternOf(index.key), index]),
-  );
-  for (const { key, expireAfterSeconds } of wanted) {
-    const index = present.get(patternOf(key));
+  const present = await collection.indexes();
+  for (const { key, name, expireAfterSeconds } of wanted) {
+    const index = present.find((one) =>
+      name ? one.name === name : patternOf(one.key) === patternOf(key),
+    );
     if (
       !index ||
       expireAfterSeconds === undefined ||
@@ -44,7 +44,7 @@ async function changeLives<T extends Document>(
       continue;
     await collection.db.command({
       collMod: collection.collectionName,
-      index: { keyPattern: index.key, expireAfterSeconds },
+      index: { name: index.name, expireAfterSeconds },
     });
   }
 }

@@ -1,9 +1,10 @@
 /**
- * Aborts transactions of dead processes. MongoDB keeps the transaction of a killed process for
+ * Aborts the backbone's transactions of dead processes. MongoDB keeps the transaction of a killed process for
  * `transactionLifetimeLimitSeconds` (60 s), and everybody who needs the same documents would get write conflicts for
  * that long (measured). No additional permission is needed to list and kill one's own sessions.
  */
 import type { MongoClient } from "mongodb";
+import { DRIVER_NAME } from "./client.ts";
 
 /** Longer than any wait in our transactions, so the process must be hanging. Microseconds. */
 const STALE_US = 30_000_000;
@@ -16,20 +17,24 @@ export interface Operation {
   /** A UUID in the driver's form. */
   lsid?: { id: unknown };
   active?: boolean;
+  clientMetadata?: { driver?: { name?: string } };
   transaction?: { timeInactiveMicros?: number };
 }
 
-/** Sessions with an idle transaction whose connection is closed, or that has been idle for too long. */
+/** Sessions of the backbone's clients with an idle transaction whose connection is closed, or that has been idle for too long. */
 export function orphansAmong(operations: readonly Operation[]): { id: unknown }[] {
   const open = new Set(
     operations.flatMap(({ type, connectionId }) => (type === "op" ? [connectionId] : [])),
   );
-  return operations.flatMap(({ type, connectionId, lsid, transaction, active }) => {
-    if (type !== "idleSession" || active || !lsid || !transaction) return [];
-    const isLeft =
-      !open.has(connectionId) || (transaction.timeInactiveMicros ?? 0) > STALE_US;
-    return isLeft ? [{ id: lsid.id }] : [];
-  });
+  return operations.flatMap(
+    ({ type, connectionId, lsid, transaction, active, clientMetadata }) => {
+      if (type !== "idleSession" || active || !lsid || !transaction) return [];
+      if (!clientMetadata?.driver?.name?.includes(DRIVER_NAME)) return [];
+      const isLeft =
+        !open.has(connectionId) || (transaction.timeInactiveMicros ?? 0) > STALE_US;
+      return isLeft ? [{ id: lsid.id }] : [];
+    },
+  );
 }
 
 const lastLook = new WeakMap<MongoClient, number>();

@@ -14,6 +14,7 @@ export {
   queueOf,
   wantsConsumer,
 } from "../amqp/names.ts";
+export { claimQueues } from "../amqp/owner-marks.ts";
 export { type Delivery, Subscription } from "../amqp/subscription.ts";
 export {
   type BindingSpec,
@@ -59,6 +60,8 @@ export {
   questions,
 } from "../dead-letters/questions.ts";
 export { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
+export { readIdentity } from "../installation/identity.ts";
+export { readReleases, retireService } from "../installation/record.ts";
 export type { JobsOfKind } from "../jobs/state.ts";
 export { publishedBefore } from "../outbox/expire.ts";
 export { JOBS, type JobDoc } from "../outbox/job-row.ts";

@@ -5,17 +5,17 @@
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
 import { messageOfError } from "../errors/failure.ts";
+import { readDatabases } from "../installation/databases.ts";
 import { Pause } from "../time/pause.ts";
 import { newId } from "../values/ids.ts";
 import { Lease } from "./lease.ts";
-import { allOutboxes } from "./outboxes.ts";
 import { Tenure, type TenureStatus } from "./tenure.ts";
 
 export interface RelayOptions {
   backbone: Backbone;
   logger: Logger;
   nodeId: string;
-  /** Databases whose `outbox` it publishes. Default: those of all services that any node has announced. */
+  /** Databases whose `outbox` it publishes. Default: those of all services in the record. */
   databases?: readonly string[];
 }
 
@@ -94,7 +94,8 @@ export class Relay {
   }
 
   async #databases(): Promise<readonly string[]> {
-    return this.#options.databases ?? allOutboxes(this.#options.backbone);
+    const { databases, backbone } = this.#options;
+    return databases ?? [...new Set((await readDatabases(backbone)).values())];
   }
 
   /** A tenure has a fixed list of outboxes. The next one sweeps what a new service has written until then. */

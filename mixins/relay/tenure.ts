@@ -21,6 +21,7 @@ import { type Insert, isFromBackup, LivePath } from "./live-path.ts";
 import { Marker } from "./marker.ts";
 import type { MarkedRow } from "./marks-of-database.ts";
 import { type Command, Pipeline } from "./pipeline.ts";
+import { Recovery } from "./recovery.ts";
 import { isRefusedTooLong, Refusals } from "./refusals.ts";
 import { SweepRun } from "./sweep-run.ts";
 import { Horizon, Progress } from "./verified.ts";
@@ -64,6 +65,8 @@ const SAVE_MS = 250;
 const WAITING_MS = 5_000;
 /** Interval for checking whether refused rows are due. */
 const REFUSED_MS = 500;
+/** Interval for declaring the topology again. RabbitMQ tells nobody that a binding, or a queue without a consumer, was deleted. */
+const DECLARE_MS = 60_000;
 /** Maximum wait for confirms and marks at the end of a tenure. Shorter than the lease. */
 const FINISH_MS = 3_000;
 
@@ -76,6 +79,7 @@ export class Tenure {
   readonly #marker: Marker;
   readonly #sweep: SweepRun;
   readonly #expiry: Expiry;
+  readonly #recovery: Recovery;
   readonly #pipeline = new Pipeline<ResumeToken>();
   /** Rows whose result the sweep waits for. */
   readonly #probes = new Map<string, Deferred<Outcome>>();
@@ -145,6 +149,12 @@ export class Tenure {
     );
     this.#backlog = new BacklogMonitor({ client, databases, clock: backbone.clock });
     this.#expiry = new Expiry({ backbone, databases, logger, mayGoOn });
+    this.#recovery = new Recovery({
+      backbone,
+      publisher: this.#publisher,
+      logger,
+      mayGoOn,
+    });
     this.#sweep = new SweepRun({
       client,
       databases,
@@ -170,6 +180,8 @@ export class Tenure {
       setInterval(() => void this.#sweepWhereRefused(), REFUSED_MS),
       setInterval(() => void this.#backlog.look(this.#isUpToDate), WAITING_MS),
       setInterval(() => void this.#expiry.run(), EXPIRY_MS),
+      setInterval(() => void this.#recovery.run(), backbone.settings.relay.sweepMs),
+      setInterval(() => void backbone.connection.repair(), DECLARE_MS),
     ];
     if (this.#options.token === undefined) this.#pipeline.beginAnew();
     try {

@@ -2,6 +2,7 @@
 import type { Service, ServiceSchema } from "moleculer";
 import { Consumer } from "../consumer/consumer.ts";
 import { listExtraDelays } from "../consumer/handler-options.ts";
+import { listHandled } from "../consumer/skipped.ts";
 import { deadLetterActions } from "../dead-letters/actions.ts";
 import { DeadLetterArchiver } from "../dead-letters/archiver.ts";
 import { SetupError } from "../errors/setup-error.ts";
@@ -10,6 +11,7 @@ import { nameOf } from "../schema/checked-action.ts";
 import { handlersOf } from "./consumes.ts";
 import { backboneOf, toolsOf } from "./member.ts";
 import { outboxMixin } from "./outbox-mixin.ts";
+import { startStep } from "./start-step.ts";
 
 export interface ConsumingService extends Service {
   consumer: Consumer;
@@ -40,17 +42,18 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       const contract = backbone.registry.contract(service);
       const consumes = contract?.consumes ?? Object.keys(handlers);
       const extraDelays = listExtraDelays(handlers, backbone.settings.retryDelaysSeconds);
-      if (!contract || extraDelays.length > 0)
-        backbone.declarations.add({ service, consumes, extraDelays });
+      const handles = listHandled(handlers, backbone.registry);
+      backbone.declarations.add({ service, consumes, extraDelays, handles });
       this.consumer = new Consumer({ service, backbone, handlers, tools: toolsOf(this) });
       this.archiver = new DeadLetterArchiver({ service, backbone, logger: this.logger });
     },
     async started(this: ConsumingService) {
       const { declarations, connection } = backboneOf(this);
-      await declarations.catchUp(connection);
+      await startStep(this.broker, () => declarations.catchUp(connection));
       if (this.broker.started) await begin(this);
     },
     async stopped(this: ConsumingService) {
+      backboneOf(this).declarations.leave(nameOf(this));
       await Promise.all([this.consumer.stop(), this.archiver.stop()]);
     },
   });

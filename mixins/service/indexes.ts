@@ -1,5 +1,5 @@
 /** Collections and indexes that the backbone needs in every service's database. Idempotent. */
-import type { Db } from "mongodb";
+import type { Collection, Db, IndexDescription } from "mongodb";
 import {
   ATTEMPTS,
   DEAD_LETTER_AUDIT,
@@ -8,14 +8,45 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { IDEMPOTENCY } from "../idempotency/answer.ts";
 import { INBOX } from "../idempotency/inbox.ts";
+import { dropIndexes } from "../mongo/drop-indexes.ts";
+import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
 import { lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
+import type { Doc } from "../mongo/session-collection.ts";
 import type { Retention } from "../options.ts";
 import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { upgradeOutbox } from "../outbox/upgrade.ts";
 import { ERASED } from "../privacy/erased-people.ts";
 import { DAY_S } from "../time/clock.ts";
+
+/** The names that an application is likely to have. */
+const FOREIGN = {
+  [OUTBOX]: lacking("eventId"),
+  [INBOX]: lacking("consumer"),
+  [ATTEMPTS]: lacking("consumer"),
+  [DEAD_LETTERS]: lacking("fingerprint"),
+  [IDEMPOTENCY]: lacking("hash"),
+};
+
+/** Expires only the documents with a field of ours, in case the application writes to a collection of this name too. */
+const expiry = (field: string, seconds: number): IndexDescription => ({
+  key: { at: 1 },
+  name: "expiry",
+  partialFilterExpression: { [field]: { $exists: true } },
+  expireAfterSeconds: seconds,
+});
+
+/** The index of 1.0.0, which expires every document. */
+async function dropUnfilteredExpiry(collection: Collection<Doc>): Promise<void> {
+  const found = (await collection.indexes()).find(({ name }) => name === "at_1");
+  if (found?.expireAfterSeconds !== undefined && !found.partialFilterExpression)
+    await dropIndexes(collection, ["at_1"]);
+}
+
+/** @throws SetupError if the application has collections with these names */
+export const checkCollectionNames = (db: Db): Promise<void> =>
+  refuseForeignCollections(db, FOREIGN, (exists) => exists(DEAD_LETTER_AUDIT));
 
 export async function ensureBackboneIndexes(
   db: Db,
@@ -45,15 +76,16 @@ export async function ensureBackboneIndexes(
     makeIndexes(ownCollection(db, ERASED), [
       { key: { at: 1 }, expireAfterSeconds: inboxDays * DAY_S },
     ]),
-    makeIndexes(ownCollection(db, IDEMPOTENCY), [
-      { key: { at: 1 }, expireAfterSeconds: DAY_S },
-    ]),
+    makeIndexes(ownCollection(db, IDEMPOTENCY), [expiry("hash", DAY_S)]),
     makeIndexes(ownCollection(db, INBOX), [
-      { key: { at: 1 }, expireAfterSeconds: inboxDays * DAY_S },
+      expiry("consumer", inboxDays * DAY_S),
+      // For the recovery of skipped events.
+      {
+        key: { reason: 1, eventType: 1, at: 1 },
+        partialFilterExpression: { result: "ignored" },
+      },
     ]),
-    makeIndexes(ownCollection(db, ATTEMPTS), [
-      { key: { at: 1 }, expireAfterSeconds: inboxDays * DAY_S },
-    ]),
+    makeIndexes(ownCollection(db, ATTEMPTS), [expiry("consumer", inboxDays * DAY_S)]),
     makeIndexes(ownCollection(db, DEAD_LETTERS), [
       { key: { status: 1, consumer: 1, eventType: 1, _id: 1 } },
       { key: { fingerprint: 1, status: 1 } },
@@ -78,5 +110,10 @@ export async function ensureBackboneIndexes(
       { key: { deadLetterId: 1, at: 1 } },
     ]),
   ]);
+  await Promise.all(
+    [IDEMPOTENCY, INBOX, ATTEMPTS].map((name) =>
+      dropUnfilteredExpiry(ownCollection<Doc>(db, name)),
+    ),
+  );
   await upgradeOutbox(db);
 }

@@ -14,11 +14,12 @@ import type { BackboneOptions } from "../options.ts";
 import { middlewareOf, serviceOf } from "../process/moleculer.ts";
 import { settingsOf } from "../settings.ts";
 import { partOf } from "../values/part-of.ts";
+import { enterInstallation } from "./enter-installation.ts";
 import { withIdempotency } from "./idempotency-mixin.ts";
 import { scopeKeys } from "./key-scope.ts";
 import { relayMixin } from "./relay-mixin.ts";
 import { inScope, needsScope } from "./scope.ts";
-import { beginStart, endStart } from "./start-step.ts";
+import { beginStart, endStart, startStep } from "./start-step.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
 
@@ -72,8 +73,9 @@ export function backbone(options: BackboneOptions): Middleware {
 }
 
 async function connect(broker: ServiceBroker, signal: AbortSignal): Promise<void> {
-  const { client, connection, consuming, metrics, settings } = broker.backbone;
+  const { client, connection, consuming, metrics, record, settings } = broker.backbone;
   await waitForMongo(client, broker.getLogger("MONGO"), signal);
+  await startStep(broker, () => enterInstallation(broker.backbone));
   // Transactions left open by an earlier process of this node would block jobs and requests.
   await endOrphans(client);
   if (settings.hasAmqp) {
@@ -83,11 +85,13 @@ async function connect(broker: ServiceBroker, signal: AbortSignal): Promise<void
     }
   }
   signal.throwIfAborted();
+  if (settings.hasAmqp) record.start();
   metrics.start();
 }
 
 async function disconnect({ backbone }: ServiceBroker): Promise<void> {
   backbone.metrics.stop();
+  backbone.record.stop();
   await backbone.consuming.stop();
   await backbone.connection.stop();
   await backbone.client.close();

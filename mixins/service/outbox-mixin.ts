@@ -1,12 +1,13 @@
 /** `outboxMixin()`: a database of its own for a service, with transactions that publish events. */
 import type { Context, Service, ServiceSchema } from "moleculer";
 import { SetupError } from "../errors/setup-error.ts";
+import { recordDatabase } from "../installation/databases.ts";
 import { registerKinds } from "../outbox/job-kinds.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { mixinOf } from "../process/moleculer.ts";
-import { announce } from "../relay/outboxes.ts";
 import { nameOf } from "../schema/checked-action.ts";
 import { partOf } from "../values/part-of.ts";
+import { checkCollections } from "./enter-installation.ts";
 import { storeOf } from "./idempotency-mixin.ts";
 import { ensureBackboneIndexes } from "./indexes.ts";
 import { backboneOf } from "./member.ts";
@@ -32,6 +33,8 @@ export interface OutboxMethods {
 /** Ends the samples of a started service. A mixin that is reached twice runs twice, but starts once. */
 const running = new WeakMap<Service, () => void>();
 
+const created = new WeakSet<Service>();
+
 export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema> {
   const { entity, ...others } = options;
   if (
@@ -55,8 +58,10 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
       },
     },
     created(this: Service) {
-      const { declarations } = backboneOf(this);
+      const { declarations, startChecks } = backboneOf(this);
       checkService(this);
+      if (!created.has(this)) startChecks.push(() => checkCollections(this));
+      created.add(this);
       const service = nameOf(this);
       if (!declarations.services.some((known) => known.service === service))
         declarations.add({ service, consumes: [] });
@@ -66,12 +71,13 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
       const backbone = backboneOf(this);
       const service = nameOf(this);
       await startStep(this.broker, async () => {
+        await checkCollections(this);
+        await recordDatabase(backbone, service);
         await ensureBackboneIndexes(
           backbone.database(service),
           backbone.settings.retention,
         );
         await registerKinds(backbone.database(service), service);
-        await announce(backbone, service);
       });
       const consumes = backbone
         .services()

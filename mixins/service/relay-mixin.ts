@@ -1,9 +1,13 @@
 /** `relayMixin()`: the relay as a service, with its state for operators. */
 import type { Service, ServiceSchema } from "moleculer";
+import Type from "typebox";
 import { allQueues } from "../cluster/queues.ts";
+import { readDatabases } from "../installation/databases.ts";
+import { retireService } from "../installation/record.ts";
 import type { Metrics } from "../metrics/metrics.ts";
 import { mixinOf } from "../process/moleculer.ts";
 import { Relay, type RelayStatus } from "../relay/relay.ts";
+import { checkedAction } from "../schema/checked-action.ts";
 import { backboneOf } from "./member.ts";
 
 interface RelayService extends Service {
@@ -39,6 +43,30 @@ export const relayMixin = (): Partial<ServiceSchema> =>
           return allQueues(this.broker.backbone);
         },
       },
+      installation: {
+        visibility: "public",
+        async handler(this: RelayService) {
+          const { backbone } = this.broker;
+          await backbone.record.refresh();
+          const items = [...(await readDatabases(backbone))].map(
+            ([service, database]) => ({
+              service,
+              database,
+              releases: backbone.record.releases.filter((one) => one.service === service),
+            }),
+          );
+          return { items };
+        },
+      },
+      retire: checkedAction(
+        Type.Object({ service: Type.String() }),
+        async ({ self, params }) => ({
+          retired: await retireService(
+            backboneOf(self).database("relay"),
+            params.service,
+          ),
+        }),
+      ),
       sweep: {
         visibility: "public",
         handler(this: RelayService) {

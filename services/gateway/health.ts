@@ -45,7 +45,25 @@ export async function readiness(
     relay,
     services: serviceStates(broker),
   };
-  return { status: verdict(dependencies, stopping), dependencies };
+  const status = verdict(dependencies, stopping);
+  // This gateway has no routes to them, so they do not decide its status.
+  dependencies.services = { ...recordedStates(backbone), ...dependencies.services };
+  return { status, dependencies };
+}
+
+/** The consumers in the record that this node has no contract for, such as those of a later release. */
+function recordedStates({
+  record,
+  registry,
+}: Backbone): Readiness["dependencies"]["services"] {
+  const others = record.releases.filter(
+    ({ service, handles }) => handles && !registry.contract(service),
+  );
+  const isUp = (name: string): boolean =>
+    others.some(({ service, isRunning }) => service === name && isRunning);
+  return Object.fromEntries(
+    others.map(({ service }) => [service, { state: isUp(service) ? "up" : "down" }]),
+  );
 }
 
 export function verdict(

@@ -1,5 +1,5 @@
 import type { Service, ServiceSchema } from "moleculer";
-import { queueDepths, topologyOf } from "#backbone/operations";
+import { queueDepths } from "#backbone/operations";
 import { mixinOf } from "#backbone/support";
 import type { DepsOf } from "#shared/contract";
 import { domain } from "#shared/domain/domain";
@@ -36,11 +36,8 @@ const service = domain(ops, {
 /** Internal action that asks the broker, whichever services are running. */
 const askQueueDepths = {
   handler(this: Service) {
-    const { connection, registry, heldMessages } = this.broker.backbone;
-    const names = [
-      ...topologyOf(registry).queues.map((queue) => queue.name),
-      ...(this as OpsService).deps.teams.queues,
-    ];
+    const { connection, declarations, heldMessages } = this.broker.backbone;
+    const names = [...declarations.queues, ...(this as OpsService).deps.teams.queues];
     return queueDepths(connection, names, heldMessages);
   },
 };

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
+import { DRIVER_NAME } from "../../mixins/mongo/client.ts";
 import { type Operation, orphansAmong } from "../../mixins/mongo/orphans.ts";
 
 const idle = (id: string, connectionId: number, inactiveMs: number): Operation => ({
@@ -6,6 +7,7 @@ const idle = (id: string, connectionId: number, inactiveMs: number): Operation =
   connectionId,
   lsid: { id },
   active: false,
+  clientMetadata: { driver: { name: `nodejs|${DRIVER_NAME}` } },
   transaction: { timeInactiveMicros: inactiveMs * 1_000 },
 });
 const connection = (connectionId: number): Operation => ({ type: "op", connectionId });
@@ -19,6 +21,11 @@ describe("orphansAmong", () => {
       idle("hung", 1, 31_000),
     ];
     expect(orphansAmong(operations)).toEqual([{ id: "dead" }, { id: "hung" }]);
+  });
+
+  it("leaves the transactions of other code alone", () => {
+    const clientMetadata = { driver: { name: "nodejs" } };
+    expect(orphansAmong([{ ...idle("theirs", 2, 45_000), clientMetadata }])).toEqual([]);
   });
 
   it("leaves sessions without a transaction, and running operations, alone", () => {

@@ -11,6 +11,8 @@ import { signal } from "./signals.ts";
 
 export interface NodeOptions {
   services: readonly string[];
+  /** The file to run. Default: `probe/node.ts`. */
+  program?: string;
   /**
    * A crash point from `mixins/process/crash-point.ts`; append `:n` to crash on the nth pass. Applies to the first start
    * only.
@@ -87,7 +89,7 @@ export class FaultNode {
     // The port is reused, so that clients can reconnect.
     this.#port ||= await randomPort();
     this.#metricsPort = await randomPort();
-    const { services, env } = this.#options;
+    const { services, env, program = "proof/faults/probe/node.ts" } = this.#options;
     const settings = {
       ...this.#env,
       SERVICES: services.join(","),
@@ -100,7 +102,7 @@ export class FaultNode {
     if (this.#ended) return;
     const child = spawn(
       process.execPath,
-      ["--disable-warning=ExperimentalWarning", "proof/faults/probe/node.ts"],
+      ["--disable-warning=ExperimentalWarning", program],
       {
         cwd: ROOT,
         env: {

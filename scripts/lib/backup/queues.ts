@@ -1,7 +1,15 @@
 /** Checks RabbitMQ for running consumers, and removes messages that are newer than the backup. */
 import { type Channel, type ChannelModel, connect } from "amqplib";
-import { PARKED_QUEUE, queueOf, queuesOf } from "#backbone/operations";
+import type { Db } from "mongodb";
+import {
+  claimQueues,
+  PARKED_QUEUE,
+  queueOf,
+  queuesOf,
+  readIdentity,
+} from "#backbone/operations";
 import { amqpUrls, tlsFilesOf } from "#backbone/support";
+import { contracts } from "../../../services/contracts.ts";
 
 const TIMEOUT_MS = 5_000;
 
@@ -18,6 +26,23 @@ export const consumedAmong = (
       if (state && state.consumerCount > 0) found.push(service);
     }
     return found;
+  });
+
+/** A restore of a copy must not empty the queues of the original. @throws SetupError */
+export const claimForRestore = (
+  amqpUrl: string,
+  relayDb: Db,
+  takeOver: boolean,
+): Promise<unknown> =>
+  connected(amqpUrl, async (connection) => {
+    const queues = contracts.flatMap(({ service, consumes }) =>
+      consumes.length > 0 ? queueOf(service) : [],
+    );
+    return claimQueues(connection, {
+      owner: (await readIdentity(relayDb)).name,
+      queues,
+      takeOver,
+    });
   });
 
 /** Empties all queues of these services: events, retries, unarchived dead letters. @returns the number of messages */

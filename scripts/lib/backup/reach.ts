@@ -31,7 +31,13 @@ export interface Reached {
 
 /** Only the necessary settings, because the command may run without those of a node. */
 function settingsOf(): Pick<Env, "DB_PREFIX" | "DATA_DIR"> {
-  intoEnvironment(WORK_DIR, ["DB_PREFIX", "DATA_DIR", "MONGO_URL", "AMQP_URL"]);
+  intoEnvironment(WORK_DIR, [
+    "DB_PREFIX",
+    "DATA_DIR",
+    "MONGO_URL",
+    "AMQP_URL",
+    "TAKE_OVER_QUEUES",
+  ]);
   const { DB_PREFIX, DATA_DIR } = process.env;
   return readEnv({ DB_PREFIX, DATA_DIR });
 }

@@ -3,7 +3,7 @@ import type { Context, Middleware, ServiceBroker } from "moleculer";
 import { type BackboneOptions, backbone, type Retention } from "#backbone";
 import type { Clock } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
-import { armCrashPoint, middlewareOf, orderedFault, startStep } from "#backbone/support";
+import { armCrashPoint, middlewareOf, orderedFault } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { metricOptionsOf, REQUESTS_OF_PEOPLE } from "#shared/metrics/app-metrics";
 import { serveClassicMetrics } from "#shared/metrics/classic/serve";
@@ -75,6 +75,7 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
     name: "Application",
     created({ backbone }: ServiceBroker) {
       backbone.env = env;
+      backbone.startChecks.push(() => refuseHalfRestored(backbone.client, env.DB_PREFIX));
       minutes = new MinuteKeeper(
         metrics,
         backbone.database("ops"),
@@ -82,9 +83,7 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
         REQUESTS_OF_PEOPLE,
       );
     },
-    async starting(broker: ServiceBroker) {
-      const { client } = broker.backbone;
-      await startStep(broker, () => refuseHalfRestored(client, env.DB_PREFIX));
+    async starting() {
       minutes?.start();
     },
     async stopped() {
@@ -103,6 +102,7 @@ export function backboneOptions({ env, registry, clock }: NodeOptions): Backbone
     amqpUrl: env.AMQP_URL,
     managementUrl: env.RABBITMQ_MANAGEMENT_URL,
     database: (service) => `${env.DB_PREFIX}_${service}`,
+    takeOverQueues: env.TAKE_OVER_QUEUES,
     prefetch: env.CONSUMER_PREFETCH,
     ordered: env.ORDERED_SERVICES,
     retention: retentionOf(env),

@@ -210,6 +210,10 @@ export const SETTINGS = {
       "Must be the same on all nodes. How to change it: docs/scaling.md.",
     ],
   },
+  TAKE_OVER_QUEUES: {
+    read: flag(false),
+    help: "Take the queues of another installation if nobody consumes them. Set it for one start or restore, after the data has moved to other servers or another DB_PREFIX.",
+  },
   TRUST_PROXY: {
     read: flag(false),
     begins: true,

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
+import { MongoClient } from "mongodb";
 import { PARKED_QUEUE, queuesOf, topologyOf } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import { backboneMiddlewares } from "#shared/node/backbone";
@@ -16,13 +17,17 @@ import { contracts } from "../../../services/contracts.ts";
 import { readEnv } from "../../../services/settings.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const { vhost, bare, channel } = await setUp(async (defer) => {
+const { vhost, bare, channel, releases } = await setUp(async (defer) => {
   const vhost = await createVhost();
   defer(() => vhost.dispose());
   const bare = await amqp.connect(vhost.amqpUrl);
   defer(() => bare.close());
   const channel = await bare.createConfirmChannel();
-  return { vhost, bare, channel };
+  const client = new MongoClient(testServers().mongoUrl);
+  defer(() => client.close());
+  const releases = client.db(`${vhost.name}_relay`).collection("service_releases");
+  defer(() => releases.db.dropDatabase());
+  return { vhost, bare, channel, releases };
 });
 
 describe("the topology", () => {
@@ -85,18 +90,29 @@ describe("the topology", () => {
     const bound = [
       ["parcels.q", "ticket.created"],
       ["search.q", "post.vanished"],
+      ["search.q", "post.promised"],
       ["gone.q", "#"],
       ["reports.q", "post.*"],
     ] as const;
     for (const [queue, pattern] of bound)
       await channel.bindQueue(queue, "app.events", pattern);
+    await releases.insertMany([
+      {
+        service: "search",
+        consumes: ["post.promised"],
+        runsUntil: new Date("2100-01-01"),
+      },
+      { service: "gone", consumes: ["#"], runsUntil: new Date(0) },
+    ]);
     const shown = await bindings();
+    expect(shown).not.toContain("post.promised");
     expect(shown).toContain(
       "search.q <- post.vanished: not in the contracts of this version",
     );
     expect(shown).toContain("gone.q: this version's services do not consume it");
     expect(shown).not.toContain("reports");
     await bindings("--remove");
+    expect(await releases.distinct("service")).toEqual(["search"]);
     expect(await bindings()).not.toContain("post.vanished");
     const left: {
       destination: string;
@@ -123,6 +139,8 @@ describe("the topology", () => {
       ...process.env,
       RABBITMQ_ROOT_URL_FILE: file,
       EVENTS_VHOST: vhost.name,
+      MONGO_URL: testServers().mongoUrl,
+      DB_PREFIX: vhost.name,
     };
     const { stdout } = await promisify(execFile)(
       process.execPath,

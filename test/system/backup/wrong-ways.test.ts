@@ -14,6 +14,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
 import { connect } from "amqplib";
 import { MongoClient } from "mongodb";
+import { claimQueues } from "#backbone/operations";
 import { refuseHalfRestored, unfinishedRestores } from "#shared/mongo/unfinished-restore";
 import { begin, type Done, operate } from "../../../proof/world/operate.ts";
 import { createVhost, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
@@ -107,6 +108,29 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     expect(read(later)).toThrow(/has format 2, but this version supports only up to 1/);
     const outside = text.replace("ai/things", "../things");
     expect(read(outside)).toThrow(/manifest\.json can't be read/);
+  });
+
+  it("a copy is not restored onto the queues of the original, unless it takes them over", async () => {
+    const { amqpUrl: AMQP_URL, dispose } = await createVhost();
+    const connection = await connect(AMQP_URL);
+    try {
+      await claimQueues(connection, {
+        owner: "original",
+        queues: ["ai.q"],
+        takeOver: false,
+      });
+      const args = ["--from", to, "--replace"];
+      const attempt = (more = {}) =>
+        begin({ ...settings(), AMQP_URL, ...more }, "restore", args).done;
+      expectClear(
+        await attempt(),
+        /belong to another installation; nothing was restored/,
+      );
+      expect(await attempt({ TAKE_OVER_QUEUES: "true" })).toMatchObject({ code: 0 });
+    } finally {
+      await connection.close();
+      await dispose();
+    }
   });
 
   it("a backup of another version", async () => {

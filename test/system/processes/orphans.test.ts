@@ -7,10 +7,10 @@ import { createMongoClient } from "../../../mixins/mongo/client.ts";
 import { withTransaction } from "../../../mixins/mongo/transaction.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 
-const DRIVER = fileURLToPath(import.meta.resolve("mongodb"));
+const CLIENT = fileURLToPath(new URL("../../../mixins/mongo/client.ts", import.meta.url));
 const DYING = `
-  const { MongoClient } = (await import(process.argv[1])).default;
-  const client = new MongoClient(process.argv[2]);
+  const { createMongoClient } = await import(process.argv[1]);
+  const client = createMongoClient(process.argv[2], "dying");
   const session = client.startSession();
   session.startTransaction();
   await client.db(process.argv[3]).collection("things").insertOne({ _id: "held" }, { session });
@@ -33,7 +33,7 @@ describe("a transaction whose process was killed", () => {
       "--input-type=module",
       "-e",
       DYING,
-      DRIVER,
+      CLIENT,
       mongoUrl,
       database,
     ]);

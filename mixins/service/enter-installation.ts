@@ -1,0 +1,46 @@
+/** What a node checks and records before it connects to RabbitMQ. */
+
+import type { Service } from "moleculer";
+import type { Backbone } from "../backbone.ts";
+import { SERVICES } from "../installation/databases.ts";
+import { readIdentity, saveIdentity } from "../installation/identity.ts";
+import { checkJobsName } from "../jobs/job.ts";
+import { JobRunner } from "../jobs/runner.ts";
+import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
+import { OUTBOX } from "../outbox/row.ts";
+import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
+import { nameOf } from "../schema/checked-action.ts";
+import { partOf } from "../values/part-of.ts";
+import { checkCollectionNames } from "./indexes.ts";
+import { backboneOf } from "./member.ts";
+
+const FOREIGN = {
+  [SERVICES]: { ...lacking("home"), $jsonSchema: { minProperties: 2 } },
+  [OUTBOX]: lacking("eventId"),
+  leases: lacking("epoch"),
+};
+
+/**
+ * Runs before the node marks any queue, because the remedy changes the installation's name; and at the start of the service,
+ * which may have been created later.
+ * @throws SetupError
+ */
+export async function checkCollections(service: Service): Promise<void> {
+  const db = backboneOf(service).database(nameOf(service));
+  await checkCollectionNames(db);
+  if (partOf(service, "jobs") instanceof JobRunner) await checkJobsName(db);
+}
+
+/** @throws SetupError */
+export async function enterInstallation(backbone: Backbone): Promise<void> {
+  for (const check of backbone.startChecks) await check();
+  const db = backbone.database("relay");
+  const hasLease = async (): Promise<boolean> =>
+    (await ownCollection<LeaseDoc>(db, "leases").findOne({ _id: LEASE_ID })) !== null;
+  await refuseForeignCollections(db, FOREIGN, hasLease);
+  if (!backbone.settings.hasAmqp) return;
+  const identity = await readIdentity(db);
+  await saveIdentity(db, identity);
+  backbone.declarations.begin(identity.name);
+}

@@ -1,0 +1,161 @@
+/** The record of the installation: databases, topology, the owner of the queues, and what is not the library's. */
+import { describe, expect, it } from "@jest/globals";
+import amqp from "amqplib";
+import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const ground = await setUp(libraryGround);
+const defer = deferPerTest();
+const { database } = ground.options;
+const db = (name) => ground.client.db(database(name));
+const orders = () => ({ name: "orders", mixins: [outboxMixin()] });
+const consumer = (name) => ({
+  name,
+  mixins: [consumerMixin()],
+  consumes: {
+    "order.placed": ({ payload }, tx) => tx.collection("effects").insertOne(payload),
+  },
+});
+const inWebshop = (name) => database(name === "orders" ? "webshop" : name);
+const inCopy = (name) => database(`copy_${name}`);
+
+const relay = await ground.start([]);
+const shipping = await ground.start([consumer("shipping")], { relay: false });
+const shop = await ground.start([orders()], { relay: false, database: inWebshop });
+const place = (n) =>
+  shop
+    .getLocalService("orders")
+    .transaction(null, async (tx) => tx.publish("order.placed", { n }));
+const effect = (service, n) =>
+  waitFor(() => db(service).collection("effects").findOne({ n }), {
+    message: `effect ${n} of ${service}`,
+  });
+
+describe("a service's database", () => {
+  it("is relayed under the name that its own node gives it", async () => {
+    await place(1);
+    expect(await effect("shipping", 1)).toMatchObject({ n: 1 });
+  });
+
+  it("must be the same on all its nodes", async () => {
+    await expect(ground.start([orders()], { relay: false })).rejects.toThrow(
+      /orders has the database \w+_webshop.*Remedy/,
+    );
+  });
+});
+
+describe("a deleted exchange and queue", () => {
+  it("are declared again for a service that is down, until it is retired", async () => {
+    const mail = await ground.start([consumer("mail")], { relay: false });
+    const retire = () => relay.call("relay.retire", { service: "mail" });
+    await expect(retire()).rejects.toThrow("still runs mail");
+    await mail.stop();
+    await db("relay")
+      .collection("service_releases")
+      .updateMany({ service: "mail" }, { $set: { runsUntil: new Date(0) } });
+    const connection = await amqp.connect(ground.options.amqpUrl);
+    defer(() => connection.close());
+    const channel = await connection.createChannel();
+    await channel.deleteQueue("mail.q");
+    await channel.deleteExchange("app.events");
+    await place(2);
+    await effect("shipping", 2);
+    await waitFor(() => channel.get("mail.q", { noAck: true }), {
+      message: "the event in mail.q",
+    });
+
+    expect(await retire()).toEqual({ retired: true });
+    await channel.deleteQueue("mail.q");
+    await relay.backbone.connection.repair();
+    channel.on("error", () => {});
+    await expect(channel.checkQueue("mail.q")).rejects.toThrow("404");
+  });
+});
+
+describe("a second installation on the vhost", () => {
+  const refused =
+    /shipping\.q belongs to another installation \(\w+_relay-\w{8}\).*queuePrefix/;
+
+  it("is refused the queues of the first, even by force while that consumes", async () => {
+    for (const takeOverQueues of [false, true])
+      await expect(
+        ground.start([consumer("shipping")], { database: inCopy, takeOverQueues }),
+      ).rejects.toThrow(refused);
+  });
+
+  it("is refused the record of the first", async () => {
+    await expect(ground.start([], { queuePrefix: "trial." })).rejects.toThrow(
+      "runs with the exchange app.events",
+    );
+  });
+
+  it("that is a restored copy neither publishes to the original nor reads its outboxes", async () => {
+    for (const coll of ["services", "service_releases", "installation_identity"])
+      await db("relay")
+        .collection(coll)
+        .aggregate([{ $out: { db: inCopy("relay"), coll } }])
+        .toArray();
+    await expect(ground.start([], { database: inCopy })).rejects.toThrow(refused);
+    const copy = await ground.start([], { database: inCopy, queuePrefix: "copy." });
+    defer(() => copy.stop());
+    const { items }: { items: object[] } = await copy.call("relay.installation");
+    expect(items).toContainEqual({
+      service: "orders",
+      database: inCopy("orders"),
+      releases: [],
+    });
+  });
+
+  it("takes the queues over only when it is told to; a restore in place keeps them", async () => {
+    await Promise.all([relay, shop, shipping].map((node) => node.stop()));
+    await db("relay").dropDatabase();
+    await (await ground.start([consumer("shipping")])).stop();
+    const moved = (more) =>
+      ground.start([consumer("shipping")], { database: inCopy, ...more });
+    await expect(moved({})).rejects.toThrow(refused);
+    await (await moved({ takeOverQueues: true })).stop();
+    await expect(ground.start([consumer("shipping")])).rejects.toThrow("copy_relay");
+  });
+});
+
+describe("an application's own collection", () => {
+  const startIn = (name) =>
+    ground.start([{ name: "school", mixins: [jobsMixin({ kinds: [] })] }], {
+      amqpUrl: false,
+      database: () => database(name),
+    });
+
+  it.each(["inbox", "attempts", "jobs", "services"])(
+    "named %s ends the start, and stays as it is",
+    async (name) => {
+      const own = db(name).collection(name);
+      await own.insertOne({ pupil: "Ida", at: new Date(0) });
+      await expect(startIn(name)).rejects.toThrow(
+        `needs: ${name}. Remedy: give backbone() a collectionPrefix`,
+      );
+      expect([await own.countDocuments(), (await own.indexes()).length]).toEqual([1, 1]);
+    },
+  );
+
+  it("is left alone with the prefix that the refusal asks for", async () => {
+    await db("club").collection("inbox").insertOne({ member: "Ida" });
+    const start = (more) =>
+      ground.start([consumer("club")], { database: () => database("club"), ...more });
+    await expect(start({})).rejects.toThrow("collectionPrefix");
+    await start({ collectionPrefix: "backbone_" });
+    expect(await db("club").collection("inbox").indexes()).toHaveLength(1);
+  });
+
+  it("loses the expiry that 1.0.0 has put on all its rows", async () => {
+    const inbox = db("earlier").collection("inbox");
+    await db("earlier").createCollection("dead_letter_audit");
+    await inbox.createIndex({ at: 1 }, { expireAfterSeconds: 86_400 });
+    await inbox.insertOne({ pupil: "Ida", at: new Date() });
+    await startIn("earlier");
+    expect(
+      (await inbox.indexes()).filter((index) => index.expireAfterSeconds),
+    ).toMatchObject([{ partialFilterExpression: { consumer: { $exists: true } } }]);
+  });
+});

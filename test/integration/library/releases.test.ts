@@ -1,0 +1,100 @@
+/** Releases of one service that differ in their handlers. */
+import { describe, expect, it } from "@jest/globals";
+import { consumerMixin, outboxMixin } from "#backbone";
+import { HOUR_MS, newId } from "#backbone/basics";
+import type { InboxEntry } from "#backbone/operations";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const ground = await setUp(libraryGround);
+const db = (name) => ground.client.db(ground.options.database(name));
+const inbox = db("shipping").collection<InboxEntry>("inbox");
+const note = ({ eventId }, tx) => tx.collection("effects").insertOne({ eventId });
+const release = (version, consumes) =>
+  ground.start([{ name: "shipping", version, mixins: [consumerMixin()], consumes }], {
+    relay: false,
+    relayOptions: {},
+  });
+const startSecond = () =>
+  release(2, {
+    "order.placed": note,
+    "refund.*": { handle: note, when: ({ isTest }) => !isTest },
+  });
+
+const shop = await ground.start([{ name: "orders", mixins: [outboxMixin()] }], {
+  relayOptions: { sweepMs: 500 },
+});
+const first = await release(1, { "order.placed": note });
+let second = await startSecond();
+
+const refund = (payload = {}): Promise<string> =>
+  shop
+    .getLocalService("orders")
+    .transaction(null, async (tx) => tx.publish("refund.issued", payload));
+const entry = (eventId, fields) =>
+  waitFor(() => inbox.findOne({ eventId, ...fields }), {
+    message: JSON.stringify(fields),
+  });
+const countEffects = async (eventId) =>
+  (await ground.all("shipping", "effects", { eventId })).length;
+
+async function endSecond(): Promise<void> {
+  await second.stop();
+  await db("relay")
+    .collection("service_releases")
+    .updateMany(
+      { handles: "refund.*" },
+      { $set: { runsUntil: new Date(Date.now() - HOUR_MS) } },
+    );
+}
+
+describe("an event that only one release handles", () => {
+  it("takes effect once while both run, and costs no attempt", async () => {
+    const eventIds = await Promise.all(Array.from({ length: 12 }, () => refund()));
+    for (const eventId of eventIds) await entry(eventId, {});
+    expect(await inbox.countDocuments({ result: "handled", attempt: 1 })).toBe(12);
+    expect(await ground.all("shipping", "effects")).toHaveLength(12);
+  });
+
+  it("is skipped while that release is down, or by a node of 1.0.0, and recovered", async () => {
+    await endSecond();
+    const [plain, byEarlier, unselected] = [
+      await refund(),
+      await refund(),
+      await refund({ isTest: true }),
+    ];
+    for (const eventId of [plain, unselected])
+      await entry(eventId, { reason: "no handler" });
+    const skipped = await entry(byEarlier, { reason: "no handler" });
+    await inbox.updateOne({ eventId: byEarlier }, { $unset: { reason: 1 } });
+    const foreign = newId();
+    await inbox.insertOne({ ...skipped, _id: `shipping/${foreign}`, eventId: foreign });
+
+    second = await startSecond();
+    await shop.backbone.record.refresh();
+    for (const eventId of [plain, byEarlier]) await entry(eventId, { result: "handled" });
+    await entry(unselected, { reason: "condition" });
+    await entry(foreign, { reason: "in no outbox" });
+    expect(await Promise.all([plain, byEarlier, unselected].map(countEffects))).toEqual([
+      1, 1, 0,
+    ]);
+  });
+
+  it("takes effect at a replay if it was skipped before the handler existed", async () => {
+    await endSecond();
+    await shop.backbone.record.refresh();
+    const eventId = await refund();
+    await entry(eventId, { reason: "no handler" });
+    const from = new Date(Date.now() - HOUR_MS);
+    await inbox.updateOne({ eventId }, { $set: { at: from } });
+    await first.stop();
+    second = await startSecond();
+    await shop.call("orders.republishOutbox", {
+      from: from.toISOString(),
+      to: new Date().toISOString(),
+    });
+    await entry(eventId, { result: "handled" });
+    expect(await ground.all("shipping", "effects")).toHaveLength(15);
+  });
+});

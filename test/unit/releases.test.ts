@@ -1,0 +1,54 @@
+import { describe, expect, it } from "@jest/globals";
+import {
+  findHandled,
+  mergeReleases,
+  type Release,
+} from "../../mixins/installation/releases.ts";
+
+const release = (since: number, fields: Partial<Release>): Release => ({
+  _id: String(since),
+  service: "mail",
+  home: "app_relay",
+  exchange: "app.events",
+  queuePrefix: "",
+  consumes: [],
+  since: new Date(since),
+  runsUntil: new Date(since),
+  isRunning: true,
+  ...fields,
+});
+
+describe("the bindings of a service", () => {
+  const stopped = [1, 95, 100].map((at) =>
+    release(at, { consumes: [`at.${at}`], isRunning: false }),
+  );
+
+  it("are those of its running releases", () => {
+    const running = release(101, { consumes: ["new"] });
+    expect(mergeReleases([...stopped, running], 10)).toMatchObject([
+      { consumes: ["new"] },
+    ]);
+  });
+
+  it("are those of its last releases while it is down", () => {
+    expect(mergeReleases(stopped, 10)).toMatchObject([{ consumes: ["at.95", "at.100"] }]);
+  });
+});
+
+describe("an event is wanted", () => {
+  const handling = release(9, { consumes: ["a"], handles: ["a"] });
+  it.each<[string, Partial<Release>, number]>([
+    ["since a node with the new contract has bound it", { consumes: ["a"] }, 1],
+    ["since an earlier release has handled it", { handles: ["a"], isRunning: false }, 1],
+    [
+      "since its handler, if it was bound without one",
+      { consumes: ["a"], handles: [] },
+      9,
+    ],
+    ["since its handler, if a wildcard has brought it", { consumes: ["#"] }, 9],
+  ])("%s", (_, earlier, since) => {
+    expect(findHandled([release(1, earlier), handling], "mail")).toEqual(
+      new Map([["a", new Date(since)]]),
+    );
+  });
+});
