@@ -1,4 +1,5 @@
 /** The month's work in order, and how far each step is. */
+
 import type { VNode } from "preact";
 import type { BillingSettings } from "../api/api.ts";
 import { type Loadable, useApi } from "../api/hooks.ts";
@@ -9,6 +10,7 @@ import { Spinner } from "../ui/button.tsx";
 import { Badge, Row, Rows } from "../ui/page.tsx";
 import { endOfLastMonth, periodName } from "./calendar.ts";
 import { Frame } from "./frame.tsx";
+import { t as linking } from "./payers/link-words.ts";
 import { t as fields } from "./settings/words.ts";
 import { steps, t } from "./words.ts";
 
@@ -30,6 +32,7 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
   });
   const debtors = useApi("/buildings/{id}/debtors", { path });
   const periods = useApi("/buildings/{id}/periods", latest);
+  const links = useApi("/buildings/{id}/payer-links", { path }).data?.items ?? [];
   const missing = (["ownerName", "country", "iban", "currency"] as const).filter(
     (name) => !settings[name],
   );
@@ -42,6 +45,13 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
             {t.toSettings}
           </a>
         </div>
+      )}
+      {links.length > 0 && (
+        <p class="alert alert-warning">
+          <a class="alert-link" href="/app/money/payers">
+            {linking.toCheck(links.length)}
+          </a>
+        </p>
       )}
       <Rows>
         <Step name="fees" from={runs}>

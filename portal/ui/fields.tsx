@@ -132,6 +132,7 @@ export function Check(props: {
   type?: "checkbox" | "radio";
   initial?: boolean | undefined;
   required?: boolean;
+  disabled?: boolean;
   onChange?: (isTicked: boolean) => void;
 }): VNode {
   const id = useId();
@@ -145,6 +146,7 @@ export function Check(props: {
         value={props.value ?? "on"}
         defaultChecked={props.initial}
         required={props.required}
+        disabled={props.disabled}
         onChange={({ currentTarget }) => props.onChange?.(currentTarget.checked)}
       />
       <label class="form-check-label" for={id}>

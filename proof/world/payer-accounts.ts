@@ -79,13 +79,19 @@ function balanceFaults({
       ...earlier.map((one) => [one, _id] as const),
     ]),
   );
+  const added = new Map(
+    accounts.flatMap(({ _id, addedPostings = [] }) =>
+      addedPostings.map((one) => [one, _id] as const),
+    ),
+  );
   const onAccount = new Set(invoices.map(({ subject }) => subject.id));
   const sums = new Sums();
-  for (const { account, buildingId, subject, cause, currency, amount } of postings) {
+  for (const { _id, account, buildingId, subject, cause, currency, amount } of postings) {
     const isSale =
       ["booking", "quote"].includes(subject.type) && !onAccount.has(subject.id);
     if (!account.startsWith("receivable:") || isSale) continue;
-    const owner = owners.get(subject.id) ?? owners.get(`${buildingId}/${account}`);
+    const owner =
+      added.get(_id) ?? owners.get(subject.id) ?? owners.get(`${buildingId}/${account}`);
     sums.add(`${owner ?? `nobody (${cause})`} in ${currency}`, amount);
   }
   for (const one of invoices)

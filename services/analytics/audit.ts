@@ -25,6 +25,8 @@ const SHOWN = {
   "resident.unverified": ["userId", "unitId", "reason"],
   "residency.planned": ["userId", "unitId", "relation", "from"],
   "residency.updated": ["userId", "unitId", "relation", "from", "to"],
+  "payer_account.linked": ["accountId", "userId", "by"],
+  "payer_account.unlinked": ["accountId", "userId", "movedTo"],
   "resource.updated": ["resourceId", "name"],
   "saga.resumed": ["subject", "reason"],
   "saga.compensated": ["subject", "reason"],

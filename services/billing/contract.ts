@@ -22,6 +22,7 @@ import {
 } from "./invoicing/contract.ts";
 import { opsActions, opsConsumes, opsEvents } from "./ops/contract.ts";
 import { payerActions, payerConsumes, payerSchemas } from "./payers/contract.ts";
+import { linkEvents } from "./payers/links/contract.ts";
 import {
   paymentActions,
   paymentConsumes,
@@ -68,6 +69,7 @@ export const billing = defineContract({
     ...bookEvents,
     ...payoutEvents,
     ...opsEvents,
+    ...linkEvents,
   },
   consumes: [
     ...paymentConsumes,

@@ -184,10 +184,30 @@ export const internalActions = {
       unitId: Id,
       userId: Id,
       email: nullable(Type.String({ description: "Only if it is verified." })),
-      displayName: Type.String(),
+      displayName: Type.String({ description: "Ignored." }),
     },
     result: Type.Object({
       entries: Type.Array(Type.Object({ unitId: Id, name: Type.String() })),
+    }),
+  }),
+  listLogins: action({
+    summary:
+      "Return the login of each residency that was ever verified, with its entries of the contact list, for billing",
+    access: "internal",
+    params: { buildingId: Id },
+    result: Type.Object({
+      logins: Type.Array(
+        Type.Object({
+          userId: Id,
+          displayName: Type.String(),
+          email: nullable(Type.String({ description: "Only if it is verified." })),
+          unitId: Id,
+          unitName: Type.String(),
+          relation: Type.String(),
+          isCurrent: Type.Boolean(),
+          entries: Type.Array(Type.Object({ unitId: Id, name: Type.String() })),
+        }),
+      ),
     }),
   }),
   hoursOf: action({

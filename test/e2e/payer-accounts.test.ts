@@ -124,6 +124,29 @@ describe("an account", () => {
     });
     expect(await debtors()).toEqual(["Cleo Owner 50000"]);
   });
+
+  it("that is taken from a login keeps none of its card payments, even one under way", async () => {
+    const { path, owe } = await house();
+    const { id: unitId } = await post(`${path}/units`, { name: "1", floor: 1 });
+    const tom = await rest.newPerson(admin, "Tom");
+    await rest.moveIn(tom, admin, unitId);
+    const [first, second] = [await owe(3_000), await owe(500)];
+    const account = `/payer-accounts/${first.accountId}`;
+    await rest.ok(200, as.patch(account, { payerId: tom.id }));
+    const begin = async ({ id }: Body) =>
+      till.confirm(tom, (await rest.as(tom).post(`/invoices/${id}/pay`)).body.id);
+    await till.pay(await begin(first));
+    await world.until(tom, `/invoices/${first.id}`, ({ rest }) => rest === 0);
+    const underWay = await begin(second);
+    await post(`${account}/unlink`, { payerId: tom.id });
+    await till.pay(underWay);
+    await world.until(
+      tom,
+      "/payer-accounts",
+      ({ items }) => items[0].balances[0].credit === 3_500,
+    );
+    expect(await balanceOf(first)).toMatchObject({ balance: 3_500, open: 3_500 });
+  });
 });
 
 describe("credit", () => {

@@ -1,4 +1,5 @@
 /** One payer's account, for managers. */
+
 import type { VNode } from "preact";
 import { useAll, useApi } from "../../api/hooks.ts";
 import { Balance, grouped, InvoiceRows, UNPAID } from "../../invoices/parts.tsx";
@@ -8,6 +9,7 @@ import { manages, usePerson } from "../../shell/person.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
 import { tabs } from "../words.ts";
+import { LinkButton } from "./links.tsx";
 import { Recorded, Recording } from "./recording.tsx";
 import { t } from "./words.ts";
 
@@ -27,7 +29,13 @@ export default function Account({ id }: { id: string }): VNode {
               <Facts
                 of={[
                   [t.address, one.address],
-                  [t.login, one.payerId ? t.hasLogin : t.hasNoLogin],
+                  [
+                    t.login,
+                    <div key="login" class="d-flex flex-wrap align-items-baseline gap-2">
+                      {one.payerId ? t.hasLogin : t.hasNoLogin}
+                      {manages(me, one.buildingId) && <LinkButton of={one} />}
+                    </div>,
+                  ],
                   [t.email, one.email],
                   ["IBAN", one.ibans.map(grouped).join(", ")],
                 ]}

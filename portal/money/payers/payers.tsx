@@ -1,4 +1,5 @@
 /** Who owes, overdue payers first; or any payer, by name. */
+
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { useApi, useList } from "../../api/hooks.ts";
@@ -10,6 +11,7 @@ import { Choice } from "../../ui/choice.tsx";
 import { Empty, Listed, Loaded } from "../../ui/loaded.tsx";
 import { Badge, Card, Facts, Row, Rows } from "../../ui/page.tsx";
 import { Frame } from "../frame.tsx";
+import { UndecidedLinks } from "./links.tsx";
 import { shown, t } from "./words.ts";
 
 export default function Payers(): VNode {
@@ -31,6 +33,7 @@ export default function Payers(): VNode {
     <Frame>
       {() => (
         <>
+          <UndecidedLinks />
           <div class="d-flex flex-wrap align-items-end justify-content-between gap-2 mb-3">
             <Choice
               label={t.show}

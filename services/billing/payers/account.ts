@@ -24,6 +24,14 @@ export interface AccountDoc extends ResourceDoc {
   ledgers: string[];
   /** Invoices that earlier releases posted to the account of a flat, which seller and buyer shared. */
   earlier: string[];
+  /** After a link was undone: postings that are this payer's although `ledgers` does not say so. */
+  addedPostings?: string[];
+  /** And those that are somebody else's, unless they are among the added ones. */
+  removedPostings?: string[];
+  /** Its login has it by a verified address or a manager's decision. Release 1.0.0 also linked by name, and did not say how. */
+  isConfirmed?: boolean;
+  /** The logins of which a manager has said that it is not theirs. */
+  rejectedIds?: string[];
   /** A manager has set name or address, so they no longer follow the newest invoice. */
   isEdited: boolean;
   /** What a search looks at. */
@@ -127,6 +135,13 @@ export const learned = (account: AccountDoc, payer: Payer): Partial<AccountDoc> 
   }),
 });
 
+/** It was given to its login, not opened for it. */
+export const isLinked = ({ payerId, ledgers }: AccountDoc): boolean =>
+  payerId !== null && ledgers.length > 1;
+
+export const isUnconfirmed = (account: AccountDoc): boolean =>
+  isLinked(account) && !account.isConfirmed;
+
 /** What `account` has after `other` was merged into it. */
 export const joined = (account: AccountDoc, other: AccountDoc): Partial<AccountDoc> => ({
   payerId: account.payerId ?? other.payerId,
@@ -137,6 +152,10 @@ export const joined = (account: AccountDoc, other: AccountDoc): Partial<AccountD
   marks: union(account.marks, other.marks),
   ledgers: union(account.ledgers, other.ledgers),
   earlier: union(account.earlier, other.earlier),
+  addedPostings: union(account.addedPostings ?? [], other.addedPostings ?? []),
+  removedPostings: union(account.removedPostings ?? [], other.removedPostings ?? []),
+  rejectedIds: union(account.rejectedIds ?? [], other.rejectedIds ?? []),
+  isConfirmed: !isUnconfirmed(account) && !isUnconfirmed(other),
 });
 
 /** The name under which new entries are posted. */

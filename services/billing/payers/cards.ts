@@ -1,4 +1,5 @@
 /** What card payments, their refunds and their returns do to an account. The ledger has each of them already. */
+
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { dayIn } from "../invoicing/days.ts";
@@ -7,13 +8,15 @@ import { WORDS } from "../invoicing/pdf/words.ts";
 import { INVOICES, SETTINGS } from "../invoicing/repository.ts";
 import type { SettingsDoc } from "../invoicing/settings.ts";
 import type { PaymentDoc } from "../payments/model.ts";
+import type { AccountDoc } from "./account.ts";
 import { Book } from "./book.ts";
 import { closeBook } from "./close.ts";
 import { accountOf, loadPayers } from "./find.ts";
 import { type ItemDoc, newItem } from "./item.ts";
-import { loadAllocations, loadItems } from "./load.ts";
+import { loadAllocations, loadInto, loadItems } from "./load.ts";
 import { nameJob } from "./name.ts";
 import { bookOf } from "./open.ts";
+import { ACCOUNTS } from "./repository.ts";
 import { debtsOf } from "./sales.ts";
 
 const settingsOf = (tx: Tx<"billing">, { buildingId }: PaymentDoc) =>
@@ -32,8 +35,16 @@ export async function receiveCard(tx: Tx<"billing">, payment: PaymentDoc): Promi
   const stored = await invoiceOf(tx, payment);
   if (!stored) return;
   const { book, invoice } = await bookOf(tx, stored);
-  const { accountId, debtIds } = await debtsOf(tx, book, invoice);
-  if (!accountId) return;
+  const { accountId: charged, debtIds } = await debtsOf(tx, book, invoice);
+  if (!charged) return;
+  // The login may have lost the invoice's account while the payment was under way.
+  const [own] = book.accounts.get(charged).rejectedIds?.includes(payment.account)
+    ? await loadInto<AccountDoc>(tx, ACCOUNTS, book.accounts, {
+        buildingId,
+        ledgers: payment.account,
+      })
+    : [];
+  const accountId = own?._id ?? charged;
   const timeZone = (await settingsOf(tx, payment))?.house.timeZone ?? "UTC";
   const day = dayIn(paidAt ?? tx.now, timeZone);
   const about = { buildingId, accountId, currency, amount, day };

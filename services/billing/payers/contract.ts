@@ -1,4 +1,5 @@
 /** The part of billing's contract for payer accounts. */
+
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
@@ -6,6 +7,7 @@ import { byId, command, creation, described, Id, line, oneOf } from "#shared/fie
 import { WaySchema } from "../books/schemas.ts";
 import { Day, LanguageSchema, Reason } from "../invoicing/schemas.ts";
 import { MAX_AMOUNT } from "../money.ts";
+import { linkActions } from "./links/contract.ts";
 import {
   AccountSchema,
   AccountStatementSchema,
@@ -35,6 +37,7 @@ const adding = (name: string) =>
   ({ method: "POST", path: `${ACCOUNT}/${name}`, status: 201 }) as const;
 
 export const payerActions = {
+  ...linkActions,
   listPayerAccounts: action({
     summary: "A building's payer accounts with their balances",
     access: "manager",
@@ -85,7 +88,7 @@ export const payerActions = {
       id: Id,
       ...optionalFields,
       payerId: Type.Optional(
-        described(Id, "They see all its invoices from now on. This can't be undone."),
+        described(Id, "They see all its invoices until the account is unlinked."),
       ),
     },
     result: AccountSchema,

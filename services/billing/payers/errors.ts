@@ -44,3 +44,12 @@ export const AccountStatementTooLongError = invalid(
     `There are more than ${most} lines between these days. Ask for a shorter time.`,
   () => at("/to", "is too long after from"),
 );
+export const NotLinkedError = conflict(
+  "ACCOUNT_NOT_LINKED",
+  "The account was opened for this login and has never been anybody else's. Credit the invoices that are wrong.",
+);
+export const NotMovableError = invalid(
+  "ACCOUNT_ENTRY_NOT_MOVABLE",
+  "Only what the preview lists can go with the login, and the parts of one transfer only together. Nothing was changed.",
+  at("/moveIds", "must be ids from the preview"),
+);

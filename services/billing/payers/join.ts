@@ -1,4 +1,4 @@
-/** Somebody who was charged by name and then joins the building gets their account, with its earlier invoices. */
+/** Somebody who was charged by name and then joins the building gets their account, if their verified address leads to it. */
 import {
   type HandlersOf,
   type JobKind,
@@ -91,9 +91,14 @@ export const joinAccount: JobKind<"billing", Data> = {
         marks: { $in: listed.map(({ name, unitId }) => markOf(name, unitId)) },
       };
       const found = await accounts
-        .find({ buildingId, payerId: null, $or: [theirs, ...(email ? [{ email }] : [])] })
+        .find({
+          buildingId,
+          payerId: null,
+          rejectedIds: { $ne: userId },
+          $or: [theirs, ...(email ? [{ email }] : [])],
+        })
         .toArray();
-      for (const account of found) await link(tx, account, userId);
+      for (const account of found) await link(tx, account, userId, "address");
     };
   },
   ...untilDone,

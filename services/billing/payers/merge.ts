@@ -5,7 +5,7 @@ import type { InvoiceDoc } from "../invoicing/model.ts";
 import { INVOICES } from "../invoicing/repository.ts";
 import type { TransferDoc } from "../statements/model.ts";
 import { TRANSFERS } from "../statements/repository.ts";
-import { type AccountDoc, changed, joined, union } from "./account.ts";
+import { type AccountDoc, changed, isUnconfirmed, joined, union } from "./account.ts";
 import { Book } from "./book.ts";
 import { closeBook } from "./close.ts";
 import { OtherLoginError } from "./errors.ts";
@@ -14,7 +14,10 @@ import { loadCredits, replacing } from "./load.ts";
 import { ACCOUNTS, ALLOCATIONS, ITEMS } from "./repository.ts";
 
 /** Saves the account, and shows its invoices to its login. */
-async function save(tx: Tx<"billing">, account: AccountDoc): Promise<AccountDoc> {
+export async function saveWithInvoices(
+  tx: Tx<"billing">,
+  account: AccountDoc,
+): Promise<AccountDoc> {
   const { _id: accountId, payerId } = account;
   await tx.collection<AccountDoc>(ACCOUNTS).bulkWrite([replacing(account)]);
   await tx
@@ -26,6 +29,31 @@ async function save(tx: Tx<"billing">, account: AccountDoc): Promise<AccountDoc>
   return account;
 }
 
+/** Moves invoices and items to another account. Allocations and transfers follow their items. @param ids default: all */
+export async function moveDocuments(
+  tx: Tx<"billing">,
+  fromId: string,
+  toId: string,
+  ids?: string[],
+): Promise<void> {
+  const from = { accountId: fromId, ...(ids && { _id: { $in: ids } }) };
+  const moved = { $set: { accountId: toId, updatedAt: tx.now }, $inc: { version: 1 } };
+  const shown = await tx.collection<ItemDoc>(ITEMS).find(from).toArray();
+  await tx.collection<InvoiceDoc>(INVOICES).updateMany(from, moved);
+  await tx.collection<ItemDoc>(ITEMS).updateMany(from, moved);
+  await tx
+    .collection<AllocationDoc>(ALLOCATIONS)
+    .updateMany({ accountId: fromId, ...(ids && { itemId: { $in: ids } }) }, moved);
+  await tx.collection<TransferDoc>(TRANSFERS).updateMany(
+    {
+      _id: { $in: shown.flatMap(({ transferId }) => transferId ?? []) },
+      "parts.accountId": fromId,
+    },
+    { $set: { "parts.$[part].accountId": toId } },
+    { arrayFilters: [{ "part.accountId": fromId }] },
+  );
+}
+
 /** @returns `account` with everything of `other`, which no longer exists @throws OtherLoginError */
 export async function merge(
   tx: Tx<"billing">,
@@ -33,22 +61,12 @@ export async function merge(
   other: AccountDoc,
 ): Promise<AccountDoc> {
   if (account.payerId !== null && other.payerId !== null) throw new OtherLoginError();
-  const [from, to] = [{ accountId: other._id }, { accountId: account._id }];
-  const moved = { $set: { ...to, updatedAt: tx.now }, $inc: { version: 1 } };
-  const shown = await tx.collection<ItemDoc>(ITEMS).find(from).toArray();
   await tx.collection<AccountDoc>(ACCOUNTS).deleteOne({ _id: other._id });
-  await tx.collection<InvoiceDoc>(INVOICES).updateMany(from, moved);
-  await tx.collection<ItemDoc>(ITEMS).updateMany(from, moved);
-  await tx.collection<AllocationDoc>(ALLOCATIONS).updateMany(from, moved);
-  await tx.collection<TransferDoc>(TRANSFERS).updateMany(
-    {
-      _id: { $in: shown.flatMap(({ transferId }) => transferId ?? []) },
-      "parts.accountId": other._id,
-    },
-    { $set: { "parts.$[part].accountId": account._id } },
-    { arrayFilters: [{ "part.accountId": other._id }] },
+  await moveDocuments(tx, other._id, account._id);
+  const after = await saveWithInvoices(
+    tx,
+    changed(account, joined(account, other), tx.now),
   );
-  const after = await save(tx, changed(account, joined(account, other), tx.now));
   const book = new Book(tx.now);
   await loadCredits(tx, book, [account._id]);
   for (const { _id } of book.credits()) book.offer(_id);
@@ -61,13 +79,19 @@ export async function link(
   tx: Tx<"billing">,
   account: AccountDoc,
   userId: string,
+  by: "address" | "manager",
 ): Promise<AccountDoc> {
-  if (account.payerId === userId) return account;
-  if (account.payerId !== null) throw new OtherLoginError();
+  if (account.payerId === userId && !isUnconfirmed(account)) return account;
+  if (account.payerId !== null && account.payerId !== userId) throw new OtherLoginError();
+  const { _id: accountId, buildingId } = account;
+  tx.publish("payer_account.linked", { buildingId, accountId, userId, by });
   const own = await tx
     .collection<AccountDoc>(ACCOUNTS)
-    .findOne({ buildingId: account.buildingId, ledgers: userId });
+    .findOne({ buildingId, ledgers: userId });
   if (own && own._id !== account._id) return merge(tx, account, own);
   const ledgers = union(account.ledgers, [userId]);
-  return save(tx, changed(account, { payerId: userId, ledgers }, tx.now));
+  return saveWithInvoices(
+    tx,
+    changed(account, { payerId: userId, ledgers, isConfirmed: true }, tx.now),
+  );
 }

@@ -46,6 +46,9 @@ export const AccountSchema = Type.Object({
   ...resource,
   buildingId: Id,
   payerId: nullable(described(Id, "null: the payer has no login, or has deleted it.")),
+  isLinked: Type.Boolean({
+    description: "It was given to its login, which can be undone.",
+  }),
   name: Type.String(),
   address: Type.String(),
   email: nullable(Type.String()),

@@ -5,7 +5,7 @@ import { viewOf } from "#shared/view";
 import { receivable } from "../accounts.ts";
 import { invoices } from "../invoicing/repository.ts";
 import { POSTINGS, type PostingDoc } from "../ledger.ts";
-import type { AccountDoc } from "./account.ts";
+import { type AccountDoc, isLinked } from "./account.ts";
 import { IS_OPEN, items, OWED } from "./repository.ts";
 import { AccountSchema, type BalanceSchema } from "./schemas.ts";
 
@@ -88,11 +88,17 @@ export const postingsOf = ({
   buildingId,
   ledgers,
   earlier,
+  addedPostings = [],
+  removedPostings = [],
 }: AccountDoc): Filter<PostingDoc> => ({
   $or: [
     { account: { $in: ledgers.map(receivable) }, buildingId },
     { "subject.id": { $in: earlier }, account: { $regex: "^receivable:" } },
+    ...(addedPostings.length > 0 ? [{ _id: { $in: addedPostings } }] : []),
   ],
+  ...(removedPostings.length > 0 && {
+    $nor: [{ _id: { $in: removedPostings, $nin: addedPostings } }],
+  }),
 });
 
 async function balancesOf(
@@ -123,7 +129,10 @@ async function balancesOf(
 
 const view = viewOf(
   AccountSchema,
-  (_: AccountDoc, balances: Static<typeof BalanceSchema>[]) => ({ balances }),
+  (account: AccountDoc, balances: Static<typeof BalanceSchema>[]) => ({
+    balances,
+    isLinked: isLinked(account),
+  }),
 );
 
 export async function viewAccounts(

@@ -1,32 +1,58 @@
+/** Which entries of the contact list belong to which login. People choose their own names, so a name proves nothing. */
 import { implement } from "#shared/domain/implement";
-import { nameKey } from "#shared/text/name-key";
+import { accountsOf } from "../claimants.ts";
 import { type ContactDoc, VOUCHED } from "../contacts.ts";
-import { contacts } from "../repository.ts";
+import { contacts, residencies, units } from "../repository.ts";
 
-/** People choose their own names, so a name counts only in their own unit, and never for somebody who has left it. */
+const UNCLAIMED = { userId: null, ...VOUCHED };
+
+const toEntries = (
+  found: readonly ContactDoc[] = [],
+): { unitId: string; name: string }[] =>
+  found.flatMap(({ unitId, name }) => (name ? { unitId, name } : []));
+
 export const listedAs = implement(
   "residency.listedAs",
-  async ({ params, store: { db }, now }) => {
-    const { buildingId, unitId, userId, email, displayName } = params;
-    const unclaimed = { userId: null, ...VOUCHED };
-    const found = await contacts(db)
-      .find({
-        buildingId,
-        $or: [
-          { userId },
-          { ...unclaimed, unitId, email: null },
-          ...(email === null ? [] : [{ ...unclaimed, email }]),
-        ],
-      })
-      .toArray();
-    const isTheirs = ({ name, to, ...entry }: ContactDoc): boolean =>
-      entry.userId !== null ||
-      entry.email !== null ||
-      (nameKey(name ?? "") === nameKey(displayName) && (!to || new Date(to) > now));
-    return {
-      entries: found
-        .filter(isTheirs)
-        .flatMap((one) => (one.name ? { unitId: one.unitId, name: one.name } : [])),
-    };
+  async ({ params: { buildingId, userId, email }, store: { db } }) => {
+    const $or = [{ userId }, ...(email === null ? [] : [{ ...UNCLAIMED, email }])];
+    return { entries: toEntries(await contacts(db).find({ buildingId, $or }).toArray()) };
+  },
+);
+
+export const listLogins = implement(
+  "residency.listLogins",
+  async ({ params: { buildingId }, store: { db }, call }) => {
+    const [flats, residents, listed] = await Promise.all([
+      units(db).find({ buildingId }).toArray(),
+      // Without a method, it is a claim that nobody has verified.
+      residencies(db)
+        .find({ buildingId, method: { $ne: null } })
+        .toArray(),
+      contacts(db)
+        .find({ buildingId, $or: [{ userId: { $ne: null } }, UNCLAIMED] })
+        .toArray(),
+    ]);
+    const accounts = await accountsOf(
+      call,
+      residents.map(({ userId }) => userId),
+    );
+    const unitNames = new Map(flats.map(({ _id, name }) => [_id, name]));
+    const byHolder = Map.groupBy(listed, ({ userId, email }) => userId ?? email);
+    const logins = residents.flatMap(({ userId, unitId, relation, status }) => {
+      const account = accounts.get(userId);
+      if (!account) return [];
+      const { displayName, email } = account;
+      return {
+        userId,
+        displayName,
+        email,
+        unitId,
+        unitName: unitNames.get(unitId) ?? "",
+        relation,
+        isCurrent: status === "verified",
+        entries: [userId, email ?? ""].flatMap((one) => toEntries(byHolder.get(one))),
+      };
+    });
+    return { logins };
   },
 );

@@ -70,6 +70,12 @@ export const payerRows: Record<string, Row> = {
       accountId: (await fresh(house)).id,
     }),
   },
+  "billing.listPayerLinks": { gets: MANAGER, asks: building },
+  "billing.previewUnlink": { gets: MANAGER, asks: idOf(own) },
+  "billing.unlinkPayerAccount": {
+    gets: MANAGER,
+    asks: idOf(fresh, () => ({ payerId: newId() })),
+  },
   "billing.getAccountStatement": { gets: PAYER_OR_MANAGER, asks: idOf(own) },
   "billing.printAccountStatement": { gets: PAYER_OR_MANAGER, asks: idOf(own) },
   "billing.listAccountItems": { gets: PAYER_OR_MANAGER, asks: idOf(own) },

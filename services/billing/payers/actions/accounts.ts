@@ -134,7 +134,7 @@ export const updatePayerAccount = implement(
       }
       const after = changed(before, { ...known, ...typed, isEdited }, tx.now);
       await tx.collection<AccountDoc>(ACCOUNTS).bulkWrite([replacing(after)]);
-      return viewAccount(tx, payerId ? await link(tx, after, payerId) : after);
+      return viewAccount(tx, payerId ? await link(tx, after, payerId, "manager") : after);
     });
   },
 );
@@ -147,6 +147,14 @@ export const mergePayerAccounts = implement(
       if (accountId === id) throw new SameAccountError();
       const other = await findManagedAccount(tx, { id: accountId, actor });
       if (other.buildingId !== account.buildingId) throw new NotFoundError("The account");
+      const userId = account.payerId ?? other.payerId;
+      if (userId)
+        tx.publish("payer_account.linked", {
+          buildingId: account.buildingId,
+          accountId: id,
+          userId,
+          by: "manager",
+        });
       return viewAccount(tx, await merge(tx, account, other));
     }),
 );

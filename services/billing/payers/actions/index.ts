@@ -1,4 +1,5 @@
 export * from "./accounts.ts";
 export * from "./allocations.ts";
 export * from "./items.ts";
+export * from "./links.ts";
 export * from "./statement.ts";

@@ -1,0 +1,155 @@
+/** Which login has which payer account. */
+import type { VNode } from "preact";
+import { api, type PayerAccount } from "../../api/api.ts";
+import { useAll, useApi } from "../../api/hooks.ts";
+import { lineKinds } from "../../invoices/words.ts";
+import { day, money } from "../../language/format.ts";
+import { relations } from "../../people/words.ts";
+import { useBuilding } from "../../shell/person.ts";
+import { ActionButton } from "../../ui/button.tsx";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Check, Select } from "../../ui/fields.tsx";
+import { Loaded } from "../../ui/loaded.tsx";
+import { Badge, Row, Rows } from "../../ui/page.tsx";
+import { t as all } from "../words.ts";
+import { t } from "./link-words.ts";
+
+const link = (id: string, payerId: string): Promise<unknown> =>
+  api.patch("/payer-accounts/{id}", { path: { id }, body: { payerId } });
+
+const unlink = (id: string, payerId: string, moveIds?: string[]): Promise<unknown> =>
+  api.post("/payer-accounts/{id}/unlink", { path: { id }, body: { payerId, moveIds } });
+
+export function UndecidedLinks(): VNode | null {
+  const items = useApi("/buildings/{id}/payer-links", { path: { id: useBuilding().id } })
+    .data?.items;
+  if (!items?.length) return null;
+  return (
+    <section class="mb-4">
+      <h2 class="h5">{t.title}</h2>
+      <p class="text-body-secondary">{t.help}</p>
+      <Rows>
+        {items.map(({ accountId: id, payerId, status, ...one }) => (
+          <Row
+            key={id + payerId}
+            title={
+              <>
+                <a href={`/app/money/payers/${id}`}>{one.accountName}</a>{" "}
+                <Badge tone={status === "unconfirmed" ? "danger" : "secondary"}>
+                  {t[status]}
+                </Badge>
+              </>
+            }
+            aside={
+              <>
+                <DialogButton
+                  title={t.same}
+                  class="btn-sm"
+                  onSubmit={() => link(id, payerId)}
+                >
+                  <p>{t.linkHelp}</p>
+                </DialogButton>
+                {status === "unconfirmed" ? (
+                  <Unlink id={id} payerId={payerId} />
+                ) : (
+                  <ActionButton class="btn-sm" onClick={() => unlink(id, payerId)}>
+                    {t.other}
+                  </ActionButton>
+                )}
+              </>
+            }
+          >
+            {t.login}:{" "}
+            {[
+              one.displayName,
+              one.email,
+              one.unitName,
+              relations[one.relation as keyof typeof relations],
+            ]
+              .filter(Boolean)
+              .join(" · ")}
+          </Row>
+        ))}
+      </Rows>
+    </section>
+  );
+}
+
+export function LinkButton({
+  of: { id, payerId, buildingId, isLinked },
+}: {
+  of: PayerAccount;
+}): VNode | null {
+  if (payerId) return isLinked ? <Unlink id={id} payerId={payerId} /> : null;
+  return (
+    <DialogButton
+      title={t.link}
+      class="btn-sm"
+      onSubmit={({ text }) => link(id, text("payerId"))}
+    >
+      <p>{t.linkHelp}</p>
+      <LoginChoice buildingId={buildingId} />
+    </DialogButton>
+  );
+}
+
+/** With flat and address, because two logins can have the same name. */
+function LoginChoice({ buildingId }: { buildingId: string }): VNode {
+  const people =
+    useAll("/residencies", { query: { buildingId, status: "verified" } }).data ?? [];
+  const logins = new Map(
+    people.map(({ userId, unitName, claimant }) => [
+      userId,
+      [unitName, claimant?.displayName, claimant?.email].filter(Boolean).join(" · "),
+    ]),
+  );
+  return (
+    <Select name="payerId" label={t.login} choices={[["", all.choose], ...logins]} />
+  );
+}
+
+const Unlink = ({ id, payerId }: { id: string; payerId: string }): VNode => (
+  <DialogButton
+    title={t.unlink}
+    class="btn-sm"
+    kind="danger"
+    onSubmit={(values) =>
+      unlink(id, payerId, values.has("previewed") ? values.all("moveIds") : undefined)
+    }
+  >
+    <p>{t.unlinkHelp}</p>
+    <Movable id={id} />
+  </DialogButton>
+);
+
+function Movable({ id }: { id: string }): VNode {
+  return (
+    <Loaded from={useApi("/payer-accounts/{id}/unlink-preview", { path: { id } })}>
+      {({ items }) =>
+        items.length > 0 && (
+          <fieldset class="mb-3">
+            <legend class="fs-6 fw-semibold">{t.whose}</legend>
+            <input type="hidden" name="previewed" />
+            {items.map((one) => (
+              <Check
+                key={one.id}
+                name="moveIds"
+                value={one.id}
+                label={[
+                  day(one.day),
+                  lineKinds[one.kind === "receipt" ? "payment" : one.kind],
+                  one.text,
+                  money(one.amount, one.currency),
+                ]
+                  .filter(Boolean)
+                  .join(" · ")}
+                initial={one.moves !== "if_named"}
+                disabled={one.moves === "always"}
+              />
+            ))}
+          </fieldset>
+        )
+      }
+    </Loaded>
+  );
+}
