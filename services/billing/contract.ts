@@ -54,7 +54,7 @@ export const billing = defineContract({
     sentTo: [
       {
         who: "Stripe",
-        what: "sum, currency and number of a payment; the card is told there, never here. For a connected account: the id of its building or user, and the sums transferred",
+        what: "sum, currency and number of a payment; the card is told there, never here. For a connected account: the id of its building or user, the sums transferred, and with Accounts v2 the e-mail address of the person who opens it",
         setting: "STRIPE_SECRET_KEY",
       },
     ],

@@ -131,6 +131,8 @@ export interface AccountRequest {
   kind: AccountKind;
   ownerId: string;
   country?: string | undefined;
+  /** Of the person who opens it. */
+  email?: string | null;
 }
 
 export interface LinkRequest {

@@ -16,7 +16,7 @@ import { CONNECTED, connected } from "../repository.ts";
 
 type Context = Pick<
   ActionContext<"billing.onboardProvider">,
-  "params" | "store" | "deps"
+  "params" | "store" | "deps" | "actor" | "call"
 >;
 
 function providerIn(deps: Context["deps"]): PaymentProvider {
@@ -82,13 +82,14 @@ async function accountAt(
 
 /** An account that is opened and not stored does no harm, since nobody gets its link. */
 async function onboard(
-  { params, store, deps }: Context,
+  { params, store, deps, actor, call }: Context,
   owner: Omit<AccountRequest, "key">,
 ) {
   const provider = providerIn(deps);
   const mine = { _id: owner.ownerId, provider: provider.name };
   const known = await connected(store.db).findOne(mine);
-  const seen = await accountAt(provider, known, owner);
+  const { email } = await call("iam.userExists", { userId: actor.userId });
+  const seen = await accountAt(provider, known, { ...owner, email });
   const { ref, canReceive: _, ...state } = seen;
   const { returnUrl = deps.homeUrl, refreshUrl = returnUrl } = params;
   const { url, expiresAt } = await provider.onboardingLink({

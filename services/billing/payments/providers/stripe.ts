@@ -1,15 +1,9 @@
 /** The Stripe adapter, using the official SDK. The payer confirms a PaymentIntent with Stripe's form in the client. */
+
 import type Stripe from "stripe";
 import { isId } from "#backbone/basics";
-import { lazy, requirePackage } from "#shared/flow/lazy";
+import { ProviderRefusedError, type Refusal, WebhookRefusedError } from "../errors.ts";
 import {
-  ProviderRefusedError,
-  providerAway,
-  type Refusal,
-  WebhookRefusedError,
-} from "../errors.ts";
-import {
-  type AccountKind,
   type AccountRef,
   madeBefore,
   type Notice,
@@ -17,8 +11,8 @@ import {
   type Seen,
 } from "../provider.ts";
 import { TOLERANCE_S } from "../signature.ts";
+import { stripeAccounts } from "./stripe-accounts.ts";
 import {
-  accountOf,
   chargeOf,
   idOf,
   movementOf,
@@ -28,6 +22,7 @@ import {
   timeOf,
   toStripe,
 } from "./stripe-objects.ts";
+import { asked, sdk } from "./stripe-sdk.ts";
 
 const TIMEOUT_MS = 8_000;
 /** The largest page that Stripe gives. */
@@ -43,29 +38,7 @@ export interface StripeSettings {
   url: string;
 }
 
-const sdk = lazy(() => requirePackage<typeof Stripe>("stripe"));
-
 const EXPAND = ["latest_charge.balance_transaction", "latest_charge.refunds"];
-
-/** A building pays its own fees and bears its own losses. For transfers, Stripe requires that the platform does. */
-const ACCOUNTS: Readonly<Record<AccountKind, Stripe.AccountCreateParams>> = {
-  building: {
-    controller: {
-      fees: { payer: "account" },
-      losses: { payments: "stripe" },
-      stripe_dashboard: { type: "full" },
-    },
-    capabilities: { card_payments: { requested: true }, transfers: { requested: true } },
-  },
-  provider: {
-    controller: {
-      fees: { payer: "application" },
-      losses: { payments: "application" },
-      stripe_dashboard: { type: "express" },
-    },
-    capabilities: { transfers: { requested: true } },
-  },
-};
 
 /** The options of a request that is made in the name of a connected account, or in our own. */
 const inNameOf = (
@@ -176,30 +149,7 @@ export function stripeProvider({
         next: has_more ? data.at(-1)?.id : undefined,
       };
     },
-    openAccount: async ({ key, kind, ownerId, country }) => {
-      const what = {
-        ...ACCOUNTS[kind],
-        ...(country && { country }),
-        metadata: { kind, ownerId },
-      };
-      return accountOf(
-        await asked(stripe.accounts.create(what, { idempotencyKey: key })),
-        kind,
-      );
-    },
-    readAccount: async (ref, kind) =>
-      accountOf(await asked(stripe.accounts.retrieve(ref)), kind),
-    onboardingLink: async ({ ref, returnUrl, refreshUrl }) => {
-      const link = await asked(
-        stripe.accountLinks.create({
-          account: ref,
-          type: "account_onboarding",
-          return_url: returnUrl,
-          refresh_url: refreshUrl,
-        }),
-      );
-      return { url: link.url, expiresAt: timeOf(link.expires_at) };
-    },
+    ...stripeAccounts(stripe),
     transfer: async ({ transferId, paymentRef, destination, amount, currency }) => {
       const intent = await asked(
         stripe.paymentIntents.retrieve(paymentRef, { expand: ["latest_charge"] }),
@@ -227,28 +177,6 @@ export function stripeProvider({
     notice: (body, signature, now) =>
       noticeOf(verified(stripe, webhookSecrets, body, signature, now)),
   };
-}
-
-/** Maps Stripe's errors to ours. A wrong API key counts as an outage, so work is retried until the key is fixed. */
-async function asked<T>(answer: Promise<T>): Promise<T> {
-  try {
-    return await answer;
-  } catch (error) {
-    const { errors } = sdk();
-    if (!(error instanceof errors.StripeError)) throw error;
-    const { message, code, statusCode } = error;
-    // The second code: the account was disconnected.
-    if (code === "resource_missing" || code === "account_invalid")
-      throw new ProviderRefusedError(message, code === "resource_missing");
-    const isOtherRequest = error.rawType === "idempotency_error" && statusCode === 400;
-    if (statusCode === 500 || isOtherRequest) throw providerAway("stripe", true);
-    if (
-      error instanceof errors.StripeInvalidRequestError ||
-      error instanceof errors.StripeCardError
-    )
-      throw new ProviderRefusedError(message);
-    throw providerAway("stripe");
-  }
 }
 
 /** @throws WebhookRefusedError */

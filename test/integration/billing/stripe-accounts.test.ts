@@ -1,0 +1,98 @@
+/** Connected accounts on platforms that may use only one of Stripe's two APIs for them. */
+import { beforeEach, expect, it } from "@jest/globals";
+import { withFreshKey } from "../../../services/billing/payments/fresh-key.ts";
+import { stripeProvider } from "../../../services/billing/payments/providers/stripe.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { HttpPeer } from "../../support/peers/http.ts";
+import { KEY } from "../../support/peers/stripe.ts";
+
+const LINK = { url: "https://example.com/form", expires_at: "2027-01-01T00:00:00.000Z" };
+const ANSWERS = { "/v1/account": { country: "AT" }, "/v2/core/account_links": LINK };
+const ACCOUNT = { id: "acct_1", details_submitted: false };
+const V2 = "/v2/core/accounts";
+
+/** The status and the error with which a path fails. */
+const failures = new Map();
+const posted = [];
+beforeEach(() => {
+  failures.clear();
+  posted.length = 0;
+});
+
+const stripe = await setUp(async (defer) => {
+  const peer = await HttpPeer.start(({ method, path, body, headers }) => {
+    if (method === "POST")
+      posted.push({ path, body: String(body), key: headers["idempotency-key"] });
+    const [status, error] = failures.get(path) ?? [200];
+    return {
+      status,
+      body: JSON.stringify(error ? { error } : (ANSWERS[path] ?? ACCOUNT)),
+    };
+  });
+  defer(() => peer.close());
+  return stripeProvider({ secretKey: KEY, webhookSecrets: [], url: peer.url });
+});
+const open = (more = {}) =>
+  stripe.openAccount({
+    key: "k",
+    kind: "building",
+    ownerId: "o",
+    email: "ann@example.com",
+    ...more,
+  });
+const refuse = (path, message = "Use v2.") =>
+  failures.set(path, [400, { type: "invalid_request_error", message }]);
+
+it("stays with v1 while that works, and through its outage", async () => {
+  expect(await open()).toMatchObject({ ref: "acct_1" });
+  failures.set("/v1/accounts", [503, { message: "Later." }]);
+  await expect(open()).rejects.toMatchObject({ code: "UNAVAILABLE" });
+  expect(posted.map(({ path }) => path)).toEqual(["/v1/accounts", "/v1/accounts"]);
+});
+
+it.each([
+  ["building", "DE", "de", "merchant", "stripe"],
+  ["provider", undefined, "at", "recipient", "application"],
+])(
+  "opens the account of a %s with v2 if v1 refuses",
+  async (kind, country, sent, role, collector) => {
+    refuse("/v1/accounts");
+    expect(await open({ kind, country })).toMatchObject({
+      ref: "acct_1",
+      isSubmitted: false,
+    });
+    expect(posted[1]).toMatchObject({ path: V2, key: "k/v2" });
+    expect(JSON.parse(posted[1].body)).toMatchObject({
+      contact_email: "ann@example.com",
+      identity: { country: sent },
+      configuration: { [role]: { capabilities: {} } },
+      defaults: { responsibilities: { losses_collector: collector } },
+    });
+  },
+);
+
+it("gives both reasons if both refuse", async () => {
+  refuse("/v1/accounts");
+  refuse(V2, "Not in this country.");
+  await expect(open()).rejects.toThrow("Use v2. With Accounts v2: Not in this country.");
+});
+
+it("takes another key if v2 knows this one with other values", async () => {
+  refuse("/v1/accounts");
+  failures.set(V2, [409, { code: "idempotency_error", message: "Used." }]);
+  const opening = withFreshKey("k", (key) =>
+    open({ key }).finally(() => failures.delete(V2)),
+  );
+  expect(await opening).toMatchObject({ ref: "acct_1" });
+});
+
+it("gets the link to the form from v2 if v1 refuses", async () => {
+  refuse("/v1/account_links");
+  expect(
+    await stripe.onboardingLink({
+      ref: "acct_1",
+      returnUrl: LINK.url,
+      refreshUrl: LINK.url,
+    }),
+  ).toEqual({ url: LINK.url, expiresAt: new Date(LINK.expires_at) });
+});
