@@ -1,4 +1,5 @@
 /** The frame around the views of somebody who is logged in. */
+
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
@@ -7,9 +8,11 @@ import { useApi } from "../api/hooks.ts";
 import { followChanges } from "../api/live.ts";
 import { features } from "../features.ts";
 import { setLocale } from "../language/language.ts";
+import { renewPush } from "../settings/push.ts";
 import { draftsBelongTo } from "../ui/drafts.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
+import { tell } from "../ui/toast.tsx";
 import { Lazy } from "./lazy.tsx";
 import { match } from "./match.ts";
 import { MenuView, PhoneBar, WholeMenu } from "./menu.tsx";
@@ -48,6 +51,13 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
     return rememberedBuilding();
   });
   useLayoutEffect(() => setLocale(me.locale), [me.locale]);
+  useEffect(() => {
+    renewPush().then(
+      (works) => works || tell(t.pushEnded),
+      // Without a connection, the next visit tries again.
+      () => {},
+    );
+  }, [me.id]);
   const person = personOf(me, buildings, chosen, (id) => {
     rememberBuilding(id);
     setChosen(id);

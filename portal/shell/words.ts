@@ -3,6 +3,11 @@ import { words } from "../language/language.ts";
 export const t = words({
   menu: ["Menu", "Menü", "Меню"],
   more: ["More", "Mehr", "Більше"],
+  pushEnded: [
+    "Please turn push messages on again in the settings.",
+    "Bitte schalten Sie Push-Nachrichten in den Einstellungen wieder ein.",
+    "Увімкніть push-сповіщення знову в налаштуваннях.",
+  ],
   skip: ["Skip to content", "Zum Inhalt springen", "Перейти до вмісту"],
   building: ["Building", "Gebäude", "Будинок"],
   home: ["House", "Haus", "Будинок"],

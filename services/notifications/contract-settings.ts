@@ -53,8 +53,8 @@ const table = {
   TWILIO_FROM: {
     read: pattern(
       "",
-      /^$|^\+[1-9][0-9]{6,14}$|^MG[0-9a-f]{32}$/,
-      "a number (E.164) or the SID of a messaging service",
+      /^$|^\+[1-9][0-9]{6,14}$|^MG[0-9a-f]{32}$|^(?=[^A-Za-z]{0,10}[A-Za-z])[\w +&-]{1,11}$/,
+      "a number (E.164), a name of up to 11 Latin letters, digits and blanks, or the SID of a messaging service",
     ),
     example: "+15005550006",
   },
@@ -84,7 +84,7 @@ const table = {
     read: listOf(
       hostPatternOf,
       "host names without https://, such as fcm.googleapis.com or *.push.apple.com",
-      "fcm.googleapis.com,*.push.services.mozilla.com,*.push.apple.com,*.notify.windows.com",
+      "fcm.googleapis.com,jmt17.google.com,*.push.services.mozilla.com,*.push.apple.com,*.notify.windows.com",
     ),
     help: "Permitted push services, separated by commas: a host, or *. and a domain.",
   },

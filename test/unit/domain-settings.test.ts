@@ -70,6 +70,10 @@ describe("the rules that the product's domains declare", () => {
     [{ AI_MODEL: "small" }, ["AI_BASE_URL must be set too"]],
     [{ STRIPE_SECRET_KEY: "sk_test_1" }, ["STRIPE_WEBHOOK_SECRETS must be set too"]],
     [{ TWILIO_AUTH_TOKEN: "t" }, ["TWILIO_ACCOUNT_SID, TWILIO_FROM must be set too"]],
+    [
+      { TWILIO_FROM: "Elm Court 1" },
+      ["TWILIO_ACCOUNT_SID, TWILIO_AUTH_TOKEN must be set too"],
+    ],
     [{ ...sandbox, ...smtp }, []],
     [production, []],
     [

@@ -28,7 +28,8 @@ const DEAD_WORDS = [
   ...["user not found", "recipient not found", "mailbox not found", "user not local"],
   ...["invalid recipient", "mailbox unavailable", "mailbox name not allowed"],
 ];
-const FULL = "5.2.2";
+/** The mailbox is full, or the message is too large. */
+const NO_ROOM = ["5.2.2", "5.2.3", "5.3.4"];
 const FULL_WORDS = ["mailbox full", "mailbox is full", "over quota"];
 /** Our sender address, the state of the server, our quota (5.4.5 at Gmail), our login. */
 const OURS = ["5.1.7", "5.1.8", "5.3.1", "5.3.2", "5.3.5", "5.4.5", "5.7.8", "5.7.27"];
@@ -76,8 +77,10 @@ function finalVerdict(
   if ([530, 535].includes(code) || OURS.includes(enhanced) || says(["sender"]))
     return ChannelAwayError;
   if (DEAD.includes(enhanced)) return AddressDeadError;
-  if (enhanced === FULL || says(FULL_WORDS)) return RefusedError;
-  if (says(OUR_WORDS)) return ChannelAwayError;
-  if (!isOfRecipient || enhanced !== "") return RefusedError;
+  // Exchange reports a full mailbox of the sender with the same code, after the message.
+  if (!isOfRecipient && says(["submission"])) return ChannelAwayError;
+  if (NO_ROOM.includes(enhanced) || (isOfRecipient && says(FULL_WORDS)))
+    return RefusedError;
+  if (says(OUR_WORDS) || !isOfRecipient || enhanced !== "") return ChannelAwayError;
   return says(DEAD_WORDS) ? AddressDeadError : ChannelAwayError;
 }

@@ -24,7 +24,7 @@ export interface TwilioSettings {
   url: string;
   accountSid: string;
   authToken: string;
-  /** A phone number (E.164), or the SID of a messaging service (MG...). */
+  /** A phone number (E.164), a sender's name, or the SID of a messaging service (MG...). */
   from: string;
   perSecond: number;
   clock: Clock;
@@ -32,15 +32,18 @@ export interface TwilioSettings {
 
 /** Invalid, not a mobile number, unreachable, or the owner has replied STOP. */
 const DEAD = new Set([21211, 21214, 21217, 21610, 21614]);
-/** https://www.twilio.com/docs/api/errors. Messages wait until an operator has corrected the settings or the account. */
-const OURS = new Set([
-  // The sender number: invalid, missing, unable to send text messages, not ours, or its queue is full.
-  ...[21212, 21603, 21606, 21611, 21659, 21660, 30001],
-  // The messaging service: unknown, or without a usable number.
-  ...[21701, 21703, 21704],
-  // The account: inactive, on trial, suspended, or its number is not registered with the carriers.
-  ...[20005, 21608, 30002, 30032, 30034],
+/**
+ * Final for this message. After any other code of https://www.twilio.com/docs/api/errors, it waits until an operator has
+ * corrected the settings or the account.
+ */
+const REFUSED = new Set([
+  // The phone is switched off, blocks messages, is unknown or a landline, or its carrier filters the message.
+  ...[30003, 30004, 30005, 30006, 30007],
+  // The text is too long.
+  ...[21617, 30019],
 ]);
+/** A sender's name can begin with MG too. */
+const SERVICE_SID = /^MG[0-9a-f]{32}$/;
 const FAILED = ["failed", "undelivered", "canceled"];
 
 export function twilioSender(settings: TwilioSettings): Sender {
@@ -87,7 +90,7 @@ export function twilioSender(settings: TwilioSettings): Sender {
     async send(message): Promise<Receipt> {
       const earlier = message.repeated ? await earlierOf(message) : undefined;
       if (earlier !== undefined) return earlier;
-      const sender = from.startsWith("MG")
+      const sender = SERVICE_SID.test(from)
         ? { MessagingServiceSid: from }
         : { From: from };
       const body = new URLSearchParams({
@@ -120,6 +123,9 @@ interface TwilioMessage {
 }
 
 function progressIn({ status, to, error_code: code }: TwilioMessage): Progress {
+  // Somebody has stopped it on purpose.
+  if (status === "canceled")
+    return { status: "failed", to, error: new RefusedError("Twilio canceled") };
   if (FAILED.includes(status))
     return {
       status: "failed",
@@ -132,7 +138,7 @@ function progressIn({ status, to, error_code: code }: TwilioMessage): Progress {
 
 function errorOf(code: number, told: string): Error {
   if (DEAD.has(code)) return new AddressDeadError(told);
-  return OURS.has(code) ? new ChannelAwayError(told) : new RefusedError(told);
+  return REFUSED.has(code) ? new RefusedError(told) : new ChannelAwayError(told);
 }
 
 async function verdictOf(response: Response, now: Date): Promise<Error> {
@@ -141,8 +147,5 @@ async function verdictOf(response: Response, now: Date): Promise<Error> {
   const told = `Twilio ${status}${code === undefined ? "" : ` ${code}`}`;
   if (status === 429)
     return new ThrottledError(retryAfterMs(headers.get("retry-after"), now));
-  // A problem with our account, not with the message. An operator must correct the settings.
-  if ([401, 403, 404].includes(status) || status >= 500)
-    return new ChannelAwayError(told);
   return errorOf(code ?? 0, told);
 }

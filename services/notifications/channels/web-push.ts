@@ -93,7 +93,6 @@ function verdictOf({ status, headers }: Response, now: Date): Error {
   if (status === 404 || status === 410) return new AddressDeadError(`Push ${status}`);
   if (status === 429)
     return new ThrottledError(retryAfterMs(headers.get("retry-after"), now));
-  if (status >= 500 || status === 401 || status === 403)
-    return new ChannelAwayError(`Push ${status}`);
-  return new RefusedError(`Push ${status}`);
+  // 413: the message is too large.
+  return new (status === 413 ? RefusedError : ChannelAwayError)(`Push ${status}`);
 }

@@ -63,7 +63,7 @@ describe("text messages by Twilio", () => {
     ["invalid", "21211, no number", AddressDeadError],
     ["stopped", "21610, its owner wants nothing from us", AddressDeadError],
     ["landline", "21614, no mobile", AddressDeadError],
-    ["region", "21408, not allowed there", RefusedError],
+    ["region", "21408, not allowed there", ChannelAwayError],
     ["sender", "21606, our number is wrong", ChannelAwayError],
     ["busy", "429", ThrottledError],
     ["down", "503", ChannelAwayError],
@@ -74,6 +74,23 @@ describe("text messages by Twilio", () => {
       twilioSender(settings()).send(message("+4930100003")),
     ).rejects.toBeInstanceOf(verdict);
   });
+
+  it("go out under a name, also if it begins like a messaging service", async () => {
+    await twilioSender(settings({ from: "MG Homes" })).send(message("+4930100001"));
+    expect(peer.taken).toMatchObject([{ from: "MG Homes", messaging_service_sid: null }]);
+  });
+
+  it.each([21612, 21702, 21705, 99999])(
+    "%i is not known to be the recipient's fault",
+    async (error_code) => {
+      const sender = twilioSender(settings());
+      peer.plan("+4930100009", { status: "failed", error_code });
+      const { error } = await sender.progressOf(
+        await sender.send(message("+4930100009")),
+      );
+      expect(error).toBeInstanceOf(ChannelAwayError);
+    },
+  );
 
   it("429 names the wait", async () => {
     peer.plan("+4930100004", "busy");
@@ -176,6 +193,7 @@ describe("push to browsers", () => {
     [404, AddressDeadError],
     [410, AddressDeadError],
     [429, ThrottledError],
+    [400, ChannelAwayError],
     [413, RefusedError],
     [500, ChannelAwayError],
   ])("%s", async (status, verdict) => {

@@ -141,7 +141,7 @@ describe("e-mail by SMTP", () => {
   it.each([
     ["nobody", { code: 550, text: "5.1.1 No such user" }, AddressDeadError],
     ["unnamed", { code: 553, text: "mailbox name not allowed" }, AddressDeadError],
-    ["blocked", { code: 550, text: "5.7.1 Blocked by policy" }, RefusedError],
+    ["blocked", { code: 550, text: "5.7.1 Blocked by policy" }, ChannelAwayError],
     ["full", { code: 452, text: "4.2.2 Mailbox full" }, ChannelAwayError],
     ["relayed", { code: 550, text: "relay not permitted" }, ChannelAwayError],
     ["grey", { code: 451, text: "4.7.1 Greylisted" }, ChannelAwayError],
@@ -155,8 +155,10 @@ describe("e-mail by SMTP", () => {
 
   it("a message that is refused once it has come is refused, not its address", async () => {
     peer.onMessage = ({ to }) =>
-      to === "spam@example.com" ? { code: 554, text: "5.7.1 Spam" } : undefined;
-    await expect(sender.send(message("spam@example.com"))).rejects.toBeInstanceOf(
+      to === "large@example.com"
+        ? { code: 552, text: "5.3.4 Message too big" }
+        : undefined;
+    await expect(sender.send(message("large@example.com"))).rejects.toBeInstanceOf(
       RefusedError,
     );
   });

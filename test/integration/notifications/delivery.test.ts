@@ -95,7 +95,7 @@ describe("delivery", () => {
   it("what is refused for good is not the address's end", async () => {
     const person = await someone();
     smtp.onMessage = ({ to }) =>
-      to === person.email ? { code: 554, text: "5.7.1 Spam" } : undefined;
+      to === person.email ? { code: 552, text: "5.2.2 Mailbox full" } : undefined;
     const doc = await ends(await assign(person), "email");
     expect(await factsOf(doc._id)).toEqual([["notification.failed", "v2", "REFUSED"]]);
     smtp.onMessage = () => undefined;

@@ -1,11 +1,17 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "@jest/globals";
 import { generate } from "otplib";
+import webPush from "web-push";
 import { PNG } from "../../../proof/world/product.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
 
-const { rest, admin, manager, unitId, open, logIn } = await setUpPortal();
+const vapid = webPush.generateVAPIDKeys();
+const { rest, admin, manager, unitId, open, logIn } = await setUpPortal({
+  VAPID_PUBLIC_KEY: vapid.publicKey,
+  VAPID_PRIVATE_KEY: vapid.privateKey,
+  PUSH_HOSTS: ["127.0.0.1"],
+});
 
 async function newResident(name) {
   const person = await rest.newPerson(admin, name);
@@ -107,6 +113,49 @@ describeInChromium("documents, search and settings", () => {
     await other.getByLabel("Code").fill(recovery);
     await other.keyboard.press("Enter");
     await other.getByRole("heading", { name: "Settings" }).waitFor();
+  });
+
+  it("renews a push subscription that was made for another key of the server", async () => {
+    const dora = await newResident("Dora");
+    const keys = { p256dh: webPush.generateVAPIDKeys().publicKey, auth: "A".repeat(22) };
+    const [old, fresh] = ["old", "new"].map((name) => ({
+      endpoint: `${rest.url}/push/${name}`,
+      keys,
+    }));
+    await rest.ok(201, rest.as(dora).post("/push-subscriptions", old));
+    const page = await logIn(dora, "/app/settings", { permissions: ["notifications"] });
+    // A real subscription needs the push service of the browser's maker.
+    await page.addInitScript(
+      ([old, fresh]) => {
+        let own = {
+          ...old,
+          options: { applicationServerKey: new ArrayBuffer(65) },
+          unsubscribe: async () => {
+            own = null;
+          },
+        };
+        const pushManager = {
+          getSubscription: async () => own,
+          async subscribe({ applicationServerKey }) {
+            if (own) throw new DOMException("Another key", "InvalidStateError");
+            window.subscribedWith = applicationServerKey;
+            return { toJSON: () => fresh };
+          },
+        };
+        navigator.serviceWorker.getRegistration = async () => ({ pushManager });
+      },
+      [old, fresh],
+    );
+    await Promise.all([
+      page.waitForResponse(
+        (one) => one.url().endsWith("/push-subscriptions") && one.status() === 201,
+      ),
+      page.reload(),
+    ]);
+    expect(await page.evaluate("subscribedWith")).toBe(vapid.publicKey);
+    expect((await rest.as(dora).get("/push-subscriptions")).body.items).toMatchObject([
+      { endpoint: fresh.endpoint },
+    ]);
   });
 
   it("opens without a connection once it was loaded, and shows a push message", async () => {
