@@ -11,6 +11,7 @@ import {
   bookStateMachines,
 } from "./books/contract.ts";
 import { connectActions, connectSchemas } from "./connect/contract.ts";
+import { linkActions, linkEvents } from "./contract-links.ts";
 import { metrics } from "./contract-metrics.ts";
 import { settings } from "./contract-settings.ts";
 import {
@@ -22,7 +23,6 @@ import {
 } from "./invoicing/contract.ts";
 import { opsActions, opsConsumes, opsEvents } from "./ops/contract.ts";
 import { payerActions, payerConsumes, payerSchemas } from "./payers/contract.ts";
-import { linkEvents } from "./payers/links/contract.ts";
 import {
   paymentActions,
   paymentConsumes,
@@ -104,6 +104,7 @@ export const billing = defineContract({
     ...periodActions,
     ...billActions,
     ...payerActions,
+    ...linkActions,
     ...payoutActions,
     ...connectActions,
     exportPerson: exportPerson({

@@ -125,6 +125,22 @@ describe("an account", () => {
     expect(await debtors()).toEqual(["Cleo Owner 50000"]);
   });
 
+  it("is only suggested for a tenant who has typed the owner's name", async () => {
+    const { path } = await house();
+    const { id: unitId } = await post(`${path}/units`, { name: "1", floor: 1 });
+    await post(`/units/${unitId}/contacts`, { name: "Nora", relation: "owner" });
+    const { id: accountId } = await post(`${path}/payer-accounts`, {
+      name: "Nora",
+      unitId,
+    });
+    const tenant = await rest.newPerson(admin, "Nora");
+    await rest.moveIn(tenant, admin, unitId);
+    expect((await rest.as(tenant).get("/payer-accounts")).body.items).toEqual([]);
+    expect((await get(`${path}/payer-links`)).items).toMatchObject([
+      { status: "suggested", accountId, payerId: tenant.id },
+    ]);
+  });
+
   it("that is taken from a login keeps none of its card payments, even one under way", async () => {
     const { path, owe } = await house();
     const { id: unitId } = await post(`${path}/units`, { name: "1", floor: 1 });

@@ -129,7 +129,6 @@ function Movable({ id }: { id: string }): VNode {
         items.length > 0 && (
           <fieldset class="mb-3">
             <legend class="fs-6 fw-semibold">{t.whose}</legend>
-            <input type="hidden" name="previewed" />
             {items.map((one) => (
               <Check
                 key={one.id}
@@ -147,6 +146,7 @@ function Movable({ id }: { id: string }): VNode {
                 disabled={one.moves === "always"}
               />
             ))}
+            <input type="hidden" name="previewed" />
           </fieldset>
         )
       }

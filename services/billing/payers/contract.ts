@@ -7,7 +7,6 @@ import { byId, command, creation, described, Id, line, oneOf } from "#shared/fie
 import { WaySchema } from "../books/schemas.ts";
 import { Day, LanguageSchema, Reason } from "../invoicing/schemas.ts";
 import { MAX_AMOUNT } from "../money.ts";
-import { linkActions } from "./links/contract.ts";
 import {
   AccountSchema,
   AccountStatementSchema,
@@ -37,7 +36,6 @@ const adding = (name: string) =>
   ({ method: "POST", path: `${ACCOUNT}/${name}`, status: 201 }) as const;
 
 export const payerActions = {
-  ...linkActions,
   listPayerAccounts: action({
     summary: "A building's payer accounts with their balances",
     access: "manager",

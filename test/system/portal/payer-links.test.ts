@@ -50,7 +50,7 @@ describeInChromium("a tenant with the owner's name", () => {
     const { items } = (await office.get(`${building}/audit`)).body;
     expect(items.slice(0, 3)).toMatchObject(
       ["unlinked", "linked", "unlinked"].map((step) => ({
-        eventType: `payer_account.${step}`,
+        action: `payer_account.${step}`,
         actorId: manager.id,
       })),
     );

@@ -1,12 +1,12 @@
 /** Decides what of an account is the login's own, and what is the payer's whom it was taken for. Pure. */
 import type { Static } from "typebox";
 import { receivable } from "../../accounts.ts";
+import type { MovableSchema } from "../../contract-links.ts";
 import type { InvoiceDoc } from "../../invoicing/model.ts";
 import type { PostingDoc } from "../../ledger.ts";
 import { type AccountDoc, markOf } from "../account.ts";
 import { NotMovableError } from "../errors.ts";
 import { type AllocationDoc, type ItemDoc, signed } from "../item.ts";
-import type { MovableSchema } from "./contract.ts";
 
 /** Everything on an account that was given to the login `userId`. */
 export interface Contents {

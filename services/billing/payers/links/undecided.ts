@@ -2,8 +2,8 @@
 import type { Static } from "typebox";
 import type { ResultOf } from "#shared/contract";
 import { nameKey } from "#shared/text/name-key";
+import type { LinkSchema } from "../../contract-links.ts";
 import { type AccountDoc, isUnconfirmed, markOf } from "../account.ts";
-import type { LinkSchema } from "./contract.ts";
 
 type Login = ResultOf<"residency.listLogins">["logins"][number];
 

@@ -61,16 +61,19 @@ function splitAccount(
   const moved = new Set(toIds([...share.invoices, ...share.items, ...share.postings]));
   const stays = ({ _id }: { _id: string }): boolean => !moved.has(_id);
   const ledgers = account.ledgers.filter((one) => one !== userId);
-  const listPostings = (names: string[], own: PostingDoc[], others: PostingDoc[]) => ({
-    addedPostings: toIds(
+  const { removedPostings = [], earlier } = account;
+  /** Those that the names in the ledger alone would not give to their owner, and to nobody else. */
+  const findMisplaced = (own: PostingDoc[], names: string[]): string[] =>
+    toIds(
       own.filter(
-        ({ _id, account: name }) =>
-          !names.map(receivable).includes(name) || account.removedPostings?.includes(_id),
+        (one) =>
+          !names.map(receivable).includes(one.account) ||
+          removedPostings.includes(one._id) ||
+          earlier.includes(one.subject.id),
       ),
-    ),
-    removedPostings: union(account.removedPostings ?? [], toIds(others)),
-  });
-  const kept = contents.postings.filter(stays);
+    );
+  const toPayer = findMisplaced(contents.postings.filter(stays), ledgers);
+  const toLogin = findMisplaced(share.postings, [userId]);
   const keptInvoices = contents.invoices.filter(stays);
   const ibans = account.ibans.filter((iban) => {
     const paid = contents.items.filter((one) => one.iban === iban);
@@ -87,7 +90,8 @@ function splitAccount(
     unitIds: account.unitIds.filter(
       (id) => !unitIds.includes(id) || keptInvoices.some(({ unitId }) => unitId === id),
     ),
-    ...listPostings(ledgers, kept, share.postings),
+    addedPostings: toPayer,
+    removedPostings: union(removedPostings, toLogin),
   };
   const blank = newAccount(
     newId(),
@@ -95,7 +99,12 @@ function splitAccount(
     { ...login, payerId: userId, ledger: userId, email: null, unitId: null },
     now,
   );
-  const logins = { ibans, unitIds, ...listPostings([userId], share.postings, kept) };
+  const logins = {
+    ibans,
+    unitIds,
+    addedPostings: toLogin,
+    removedPostings: union(removedPostings, toPayer),
+  };
   return [changed(account, payers, now), changed(blank, logins, now)];
 }
 

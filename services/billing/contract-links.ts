@@ -2,9 +2,9 @@
 import Type from "typebox";
 import { action, event } from "#shared/contract";
 import { byId, command, described, Id, nullable, oneOf } from "#shared/fields";
-import { Day } from "../../invoicing/schemas.ts";
-import { Amount, Currency } from "../../payments/schemas.ts";
-import { AccountSchema, ItemSchema } from "../schemas.ts";
+import { Day } from "./invoicing/schemas.ts";
+import { AccountSchema, ItemSchema } from "./payers/schemas.ts";
+import { Amount, Currency } from "./payments/schemas.ts";
 
 const MAX_MOVED = 1_000;
 
