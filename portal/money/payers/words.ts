@@ -43,9 +43,9 @@ export const t = words({
     "Внести початковий залишок",
   ],
   openingHelp: [
-    "The debt or credit from your earlier system. It needs no invoice.",
-    "Rückstand oder Guthaben aus Ihrem bisherigen System. Dafür ist keine Rechnung nötig.",
-    "Борг або переплата з вашої попередньої системи. Рахунок для цього не потрібен.",
+    "The debt or credit from your earlier system, at the start of the day below. Transfers of earlier days are taken to be in it. It needs no invoice.",
+    "Rückstand oder Guthaben aus Ihrem bisherigen System zu Beginn des angegebenen Tages. Frühere Überweisungen gelten als darin enthalten. Dafür ist keine Rechnung nötig.",
+    "Борг або переплата з вашої попередньої системи на початок указаного дня. Раніші перекази вважаються врахованими в цій сумі. Рахунок для цього не потрібен.",
   ],
   side: ["Debt or credit", "Rückstand oder Guthaben", "Борг чи переплата"],
   byHand: ["Recorded by hand", "Von Hand erfasst", "Записано вручну"],

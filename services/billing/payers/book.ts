@@ -74,6 +74,8 @@ export class Book {
   /** One with the amount 0 is deleted when the book is saved. */
   readonly allocations = new Shelf<AllocationDoc>();
   readonly now: Date;
+  /** The ids of the items that were added, taken back or restored. */
+  readonly moved = new Set<string>();
   /** Items, invoices and debts that have become open, and that `settle` offers to each other. */
   readonly #fresh = new Set<string>();
 
@@ -103,6 +105,7 @@ export class Book {
   /** Adds a receipt or a debt. @param invoiceIds what a receipt pays before anything else */
   add(item: ItemDoc, invoiceIds: readonly string[] = []): void {
     this.items.put(item);
+    this.moved.add(item._id);
     this.offer(item._id);
     for (const id of invoiceIds) this.allocate(item._id, id);
   }
@@ -212,6 +215,7 @@ export class Book {
   }
 
   #shrink(itemId: string, amount: number): void {
+    this.moved.add(itemId);
     const item = this.#next(this.items.get(itemId));
     this.items.put({
       ...item,

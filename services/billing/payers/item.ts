@@ -15,6 +15,8 @@ export interface ItemDoc extends Stored<Static<typeof ItemSchema>> {
   iban: string | null;
   /** The day on which the bank has taken it back. */
   returnedOn?: string;
+  /** The receipt or repayment that it offsets, because that is in the opening balance. */
+  offsets?: string;
 }
 export type AllocationDoc = Stored<Static<typeof AllocationSchema>>;
 
