@@ -31,6 +31,8 @@ const SHOWN = {
   "saga.resumed": ["subject", "reason"],
   "saga.compensated": ["subject", "reason"],
   "intervention.made": ["step", "subject", "paymentId", "refundId", "reason"],
+  "bank_account.opened": ["day", "amount", "currency"],
+  "period.closed": ["periodId", "until", "warnings"],
   "statement.withdrawn": ["statementId"],
   "transfer.decided": ["transferId", "decision", "day", "amount", "currency"],
   "books.corrected": ["step", "subjectId", "amount", "currency", "day", "count"],

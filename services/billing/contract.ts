@@ -38,7 +38,7 @@ import {
   payoutSchemas,
   payoutStateMachines,
 } from "./payouts/contract.ts";
-import { periodActions, periodSchemas } from "./periods/contract.ts";
+import { periodActions, periodEvents, periodSchemas } from "./periods/contract.ts";
 
 export const billing = defineContract({
   service: "billing",
@@ -68,6 +68,7 @@ export const billing = defineContract({
     ...invoicingEvents,
     ...bookEvents,
     ...payoutEvents,
+    ...periodEvents,
     ...opsEvents,
     ...linkEvents,
   },

@@ -167,6 +167,14 @@ describe("a building's connected account", () => {
       .as(manager)
       .post(`/transfers/${transfer.id}/match`, { invoiceId: (await invoice()).id });
     expect(match.body.code).toBe("TRANSFER_SETTLED");
+
+    const withdrawal = `/statements/${transfer.statementId}/withdraw`;
+    await rest.ok(200, rest.as(manager).post(withdrawal, { reason: "The wrong file." }));
+    expect((await balances())(TRANSIT)).toBe(now(TRANSIT) + 34_000);
+    expect(await arrives(34_000, `${PAYOUT_TEXT} 2`)).toMatchObject({
+      payoutId: payout.id,
+    });
+    expect((await balances())(TRANSIT)).toBe(now(TRANSIT));
   });
 
   it("has its payout found on a statement that came first, without a webhook", async () => {

@@ -149,6 +149,16 @@ describe("a job on account", () => {
     await spend(40_000, `Invoice 17, ${reference.toLowerCase()}`);
     expect(await moved()).toEqual({ outgoing: 80_000, bank: -80_000 });
     expect((await billOf(jobId)).status).toBe("paid");
+
+    const [{ id }] = (await read(`${building}/statements`)).items;
+    await market.ok(
+      200,
+      rest.as(manager).post(`/statements/${id}/withdraw`, { reason: "The wrong file." }),
+    );
+    expect((await billOf(jobId)).status).toBe("open");
+    expect(await moved()).toEqual({ outgoing: 80_000, bank: -40_000, payable: -40_000 });
+    await spend(40_000, reference);
+    expect(await moved()).toEqual({ outgoing: 80_000, bank: -80_000 });
   });
 
   it("is settled by a payment in advance to the provider's account, which pays one job only", async () => {

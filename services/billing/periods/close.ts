@@ -5,14 +5,16 @@ import { checkPlausibleDay } from "../plausible-days.ts";
 import type { TransferDoc } from "../statements/model.ts";
 import { lockBankAccount, TRANSFERS } from "../statements/repository.ts";
 import { dayAfter, dayIn } from "./calendar.ts";
+import { checkUntil } from "./check.ts";
 import { PeriodClosedError, PeriodNotOverError, PeriodUnbookedError } from "./errors.ts";
-import { PERIODS, type PeriodDoc, savePeriod } from "./repository.ts";
+import { PERIODS, type PeriodCheck, type PeriodDoc, savePeriod } from "./repository.ts";
 
 /** Closes all open days up to `until`. @throws PeriodNotOverError, PeriodClosedError, PeriodUnbookedError */
 export async function closeUntil(
   tx: Tx<"billing">,
   buildingId: string,
   until: string,
+  unchargedFees: PeriodCheck["unchargedFees"] = [],
 ): Promise<PeriodDoc> {
   const { house, accountNumbers = {} } = await findSettings(tx, buildingId);
   const today = dayIn(tx.now, house.timeZone);
@@ -28,16 +30,24 @@ export async function closeUntil(
     .collection<TransferDoc>(TRANSFERS)
     .findOne({ buildingId, status: "new", day: { $lte: until } });
   if (unbooked) throw new PeriodUnbookedError();
+  const check = await checkUntil(tx, buildingId, until, unchargedFees);
   const period: PeriodDoc = {
     _id: newId(),
     buildingId,
     from: last && dayAfter(last.until),
     until,
     accountNumbers,
+    ...check,
     version: 1,
     createdAt: tx.now,
     updatedAt: tx.now,
   };
   await savePeriod(tx, period);
+  tx.publish("period.closed", {
+    buildingId,
+    periodId: period._id,
+    until,
+    warnings: check.warnings,
+  });
   return period;
 }

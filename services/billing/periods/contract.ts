@@ -1,9 +1,41 @@
 /** The part of billing's contract for closing the books. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
-import { action } from "#shared/contract";
-import { described, Id, nullable, resource } from "#shared/fields";
+import { action, event } from "#shared/contract";
+import { described, Id, nullable, oneOf, resource } from "#shared/fields";
 import { AccountNumbersSchema, Day } from "../invoicing/schemas.ts";
+import { Amount } from "../payments/schemas.ts";
+import { ReconciliationSchema } from "../statements/contract.ts";
+
+export const PeriodCheckSchema = Type.Object({
+  warnings: Type.Array(
+    oneOf("bank_difference", "bank_unproven", "transfers_waiting", "fees_uncharged"),
+    {
+      description:
+        "Empty if all is in order. `bank_unproven`: no file gives the bank's balance for the last day.",
+    },
+  ),
+  bank: nullable(
+    described(ReconciliationSchema, "null: the building keeps no bank account."),
+  ),
+  waitingTransfers: Type.Integer({
+    description: "The number of transfers up to the last day that await a decision.",
+  }),
+  unchargedFees: Type.Array(
+    Type.Object({
+      planId: nullable(described(Id, "null: charges from a spreadsheet.")),
+      name: nullable(Type.String()),
+      period: Type.String(),
+      runId: nullable(Id),
+      amount: nullable(
+        described(
+          Amount,
+          "Minor units before tax that are not issued. null: that can't be computed.",
+        ),
+      ),
+    }),
+  ),
+});
 
 export const PeriodSchema = Type.Object({
   ...resource,
@@ -11,11 +43,30 @@ export const PeriodSchema = Type.Object({
   from: nullable(described(Day, "Its first day. null: it covers all earlier days.")),
   until: described(Day, "Its last day."),
   accountNumbers: AccountNumbersSchema,
+  // What the check found at the close. Periods that earlier releases have closed lack it.
+  ...Type.Partial(PeriodCheckSchema).properties,
 });
 
 export const periodSchemas = { ClosedPeriod: PeriodSchema };
 
+export const periodEvents = {
+  "period.closed": event({
+    buildingId: Id,
+    periodId: Id,
+    until: Day,
+    warnings: Type.Array(Type.String()),
+  }),
+};
+
 export const periodActions = {
+  checkPeriod: action({
+    summary:
+      "What speaks against closing the books up to a day: a difference to the bank, waiting transfers, uncharged fees",
+    access: "manager",
+    params: { id: Id, until: described(Day, "The last day to check.") },
+    result: PeriodCheckSchema,
+    rest: { method: "GET", path: "/buildings/{id}/period-check" },
+  }),
   closePeriod: action({
     summary:
       "Close a building's books up to a day, for ever. What arrives later for these days is booked on the first open day",

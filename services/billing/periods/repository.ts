@@ -4,17 +4,21 @@
  * them: one of the two conflicts and runs again. There are several, so that postings seldom conflict with each other.
  */
 import type { Db } from "mongodb";
+import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import type { ResourceDoc } from "#shared/fields";
 import { SLOTS } from "../balances.ts";
 import { readSettings, SETTINGS } from "../invoicing/repository.ts";
 import type { SettingsDoc } from "../invoicing/settings.ts";
 import type { Calendar } from "./calendar.ts";
+import type { PeriodCheckSchema } from "./contract.ts";
 
 export const PERIODS = "periods";
 const GATES = "period_gates";
 
-export interface PeriodDoc extends ResourceDoc {
+export type PeriodCheck = Static<typeof PeriodCheckSchema>;
+
+export interface PeriodDoc extends ResourceDoc, Partial<PeriodCheck> {
   buildingId: string;
   /** Inclusive days. `from` is null in the first period, which covers everything before its end. */
   from: string | null;

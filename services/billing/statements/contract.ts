@@ -53,6 +53,52 @@ export const ReadingSchema = Type.Object(
   },
 );
 
+export const DifferenceSchema = Type.Object({
+  kind: described(
+    oneOf("opening", "gap", "entries", "recorded"),
+    "`opening`: the opening balance does not lead to the first statement. `gap`: a statement between these days is missing. `entries`: the day's transfers are not the bank's. `recorded`: the ledger has money that no statement shows.",
+  ),
+  from: nullable(described(Day, "null: the bank account has no first day.")),
+  to: Day,
+  amount: described(Amount, "Minor units that the bank has more than the ledger."),
+});
+
+export const ReconciliationSchema = Type.Object({
+  day: described(
+    Day,
+    "The balances are those at its end. It is earlier than asked if the bank's files end there.",
+  ),
+  currency: Currency,
+  ledger: Amount,
+  balance: nullable(described(Amount, "The bank's. null: no file gives one.")),
+  difference: nullable(described(Amount, "`balance` less `ledger`.")),
+  differences: Type.Array(DifferenceSchema, {
+    description: "The days that explain it, and a gap that follows `day`. At most 100.",
+  }),
+});
+
+const FirstDay = described(
+  Day,
+  "Entries of earlier days are in the opening balance, and are not imported.",
+);
+const OpeningBalance = Type.Integer({
+  minimum: -(10 ** 14),
+  maximum: 10 ** 14,
+  description: "Minor units at the start of the first day; below 0 if it was overdrawn.",
+});
+
+export const BankAccountSchema = Type.Object({
+  buildingId: Id,
+  firstDay: nullable(FirstDay),
+  openingBalance: nullable(OpeningBalance),
+  suggestion: nullable(
+    Type.Object(
+      { firstDay: Day, openingBalance: Amount },
+      { description: "What follows from the imported files, if any has a balance." },
+    ),
+  ),
+});
+
 export const StatementSchema = Type.Object({
   ...resource,
   buildingId: Id,
@@ -74,6 +120,18 @@ export const StatementSchema = Type.Object({
     }),
   ),
   reading: Type.Optional(ReadingSchema),
+  beforeFirstDay: Type.Optional(
+    described(
+      Type.Integer(),
+      "The number of entries that were left out because they are in the opening balance.",
+    ),
+  ),
+  warnings: Type.Optional(
+    Type.Array(DifferenceSchema, {
+      description:
+        "In the answer to an import or a dry run: where the file's balances don't fit the other statements.",
+    }),
+  ),
   withdrawal: Type.Optional(
     Type.Object({
       at: Time,
@@ -208,6 +266,13 @@ export const statementSchemas = {
 };
 
 export const statementEvents = {
+  /** Its first day and opening balance were set or corrected. */
+  "bank_account.opened": event({
+    buildingId: Id,
+    day: Day,
+    amount: Amount,
+    currency: Currency,
+  }),
   "statement.withdrawn": event({ buildingId: Id, statementId: Id }),
   /** A manager has said what a transfer is, or has taken that back. */
   "transfer.decided": event({
@@ -232,6 +297,21 @@ const importOptions = {
 };
 
 export const statementActions = {
+  getBankAccount: action({
+    summary: "The first day and the opening balance of a building's bank account",
+    access: "manager",
+    params: byId,
+    result: BankAccountSchema,
+    rest: { method: "GET", path: "/buildings/{id}/bank-account" },
+  }),
+  putBankAccount: action({
+    summary:
+      "Set or correct the first day and the opening balance of a building's bank account",
+    access: "manager",
+    params: { id: Id, firstDay: FirstDay, openingBalance: OpeningBalance },
+    result: BankAccountSchema,
+    rest: { method: "PUT", path: "/buildings/{id}/bank-account" },
+  }),
   importStatement: action({
     summary:
       "Import a statement of the building's bank account (CAMT.052, .053, .054 or MT940, also as a ZIP archive; or the bank's export as CSV or .xlsx): the file is the body, or the one file of a form. The same payment is booked once, however often it comes",

@@ -64,3 +64,8 @@ export const TransferAmountError = invalid(
   "TRANSFER_AMOUNT",
   (fault: string) => `This does not fit the transfer: ${fault}. Nothing was changed.`,
 );
+export const FirstDayTooLateError = conflict(
+  "BANK_FIRST_DAY_TOO_LATE",
+  (day: string) =>
+    `Entries are booked from ${day} on, and would count twice. Give the balance of that day or an earlier one, or withdraw their statements.`,
+);

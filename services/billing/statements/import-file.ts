@@ -3,6 +3,7 @@ import { excerpt } from "#backbone/basics";
 import { currencyFault } from "#shared/formats/currency";
 import { type Packed, pack } from "#shared/workers/packed";
 import { isAccountOf } from "./account.ts";
+import { listBankDays, mergeBankDays } from "./chain.ts";
 import { addsUp, type Details, type Message, type Statement } from "./credit.ts";
 import {
   failIn,
@@ -22,6 +23,8 @@ export const MAX_TRANSFERS = 100_000;
 /** Characters. Banks pass on 140 of a text and of a name. */
 export const MAX_PURPOSE = 10_000;
 export const MAX_PAYER = 500;
+/** Ten years. They are stored in the statement's document. */
+const MAX_BANK_DAYS = 3_660;
 
 function checkSizes(payments: readonly Details[], which: string): void {
   if (payments.length > MAX_TRANSFERS)
@@ -69,7 +72,7 @@ export async function transfersInFile(
 ): Promise<
   Record<"transfers" | "outgoing", Packed<TransferDoc>> &
     Partial<ExportRead> &
-    Required<Pick<StatementDoc, "debits" | "reading">>
+    Required<Pick<StatementDoc, "debits" | "reading" | "bankDays">>
 > {
   const { form, statements, otherFiles, table } = await readStatements(file, {
     ...forTables,
@@ -98,11 +101,15 @@ export async function transfersInFile(
       `The account is in ${old.currency}, which is no currency in use.`,
     );
   const reversals = debits.filter(({ reversal }) => reversal);
+  const inCurrency = ours.filter(({ entries }) =>
+    entries.every(({ currency }) => currency === (forTables.currency ?? currency)),
+  );
   const checked = ours.map(addsUp).filter((result) => result !== null);
   return {
     transfers: await pack(transfersOf(withHolds(credits, reversals), form, about)),
     ...table,
     debits: debits.length,
+    bankDays: mergeBankDays(inCurrency.flatMap(listBankDays)).slice(-MAX_BANK_DAYS),
     outgoing: await pack(transfersOf(debitsWithHolds(debits), form, about)),
     reading: {
       pending: pending.length,

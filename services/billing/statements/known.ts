@@ -2,30 +2,25 @@
 import type { Tx } from "#backbone";
 import { inPieces, PIECE } from "#backbone/basics";
 import type { Message } from "./credit.ts";
-import type { TransferDoc } from "./model.ts";
+import { OtherFormError } from "./errors.ts";
+import type { StatementDoc, TransferDoc } from "./model.ts";
 import { checkForm } from "./other-form.ts";
 import { TRANSFERS } from "./repository.ts";
-import { findRespelled, findTwins } from "./twins.ts";
+import { findByAmount, findRespelled, findTwins } from "./twins.ts";
 
 /** Earlier releases did not store the message, and read no other CAMT than .053. */
 const getMessage = ({ message, form = "camt" }: TransferDoc): Message =>
   message ?? (form === "camt" ? "camt.053" : form);
 
-/**
- * @param layout of a table
- * @returns the new transfers, and the keys under which the others are stored
- * @throws OtherFormError
- */
-export async function separateKnown(
+async function findKeys(
   tx: Tx<"billing">,
   buildingId: string,
   all: readonly TransferDoc[],
-  layout: string | undefined,
-): Promise<{ fresh: TransferDoc[]; knownKeys: string[] }> {
-  const transfers = tx.collection<TransferDoc>(TRANSFERS);
+): Promise<Set<string>> {
   const known = new Set<string>();
   for await (const some of inPieces(all)) {
-    const found = await transfers
+    const found = await tx
+      .collection<TransferDoc>(TRANSFERS)
       .find(
         { buildingId, key: { $in: some.map(({ key }) => key) } },
         { projection: { key: 1 } },
@@ -33,8 +28,23 @@ export async function separateKnown(
       .toArray();
     for (const { key } of found) known.add(key);
   }
+  return known;
+}
+
+/**
+ * @returns the new transfers, and the keys under which the others are stored
+ * @throws OtherFormError
+ */
+export async function separateKnown(
+  tx: Tx<"billing">,
+  read: Pick<StatementDoc, "buildingId" | "layout" | "table">,
+  all: readonly TransferDoc[],
+): Promise<{ fresh: TransferDoc[]; knownKeys: string[] }> {
+  const { buildingId } = read;
+  const transfers = tx.collection<TransferDoc>(TRANSFERS);
+  const known = await findKeys(tx, buildingId, all);
   const unknown = all.filter(({ key }) => !known.has(key));
-  await checkForm(tx, buildingId, unknown, layout);
+  const reread = await checkForm(tx, read, unknown);
 
   const others: TransferDoc[] = [];
   const stored = transfers.find(
@@ -58,6 +68,10 @@ export async function separateKnown(
     for (const key of await findRespelled(told, same, isWholeDay)) paired.add(key);
     for (const key of await findTwins(unpaired(told), other)) paired.add(key);
   }
+  const misread = unpaired(others).filter(({ statementId }) => reread.has(statementId));
+  for (const key of await findByAmount(unpaired(unknown), misread)) paired.add(key);
+  const [unexplained] = unpaired(misread);
+  if (unexplained) throw new OtherFormError(unexplained.day);
   for (const { key } of others) if (paired.has(key)) known.add(key);
   return { fresh: unpaired(unknown), knownKeys: [...known] };
 }

@@ -7,6 +7,7 @@ import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
 import { plainIban } from "../invoicing/iban.ts";
 import { referencesIn } from "../invoicing/reference.ts";
+import type { BankDay } from "./chain.ts";
 import { type ReadingSchema, StatementSchema, TransferSchema } from "./contract.ts";
 import type { Booking, Message } from "./credit.ts";
 import type { Hold } from "./holds.ts";
@@ -29,6 +30,9 @@ export interface StatementDoc extends ResourceDoc, Partial<ExportRead> {
   reading?: Static<typeof ReadingSchema>;
   /** Its entries from earlier files name it in `alsoIn`. Absent in statements from earlier releases. */
   marksOverlaps?: true;
+  /** In the building's currency. Absent in statements from earlier releases. */
+  bankDays?: BankDay[];
+  beforeFirstDay?: number;
   uploadAgain?: true;
   withdrawal?: { at: Date; reason: string; isDone: boolean };
 }

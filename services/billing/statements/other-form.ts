@@ -5,15 +5,26 @@ import { OtherFormError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import { STATEMENTS, TRANSFERS } from "./repository.ts";
 
-/** @param layout of a table: one whose columns were read differently is another form @throws OtherFormError */
+const listHeadings = ({ table }: Pick<StatementDoc, "table">): string =>
+  (table?.columns ?? [])
+    .map(({ heading, readAs }) => (readAs === "day" ? `day:${heading}` : heading))
+    .filter(Boolean)
+    .join();
+
+/**
+ * A table whose columns were read differently is another form, unless an earlier release has read the same headings so.
+ * @returns the ids of those statements
+ * @throws OtherFormError
+ */
 export async function checkForm(
   tx: Tx<"billing">,
-  buildingId: string,
+  read: Pick<StatementDoc, "buildingId" | "layout" | "table">,
   fresh: readonly TransferDoc[],
-  layout: string | undefined,
-): Promise<void> {
+): Promise<Set<string>> {
+  const { buildingId, layout } = read;
+  const reread = new Set<string>();
   const form = fresh[0]?.form;
-  if (!form) return;
+  if (!form) return reread;
   // Transfers from earlier releases have no form, and were CAMT.
   const others: Filter<TransferDoc>[] = [
     { form: form === "camt" ? { $in: ["mt940", "csv"] } : { $ne: form } },
@@ -23,14 +34,20 @@ export async function checkForm(
       .collection<StatementDoc>(STATEMENTS)
       .find(
         { buildingId, layout: { $exists: true, $ne: layout } },
-        { projection: { _id: 1 } },
+        { projection: { table: 1, marksOverlaps: 1 } },
       )
       .toArray();
-    others.push({ statementId: { $in: tables.map(({ _id }) => _id) } });
+    for (const one of tables)
+      if (!one.marksOverlaps && listHeadings(one) === listHeadings(read))
+        reread.add(one._id);
+    others.push({
+      statementId: { $in: tables.flatMap(({ _id }) => (reread.has(_id) ? [] : _id)) },
+    });
   }
   const days = [...new Set(fresh.map(({ day }) => day))];
   const other = await tx
     .collection<TransferDoc>(TRANSFERS)
     .findOne({ buildingId, day: { $in: days }, $or: others });
   if (other) throw new OtherFormError(other.day);
+  return reread;
 }

@@ -1,5 +1,5 @@
 import type { Db } from "mongodb";
-import type { Writer } from "../payers/repository.ts";
+import type { Tx } from "#backbone";
 import { WithdrawalRunningError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 
@@ -10,10 +10,18 @@ export const transfers = (db: Db) => db.collection<TransferDoc>(TRANSFERS);
 
 export const BANK_ACCOUNTS = "bank_accounts";
 
+/** The balance at the start of the account's first day. */
+export interface BankOpening {
+  day: string;
+  amount: number;
+  currency: string;
+}
+
 /** `_id` is the building's id. */
 export interface BankAccountDoc {
   _id: string;
   turns: number;
+  opening?: BankOpening;
 }
 
 /**
@@ -22,7 +30,7 @@ export interface BankAccountDoc {
  * @throws WithdrawalRunningError
  */
 export async function lockBankAccount(
-  tx: Writer,
+  tx: Tx<"billing">,
   buildingId: string,
 ): Promise<BankAccountDoc | null> {
   if (

@@ -2,9 +2,11 @@
 import type { Tx } from "#backbone";
 import { inPieces } from "#backbone/basics";
 import type { TableReport } from "#shared/tables/schemas";
+import type { Difference } from "./chain.ts";
 import { separateKnown } from "./known.ts";
 import { matchJob } from "./match-job.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
+import { checkChain } from "./reconcile.ts";
 import { lockBankAccount, STATEMENTS, TRANSFERS } from "./repository.ts";
 
 /** They may be cells of debits, of which nothing is kept. */
@@ -19,14 +21,15 @@ export async function storeStatement(
   read: Omit<StatementDoc, "fresh" | "version" | "updatedAt">,
   all: readonly TransferDoc[],
   dryRun = false,
-): Promise<{ statement: StatementDoc; fresh: TransferDoc[] }> {
-  const { buildingId, sha256, layout } = read;
-  await lockBankAccount(tx, buildingId);
+): Promise<{ statement: StatementDoc; fresh: TransferDoc[]; warnings: Difference[] }> {
+  const { buildingId, sha256 } = read;
+  const firstDay = (await lockBankAccount(tx, buildingId))?.opening?.day ?? "";
   const statements = tx.collection<StatementDoc>(STATEMENTS);
   const same = await statements.findOne({ buildingId, sha256 });
   if (same && !same.uploadAgain)
-    return { statement: { ...same, fresh: 0, freshDebits: 0 }, fresh: [] };
-  const { fresh, knownKeys } = await separateKnown(tx, buildingId, all, layout);
+    return { statement: { ...same, fresh: 0, freshDebits: 0 }, fresh: [], warnings: [] };
+  const counted = all.filter(({ day }) => day >= firstDay);
+  const { fresh, knownKeys } = await separateKnown(tx, read, counted);
   const freshDebits = fresh.filter(({ amount }) => amount < 0).length;
   const statementId = (same ?? read)._id;
   const statement: StatementDoc = {
@@ -34,11 +37,13 @@ export async function storeStatement(
     _id: statementId,
     fresh: fresh.length - freshDebits,
     freshDebits,
+    ...(counted.length < all.length && { beforeFirstDay: all.length - counted.length }),
     marksOverlaps: true,
     version: (same?.version ?? 0) + 1,
     updatedAt: tx.now,
   };
-  if (dryRun) return { statement, fresh };
+  const warnings = await checkChain(tx, statement, fresh);
+  if (dryRun) return { statement, fresh, warnings };
   if (statement.table) statement.table = withoutSamples(statement.table);
   if (same) await statements.deleteOne({ _id: statementId });
   await statements.insertOne(statement);
@@ -51,5 +56,5 @@ export async function storeStatement(
       { $addToSet: { alsoIn: statementId } },
     );
   if (fresh.length > 0) await tx.reschedule(matchJob(statementId));
-  return { statement, fresh };
+  return { statement, fresh, warnings };
 }

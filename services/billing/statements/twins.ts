@@ -196,3 +196,18 @@ export async function findRespelled(
       await pair(sums, paired, clueOf, (a, b) => isSamePayer(a, b) && fits(a, b));
   return paired;
 }
+
+/** Like `findTwins`, for `others` whose payer and text were read from other columns. */
+export async function findByAmount(
+  payments: readonly Told[],
+  others: readonly Told[],
+): Promise<Set<string>> {
+  const paired = new Set<string>();
+  if (others.length === 0) return paired;
+  const sums = [
+    await sumsOf(payments, "payment"),
+    await sumsOf(others, "payment"),
+  ] as const;
+  for (const clueOf of [...CLUES, () => ""]) await pair(sums, paired, clueOf, agree);
+  return paired;
+}

@@ -207,6 +207,19 @@ export const invoiceRows: Record<string, Row> = {
     gets: MANAGER,
     asks: (house) => ({ ...building(house), until: nextOldDay() }),
   },
+  "billing.checkPeriod": {
+    gets: MANAGER,
+    asks: (house) => ({ ...building(house), until: "2026-01-31" }),
+  },
+  "billing.getBankAccount": { gets: MANAGER, asks: building },
+  "billing.putBankAccount": {
+    gets: MANAGER,
+    asks: async (house) => ({
+      ...(await billed(house)),
+      firstDay: "2025-01-01",
+      openingBalance: 0,
+    }),
+  },
   "billing.listPeriods": { gets: MANAGER, asks: building },
   "billing.exportJournal": {
     gets: MANAGER,

@@ -2,22 +2,43 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { viewOf } from "#shared/view";
 import { completePostingsOf } from "../../books/complete-postings.ts";
-import { knownSettings } from "../../invoicing/house.ts";
+import { type Asking, knownSettings } from "../../invoicing/house.ts";
 import { checkManages } from "../../invoicing/repository.ts";
+import { checkUntil } from "../check.ts";
 import { closeUntil } from "../close.ts";
 import { PeriodSchema } from "../contract.ts";
-import { periods } from "../repository.ts";
+import { type PeriodCheck, periods } from "../repository.ts";
+import { findUncharged } from "../uncharged.ts";
 
 const viewPeriod = viewOf(PeriodSchema);
+
+/** The part of the check that can't run in a transaction. */
+async function prepareCheck(
+  asking: Asking,
+  buildingId: string,
+  until: string,
+): Promise<PeriodCheck["unchargedFees"]> {
+  await knownSettings(asking, buildingId);
+  await completePostingsOf(asking.db, buildingId);
+  return findUncharged(asking, buildingId, until);
+}
+
+export const checkPeriod = implement(
+  "billing.checkPeriod",
+  async ({ params: { id, until }, actor, store, call, now }) => {
+    checkManages(actor, id);
+    const uncharged = await prepareCheck({ db: store.db, call, now }, id, until);
+    return store.inTransaction((tx) => checkUntil(tx, id, until, uncharged));
+  },
+);
 
 export const closePeriod = implement(
   "billing.closePeriod",
   async ({ params: { id, until }, actor, store, call, now }) => {
     checkManages(actor, id);
-    await knownSettings({ db: store.db, call, now }, id);
-    await completePostingsOf(store.db, id);
+    const uncharged = await prepareCheck({ db: store.db, call, now }, id, until);
     return store.inTransaction(
-      async (tx) => viewPeriod(await closeUntil(tx, id, until)),
+      async (tx) => viewPeriod(await closeUntil(tx, id, until, uncharged)),
       {
         group: `periods of ${id}`,
       },

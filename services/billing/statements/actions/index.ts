@@ -1,2 +1,3 @@
+export * from "./bank-account.ts";
 export * from "./statements.ts";
 export * from "./transfers.ts";

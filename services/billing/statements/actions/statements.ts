@@ -71,8 +71,12 @@ export const importStatement = implement("billing.importStatement", async (conte
   const all = credits.concat(await unpack(outgoing));
   const write = async (tx: Tx<"billing">) => {
     const file = { ...about, ...read, name, sha256, transfers: credits.length };
-    const { statement, fresh } = await storeStatement(tx, file, all, dryRun);
-    return { ...viewStatement(statement), ...(dryRun && previewOf(fresh)) };
+    const { statement, fresh, warnings } = await storeStatement(tx, file, all, dryRun);
+    return {
+      ...viewStatement(statement),
+      ...(warnings.length > 0 && { warnings }),
+      ...(dryRun && previewOf(fresh)),
+    };
   };
   const once = () => store.inTransaction(write, { group: `statements of ${buildingId}` });
   // Another process imported the same data concurrently; the retry will find it.

@@ -1,0 +1,32 @@
+/** What a manager should know before closing the books. None of it prevents the close. */
+import type { Tx } from "#backbone";
+import { findSettings } from "../invoicing/repository.ts";
+import type { TransferDoc } from "../statements/model.ts";
+import { reconcile } from "../statements/reconcile.ts";
+import { TRANSFERS } from "../statements/repository.ts";
+import { PERIODS, type PeriodCheck, type PeriodDoc } from "./repository.ts";
+
+/** @param unchargedFees found beforehand, because that asks another service */
+export async function checkUntil(
+  tx: Tx<"billing">,
+  buildingId: string,
+  until: string,
+  unchargedFees: PeriodCheck["unchargedFees"],
+): Promise<PeriodCheck> {
+  const { iban } = await findSettings(tx, buildingId);
+  const last = await tx
+    .collection<PeriodDoc>(PERIODS)
+    .findOne({ buildingId, until: { $lt: until } }, { sort: { until: -1 } });
+  const bank = iban ? await reconcile(tx, buildingId, until, last?.until ?? "") : null;
+  const waitingTransfers = await tx.collection<TransferDoc>(TRANSFERS).countDocuments({
+    buildingId,
+    status: { $in: ["new", "open"] },
+    day: { $lte: until },
+  });
+  const warnings: PeriodCheck["warnings"] = [];
+  if (bank && bank.differences.length > 0) warnings.push("bank_difference");
+  if (bank && (bank.balance === null || bank.day < until)) warnings.push("bank_unproven");
+  if (waitingTransfers > 0) warnings.push("transfers_waiting");
+  if (unchargedFees.length > 0) warnings.push("fees_uncharged");
+  return { warnings, bank, waitingTransfers, unchargedFees };
+}

@@ -1,0 +1,100 @@
+import { describe, expect, it } from "@jest/globals";
+import fc from "fast-check";
+import {
+  type BankDay,
+  findBreaks,
+  listBankDays,
+  mergeBankDays,
+} from "../../services/billing/statements/chain.ts";
+import { sumOf } from "../../services/billing/statements/credit.ts";
+import { readStatements } from "../../services/billing/statements/read.ts";
+import { balance, entry, message, mt940 } from "../support/bank-files.ts";
+
+const day = "2026-03-02";
+const part = (opening: number, closing: number, entries = 1): BankDay => ({
+  day,
+  opening,
+  closing,
+  entries,
+});
+const read = async (file: string): Promise<BankDay[]> =>
+  (await readStatements(Buffer.from(file))).statements.flatMap(listBankDays);
+
+describe("the bank's balances of a day", () => {
+  it.each([
+    ["pages", [part(0, 5), part(5, 9, 3), part(9, 2)], part(0, 2, 5)],
+    ["exports of noon and evening", [part(0, 5), part(0, 9, 2)], part(0, 9, 2)],
+    ["exports of a payment and its return", [part(0, 5), part(0, 0, 2)], part(0, 0, 2)],
+    ["two copies", [part(0, 5), part(0, 5)], part(0, 5)],
+  ])("follow from %s in either order", (_, parts, whole) => {
+    expect(mergeBankDays(parts)).toEqual([whole]);
+    expect(mergeBankDays(parts.toReversed())).toEqual([whole]);
+  });
+
+  it("follow from a statement without entries", async () => {
+    expect(await read(mt940(7, [], 7))).toEqual([part(700, 700, 0)]);
+  });
+
+  it("follow from a closing balance alone", async () => {
+    const closing = balance("CLBD", 9).replace(
+      "</Bal>",
+      `<Dt><Dt>${day}</Dt></Dt></Bal>`,
+    );
+    expect(await read(message(53, [closing, entry(2)]))).toEqual([part(700, 900)]);
+  });
+
+  it("are known only at the ends of a statement that does not add up", async () => {
+    const days = [day, "2026-03-03", "2026-03-04"];
+    const file = message(53, [
+      balance("OPBD", 0),
+      balance("CLBD", 10),
+      ...days.map((on) => entry(1, { day: on })),
+    ]);
+    const transfers = days.map((on) => ({ day: on, amount: 100 }));
+    expect(findBreaks(await read(file), transfers, undefined)).toEqual([
+      { kind: "gap", from: day, to: "2026-03-04", amount: 700 },
+    ]);
+  });
+});
+
+describe("the breaks of a chain", () => {
+  const history = fc.array(
+    fc.record({
+      amount: fc.integer({ min: -9, max: 9 }),
+      booked: fc.constantFrom(1, 1, 0, 2),
+      hasBalance: fc.boolean(),
+    }),
+    { maxLength: 20 },
+  );
+
+  it("add up to the difference on every day, and each contains a day that is missing or booked twice", () => {
+    fc.assert(
+      fc.property(history, (steps) => {
+        const days = steps.map((step, at) => {
+          const opening = 100 + sumOf(steps.slice(0, at));
+          return {
+            ...step,
+            ...part(opening, opening + step.amount),
+            day: `2026-03-${10 + at}`,
+          };
+        });
+        const known = days.filter(({ hasBalance }) => hasBalance);
+        const transfers = days.map((one) => ({
+          day: one.day,
+          amount: one.amount * one.booked,
+        }));
+        const breaks = findBreaks(known, transfers, { day, amount: 100 });
+        for (const bank of known)
+          expect(sumOf(breaks.filter(({ to }) => to <= bank.day))).toBe(
+            bank.closing - 100 - sumOf(transfers.filter((one) => one.day <= bank.day)),
+          );
+        for (const { from, to } of breaks)
+          expect(
+            days.some(
+              (one) => one.booked !== 1 && one.day >= (from ?? "") && one.day <= to,
+            ),
+          ).toBe(true);
+      }),
+    );
+  });
+});
