@@ -45,7 +45,10 @@ export function Decision({ of }: { of: BankTransfer }): VNode {
             {found.credits.map((one) =>
               option(
                 `return ${one.id}`,
-                t.takesBack(`${one.name ?? t.noName}, ${day(one.day)}`),
+                t.takesBack(`${one.name ?? t.noName}, ${day(one.day)}`) +
+                  (one.amount < -of.amount
+                    ? ` · ${t.fee(sum(-of.amount - one.amount))}`
+                    : ""),
               ),
             )}
             {found.recorded.length > 0 && option("confirm", t.recorded)}
@@ -77,6 +80,7 @@ export function Decision({ of }: { of: BankTransfer }): VNode {
             )}
             {option("parts", of.amount > 0 ? t.otherPayer : t.paysBackOther)}
             {chosen === "parts" && <Parts of={of} />}
+            {option("cash", of.amount > 0 ? t.cashIn : t.cashOut)}
             {option("ignore", of.amount > 0 ? t.noPayer : t.expense)}
           </fieldset>
         </Form>
@@ -89,6 +93,7 @@ function decide(of: BankTransfer, found: Suggestions, values: Values): Promise<u
   const [kind, id = ""] = values.text("decision").split(" ");
   const path = { id: of.id };
   if (kind === "ignore") return api.post("/transfers/{id}/ignore", { path });
+  if (kind === "cash") return api.post("/transfers/{id}/cash", { path });
   if (kind === "return")
     return api.post("/transfers/{id}/return", { path, body: { creditId: id } });
   if (kind === "confirm") {

@@ -2,15 +2,19 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type BankStatement } from "../../api/api.ts";
-import { useList } from "../../api/hooks.ts";
+import { useApi, useList } from "../../api/hooks.ts";
 import { day, moment, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { TableImport } from "../../tables/table-import.tsx";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { TextArea } from "../../ui/fields.tsx";
 import { Listed } from "../../ui/loaded.tsx";
-import { Row, Rows } from "../../ui/page.tsx";
+import { Badge, Row, Rows } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { Frame, Heading, SetUpFirst } from "../frame.tsx";
 import { t as all } from "../words.ts";
+import { Differences } from "./differences.tsx";
+import { Opening } from "./opening.tsx";
 import { columns, explain, t } from "./words.ts";
 
 const LONGEST_NAME = 100;
@@ -18,13 +22,15 @@ const LONGEST_NAME = 100;
 export default function Statements(): VNode {
   return (
     <Frame>
-      {({ iban }) => (iban ? <Upload /> : <SetUpFirst>{t.needsIban}</SetUpFirst>)}
+      {({ iban, currency }) =>
+        iban ? <Upload currency={currency} /> : <SetUpFirst>{t.needsIban}</SetUpFirst>
+      }
     </Frame>
   );
 }
 
-function Upload(): VNode {
-  const { id, timeZone } = useBuilding();
+function Upload({ currency }: { currency: string | null }): VNode {
+  const { id } = useBuilding();
   const { route } = useLocation();
   const path = { id };
   return (
@@ -48,8 +54,9 @@ function Upload(): VNode {
           route("/app/money/transfers");
         }}
       >
-        {(preview) => <Preview of={preview} />}
+        {(preview) => <Preview of={preview} currency={currency} />}
       </TableImport>
+      {currency && <Opening currency={currency} />}
       <Heading text={t.uploaded} />
       <Listed
         from={useList("/buildings/{id}/statements", { path })}
@@ -58,10 +65,7 @@ function Upload(): VNode {
         {(items) => (
           <Rows>
             {items.map((one) => (
-              <Row key={one.id} title={one.name}>
-                {moment(one.createdAt, timeZone)} ·{" "}
-                {t.fresh(one.fresh, one.freshDebits ?? 0)}
-              </Row>
+              <Uploaded key={one.id} of={one} />
             ))}
           </Rows>
         )}
@@ -70,17 +74,75 @@ function Upload(): VNode {
   );
 }
 
-function Preview({ of }: { of: BankStatement }): VNode {
+function Uploaded({ of }: { of: BankStatement }): VNode {
+  const { timeZone } = useBuilding();
+  const path = { id: of.id };
+  const polled = useApi(
+    "/statements/{id}",
+    { path },
+    {
+      enabled: of.withdrawal?.isDone === false,
+      pollWhile: (one) => !one.withdrawal?.isDone,
+    },
+  );
+  const { withdrawal } = of;
+  const isDone = withdrawal?.isDone || polled.data?.withdrawal?.isDone;
+  return (
+    <Row
+      title={of.name}
+      aside={
+        withdrawal ? (
+          <Badge>{isDone ? t.withdrawn : t.withdrawing}</Badge>
+        ) : (
+          <DialogButton
+            title={t.withdraw}
+            class="btn-sm"
+            kind="danger"
+            explain={explain}
+            onSubmit={({ text }) =>
+              api.post("/statements/{id}/withdraw", {
+                path,
+                body: { reason: text("reason") },
+              })
+            }
+          >
+            <p>{t.withdrawHelp(of.name)}</p>
+            <TextArea name="reason" label={t.reason} rows={2} />
+          </DialogButton>
+        )
+      }
+    >
+      {moment(of.createdAt, timeZone)} ·{" "}
+      {withdrawal?.reason ?? t.fresh(of.fresh, of.freshDebits ?? 0)}
+      {of.uploadAgain && <div class="text-warning-emphasis">{t.uploadAgain}</div>}
+    </Row>
+  );
+}
+
+function Preview({
+  of,
+  currency,
+}: {
+  of: BankStatement;
+  currency: string | null;
+}): VNode {
   const { transfers, debits, fresh, freshDebits = 0, reading, preview = [] } = of;
-  const known = transfers + debits - fresh - freshDebits;
+  const { beforeFirstDay = 0, warnings } = of;
+  const known = transfers + debits - fresh - freshDebits - beforeFirstDay;
   const skipped = [...(reading?.otherAccounts ?? []), ...(reading?.otherFiles ?? [])];
   return (
     <>
       <p>
         {t.fresh(fresh, freshDebits)} {known > 0 && t.known(known)}{" "}
+        {beforeFirstDay > 0 && t.beforeFirstDay(beforeFirstDay)}{" "}
         {reading?.pending ? t.pending(reading.pending) : null}
       </p>
       {reading?.balanced === false && <p class="alert alert-warning">{t.unbalanced}</p>}
+      {warnings && currency && (
+        <div class="alert alert-warning">
+          <Differences of={warnings} currency={currency} />
+        </div>
+      )}
       {skipped.length > 0 && (
         <p class="alert alert-warning">{t.skipped(skipped.join(", "))}</p>
       )}

@@ -49,6 +49,90 @@ export const t = words({
     "Die ersten neuen Umsätze",
     "Перші нові операції",
   ],
+  withdraw: ["Withdraw", "Zurückziehen", "Відкликати"],
+  withdrawHelp: [
+    (name: string) =>
+      `The entries of ${name} are undone, and what they have paid is open again. Entries that another statement has too stay booked.`,
+    (name) =>
+      `Die Umsätze aus ${name} werden storniert, und was sie bezahlt haben, ist wieder offen. Umsätze, die auch in einem anderen Auszug stehen, bleiben gebucht.`,
+    (name) =>
+      `Операції з ${name} буде сторновано, а сплачені ними рахунки знову стануть відкритими. Операції, що є й в іншій виписці, залишаться проведеними.`,
+  ],
+  reason: ["Reason", "Grund", "Причина"],
+  withdrawn: ["Withdrawn", "Zurückgezogen", "Відкликано"],
+  withdrawing: ["Being withdrawn …", "Wird zurückgezogen …", "Відкликається …"],
+  uploadAgain: [
+    "Some of its entries may be missing. Please upload this file again.",
+    "Einige Umsätze daraus fehlen vielleicht. Bitte laden Sie diese Datei noch einmal hoch.",
+    "Деяких операцій може бракувати. Завантажте цей файл ще раз.",
+  ],
+  bankAccount: ["Bank account", "Bankkonto", "Банківський рахунок"],
+  enterOpening: [
+    "Enter the opening balance",
+    "Anfangssaldo eingeben",
+    "Ввести початковий залишок",
+  ],
+  correctOpening: [
+    "Correct the opening balance",
+    "Anfangssaldo berichtigen",
+    "Виправити початковий залишок",
+  ],
+  openingHelp: [
+    "The books follow the bank account from this day on. Earlier entries are in the opening balance, and are left out of statements.",
+    "Ab diesem Tag wird das Bankkonto hier geführt. Frühere Umsätze sind im Anfangssaldo enthalten und werden in Auszügen ausgelassen.",
+    "Із цього дня банківський рахунок обліковується тут. Раніші операції входять до початкового залишку, і у виписках їх буде пропущено.",
+  ],
+  firstDay: ["First day", "Erster Tag", "Перший день"],
+  openingBalance: [
+    "Balance at the start of that day",
+    "Saldo zu Beginn dieses Tages",
+    "Залишок на початок цього дня",
+  ],
+  suggested: [
+    (on: string, sum: string) => `According to the statements, on ${on}: ${sum}`,
+    (on, sum) => `Laut den Auszügen am ${on}: ${sum}`,
+    (on, sum) => `За виписками на ${on}: ${sum}`,
+  ],
+  opened: [
+    (on: string, sum: string) => `Opening balance on ${on}: ${sum}`,
+    (on, sum) => `Anfangssaldo am ${on}: ${sum}`,
+    (on, sum) => `Початковий залишок на ${on}: ${sum}`,
+  ],
+  noOpening: [
+    "The opening balance is not entered yet.",
+    "Der Anfangssaldo ist noch nicht eingegeben.",
+    "Початковий залишок ще не введено.",
+  ],
+  beforeFirstDay: [
+    (n: number) => `Before the account's first day, and left out: ${n}.`,
+    (n) => `Vor dem ersten Tag des Kontos und ausgelassen: ${n}.`,
+    (n) => `Передують першому дню рахунку й пропущені: ${n}.`,
+  ],
+  bankHasMore: [
+    (sum: string) => `The bank has ${sum} more.`,
+    (sum) => `Bei der Bank sind es ${sum} mehr.`,
+    (sum) => `У банку на ${sum} більше.`,
+  ],
+  bankHasLess: [
+    (sum: string) => `The bank has ${sum} less.`,
+    (sum) => `Bei der Bank sind es ${sum} weniger.`,
+    (sum) => `У банку на ${sum} менше.`,
+  ],
+  fee: [
+    (sum: string) => `The bank's fee: ${sum}`,
+    (sum) => `Bankgebühr: ${sum}`,
+    (sum) => `Комісія банку: ${sum}`,
+  ],
+  cashIn: [
+    "The building's cash, paid into the bank",
+    "Einzahlung aus der Kasse des Hauses",
+    "Готівка з каси будинку, внесена до банку",
+  ],
+  cashOut: [
+    "Cash taken out for the building's cash box",
+    "Abhebung für die Kasse des Hauses",
+    "Готівка, знята для каси будинку",
+  ],
   show: ["Show", "Anzeigen", "Показати"],
   matching: [
     "Transfers are being matched to invoices …",
@@ -120,6 +204,29 @@ export const t = words({
     "The decision is undone, also for the invoices that it concerns. The transfer then waits for a new one.",
     "Die Entscheidung wird zurückgenommen, auch für die betroffenen Rechnungen. Die Überweisung wartet dann auf eine neue.",
     "Рішення буде скасовано, зокрема й для пов’язаних рахунків. Переказ чекатиме на нове.",
+  ],
+});
+
+export const differences = words({
+  opening: [
+    "The opening balance is wrong, or the first statement is missing.",
+    "Der Anfangssaldo ist falsch, oder der erste Auszug fehlt.",
+    "Початковий залишок хибний, або бракує першої виписки.",
+  ],
+  gap: [
+    "A statement of these days is missing or wrong.",
+    "Ein Auszug dieser Tage fehlt oder ist falsch.",
+    "Виписки за ці дні бракує, або вона хибна.",
+  ],
+  entries: [
+    "An entry of this day is missing, or one too many is booked.",
+    "Ein Umsatz dieses Tages fehlt, oder einer zu viel ist gebucht.",
+    "За цей день бракує операції або проведено зайву.",
+  ],
+  recorded: [
+    "Money was recorded that no statement shows.",
+    "Es wurde Geld erfasst, das in keinem Auszug steht.",
+    "Записано кошти, яких немає в жодній виписці.",
   ],
 });
 
@@ -200,9 +307,24 @@ export const explain = words({
     "Ця виписка не з банківського рахунку будинку.",
   ],
   STATEMENT_OTHER_FORM: [
-    "Some of these days were read from a file of another form, and would be booked twice. Use that form, or export only later days.",
-    "Einige dieser Tage wurden aus einer Datei anderer Form gelesen und würden doppelt gebucht. Nutzen Sie jene Form, oder exportieren Sie nur spätere Tage.",
-    "Деякі з цих днів уже завантажено з файлу іншого формату, і їх було б проведено двічі. Скористайтеся тим форматом або експортуйте лише пізніші дні.",
+    "Some of these days were read from a file of another form, and would be booked twice. Use that form, export only later days, or withdraw that file.",
+    "Einige dieser Tage wurden aus einer Datei anderer Form gelesen und würden doppelt gebucht. Nutzen Sie jene Form, exportieren Sie nur spätere Tage, oder ziehen Sie jene Datei zurück.",
+    "Деякі з цих днів уже завантажено з файлу іншого формату, і їх було б проведено двічі. Скористайтеся тим форматом, експортуйте лише пізніші дні або відкличте той файл.",
+  ],
+  STATEMENT_BEING_WITHDRAWN: [
+    "A statement is still being withdrawn. Please try again in a moment.",
+    "Ein Auszug wird noch zurückgezogen. Bitte versuchen Sie es gleich noch einmal.",
+    "Виписка ще відкликається. Спробуйте трохи згодом.",
+  ],
+  STATEMENT_WITHDRAWN: [
+    "This statement is withdrawn already.",
+    "Dieser Auszug ist bereits zurückgezogen.",
+    "Цю виписку вже відкликано.",
+  ],
+  BANK_FIRST_DAY_TOO_LATE: [
+    "Entries from before this day are booked already. Choose an earlier day, or withdraw their statements.",
+    "Es sind schon Umsätze vor diesem Tag gebucht. Wählen Sie einen früheren Tag, oder ziehen Sie deren Auszüge zurück.",
+    "Операції до цього дня вже проведено. Оберіть раніший день або відкличте їхні виписки.",
   ],
   TRANSFER_SETTLED: [
     "Somebody has decided this meanwhile.",

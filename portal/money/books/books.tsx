@@ -1,19 +1,19 @@
 /** Closing the month, and the journal for the accountant. */
 import type { VNode } from "preact";
-import { api, download } from "../../api/api.ts";
-import { useApi, useList } from "../../api/hooks.ts";
+import { download } from "../../api/api.ts";
+import { useList } from "../../api/hooks.ts";
 import { today } from "../../invoices/fields.tsx";
 import { day } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
-import { DialogButton } from "../../ui/dialog.tsx";
 import { Field } from "../../ui/fields.tsx";
 import { Form } from "../../ui/form.tsx";
 import { Listed } from "../../ui/loaded.tsx";
 import { Card, Row, Rows } from "../../ui/page.tsx";
-import { daysLater, endOfLastMonth, firstOfMonth } from "../calendar.ts";
+import { endOfLastMonth, firstOfMonth } from "../calendar.ts";
 import { Frame, Heading } from "../frame.tsx";
-import { t as all, steps } from "../words.ts";
+import { t as all } from "../words.ts";
+import { Close } from "./close.tsx";
 import { explain, t } from "./words.ts";
 
 /** The first closed period has no first day. */
@@ -46,7 +46,7 @@ function Periods(): VNode {
       <Listed from={periods} empty={all.neverClosed}>
         {(items) => (
           <Rows>
-            {items.map(({ id, from, until }) => (
+            {items.map(({ id, from, until, warnings }) => (
               <Row
                 key={id}
                 title={
@@ -61,7 +61,9 @@ function Periods(): VNode {
                     {t.journal}
                   </ActionButton>
                 }
-              />
+              >
+                {warnings?.length ? t.closedAnyway : null}
+              </Row>
             ))}
           </Rows>
         )}
@@ -85,50 +87,5 @@ function Periods(): VNode {
         </Form>
       </Card>
     </>
-  );
-}
-
-function Close({ after }: { after: string | undefined }): VNode | null {
-  const { id, timeZone } = useBuilding();
-  const path = { id };
-  const open = useApi("/buildings/{id}/transfers", {
-    path,
-    query: { status: "open", direction: "both", limit: 1 },
-  });
-  const [yesterday, monthEnd] = [
-    daysLater(today(timeZone), -1),
-    endOfLastMonth(today(timeZone)),
-  ];
-  if (after && after >= yesterday) return null;
-  const isDue = !after || after < monthEnd;
-  return (
-    <DialogButton
-      title={isDue ? steps.books : t.closeMore}
-      opener={isDue ? "primary" : "secondary"}
-      submit={t.forGood}
-      kind="danger"
-      explain={explain}
-      onSubmit={({ text }) =>
-        api.post("/buildings/{id}/periods", { path, body: { until: text("until") } })
-      }
-    >
-      <p>{t.closeHelp}</p>
-      {open.data?.items.length ? (
-        <p class="alert alert-warning">
-          {t.stillOpen}{" "}
-          <a class="alert-link" href="/app/money/transfers">
-            {steps.transfers}
-          </a>
-        </p>
-      ) : null}
-      <Field
-        name="until"
-        label={t.until}
-        type="date"
-        initial={isDue ? monthEnd : undefined}
-        min={after && daysLater(after, 1)}
-        max={yesterday}
-      />
-    </DialogButton>
   );
 }

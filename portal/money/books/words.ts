@@ -8,10 +8,55 @@ export const t = words({
     "Das Journal dieser Tage ändert sich danach nie mehr; das lässt sich nicht rückgängig machen. Später erfasstes Geld wird am ersten offenen Tag gebucht.",
     "Журнал за ці дні більше не зміниться, і скасувати це не можна. Кошти, записані пізніше, буде проведено першим відкритим днем.",
   ],
-  stillOpen: [
-    "Some transfers still wait for a decision.",
-    "Einige Überweisungen warten noch auf eine Entscheidung.",
-    "Деякі перекази ще чекають на рішення.",
+  agrees: [
+    (on: string, sum: string) => `The books agree with the bank on ${on}: ${sum}`,
+    (on, sum) => `Die Bücher stimmen am ${on} mit der Bank überein: ${sum}`,
+    (on, sum) => `Облік збігається з банком на ${on}: ${sum}`,
+  ],
+  differs: [
+    (on: string, bank: string, books: string) =>
+      `On ${on}, the bank has ${bank} and the books have ${books}.`,
+    (on, bank, books) => `Am ${on} zeigt die Bank ${bank}, die Bücher zeigen ${books}.`,
+    (on, bank, books) => `На ${on} у банку ${bank}, а в обліку ${books}.`,
+  ],
+  noBalance: [
+    (sum: string) =>
+      `No statement gives a balance. Please check that the bank has ${sum} on this day, as the books do.`,
+    (sum) =>
+      `Kein Auszug nennt einen Saldo. Bitte prüfen Sie, ob die Bank an diesem Tag wie die Bücher ${sum} zeigt.`,
+    (sum) =>
+      `У жодній виписці немає залишку. Перевірте, чи в банку на цей день ${sum}, як в обліку.`,
+  ],
+  noLaterBalance: [
+    "No statement confirms the days after that.",
+    "Kein Auszug bestätigt die Tage danach.",
+    "Наступні дні не підтверджено жодною випискою.",
+  ],
+  uncharged: [
+    "These fees are not fully charged:",
+    "Diese Beträge sind noch nicht vollständig berechnet:",
+    "Ці внески нараховано не повністю:",
+  ],
+  imported: ["Imported charges", "Importierte Forderungen", "Імпортовані нарахування"],
+  nothingOpen: [
+    "No transfer waits, and all fees are charged.",
+    "Keine Überweisung wartet, und alles ist berechnet.",
+    "Жоден переказ не чекає, усі внески нараховано.",
+  ],
+  closeAnyway: [
+    "Close despite these warnings",
+    "Trotz dieser Hinweise abschließen",
+    "Закрити попри ці попередження",
+  ],
+  lookFirst: [
+    "The check has found something. Please read it first.",
+    "Die Prüfung hat etwas gefunden. Bitte lesen Sie es zuerst.",
+    "Перевірка дещо виявила. Спершу прочитайте це.",
+  ],
+  closedAnyway: [
+    "Closed despite warnings",
+    "Trotz Hinweisen abgeschlossen",
+    "Закрито попри попередження",
   ],
   until: ["Last day to close", "Abschließen bis einschließlich", "Закрити до (включно)"],
   forGood: ["Close for good", "Endgültig abschließen", "Закрити остаточно"],

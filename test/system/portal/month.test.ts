@@ -302,7 +302,9 @@ describeInChromium("a manager's month", () => {
     await look(page, "money");
     await link(page, "Close the month").click();
     await button(page, "Close the month").click();
-    await page.getByText("Some transfers still wait").waitFor();
+    await page.getByRole("dialog").getByText("Waiting for your decision: 1").waitFor();
+    await look(page, "money-check");
+    await page.getByLabel("Close despite these warnings").check();
     await button(page, "Close for good").click();
     expect(await saved(page, "Journal (CSV)")).toContain("Zinsen");
     await look(page, "money-books");

@@ -1,0 +1,22 @@
+/** The days on which the books and the bank part ways. */
+import type { VNode } from "preact";
+import type { BankStatement } from "../../api/api.ts";
+import { day, money } from "../../language/format.ts";
+import { differences, t } from "./words.ts";
+
+export const Differences = (props: {
+  of: NonNullable<BankStatement["warnings"]>;
+  currency: string;
+}): VNode => (
+  <ul class="list-unstyled d-grid gap-2 mb-0">
+    {props.of.map(({ kind, from, to, amount }) => (
+      <li key={kind + to}>
+        <strong>{from && from !== to ? `${day(from)} – ${day(to)}` : day(to)}:</strong>{" "}
+        {(amount > 0 ? t.bankHasMore : t.bankHasLess)(
+          money(Math.abs(amount), props.currency),
+        )}{" "}
+        {from ? differences[kind] : t.noOpening}
+      </li>
+    ))}
+  </ul>
+);

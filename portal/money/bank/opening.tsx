@@ -1,0 +1,73 @@
+/** The bank account's first day and opening balance. */
+import type { VNode } from "preact";
+import { api } from "../../api/api.ts";
+import { useApi } from "../../api/hooks.ts";
+import { today } from "../../invoices/fields.tsx";
+import { day, minorUnits, money } from "../../language/format.ts";
+import { useBuilding } from "../../shell/person.ts";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Field } from "../../ui/fields.tsx";
+import { Loaded } from "../../ui/loaded.tsx";
+import { CurrencyField } from "../../ui/number-field.tsx";
+import { Heading } from "../frame.tsx";
+import { explain, t } from "./words.ts";
+
+/** Minor units. An account may be overdrawn. */
+const LOWEST = -(10 ** 14);
+
+export function Opening({ currency }: { currency: string }): VNode {
+  const { id, timeZone } = useBuilding();
+  const path = { id };
+  return (
+    <Loaded from={useApi("/buildings/{id}/bank-account", { path })}>
+      {({ firstDay, openingBalance, suggestion }) => (
+        <>
+          <Heading text={t.bankAccount}>
+            <DialogButton
+              title={firstDay ? t.correctOpening : t.enterOpening}
+              explain={explain}
+              onSubmit={({ text }) =>
+                api.put("/buildings/{id}/bank-account", {
+                  path,
+                  body: {
+                    firstDay: text("firstDay"),
+                    openingBalance: minorUnits(text("openingBalance"), currency),
+                  },
+                })
+              }
+            >
+              <p>{t.openingHelp}</p>
+              <Field
+                name="firstDay"
+                label={t.firstDay}
+                type="date"
+                initial={firstDay ?? suggestion?.firstDay}
+                max={today(timeZone)}
+              />
+              <CurrencyField
+                name="openingBalance"
+                label={t.openingBalance}
+                currency={currency}
+                min={LOWEST}
+                initial={openingBalance ?? suggestion?.openingBalance}
+                help={
+                  suggestion
+                    ? t.suggested(
+                        day(suggestion.firstDay),
+                        money(suggestion.openingBalance, currency),
+                      )
+                    : undefined
+                }
+              />
+            </DialogButton>
+          </Heading>
+          <p>
+            {firstDay
+              ? t.opened(day(firstDay), money(openingBalance ?? 0, currency))
+              : t.noOpening}
+          </p>
+        </>
+      )}
+    </Loaded>
+  );
+}

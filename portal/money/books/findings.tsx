@@ -1,0 +1,72 @@
+/** What the check before a close has found. */
+import type { VNode } from "preact";
+import type { Answer } from "../../api/api.ts";
+import { day, money } from "../../language/format.ts";
+import { Differences } from "../bank/differences.tsx";
+import { periodName } from "../calendar.ts";
+import { t as all, steps } from "../words.ts";
+import { t } from "./words.ts";
+
+type PeriodCheck = Answer<"get", "/buildings/{id}/period-check">;
+
+const StepLink = ({ to }: { to: keyof typeof steps }): VNode => (
+  <a class="alert-link d-block mt-1" href={`/app/money/${to}`}>
+    {steps[to]}
+  </a>
+);
+
+export function Findings({ of }: { of: PeriodCheck }): VNode {
+  const { waitingTransfers, unchargedFees } = of;
+  return (
+    <div role="status">
+      <Bank of={of} />
+      {waitingTransfers > 0 && (
+        <div class="alert alert-warning">
+          {all.waiting(String(waitingTransfers))}
+          <StepLink to="transfers" />
+        </div>
+      )}
+      {unchargedFees.length > 0 && (
+        <div class="alert alert-warning">
+          {t.uncharged}
+          <ul class="mb-0">
+            {unchargedFees.map(({ planId, runId, name, period }) => (
+              <li key={runId ?? planId + period}>
+                <a
+                  class="alert-link"
+                  href={runId ? `/app/money/runs/${runId}` : `/app/money/plans/${planId}`}
+                >
+                  {name ?? t.imported}, {periodName(period)}
+                </a>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+      {waitingTransfers + unchargedFees.length === 0 && (
+        <p class="alert alert-success">{t.nothingOpen}</p>
+      )}
+    </div>
+  );
+}
+
+function Bank({ of: { bank, warnings } }: { of: PeriodCheck }): VNode | null {
+  if (!bank) return null;
+  const { balance, currency, differences } = bank;
+  const [on, ledger] = [day(bank.day), money(bank.ledger, currency)];
+  const isUnproven = warnings.includes("bank_unproven");
+  if (!isUnproven && differences.length === 0)
+    return <p class="alert alert-success">{t.agrees(on, ledger)}</p>;
+  return (
+    <div class="alert alert-warning">
+      <p class="mb-2">
+        {balance === null
+          ? t.noBalance(ledger)
+          : t.differs(on, money(balance, currency), ledger)}{" "}
+        {balance !== null && isUnproven && t.noLaterBalance}
+      </p>
+      {differences.length > 0 && <Differences of={differences} currency={currency} />}
+      <StepLink to="bank" />
+    </div>
+  );
+}

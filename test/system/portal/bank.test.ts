@@ -1,0 +1,83 @@
+/** A manager brings the books in line with the bank, and closes them. */
+import { expect, it } from "@jest/globals";
+import { IBAN } from "../../support/camt.ts";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
+import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
+
+const { rest, manager, buildingId, logIn } = await setUpPortal();
+const building = `/buildings/${buildingId}`;
+const office = rest.as(manager);
+
+describeInChromium("the bank account in the portal", () => {
+  it("shows a difference, has a button for each cause, and then closes without asking", async () => {
+    await rest.ok(
+      200,
+      office.patch(`${building}/billing`, { iban: IBAN, currency: "EUR" }),
+    );
+    const toFile = (...rows: string[]): Buffer =>
+      Buffer.from(["Buchungstag;Name;Betrag;Saldo", ...rows].join("\n"));
+    const right = toFile(
+      "2026-03-02;Counter;50,00;950,00",
+      "2026-03-31;Gas;-20,00;930,00",
+    );
+    await rest.ok(
+      201,
+      office.call("POST", `${building}/statements?name=march.csv`, right),
+    );
+    const page = await logIn(manager, "/app/money/bank", { viewport: DESK });
+    const dialog = page.getByRole("dialog");
+    const press = (name: string) =>
+      page.getByRole("button", { name, exact: true }).first().click();
+    const submit = async (): Promise<void> => {
+      await dialog.locator("[type=submit]").click();
+      await dialog.waitFor({ state: "detached" });
+    };
+    const beginClose = async (): Promise<void> => {
+      await page.goto(`${rest.url}/app/money/books`);
+      await press("Close the month");
+    };
+
+    const buffer = toFile("2026-04-07;Roof;-10,00;60,00", "2026-04-08;Roof;-10,00;50,00");
+    await page
+      .locator("[type=file]")
+      .setInputFiles({ name: "other.csv", mimeType: "text/csv", buffer });
+    await page.getByText("The bank has €860.00 less.").waitFor();
+    await look(page, "bank-gap");
+    await press("Book the statement");
+    await page.getByLabel("cash, paid into the bank").check();
+    await press("Book");
+    await page.getByText("Booked.").waitFor();
+
+    await beginClose();
+    await dialog.getByLabel("Close despite these warnings").waitFor();
+    await press("Close for good");
+    await look(page, "bank-check");
+    expect((await office.get(`${building}/periods`)).body.items).toEqual([]);
+    await dialog.getByRole("link").click();
+    await press("Withdraw");
+    await dialog.getByLabel("Reason").fill("Another house");
+    await submit();
+    await page.getByText("Withdrawn", { exact: true }).waitFor();
+    await press("Enter the opening balance");
+    await look(page, "bank-opening");
+    await submit();
+
+    await beginClose();
+    await dialog.getByLabel("Last day to close").fill("2026-03-31");
+    await dialog.getByText(/agree with the bank.*930\.00/).waitFor();
+    await submit();
+    await rest.settled();
+    const { items } = (await office.get(`${building}/audit?limit=4`)).body;
+    expect(items).toMatchObject(
+      [
+        "period.closed",
+        "bank_account.opened",
+        "statement.withdrawn",
+        "transfer.decided",
+      ].map((action) => ({
+        action,
+        actorName: expect.any(String),
+      })),
+    );
+  });
+});
