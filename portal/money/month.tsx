@@ -25,7 +25,7 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
   const path = { id };
   const latest = { path, query: { limit: 1 } };
   const runs = useApi("/buildings/{id}/charge-runs", { path });
-  const statements = useApi("/buildings/{id}/statements", latest);
+  const statements = useApi("/buildings/{id}/statements", { path });
   const transfers = useApi("/buildings/{id}/transfers", {
     path,
     query: { status: "open", direction: "both", limit: COUNTED },
@@ -63,9 +63,13 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
           }}
         </Step>
         <Step name="bank" from={statements}>
-          {({ items: [last] }) => [
-            last ? t.lastRead(day(last.createdAt, timeZone)) : t.neverRead,
-          ]}
+          {({ items }) => {
+            const last = items.find(({ withdrawal }) => !withdrawal);
+            return [
+              last ? t.lastRead(day(last.createdAt, timeZone)) : t.neverRead,
+              items.some(({ uploadAgain }) => uploadAgain),
+            ];
+          }}
         </Step>
         <Step name="transfers" from={transfers}>
           {({ items, nextCursor }) =>

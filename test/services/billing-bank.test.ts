@@ -1,6 +1,7 @@
 /** Wrong and overlapping statements, returns with a fee, and the proof of the bank account before a close. */
 import { describe, expect, it } from "@jest/globals";
 import type { Body } from "../../proof/world/product.ts";
+import { invoices } from "../../services/billing/invoicing/repository.ts";
 import { POSTINGS, type PostingDoc } from "../../services/billing/ledger.ts";
 import { ANN, BOB, entry, message, REVERSED } from "../support/bank-files.ts";
 import { IBAN } from "../support/camt.ts";
@@ -14,9 +15,9 @@ const call = billing.as(newActor("admin"));
 const day = "2026-03-02";
 const reason = "The wrong file.";
 const withdraw = (id: string) => call("billing.withdrawStatement", { id, reason });
-const rests = (...invoices: { id: string }[]): Promise<number[]> =>
+const rests = (...some: { id: string }[]): Promise<number[]> =>
   Promise.all(
-    invoices.map(async ({ id }) => (await call("billing.getInvoice", { id })).rest),
+    some.map(async ({ id }) => (await call("billing.getInvoice", { id })).rest),
   );
 
 async function openHouse() {
@@ -227,14 +228,36 @@ describe("an overlapping export", () => {
     });
   });
 
-  it("counts equal payments, and knows a reworded one on a day that it has whole", async () => {
-    const { send, balances } = await openHouse();
-    await send([HEAD, row("IDA TEST;;Fee")]);
-    await send([HEAD, row("Ida Test;;Fee"), row("Ida Test;;Fee")]);
-    const days = ["2026-03-01", day, day, "2026-03-03"];
-    await send([HEAD, ...days.map((on) => row("Test, Ida;;Standing order", on))]);
-    expect((await balances()).bank).toBe(100_000);
-  });
+  it.each(["first", "last"])(
+    "counts equal and reworded payments once if the longest file comes %s",
+    async (order) => {
+      const { send, balances } = await openHouse();
+      const files = [
+        [row("IDA TEST;;Fee")],
+        [row("Ida Test;;Fee"), row("Ida Test;;Fee")],
+        ["2026-03-01", day, day, "2026-03-03"].map((on) =>
+          row("Test, Ida;;Standing order", on),
+        ),
+      ];
+      for (const rows of order === "last" ? files : files.reverse())
+        await send([HEAD, ...rows]);
+      expect((await balances()).bank).toBe(100_000);
+    },
+  );
+
+  it.each([
+    ["250,00", 0],
+    ["500,00", 1],
+  ])(
+    "with another text and the balance %s has %i new payments",
+    async (balance, fresh) => {
+      const { send } = await openHouse();
+      await send([`${HEAD};Saldo`, `${row("Ida Test;;Fee")};250,00`]);
+      expect(
+        await send([`${HEAD};Saldo`, `${row("Ida Test;;Order")};${balance}`]),
+      ).toMatchObject({ fresh });
+    },
+  );
 });
 
 describe("money from before a payer's opening balance", () => {
@@ -262,6 +285,19 @@ describe("money from before a payer's opening balance", () => {
       expect(await sumByDay(buildingId)).not.toHaveProperty([`${day} opening`]);
     },
   );
+
+  it("counts if the payer had an invoice here by then", async () => {
+    const { charge, upload, balances } = await openHouse();
+    const { id, accountId, reference: text } = await charge(1_000);
+    await invoices(db).updateOne({ _id: id }, { $set: { issuedAt: new Date(day) } });
+    await call("billing.createOpeningBalance", {
+      id: accountId,
+      day: "2026-03-04",
+      amount: 500,
+    });
+    await upload(entry(10, { text }));
+    expect(await balances()).toMatchObject({ receivable: 500, opening: -500 });
+  });
 
   it.each([
     ["2026-03-03", 1_500],

@@ -12,8 +12,9 @@ export const ReceiptReversedError = conflict(
 );
 export const DayAheadError = invalid(
   "DAY_AHEAD",
-  (today: string) => `Money comes today or has come before: it is ${today} there.`,
-  () => at("/day", "must not be in the future"),
+  (today: string, _pointer?: string) =>
+    `Money comes today or has come before: it is ${today} there.`,
+  (_, pointer = "/day") => at(pointer, "must not be in the future"),
 );
 export const JournalTooLongError = invalid(
   "JOURNAL_TOO_LONG",

@@ -21,10 +21,15 @@ import { ITEMS } from "./repository.ts";
 import { debtsOf } from "./sales.ts";
 
 /** @throws DayAheadError, DayImplausibleError */
-export function checkDay(day: string, { house }: SettingsDoc, now: Date): void {
+export function checkDay(
+  day: string,
+  { house }: SettingsDoc,
+  now: Date,
+  pointer = "/day",
+): void {
   const today = dayIn(now, house.timeZone);
-  if (day > today) throw new DayAheadError(today);
-  checkPlausibleDay("/day", day, now);
+  if (day > today) throw new DayAheadError(today, pointer);
+  checkPlausibleDay(pointer, day, now);
 }
 
 /** @throws InStatementError if a bank statement has brought the same money, or has it as outgoing to the payer's IBAN */

@@ -60,7 +60,7 @@ export async function openBankAccount(
   const settings = await findSettings(tx, buildingId);
   const { currency } = settings;
   if (currency === null) throw new CurrencyMissingError();
-  checkDay(day, settings, tx.now);
+  checkDay(day, settings, tx.now, "/firstDay");
   const { opening: before, turns = 0 } = (await lockBankAccount(tx, buildingId)) ?? {};
   if (before?.day === day && before.amount === amount && before.currency === currency)
     return;

@@ -7,10 +7,15 @@ import type { StatementDoc, TransferDoc } from "./model.ts";
 import { checkForm } from "./other-form.ts";
 import { TRANSFERS } from "./repository.ts";
 import { findByAmount, findRespelled, findTwins } from "./twins.ts";
+import { findWholeDays } from "./whole-days.ts";
 
 /** Earlier releases did not store the message, and read no other CAMT than .053. */
 const getMessage = ({ message, form = "camt" }: TransferDoc): Message =>
   message ?? (form === "camt" ? "camt.053" : form);
+
+/** Notifications and reports tell only of some entries. */
+const isFromStatement = ({ message }: TransferDoc): boolean =>
+  message !== "camt.052" && message !== "camt.054";
 
 async function findKeys(
   tx: Tx<"billing">,
@@ -37,10 +42,10 @@ async function findKeys(
  */
 export async function separateKnown(
   tx: Tx<"billing">,
-  read: Pick<StatementDoc, "buildingId" | "layout" | "table">,
+  read: Pick<StatementDoc, "buildingId" | "layout" | "table" | "bankDays">,
   all: readonly TransferDoc[],
 ): Promise<{ fresh: TransferDoc[]; knownKeys: string[] }> {
-  const { buildingId } = read;
+  const { buildingId, bankDays = [] } = read;
   const transfers = tx.collection<TransferDoc>(TRANSFERS);
   const known = await findKeys(tx, buildingId, all);
   const unknown = all.filter(({ key }) => !known.has(key));
@@ -54,8 +59,6 @@ export async function separateKnown(
   for await (const transfer of stored)
     if (!known.has(transfer.key)) others.push(transfer);
 
-  // A file may begin and end within a day, and notifications and reports tell only of some entries.
-  const innerDays = new Set([...new Set(all.map(({ day }) => day))].sort().slice(1, -1));
   const paired = new Set<string>();
   const unpaired = (some: readonly TransferDoc[]): TransferDoc[] =>
     some.filter(({ key }) => !paired.has(key));
@@ -63,9 +66,13 @@ export async function separateKnown(
     const { same = [], other = [] } = Object.groupBy(unpaired(others), (one) =>
       getMessage(one) === message ? "same" : "other",
     );
-    const isWholeDay = (day: string): boolean =>
-      message !== "camt.052" && message !== "camt.054" && innerDays.has(day);
-    for (const key of await findRespelled(told, same, isWholeDay)) paired.add(key);
+    const wholeDays = await findWholeDays(
+      tx,
+      all,
+      bankDays,
+      same.filter(isFromStatement),
+    );
+    for (const key of await findRespelled(told, same, wholeDays)) paired.add(key);
     for (const key of await findTwins(unpaired(told), other)) paired.add(key);
   }
   const misread = unpaired(others).filter(({ statementId }) => reread.has(statementId));

@@ -29,6 +29,8 @@ interface Sum {
   /** The words of the name, sorted. */
   name: string[];
   reference: string | null;
+  /** The payments of a batch share theirs. */
+  hasOwnReference: boolean;
   iban: string | null;
   text: string | null;
   /** A statement has every entry of its days, so whatever another message has booked is one of them. */
@@ -68,6 +70,7 @@ function sumOfPayment(told: Told, amount = told.amount): Sum {
     day: day ?? "",
     name: splitWords(told.name ?? "").sort(),
     reference: booking?.reference ?? null,
+    hasOwnReference: !!booking?.reference && booking.total === amount,
     iban,
     text: splitWords(text.replace(/\s+/g, "")).join("") || null,
     isComplete: message === "camt.053",
@@ -173,13 +176,12 @@ const isSamePayer = (a: Sum, b: Sum): boolean =>
 
 /**
  * Like `findTwins`, for `others` from the same kind of message.
- * @param isWholeDay whether the payments' file has all entries of a day. One of `others` must then be among them,
- * whatever its text. On other days, another text or reference means another payment.
+ * @param wholeDays on these, one side contains the other, so the texts may differ altogether
  */
 export async function findRespelled(
   payments: readonly Told[],
   others: readonly Told[],
-  isWholeDay: (day: string) => boolean,
+  wholeDays: ReadonlySet<string>,
 ): Promise<Set<string>> {
   const paired = new Set<string>();
   if (others.length === 0) return paired;
@@ -188,10 +190,14 @@ export async function findRespelled(
     await sumsOf(others, "payment"),
   ] as const;
   const isAlike = (a: Sum, b: Sum): boolean =>
-    a.reference && b.reference
-      ? a.reference === b.reference
-      : a.text === b.text || isExcerpt(a, b) || isExcerpt(b, a);
-  for (const fits of [isAlike, ({ day }: Sum) => isWholeDay(day)])
+    !differ(a.reference, b.reference) &&
+    (a.text === b.text ||
+      isExcerpt(a, b) ||
+      isExcerpt(b, a) ||
+      (a.hasOwnReference && b.hasOwnReference));
+  const isContained = (a: Sum, b: Sum): boolean =>
+    wholeDays.has(a.day) && (!differ(a.reference, b.reference) || a.text === b.text);
+  for (const fits of [isAlike, isContained])
     for (const clueOf of [...CLUES, ({ name }: Sum) => name.join() || null])
       await pair(sums, paired, clueOf, (a, b) => isSamePayer(a, b) && fits(a, b));
   return paired;
