@@ -18,6 +18,7 @@ import { declareQueues, putMessages } from "../support/stored-formats/queues.ts"
 import {
   API_KEY,
   INVITED,
+  LINKED,
   PASSWORD,
   RESIDENT,
   type Recording,
@@ -164,6 +165,25 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     expect((await admin.get("/ops/search/rebuild")).body.failure).toBeNull();
     expect(await effectsOf(rest, sessions)).toEqual(recording.effects);
   });
+
+  if (format === 3)
+    it("lists the link that was made by name, and undoes it", async () => {
+      const { rest, billing } = product;
+      const [admin, login] = [ADMIN.email, LINKED].map((as) =>
+        rest.as({ token: tokenOf(as) }),
+      );
+      const [{ id, buildingId, payerId }] = (await login.get("/payer-accounts")).body
+        .items;
+      expect(
+        (await admin.get(`/buildings/${buildingId}/payer-links`)).body.items,
+      ).toMatchObject([{ status: "unconfirmed", accountId: id, payerId }]);
+      const { body } = await admin.post(`/payer-accounts/${id}/unlink`, { payerId });
+      expect(body).toMatchObject({ payerId: null, balances: [{ balance: 20_000 }] });
+      expect((await login.get("/invoices")).body.items).toMatchObject([
+        { total: 4_000, status: "paid" },
+      ]);
+      expect(accountFaults(await readAccounts(billing))).toEqual([]);
+    });
 
   it("keeps its people signed in: refresh tokens and passwords", async () => {
     const { rest } = product;
