@@ -25,6 +25,7 @@ export function Opening({ currency }: { currency: string }): VNode {
           <Heading text={t.bankAccount}>
             <DialogButton
               title={firstDay ? t.correctOpening : t.enterOpening}
+              isEditing
               explain={explain}
               onSubmit={({ text }) =>
                 api.put("/buildings/{id}/bank-account", {
