@@ -26,6 +26,11 @@ const reasons: Readonly<Record<string, string>> = words({
   "is a sum": ["is a sum", "ist eine Summe", "це підсумок"],
   "is a balance": ["is a balance", "ist ein Kontostand", "це залишок"],
   "is a remark": ["is a remark", "ist eine Anmerkung", "це примітка"],
+  "is a footer": [
+    "is a footer. If it is a flat, give it a floor or a share.",
+    "ist eine Fußzeile. Wenn es eine Wohnung ist, tragen Sie Etage oder Anteil ein.",
+    "це підпис під таблицею. Якщо це квартира, вкажіть поверх або частку.",
+  ],
   "is a subheading": [
     "is a subheading",
     "ist eine Zwischenüberschrift",

@@ -4,6 +4,7 @@ import type { Columns } from "#shared/tables/columns";
 import { type Row, readTable } from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { nameKey } from "#shared/text/name-key";
+import { withoutFooter } from "./list-footer.ts";
 import { type Column, type PlacedRow, relationOf } from "./list-rows.ts";
 import { withoutSubheadings } from "./list-subheadings.ts";
 
@@ -116,8 +117,22 @@ export async function readList(
     { columns: HOUSE, required, now },
     options,
   );
-  const flats = withoutSubheadings(rows, leftOut);
+  const flats = withoutSubheadings(
+    withoutFooter(rows.map(withPlainBlanks), leftOut),
+    leftOut,
+  );
   return { rows: flats.flatMap((row) => placed(row, leftOut)), leftOut, table: report };
+}
+
+/** A line break, a tab or a no-break space in a cell only lays it out. */
+function withPlainBlanks(row: Row<typeof HOUSE>): Row<typeof HOUSE> {
+  const values = Object.entries(row.values).map(([column, value]) => [
+    column,
+    typeof value === "string"
+      ? value.replace(/\s+/g, (run) => (/[^ \u3000]/.test(run) ? " " : run))
+      : value,
+  ]);
+  return { ...row, values: Object.fromEntries(values) };
 }
 
 /** A line that names an owner and a tenant yields two rows. */

@@ -27,6 +27,25 @@ describe("the columns of a CSV", () => {
     });
   });
 
+  it.each<[string, string[]]>([
+    ["Hausverwaltung Linde GmbH", []],
+    ["Linden Estates", []],
+    ["______\n```", []],
+    ["\nLinde & Partner\nLindenweg 5\n10115 Berlin\nTel. 030 901820", []],
+    ["\nLime Ltd;1 Lime Street", []],
+    ["3\nPenthouse\n\nТОВ Липа", ["3", "Penthouse"]],
+    ["\nLaden links\nCarport 1", ["Laden links", "Carport 1"]],
+    ["Bäckerei Korn GmbH;Carl", ["Bäckerei Korn GmbH"]],
+  ])("tells a footer from the last flats: %j", async (end, units) => {
+    const rows = await rowsOf(`Wohnung;Name\n1;Ann\n2;Bob\n${end}`);
+    expect(rows.map(({ row }) => row.unit)).toEqual(["1", "2", ...units]);
+  });
+
+  it("reads a line break or a no-break space in a name as a blank", async () => {
+    const [first] = await rowsOf('unit,name\nWE\u00a01,"Ann \r\nvan\u202fLee"');
+    expect(first?.row).toEqual({ unit: "WE 1", name: "Ann van Lee" });
+  });
+
   it("takes the first value of columns that mean the same", async () => {
     const rows = await rowsOf(
       "Wohnung;Telefon;Handy\nA1;030 901821;\nA2;;0170 1234562\nA3;030 901823;0170 1234563",

@@ -12,6 +12,8 @@ const SUM_OF = new RegExp(
 );
 const NOTE =
   /^(\*|# \D|\/\/|(notes?|source|hinweis|quelle|anmerkung|примітка|джерело|stand) ?:|stand \d\d?\.\d|(as of|created|generated|exported|printed|erstellt|gedruckt|exportiert|станом на)[ :]|(page|seite|сторінка) \d)/;
+/** A rule below the table, or the fence of pasted Markdown, whose backticks are folded to apostrophes. */
+const RULE = /^[-_=~'.–—]{3,}$/;
 /** After an empty line, a lone text of this many words is a remark. */
 const SENTENCE = 5;
 
@@ -77,6 +79,8 @@ function isRemark(line: Line, above: Line): boolean {
   if (other) return false;
   const text = labelOf(only);
   return (
-    NOTE.test(text) || (line.line > above.line + 1 && text.split(" ").length >= SENTENCE)
+    NOTE.test(text) ||
+    RULE.test(text) ||
+    (line.line > above.line + 1 && text.split(" ").length >= SENTENCE)
   );
 }
