@@ -63,7 +63,7 @@ async function payOut(): Promise<number> {
 }
 
 const closed: Record<string, string> = {};
-const paul = { reference: "", iban: PAULS_IBAN };
+const paul = { reference: "", name: "Paul", iban: PAULS_IBAN };
 
 it("January begins with the balances of the earlier system, and everybody pays", async () => {
   for (const [payer, amount] of [
@@ -88,7 +88,7 @@ it("January begins with the balances of the earlier system, and everybody pays",
   await on("2090-01-10");
   await upload("camt", [
     ["2090-01-04", 28_000, paul.reference, paul],
-    ["2090-01-05", 28_000, fees.Sam.reference, { iban: SAMS_IBAN }],
+    ["2090-01-05", 28_000, fees.Sam.reference, { name: "Sam", iban: SAMS_IBAN }],
     ["2090-01-09", -12_000, "Insurance"],
     ["2090-01-10", await payOut(), PAYOUT_TEXT],
   ]);
@@ -197,7 +197,7 @@ it("in March the sale of February becomes known, Sam gets his money back, and An
   expect(await mailsTo(ann.email)).toContain(reminder(fees.Ann));
   await upload("camt", [
     ["2090-02-28", -500, "Account fee"],
-    ["2090-03-02", -18_000, "Your credit", { iban: SAMS_IBAN }],
+    ["2090-03-02", -18_000, "Your credit", { name: "Sam", iban: SAMS_IBAN }],
     ["2090-03-06", 28_000, paul.reference, paul],
     ["2090-03-23", 46_000, beas.map(({ number }) => number).join(" and ")],
     ["2090-03-24", await payOut(), PAYOUT_TEXT],

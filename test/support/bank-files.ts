@@ -13,6 +13,7 @@ const money = (amount: number | undefined): string =>
     : `<Amt Ccy="EUR">${Math.abs(amount).toFixed(2)}</Amt>${tag("CdtDbtInd", amount < 0 ? "DBIT" : "CRDT")}`;
 
 interface Payment {
+  name?: string;
   /** Euros, with their sign. */
   amount?: number;
   iban?: string;
@@ -20,12 +21,18 @@ interface Payment {
   more?: string;
 }
 
-export const payment = ({ amount, iban, text, more = "" }: Payment): string =>
+export const payment = ({
+  amount,
+  name = "Ann",
+  iban,
+  text,
+  more = "",
+}: Payment): string =>
   tag(
     "TxDtls",
     money(amount) +
       (iban
-        ? `<RltdPties><Dbtr><Nm>Ann</Nm></Dbtr><DbtrAcct><Id><IBAN>${iban}</IBAN></Id></DbtrAcct></RltdPties>`
+        ? `<RltdPties><Dbtr><Nm>${name}</Nm></Dbtr><DbtrAcct><Id><IBAN>${iban}</IBAN></Id></DbtrAcct></RltdPties>`
         : "") +
       tag("RmtInf", tag("Ustrd", text)) +
       more,

@@ -259,6 +259,11 @@ export const holds = words({
     "Eine ähnliche Zahlung wurde von Hand erfasst. Ist es dieselbe, darf sie nur einmal zählen.",
     "Схожий платіж уже записано вручну. Якщо це той самий, його треба врахувати лише раз.",
   ],
+  conflict: [
+    "Its details point to different payers. Check whose money it is.",
+    "Die Angaben deuten auf verschiedene Zahler. Prüfen Sie, wessen Geld es ist.",
+    "Дані переказу вказують на різних платників. Перевірте, чиї це кошти.",
+  ],
   elsewhere: [
     "This seems to belong to another building with the same bank account.",
     "Das gehört offenbar zu einem anderen Haus mit demselben Bankkonto.",

@@ -13,6 +13,8 @@ type Stored<View> = ResourceDoc & Omit<View, "id" | keyof ResourceDoc>;
 export interface ItemDoc extends Stored<Static<typeof ItemSchema>> {
   /** The payer's bank account, from a statement. */
   iban: string | null;
+  /** Whether the account has learnt the IBAN from it, knew it already, or the match was not sure. Absent: `first`. */
+  ibanProof?: "first" | "further" | "none";
   /** The day on which the bank has taken it back. */
   returnedOn?: string;
   /** The receipt or repayment that it offsets, because that is in the opening balance. */

@@ -26,7 +26,7 @@ export interface Standing {
   reminders: number;
 }
 
-const REST = { $subtract: ["$total", { $add: ["$paid", "$credited"] }] };
+export const REST = { $subtract: ["$total", { $add: ["$paid", "$credited"] }] };
 const KEY = { accountId: "$accountId", currency: "$currency" };
 const FLAT = { $set: { accountId: "$_id.accountId", currency: "$_id.currency" } };
 const openOn = (side: string) => ({

@@ -8,7 +8,7 @@ import type { Book } from "../payers/book.ts";
 import { loadAccounts, loadInto } from "../payers/load.ts";
 import { ACCOUNTS, type Writer } from "../payers/repository.ts";
 import type { TransferDoc } from "./model.ts";
-import { type Named, namedBy, numbersIn, referencesOf } from "./named.ts";
+import { findNumbers, type Named, namedBy, referencesOf } from "./named.ts";
 import { TRANSFERS } from "./repository.ts";
 
 /** The accounts that have a transfer's IBAN. Pure. */
@@ -41,7 +41,7 @@ export async function loadNamed(
       $or: [
         { reference: { $in: credits.flatMap(referencesOf) } },
         {
-          number: { $in: credits.flatMap(({ text }) => numbersIn(text)) },
+          number: { $in: credits.flatMap(({ text }) => findNumbers(text)) },
           buildingId: { $in: [buildingId, ...neighbours] },
         },
       ],

@@ -207,8 +207,8 @@ export const TransferSchema = Type.Object({
   ),
   held: Type.Optional(
     described(
-      oneOf("reversal", "reversed", "batch", "recorded", "elsewhere"),
-      "Why it was not matched automatically: it takes back another payment, its file takes it back, it is several payments whose amounts the file does not give, it may have been recorded by hand, or it seems to be another building's.",
+      oneOf("reversal", "reversed", "batch", "recorded", "elsewhere", "conflict"),
+      "Why it was not matched automatically: it takes back another payment, its file takes it back, it is several payments whose amounts the file does not give, it may have been recorded by hand, it seems to be another building's, or its details point to different payers.",
     ),
   ),
 });

@@ -6,7 +6,7 @@ import { restoreReceipts, reverseReceipts } from "../books/repository.ts";
 import type { InvoiceDoc } from "../invoicing/model.ts";
 import { INVOICES } from "../invoicing/repository.ts";
 import { type Entry, postEntries } from "../ledger.ts";
-import { changed, receivableOf, union } from "../payers/account.ts";
+import { receivableOf } from "../payers/account.ts";
 import { upToDate } from "../payers/adopt.ts";
 import { Book, Shelf } from "../payers/book.ts";
 import { closeBook } from "../payers/close.ts";
@@ -18,9 +18,9 @@ import {
   loadItems,
   replacing,
 } from "../payers/load.ts";
-import { ITEMS } from "../payers/repository.ts";
 import { type Decided, entryOfArrival, entryOfDecision } from "./book.ts";
 import type { Expected } from "./expected.ts";
+import { forgetIban, learnIban } from "./learn-ibans.ts";
 import type { Part } from "./matching.ts";
 import type { TransferDoc } from "./model.ts";
 import { TRANSFERS } from "./repository.ts";
@@ -83,7 +83,7 @@ export class Desk {
   }
 
   /** A credit becomes receipts of the accounts, a debit repayments. The book has the accounts and invoices. */
-  assign(id: string, parts: readonly Part[]): void {
+  assign(id: string, parts: readonly Part[], isSure = true): void {
     const { book } = this;
     const transfer = this.#change(id, {
       status: "matched",
@@ -112,7 +112,7 @@ export class Desk {
         part,
       } as const;
       this.#decisions.push({ transfer, decided, itemId: item._id });
-      this.#learn(accountId, iban);
+      learnIban(book, item._id, isSure);
     }
   }
 
@@ -129,7 +129,7 @@ export class Desk {
     if (parts.length === 0) return;
     for (const item of await loadItems(this.#tx, book, { _id: { $in: confirms } })) {
       book.items.put({ ...item, transferId: id, iban });
-      this.#learn(item.accountId, iban);
+      learnIban(book, item._id, true);
     }
   }
 
@@ -180,8 +180,9 @@ export class Desk {
     if (isCash) this.#post(transfer, "released", cash, -amount);
     for (const [index, item] of items.entries()) {
       if (!item.isManual) this.#undo(transfer, "released", item, index);
-      book.items.put({ ...book.items.get(item._id), transferId: null, iban: null });
-      await this.#unlearn(item);
+      const matched = book.items.get(item._id);
+      book.items.put({ ...matched, transferId: null, iban: null });
+      await forgetIban(this.#tx, book, matched);
     }
   }
 
@@ -319,29 +320,5 @@ export class Desk {
   #payerOf({ accountId }: ItemDoc): { account: Decided["account"]; name: string } {
     const payer = this.book.accounts.get(accountId);
     return { account: receivableOf(payer), name: payer.name };
-  }
-
-  #learn(accountId: string, iban: string | null): void {
-    const { accounts, now } = this.book;
-    const account = accounts.get(accountId);
-    if (iban && !account.ibans.includes(iban))
-      accounts.put(changed(account, { ibans: union(account.ibans, [iban]) }, now));
-  }
-
-  /** A wrong match must not decide the next one. */
-  async #unlearn({ accountId, iban, transferId }: ItemDoc): Promise<void> {
-    if (!iban) return;
-    const released = this.book.items.changed.flatMap((one) => (one.iban ? [] : one._id));
-    const others = {
-      accountId,
-      iban,
-      transferId: { $ne: transferId },
-      _id: { $nin: released },
-    };
-    if (await this.#tx.collection<ItemDoc>(ITEMS).findOne(others)) return;
-    const { accounts, now } = this.book;
-    const account = accounts.get(accountId);
-    const ibans = account.ibans.filter((one) => one !== iban);
-    accounts.put(changed(account, { ibans }, now));
   }
 }

@@ -7,7 +7,9 @@ import type { Debt } from "../payers/book.ts";
 import { loadDebts } from "../payers/load.ts";
 import { accountIdsOf, loadNamed } from "./clues.ts";
 import { Desk } from "./desk.ts";
+import { type Evidence, weigh } from "./evidence.ts";
 import { type Expected, expectedFor, overlaps } from "./expected.ts";
+import { loadEvidence } from "./load-evidence.ts";
 import { partsOf, type Twin, twinOfCredit, twinOfDebit } from "./matching.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import type { Named } from "./named.ts";
@@ -37,6 +39,7 @@ interface Batch {
   debts: ReadonlyMap<string | undefined, readonly Debt[]>;
   /** What no transfer has confirmed yet. */
   expected: Expected[];
+  collectEvidence(credit: TransferDoc, named: Named): Evidence;
 }
 
 /** @returns whether the twin has decided the transfer */
@@ -62,14 +65,17 @@ async function bookCredit(
   const named = found.own.map((invoice) => book.debt(invoice._id));
   const currencies = named.length > 0 ? named : [settings];
   if (currencies.some((one) => one.currency !== currency)) return desk.wait(_id);
-  const accountIds = accountIdsOf(book, credit);
+  const verdict = weigh(batch.collectEvidence(credit, found));
+  if (verdict === "unknown") return desk.wait(_id);
+  if (verdict === "conflict") return desk.wait(_id, verdict);
+  const { accountIds, isSure } = verdict;
   const debts = (batch.debts.get(accountIds[0]) ?? [])
     .filter((one) => one.currency === currency)
     .map(({ target }) => book.debt(target.id));
   const parts = partsOf(amount, { named, accountIds, debts });
   if (!parts) return desk.wait(_id);
   if (!(await isTwin(batch, _id, twinOfCredit(credit, parts, named, batch.expected))))
-    desk.assign(_id, parts);
+    desk.assign(_id, parts, isSure);
 }
 
 /** A reversal waits until all credits are booked. */
@@ -104,7 +110,8 @@ export async function matchBatch(
   const accountIds = book.accounts.all.map(({ _id }) => _id);
   const expected = await expectedFor(tx, book, settings, all, accountIds);
   const debts = Map.groupBy(book.debts(), ({ accountId }) => accountId);
-  const batch = { desk, settings, debts, expected };
+  const collectEvidence = await loadEvidence(tx, book, settings, credits, named);
+  const batch = { desk, settings, debts, expected, collectEvidence };
   const payouts = await bookPayoutsOnStatement(tx, credits);
   for (const transfer of all) {
     const payoutId = payouts.get(transfer._id);

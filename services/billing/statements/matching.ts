@@ -1,4 +1,4 @@
-/** Decides whose money a transfer is, or leaves it to a person. Pure. */
+/** Decides what a transfer pays, and whether the ledger has it already. Pure. */
 import { daysFrom } from "../invoicing/days.ts";
 import type { Debt } from "../payers/book.ts";
 import { type Expected, nearTo, SAME_DAYS } from "./expected.ts";
@@ -16,13 +16,13 @@ export interface Part {
 export interface Clues {
   /** The invoices whose reference or number is in the text, in its order; also paid and void ones. */
   named: readonly Debt[];
-  /** The accounts that have the transfer's IBAN. */
+  /** The accounts that the evidence points to. */
   accountIds: readonly string[];
   /** The open debts of those accounts. */
   debts: readonly Debt[];
 }
 
-const openOf = (debts: readonly Debt[]): number =>
+export const openOf = (debts: readonly Debt[]): number =>
   debts.reduce((sum, { open }) => sum + Math.max(0, open), 0);
 const idsOf = (debts: readonly Debt[]): string[] => debts.map(({ target }) => target.id);
 

@@ -51,7 +51,7 @@ export interface TransferDoc extends ResourceDoc {
   /** `id` is the same in all payments of a batch. */
   booking?: Booking & { id: string };
   /** Why it was not matched automatically. */
-  held?: Hold | "recorded" | "elsewhere";
+  held?: Hold | "recorded" | "elsewhere" | "conflict";
   status: StateOf<typeof transferStates>;
   day: string;
   /** Below 0 for a debit. */

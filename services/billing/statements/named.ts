@@ -12,6 +12,15 @@ export const numbersIn = (text: string): string[] =>
     .slice(0, MAX_NAMED)
     .map(([, prefix = "", year, count]) => `${prefix.toUpperCase()}-${year}-${count}`);
 
+/** Some banks put a blank where a line of the text ends, so `LIME-2026-1 7` may be `LIME-2026-17`. */
+const joinDigits = (text: string): string =>
+  text.replace(/(?<=\d{4}[-/]\d{1,8})\s(?=\d{1,8}(?![.,/-]?\d))/g, "");
+
+/** With both readings of a number that a blank may have cut. */
+export const findNumbers = (text: string): string[] => [
+  ...new Set([text, joinDigits(text)].flatMap(numbersIn)),
+];
+
 export const referencesOf = ({ references }: TransferDoc): string[] =>
   references.slice(0, MAX_NAMED);
 
@@ -28,6 +37,10 @@ function meant(references: readonly string[], text: string): string[] {
 
 export interface Named {
   own: InvoiceDoc[];
+  /** Those of `own` that it names by their reference. */
+  checked: InvoiceDoc[];
+  /** What it names instead if a blank has cut a number. */
+  joined: InvoiceDoc[];
   /** It names an invoice that only another building has. */
   isElsewhere: boolean;
 }
@@ -68,5 +81,11 @@ export function namedBy(transfer: TransferDoc, known: Known): Named {
       (restOf(ours) === amount && rivals.every(({ total }) => total !== amount));
     if (isOurs) own.add(ours);
   }
-  return { own: [...own], isElsewhere };
+  const checked = [...own].filter(({ reference }) =>
+    references.includes(reference ?? ""),
+  );
+  const joined = numbersIn(joinDigits(text))
+    .flatMap((number) => invoices.get(number) ?? [])
+    .filter((one) => one.buildingId === buildingId && !own.has(one));
+  return { own: [...own], checked, joined, isElsewhere };
 }

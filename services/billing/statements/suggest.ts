@@ -1,17 +1,17 @@
 /** What a transfer that waits might be. */
 import type { Static } from "typebox";
 import type { Tx } from "#backbone";
-import { fold } from "#shared/text/fold";
 import type { InvoiceDoc } from "../invoicing/model.ts";
 import { findSettings, INVOICES } from "../invoicing/repository.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import { Book } from "../payers/book.ts";
+import { splitName } from "../payers/name-words.ts";
 import { ACCOUNTS, OWED } from "../payers/repository.ts";
 import { standingsOf } from "../payers/standing.ts";
 import type { SuggestionsSchema } from "./contract.ts";
 import { expectedFor, nearTo } from "./expected.ts";
 import { type TransferDoc, viewTransfer } from "./model.ts";
-import { numbersIn, referencesOf } from "./named.ts";
+import { findNumbers, referencesOf } from "./named.ts";
 import { suggestReturns } from "./returns.ts";
 
 type Suggestions = Static<typeof SuggestionsSchema>;
@@ -24,13 +24,6 @@ const WEIGHTS: Readonly<Record<Reason, number>> = {
   name: 3,
   amount: 2,
 };
-
-/** Banks write ü as UE. Initials and short titles say nothing. */
-const wordsOf = (text: string): string[] =>
-  fold(text)
-    .replace(/([aou])e/g, "$1")
-    .split(/[^\p{L}\p{N}]/u)
-    .filter((word) => word.length > 2 || word > "\u2e80");
 
 async function accountsFor(
   tx: Tx<"billing">,
@@ -46,7 +39,7 @@ async function accountsFor(
   const options = { projection: { accountId: 1 } };
   const words = [
     { reference: { $in: referencesOf(transfer) } },
-    { number: { $in: numbersIn(text) } },
+    { number: { $in: findNumbers(text) } },
   ];
   const rest = { $eq: ["$total", { $add: ["$paid", "$credited", amount] }] };
   const [named, fitting] = [
@@ -58,10 +51,10 @@ async function accountsFor(
   const standingOf = new Map(
     standings.flatMap((one) => (one.currency === currency ? [[one.accountId, one]] : [])),
   );
-  const written = new Set(wordsOf(`${transfer.name ?? ""} ${text}`));
+  const written = new Set(splitName(`${transfer.name ?? ""} ${text}`));
   const scored = accounts.map(({ _id: accountId, name, ibans }) => {
     const { open = 0, credit = 0 } = standingOf.get(accountId) ?? {};
-    const shared = wordsOf(name).filter((word) => written.has(word)).length;
+    const shared = splitName(name).filter((word) => written.has(word)).length;
     const holds: Record<Reason, boolean | undefined> = {
       invoice: named?.has(accountId),
       iban: iban !== null && ibans.includes(iban),

@@ -1,0 +1,72 @@
+/** Which signs of a credit name its payer, and when they leave it to a person. */
+import { expect, it } from "@jest/globals";
+import {
+  type Evidence,
+  type Verdict,
+  weigh,
+} from "../../services/billing/statements/evidence.ts";
+import { findNumbers } from "../../services/billing/statements/named.ts";
+import { PayerNames } from "../../services/billing/statements/payer-names.ts";
+
+const [ann, bob, both] = [["ann"], ["bob"], ["ann", "bob"]];
+const sure = { accountIds: ann, isSure: true };
+const likely = { accountIds: ann, isSure: false };
+const NONE: Evidence = {
+  reference: [],
+  number: [],
+  joinedNumber: [],
+  iban: [],
+  sender: [],
+  text: [],
+  amount: [],
+};
+
+it.each<[Partial<Evidence>, Verdict]>([
+  [{ reference: ann }, sure],
+  [{ reference: ann, iban: bob, sender: bob, text: [bob], amount: bob }, likely],
+  [{ reference: ann, text: [bob], amount: both }, sure],
+  [{ reference: ann, text: [bob], amount: bob }, "conflict"],
+  [{ number: ann, amount: both }, likely],
+  [{ number: ann, amount: ann }, sure],
+  [{ number: ann, sender: ann, amount: bob, joinedNumber: bob }, sure],
+  [{ number: ann, iban: both, sender: bob }, likely],
+  [{ number: ann, iban: bob }, "conflict"],
+  [{ number: ann, sender: bob }, "conflict"],
+  [{ number: ann, text: [ann, bob] }, "conflict"],
+  [{ number: ann, amount: bob }, "conflict"],
+  [{ number: ann, joinedNumber: bob, amount: both }, "conflict"],
+  [{ iban: ann }, likely],
+  [{ iban: ann, sender: bob }, "conflict"],
+  [{ iban: ann, text: [bob] }, "conflict"],
+  [{ iban: ann, amount: bob }, "conflict"],
+  [{ iban: both, sender: bob, text: [ann] }, likely],
+  [{ iban: both, amount: ann }, likely],
+  [{ iban: both, sender: ann, amount: both }, "unknown"],
+  [{ sender: ann, amount: ann }, "unknown"],
+])("the signs %j give %j", (signs, verdict) => {
+  expect(weigh({ ...NONE, ...signs })).toEqual(verdict);
+});
+
+it("finds names as banks write them, and none in months, streets and legal forms", () => {
+  const accounts = {
+    ann: "Ann Müller",
+    bob: "Müller, Bob",
+    eva: "Eva May",
+    tom: "Tom Lime",
+    firm: "Korn GmbH",
+  };
+  const names = new PayerNames(
+    Object.entries(accounts).map(([_id, name]) => ({ _id, name })),
+    "1 Lime Street",
+  );
+  expect(names.findSender("MUELLER ANN")).toEqual(ann);
+  expect(names.findSender("Dr. Müller")).toEqual(both);
+  expect(names.findSender("Carol Müller")).toEqual([]);
+  expect(names.findInText("Fee May, Lime Street, Roof GmbH")).toEqual([]);
+  expect(names.findInText("for Bob Müller and Korn")).toEqual([bob, ["firm"]]);
+});
+
+it("reads a number with a blank in both ways, unless a date follows it", () => {
+  expect(findNumbers("ELM-2026-1 7")).toEqual(["ELM-2026-1", "ELM-2026-17"]);
+  expect(findNumbers("ELM-2026-1 12/2026")).toEqual(["ELM-2026-1"]);
+});
