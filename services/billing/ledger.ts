@@ -1,7 +1,7 @@
 /**
  * The ledger: double entry, append-only. Every entry adds up to zero in its one currency; a cause is posted once, by a
  * unique index over (cause, account); balances are kept beside it in the same transaction. Everything that the
- * journal shows of an entry is stored with it, so that it never changes.
+ * journal shows of an entry is stored with it, so that it never changes; books/paid-documents.ts adds what a payment has paid.
  */
 
 import type { Db } from "mongodb";

@@ -30,6 +30,12 @@ describe("invoices", () => {
   it("come by themselves when a booking is paid: issued, paid, as PDF and XML, by e-mail with a link", async () => {
     const booking = await paidBooking(ann);
     const invoice = await invoiceOf(ann, booking.id);
+    const journal = await rest
+      .as(manager)
+      .get(`/buildings/${buildingId}/journal.csv?from=2000-01-01&to=2999-01-01`);
+    expect(journal.body).toMatch(
+      new RegExp(`,${invoice.number},[^,]*,payment.succeeded,`),
+    );
     expect(invoice).toMatchObject({
       status: "paid",
       number: expect.stringMatching(/^LIME-\d{4}-1$/),

@@ -1,5 +1,6 @@
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
+import { freezePaidDocuments } from "../books/paid-documents.ts";
 import { findSettings } from "../invoicing/repository.ts";
 import { checkPlausibleDay } from "../plausible-days.ts";
 import type { TransferDoc } from "../statements/model.ts";
@@ -49,5 +50,6 @@ export async function closeUntil(
     until,
     warnings: check.warnings,
   });
+  await freezePaidDocuments(tx, period);
   return period;
 }

@@ -10,6 +10,7 @@ import { periods } from "../../periods/repository.ts";
 import { completePostingsOf } from "../complete-postings.ts";
 import { JournalTooLongError } from "../errors.ts";
 import { journalRow, MAX_LINES } from "../journal.ts";
+import { loadPaidDocuments } from "../paid-documents.ts";
 
 export const buildingBalances = implement(
   "billing.buildingBalances",
@@ -38,13 +39,14 @@ export const exportJournal = implement(
       .batchSize(PIECE)
       .toArray();
     if (postings.length > MAX_LINES) throw new JournalTooLongError(MAX_LINES);
+    const paid = await loadPaidDocuments(db, postings, closed);
     const rowOf = (posting: PostingDoc) => {
       const period = closed.find(({ until }) => until >= (posting.day ?? ""));
       const row = journalRow(posting, period?.accountNumbers ?? accountNumbers);
       const [debit, credit] = [row.debit, row.credit].map((sum) =>
         sheetNumber(sum, acceptLanguage),
       );
-      return { ...row, debit, credit };
+      return { ...row, document: paid.get(row.entry) ?? row.document, debit, credit };
     };
     return { csv: await longSheetOf(postings, COLUMNS, rowOf, acceptLanguage) };
   },
