@@ -44,6 +44,17 @@ export const SetUpFirst = ({ children }: { children: string }): VNode => (
   </Empty>
 );
 
+export const WithCurrency = (props: {
+  buildingId: string;
+  children: (currency: string) => ComponentChildren;
+}): VNode => (
+  <Loaded from={useSettings(props.buildingId)}>
+    {({ currency }) =>
+      currency ? props.children(currency) : <SetUpFirst>{t.needsCurrency}</SetUpFirst>
+    }
+  </Loaded>
+);
+
 export const Heading = (props: { text: string; children?: ComponentChildren }): VNode => (
   <div class="d-flex flex-wrap align-items-center justify-content-between gap-2 mt-4 mb-2">
     <h2 class="h5 mb-0">{props.text}</h2>

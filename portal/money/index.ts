@@ -14,6 +14,12 @@ export const money: Feature = {
       inBuilding: true,
     },
     { path: "/money/plans/:id", load: () => import("./fees/plan.tsx") },
+    { path: "/money/plans/:id/import", load: () => import("./sheets/unit-amounts.tsx") },
+    {
+      path: "/money/opening-balances",
+      load: () => import("./sheets/opening-balances.tsx"),
+      inBuilding: true,
+    },
     { path: "/money/runs/:id", load: () => import("./fees/run.tsx") },
     {
       path: "/money/bank",

@@ -138,6 +138,42 @@ const reasons: Readonly<Record<string, string>> = words({
     "wird gebraucht, wenn die E-Mail-Adresse fehlt",
     "потрібне, якщо немає електронної адреси",
   ],
+  "must be debt or credit": [
+    "must be debt or credit",
+    "muss Soll oder Haben sein",
+    "має бути: борг або переплата",
+  ],
+  "has no amount": ["has no amount", "hat keinen Betrag", "не має суми"],
+  "must not be below 0": [
+    "must not be below 0",
+    "darf nicht negativ sein",
+    "не може бути менше нуля",
+  ],
+  "must be an amount in": [
+    "is no amount in the building's currency",
+    "ist kein Betrag in der Währung des Hauses",
+    "це не сума у валюті будинку",
+  ],
+  "does not name one unit": [
+    "is no flat of this building",
+    "ist keine Wohnung dieses Hauses",
+    "такої квартири в будинку немає",
+  ],
+  "does not name one payer": [
+    "does not fit exactly one payer of this flat. Correct the name, or add the person to the building's list.",
+    "passt nicht zu genau einem Zahler dieser Wohnung. Berichtigen Sie den Namen, oder tragen Sie die Person in die Hausliste ein.",
+    "не відповідає рівно одному платникові цієї квартири. Виправте ім’я або додайте особу до списку будинку.",
+  ],
+  "has no known payer": [
+    "has no known payer on that day",
+    "hat an diesem Tag keinen bekannten Zahler",
+    "не має відомого платника на цей день",
+  ],
+  "has a balance of the same payer": [
+    "has a balance of the same payer in an earlier line",
+    "hat schon in einer früheren Zeile einen Saldo desselben Zahlers",
+    "уже має сальдо того самого платника в попередньому рядку",
+  ],
   "differs from an earlier row": [
     "differs from an earlier line",
     "weicht von einer früheren Zeile ab",

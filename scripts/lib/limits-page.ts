@@ -12,6 +12,7 @@ import { MAX_LINES } from "../../services/billing/books/journal.ts";
 import { MAX_CHARGES } from "../../services/billing/charges/schemas.ts";
 import { MAX_ACCOUNT_LINES } from "../../services/billing/payers/statement.ts";
 import * as earnings from "../../services/billing/payouts/model.ts";
+import { MAX_SHEET_ROWS } from "../../services/billing/sheets/schemas.ts";
 import {
   MAX_ARCHIVE_FILES,
   MAX_UNPACKED_MB,
@@ -80,6 +81,11 @@ export function limitsPage(contracts: readonly Contract[]): string {
     [
       "Spreadsheet",
       `${count(TABLE_LIMITS.maxLines)} lines with content (a bank's export: ${count(MAX_EXPORT_LINES)}) and ${TABLE_LIMITS.maxColumns} columns; as .xlsx, ${size(TABLE_LIMITS.maxUnpacked)} unpacked and ${count(TABLE_LIMITS.maxCells)} cells`,
+      "422 `TOO_MUCH_WORK`",
+    ],
+    [
+      "Spreadsheet of opening balances or of units' amounts",
+      `${count(MAX_SHEET_ROWS)} rows`,
       "422 `TOO_MUCH_WORK`",
     ],
     ["Spreadsheet of charges", `${count(MAX_CHARGES)} rows`, "422 `TOO_MUCH_WORK`"],

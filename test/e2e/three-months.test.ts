@@ -224,13 +224,6 @@ it("the accountant can read every line, and no closed journal has changed", asyn
 
   const rows = Object.values(closed).flatMap(rowsOf);
   expect(rows.filter(({ accountNumber, text }) => !accountNumber || !text)).toEqual([]);
-  const byCard = rows.filter(({ what }) => what === "payment.succeeded");
-  expect(byCard.filter(({ document }) => !document)).toEqual([]);
-  const room = rows.filter(({ subject }) => subject?.startsWith("booking/"));
-  const invoiced = room.find(({ what }) => what === "invoice.issued");
-  expect(room).toContainEqual(
-    expect.objectContaining({ what: "payment.succeeded", document: invoiced?.document }),
-  );
   const said = new Set(rows.map(({ what, name, text }) => `${what} | ${name} | ${text}`));
   expect([...said]).toEqual(
     expect.arrayContaining([

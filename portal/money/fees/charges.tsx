@@ -7,26 +7,18 @@ import { day, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { TableImport } from "../../tables/table-import.tsx";
 import { Choice } from "../../ui/choice.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
 import { Page } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
-import { SetUpFirst, useSettings } from "../frame.tsx";
-import { t as all } from "../words.ts";
+import { WithCurrency } from "../frame.tsx";
 import { ChargeTable } from "./parts.tsx";
 import { columns, payers, t } from "./words.ts";
 
 export default function Charges(): VNode {
   return (
     <Page title={t.importCharges} back="/app/money/fees">
-      <Loaded from={useSettings(useBuilding().id)}>
-        {({ currency }) =>
-          currency ? (
-            <Import currency={currency} />
-          ) : (
-            <SetUpFirst>{all.needsCurrency}</SetUpFirst>
-          )
-        }
-      </Loaded>
+      <WithCurrency buildingId={useBuilding().id}>
+        {(currency) => <Import currency={currency} />}
+      </WithCurrency>
     </Page>
   );
 }

@@ -3,14 +3,16 @@ import type { ChargePlan, ChargeRun } from "../../api/api.ts";
 import { day, money } from "../../language/format.ts";
 import { Badge } from "../../ui/page.tsx";
 import { periodName } from "../calendar.ts";
+import { t as sheets } from "../sheets/words.ts";
 import { bases, intervals, t } from "./words.ts";
 
 export const termsOf = (
-  { amount, basis, interval, to }: ChargePlan,
+  { amount, basis, interval, unitAmounts, to }: ChargePlan,
   currency: string,
 ): string =>
   [
     `${money(amount, currency)} ${bases[basis]}`,
+    unitAmounts?.length && sheets.ownAmounts,
     intervals[interval],
     to && t.until(day(to)),
   ]

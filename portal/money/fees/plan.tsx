@@ -12,6 +12,7 @@ import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
 import { periodName, periodsOf } from "../calendar.ts";
 import { useSettings } from "../frame.tsx";
+import { t as sheets } from "../sheets/words.ts";
 import { ChargeTable, termsOf, WithoutPayer } from "./parts.tsx";
 import { EditPlan } from "./plan-forms.tsx";
 import { automatic, explain, payers, t } from "./words.ts";
@@ -35,8 +36,16 @@ export default function Plan({ id }: { id: string }): VNode {
                         [t.automatic, automatic[plan.automatic ?? "none"]],
                       ]}
                     />
-                    <div class="mt-2">
+                    <div class="d-flex flex-wrap gap-2 mt-2">
                       <EditPlan of={plan} currency={currency} />
+                      {plan.basis === "unit" && (
+                        <a
+                          class="btn btn-secondary"
+                          href={`/app/money/plans/${id}/import`}
+                        >
+                          {sheets.importAmounts}
+                        </a>
+                      )}
                     </div>
                   </Card>
                   <Period of={plan} currency={currency} />

@@ -11,6 +11,7 @@ import { Choice } from "../../ui/choice.tsx";
 import { Empty, Listed, Loaded } from "../../ui/loaded.tsx";
 import { Badge, Card, Facts, Row, Rows } from "../../ui/page.tsx";
 import { Frame } from "../frame.tsx";
+import { t as sheets } from "../sheets/words.ts";
 import { UndecidedLinks } from "./links.tsx";
 import { shown, t } from "./words.ts";
 
@@ -62,6 +63,9 @@ export default function Payers(): VNode {
           ) : (
             <Accounts q={q} inCredit={show === "credit"} />
           )}
+          <a class="btn btn-secondary mt-3" href="/app/money/opening-balances">
+            {sheets.importBalances}
+          </a>
         </>
       )}
     </Frame>

@@ -9,5 +9,6 @@ export * from "../payers/actions/index.ts";
 export * from "../payments/actions/index.ts";
 export * from "../payouts/actions/index.ts";
 export * from "../periods/actions/index.ts";
+export * from "../sheets/actions/index.ts";
 export * from "../statements/actions/index.ts";
 export * from "./export-person.ts";

@@ -7,6 +7,8 @@ export type CorrectionStep =
   | "debt_written_off"
   | "invoice_credited"
   | "plan_amount_changed"
+  | "unit_amounts_imported"
+  | "opening_balances_imported"
   | "run_redrafted"
   | "run_discarded"
   | "run_credited";

@@ -6,6 +6,7 @@ import { byId, command, creation, Id, nullable } from "#shared/fields";
 import { chargeActions } from "../charges/contract.ts";
 import { InvoiceSchema, LanguageSchema } from "../invoicing/schemas.ts";
 import { Amount, Currency } from "../payments/schemas.ts";
+import { sheetActions } from "../sheets/contract.ts";
 import {
   correctionFields,
   FeeUnitInputSchema,
@@ -75,6 +76,7 @@ const ofBuilding = { id: Id, ...pagingParams };
 
 export const feeActions = {
   ...chargeActions,
+  ...sheetActions,
   createPlan: action({
     summary: "Plan what the units of a building owe every month, quarter or year",
     access: "manager",

@@ -25,6 +25,7 @@ import {
 import { type Holder, within } from "./holders.ts";
 import { findRate, type Rate, type Rates } from "./rates.ts";
 import { type PlanInputSchema, PlanSchema } from "./schemas.ts";
+import { findUnitAmounts, type UnitAmount } from "./unit-amounts.ts";
 
 export interface PlanDoc extends ResourceDoc, Rates {
   buildingId: string;
@@ -41,6 +42,7 @@ export interface PlanDoc extends ResourceDoc, Rates {
   payer: "owner" | "tenant";
   /** Absent in plans created by earlier releases. */
   automatic?: "draft" | "issue" | null;
+  unitAmounts?: UnitAmount[];
 }
 
 /** The data that a unit's charges depend on. */
@@ -167,12 +169,13 @@ export function chargesOf(
   if (!window) throw new PlanNotDueError(plan.from, plan.to);
   if (units.length === 0) throw new PlanWithoutUnitsError();
   const full = fullAmounts(plan, findRate(plan, span.from), units);
+  const own = findUnitAmounts(plan.unitAmounts ?? [], span.from);
   const coveredIn = Map.groupBy(standing, ({ unitId }) => unitId);
   const result: Charges = { span: window, charges: [], missing: [], open: [] };
   units.forEach(({ unitId, name: unitName, holders }, index) => {
     const taken = (coveredIn.get(unitId) ?? []).map(({ period: days }) => days);
     const chargeOf = (holder: Holder, days: Span): Charge[] => {
-      const amount = prorated(full[index] ?? 0, span, days);
+      const amount = prorated(own.get(unitId) ?? full[index] ?? 0, span, days);
       return amount > 0 ? [{ unitId, unitName, holder, days, amount }] : [];
     };
     let open = daysOf(window);

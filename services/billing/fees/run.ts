@@ -57,14 +57,23 @@ export interface Item
   source: string;
 }
 
-/** @throws AmountTooLargeError and other invoice validation errors */
-export function draftOf(billing: Billing, item: Item, now: Date): InvoiceDoc {
-  const { settings, currency, names } = billing;
-  const { unitId, unitName, holder, days, amount, taxRate, taxCategory } = item;
+export function toBuyer(
+  { settings, names }: Billing,
+  holder: Charge["holder"],
+  unitName: string,
+): InvoiceDoc["buyer"] {
   const { payerId, address } = holder;
   const name =
     holder.name ?? (names.get(payerId ?? "") || WORDS[settings.language].formerResident);
   const buyer = residentOf(settings, name, unitName);
+  return address === null ? buyer : { ...buyer, address };
+}
+
+/** @throws AmountTooLargeError and other invoice validation errors */
+export function draftOf(billing: Billing, item: Item, now: Date): InvoiceDoc {
+  const { settings, currency } = billing;
+  const { unitId, unitName, holder, days, amount, taxRate, taxCategory } = item;
+  const { payerId } = holder;
   return newDraft(
     newId(),
     {
@@ -77,7 +86,7 @@ export function draftOf(billing: Billing, item: Item, now: Date): InvoiceDoc {
       language: settings.language,
       paymentDays: settings.paymentDays,
       seller: sellerOf(settings),
-      buyer: address === null ? buyer : { ...buyer, address },
+      buyer: toBuyer(billing, holder, unitName),
       lines: [
         {
           text: `${item.text}, ${unitName}`,

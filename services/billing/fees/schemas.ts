@@ -82,6 +82,12 @@ export const PlanSchema = Type.Object({
     Amount,
     "The newest amount, in minor units. It holds after all `earlierRates`.",
   ),
+  unitAmounts: Type.Optional(
+    Type.Array(Type.Object({ unitId: Id, from: Day, amount: nullable(Amount) }), {
+      description:
+        "What single units pay instead, oldest first. null: the plan's amount again.",
+    }),
+  ),
   earlierRates: Type.Array(Type.Object({ until: Day, amount: Amount }), {
     description: "The amounts of earlier periods with their last days, oldest first.",
   }),

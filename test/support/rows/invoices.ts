@@ -148,6 +148,23 @@ export const invoiceRows: Record<string, Row> = {
       rows: [{ unit: "A1", text: "Key", amount: 100, due: "2026-01-31" }],
     }),
   },
+  "billing.importOpeningBalances": {
+    gets: MANAGER,
+    asks: async (house) => ({
+      ...(await billed(house)),
+      dryRun: true,
+      day: "2026-01-01",
+      rows: [{ unit: "A1", amount: 100 }],
+    }),
+  },
+  "billing.importUnitAmounts": {
+    gets: MANAGER,
+    asks: idOf(plan, () => ({
+      dryRun: true,
+      period: "2026-01",
+      rows: [{ unit: "A1", amount: 100 }],
+    })),
+  },
   "billing.putFeeUnits": {
     gets: MANAGER,
     asks: (house) => ({

@@ -1,0 +1,110 @@
+/** What the payers owed or had paid ahead in the earlier system, from a spreadsheet. */
+import type { VNode } from "preact";
+import { useId, useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { api, type ChargePlan } from "../../api/api.ts";
+import { today } from "../../invoices/fields.tsx";
+import { standing } from "../../invoices/parts.tsx";
+import { day as formatDay, money } from "../../language/format.ts";
+import { useBuilding } from "../../shell/person.ts";
+import { TableImport } from "../../tables/table-import.tsx";
+import { Choice } from "../../ui/choice.tsx";
+import { Page } from "../../ui/page.tsx";
+import { tell } from "../../ui/toast.tsx";
+import { firstOfMonth } from "../calendar.ts";
+import { t as fees, payers } from "../fees/words.ts";
+import { WithCurrency } from "../frame.tsx";
+import { Changes } from "./changes.tsx";
+import { columns, t } from "./words.ts";
+
+export default function OpeningBalances(): VNode {
+  return (
+    <Page title={t.importBalances} back="/app/money/payers">
+      <WithCurrency buildingId={useBuilding().id}>
+        {(currency) => <Import currency={currency} />}
+      </WithCurrency>
+    </Page>
+  );
+}
+
+function Import({ currency }: { currency: string }): VNode {
+  const { id, timeZone } = useBuilding();
+  const { route } = useLocation();
+  const dayId = useId();
+  const [day, setDay] = useState(firstOfMonth(today(timeZone)));
+  const [payer, setPayer] = useState<ChargePlan["payer"]>("owner");
+  const [positive, setPositive] = useState<"debt" | "credit">("debt");
+  return (
+    <>
+      <div class="d-flex flex-wrap gap-3 mb-3">
+        <div>
+          <label class="form-label small mb-1" for={dayId}>
+            {t.day}
+          </label>
+          <input
+            id={dayId}
+            type="date"
+            class="form-control"
+            defaultValue={day}
+            max={today(timeZone)}
+            // While a year is typed, the field passes through 0002, 0020 and 0202.
+            onChange={({ currentTarget: { value } }) => value > "1" && setDay(value)}
+            onBlur={({ currentTarget }) => setDay(currentTarget.value)}
+          />
+        </div>
+        <Choice
+          label={fees.whoPays}
+          value={payer}
+          choices={Object.entries(payers)}
+          onChange={(next) => setPayer(next as typeof payer)}
+        />
+        <Choice
+          label={t.positive}
+          value={positive}
+          choices={[
+            ["debt", columns.debt],
+            ["credit", columns.credit],
+          ]}
+          onChange={(next) => setPositive(next as typeof positive)}
+        />
+      </div>
+      <TableImport
+        request={(file, query) =>
+          api.post("/buildings/{id}/opening-balances/import", {
+            path: { id },
+            file,
+            query: { ...query, day, payer, positive, replace: true },
+          })
+        }
+        dependsOn={`${day} ${payer} ${positive}`}
+        columns={columns}
+        help={t.balancesHelp}
+        submit={t.bookBalances}
+        onDone={() => {
+          tell(t.imported);
+          route("/app/money/payers?show=all");
+        }}
+      >
+        {({ debt, credit, unchanged, changes }) => {
+          const replaced = changes.filter(({ before }) => before !== null).length;
+          return (
+            <>
+              <p>
+                {t.sums(formatDay(day), money(debt, currency), money(credit, currency))}{" "}
+                {unchanged > 0 && t.unchanged(unchanged)}
+              </p>
+              {replaced > 0 && <p class="alert alert-warning">{t.replaces(replaced)}</p>}
+              <Changes
+                of={changes.map((one) => ({
+                  ...one,
+                  unitName: one.unitNames.join(", "),
+                }))}
+                format={(amount) => standing(amount, currency)}
+              />
+            </>
+          );
+        }}
+      </TableImport>
+    </>
+  );
+}

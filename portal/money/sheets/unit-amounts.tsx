@@ -1,0 +1,80 @@
+/** Each flat's own amount in a plan, from a spreadsheet. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { api, type ChargePlan } from "../../api/api.ts";
+import { useApi } from "../../api/hooks.ts";
+import { today } from "../../invoices/fields.tsx";
+import { useZones } from "../../invoices/parts.tsx";
+import { money } from "../../language/format.ts";
+import { TableImport } from "../../tables/table-import.tsx";
+import { Choice } from "../../ui/choice.tsx";
+import { Loaded } from "../../ui/loaded.tsx";
+import { Page } from "../../ui/page.tsx";
+import { tell } from "../../ui/toast.tsx";
+import { periodName, periodsOf } from "../calendar.ts";
+import { columns } from "../fees/words.ts";
+import { WithCurrency } from "../frame.tsx";
+import { Changes } from "./changes.tsx";
+import { t } from "./words.ts";
+
+export default function UnitAmounts({ id }: { id: string }): VNode {
+  return (
+    <Page title={t.importAmounts} back={`/app/money/plans/${id}`}>
+      <Loaded from={useApi("/charge-plans/{id}", { path: { id } })}>
+        {(plan) => (
+          <WithCurrency buildingId={plan.buildingId}>
+            {(currency) => <Import plan={plan} currency={currency} />}
+          </WithCurrency>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+function Import({ plan, currency }: { plan: ChargePlan; currency: string }): VNode {
+  const { id, name, buildingId } = plan;
+  const { route } = useLocation();
+  const { current, all } = periodsOf(plan, today(useZones()(buildingId)));
+  const [period, setPeriod] = useState(current);
+  return (
+    <>
+      <p class="fw-semibold">{name}</p>
+      <div class="d-flex mb-3">
+        <Choice
+          label={t.firstPeriod}
+          value={period}
+          choices={all.map((one) => [one, periodName(one)])}
+          onChange={setPeriod}
+        />
+      </div>
+      <TableImport
+        request={(file, query) =>
+          api.post("/charge-plans/{id}/unit-amounts/import", {
+            path: { id },
+            file,
+            query: { ...query, period },
+          })
+        }
+        dependsOn={period}
+        columns={{ unit: columns.unit, amount: columns.amount }}
+        help={t.amountsHelp}
+        submit={t.saveAmounts}
+        onDone={() => {
+          tell(t.imported);
+          route(`/app/money/plans/${id}?period=${period}`);
+        }}
+      >
+        {({ total, unchanged, unlisted, changes }) => (
+          <>
+            <p>
+              {t.total(money(total, currency))} {unchanged > 0 && t.unchanged(unchanged)}
+            </p>
+            {unlisted > 0 && <p class="alert alert-warning">{t.unlisted(unlisted)}</p>}
+            <Changes of={changes} format={(amount) => money(amount, currency)} />
+          </>
+        )}
+      </TableImport>
+    </>
+  );
+}

@@ -1,0 +1,32 @@
+/** The amounts that single units pay instead of their plan's, over time. Pure. */
+
+export interface UnitAmount {
+  unitId: string;
+  /** The first day of a period. */
+  from: string;
+  /** null: the plan's amount holds again. */
+  amount: number | null;
+}
+
+/** @param all each unit's oldest first @returns by the unit's id */
+export const findUnitAmounts = (
+  all: readonly UnitAmount[],
+  day: string,
+): Map<string, number | null> =>
+  new Map(
+    all.filter(({ from }) => from <= day).map(({ unitId, amount }) => [unitId, amount]),
+  );
+
+/** The new amounts hold from `from` until each unit's next change, so correcting last year leaves this year alone. */
+export function setUnitAmounts(
+  all: readonly UnitAmount[],
+  from: string,
+  amounts: ReadonlyMap<string, number | null>,
+): UnitAmount[] {
+  const others = all.filter((one) => one.from !== from || !amounts.has(one.unitId));
+  const before = findUnitAmounts(others, from);
+  const added = [...amounts].flatMap(([unitId, amount]) =>
+    amount === (before.get(unitId) ?? null) ? [] : { unitId, from, amount },
+  );
+  return [...others, ...added].sort((a, b) => a.from.localeCompare(b.from));
+}

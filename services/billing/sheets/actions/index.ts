@@ -1,0 +1,2 @@
+export * from "./import-opening-balances.ts";
+export * from "./import-unit-amounts.ts";

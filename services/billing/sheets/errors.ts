@@ -1,0 +1,11 @@
+import { conflict, type FieldError, invalid } from "#backbone/basics";
+
+export const AmountsInvalidError = invalid(
+  "AMOUNTS_INVALID",
+  (_faults: FieldError[]) => "The table has errors, so nothing was imported.",
+  (faults) => ({ errors: faults }),
+);
+export const PlanBasisError = conflict(
+  "PLAN_BASIS",
+  "This plan charges by shares or areas. Units can have their own amounts only in a plan with the basis unit.",
+);

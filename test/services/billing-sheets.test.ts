@@ -1,0 +1,159 @@
+/** Opening balances and units' own amounts from spreadsheets. */
+import { describe, expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import { setUpBilling } from "../support/services/billing.ts";
+
+const billing = await setUpBilling();
+const day = "2026-03-01";
+const FEE = {
+  name: "Fee",
+  amount: 10_000,
+  interval: "month",
+  from: "2026-01-01",
+} as const;
+
+/** Sam has sold flat 1 to Ann. Bob has a login, flat 2 and the garage. */
+async function openHouse() {
+  const house = await billing.openHouse();
+  const { id, asManager, addUnit, occupancy } = house;
+  addUnit("1", { name: "Sam Seller", to: "2025-12-31" });
+  occupancy.people.push(
+    ...occupancy.people.map((sam) => ({
+      ...sam,
+      name: "Ann Müller",
+      from: "2026-01-01",
+      to: null,
+    })),
+  );
+  const userId = newId();
+  billing.users.set(userId, { displayName: "Bob Baker", email: null });
+  for (const unit of ["2", "Garage"]) addUnit(unit, { userId });
+  const plan = await asManager("billing.createPlan", { id, ...FEE, basis: "unit" });
+  return {
+    ...house,
+    plan,
+    sendBalances: (csv: string, more: object = {}) =>
+      asManager("billing.importOpeningBalances", { id, day, csv, ...more }),
+    sendAmounts: (period: string, rows: string, dryRun = false) =>
+      asManager("billing.importUnitAmounts", {
+        id: plan.id,
+        period,
+        dryRun,
+        csv: `Wohnung;Hausgeld\n${rows}`,
+      }),
+    preview: async (period: string) =>
+      (await asManager("billing.previewPlan", { id: plan.id, period })).charges.map(
+        ({ amount }) => amount,
+      ),
+    listAccounts: async () =>
+      (await asManager("billing.listPayerAccounts", { id })).items
+        .map(({ name, balances }) => `${name} ${balances[0]?.balance}`)
+        .sort(),
+    listSteps: async () =>
+      (await billing.published("books.corrected", { buildingId: id })).map(
+        ({ step }) => step,
+      ),
+  };
+}
+
+describe("opening balances", () => {
+  it("are booked once, on the accounts that the fees are charged to", async () => {
+    const { asManager, plan, sendBalances, listAccounts, listSteps } = await openHouse();
+    const csv =
+      "Wohnung;Eigentümer;Rückstand;Guthaben\n1;Seller;1.250,00;\n1;MUELLER, Ann;;30,00\n2;Bob Baker;5,00;\nGarage;;2,00;\nLinde GmbH";
+    expect(await sendBalances(csv, { dryRun: true })).toMatchObject({
+      debt: 125_700,
+      credit: 3_000,
+      rejected: [],
+    });
+    expect(await listAccounts()).toEqual([]);
+    await sendBalances(csv);
+    expect(await sendBalances(csv)).toMatchObject({ changes: [], unchanged: 3 });
+    const { id } = await asManager("billing.createRun", {
+      id: plan.id,
+      period: "2026-03",
+    });
+    await asManager("billing.issueRun", { id });
+    expect(await listAccounts()).toEqual([
+      "Ann Müller 7000",
+      "Bob Baker 20700",
+      "Sam Seller 125000",
+    ]);
+    expect(await listSteps()).toEqual(["opening_balances_imported"]);
+  });
+
+  it("with the wrong signs and day are replaced on request, as if they had never been booked", async () => {
+    const { sendBalances, balances } = await openHouse();
+    const csv = "flat,balance\n1,-80.00\n2,30.00";
+    await sendBalances(csv, { day: "2026-02-01" });
+    await expect(sendBalances(csv, { positive: "credit" })).rejects.toMatchObject({
+      code: "AMOUNTS_INVALID",
+    });
+    await sendBalances(csv, { positive: "credit", replace: true });
+    expect(await balances("2026-02-28")).toEqual({});
+    expect(await balances(day)).toEqual({ receivable: 5_000, opening: -5_000 });
+    await sendBalances("flat,balance\n1,0\n2,0", { replace: true });
+    expect(await balances(day)).toEqual({});
+  });
+
+  it("may have their side in a column, or stand beside the sums that they result from", async () => {
+    const { sendBalances } = await openHouse();
+    for (const csv of [
+      "WE;Saldo;S/H\n1;8,00;S\n2;3,00;H",
+      "WE;Soll;Haben;Saldo\n1;9;1;8\n2;1;4;-3\nGarage;5;5;",
+    ])
+      expect(await sendBalances(csv, { dryRun: true })).toMatchObject({
+        debt: 800,
+        credit: 300,
+      });
+  });
+
+  it("are refused as a whole, with each wrong cell", async () => {
+    const { sendBalances, listAccounts } = await openHouse();
+    const csv = "flat,name,balance\n9,,1\nGarage,,much\n1,Otto Other,1\n2,,1\n2,,1";
+    const { rejected } = await sendBalances(csv, { dryRun: true });
+    expect(rejected.map(({ path }) => path)).toEqual([
+      "line 2, column unit",
+      "line 3, column amount",
+      "line 4, column name",
+      "line 6, column unit",
+    ]);
+    await expect(sendBalances(csv)).rejects.toMatchObject({ code: "AMOUNTS_INVALID" });
+    await expect(sendBalances("flat,other\n1,5")).rejects.toThrow(/columns=amount/);
+    expect(await listAccounts()).toEqual([]);
+  });
+});
+
+describe("units' own amounts", () => {
+  it("hold from their period until the next change", async () => {
+    const { sendAmounts, preview, listSteps } = await openHouse();
+    expect(await sendAmounts("2026-01", "1;5,00", true)).toMatchObject({
+      changes: [{ unitName: "1", before: 10_000, amount: 500 }],
+      unlisted: 2,
+      total: 20_500,
+    });
+    await sendAmounts("2026-03", "1;2.505,00\n2;310,00\n2;\nGarage;0");
+    await sendAmounts("2026-06", "1;260,00\n2;");
+    await sendAmounts("2026-03", "1;250,50");
+    expect(await preview("2026-02")).toEqual([10_000, 10_000, 10_000]);
+    expect(await preview("2026-05")).toEqual([25_050, 31_000]);
+    expect(await preview("2026-06")).toEqual([26_000, 10_000]);
+    expect(await listSteps()).toEqual(Array(3).fill("unit_amounts_imported"));
+  });
+
+  it("are refused if they are negative, contradict each other, or the plan divides by shares", async () => {
+    const { id, asManager, sendAmounts } = await openHouse();
+    for (const rows of ["1;-5,00", "1;5,00\n1;6,00"])
+      await expect(sendAmounts("2026-03", rows)).rejects.toMatchObject({
+        code: "AMOUNTS_INVALID",
+      });
+    const plan = await asManager("billing.createPlan", { id, ...FEE, basis: "share" });
+    await expect(
+      asManager("billing.importUnitAmounts", {
+        id: plan.id,
+        period: "2026-03",
+        rows: [{ unit: "1" }],
+      }),
+    ).rejects.toMatchObject({ code: "PLAN_BASIS" });
+  });
+});
