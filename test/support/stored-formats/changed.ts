@@ -49,6 +49,13 @@ export const CHANGED: readonly Changed[] = [
     reason: "A credit note gave its number to all entries about its invoice.",
   },
   {
+    route: /^\/buildings\/\{id\}\/journal\.csv$/,
+    field: /^rows\[\]\.document$/,
+    was: /^$/,
+    reason:
+      "A payment on an open day names the invoices or the booking that it has paid.",
+  },
+  {
     route: /\/(earnings|letters|statement)\.pdf$/,
     field: /^sha256$/,
     reason: "The file is made at each request, and no two have the same bytes.",
