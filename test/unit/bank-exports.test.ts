@@ -72,6 +72,12 @@ describe("the export of a bank", () => {
     );
   });
 
+  it.each(["0226-03-02", "2036-03-02"])("is refused with an entry of %s", async (day) => {
+    await expect(imported(["Date,Amount", `${day},5.00`])).rejects.toThrow(
+      `dated ${day}`,
+    );
+  });
+
   it("has a fee as a debit of its own, and marks what comes back", async () => {
     const { entries } = await read([
       "Datum;Buchungstext;Verwendungszweck;Betrag;Fee",

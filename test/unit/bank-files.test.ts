@@ -24,7 +24,7 @@ import {
 } from "../support/bank-files.ts";
 import { IBAN } from "../support/camt.ts";
 
-const about = { _id: "s", buildingId: "b", createdAt: new Date(0) };
+const about = { _id: "s", buildingId: "b", createdAt: new Date("2026-12-31") };
 async function read(file: string | Buffer) {
   const { transfers, ...rest } = await transfersInFile(Buffer.from(file), IBAN, about);
   return { ...rest, transfers: await unpack(transfers) };

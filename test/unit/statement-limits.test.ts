@@ -9,7 +9,7 @@ import {
 } from "../../services/billing/statements/import-file.ts";
 import { camt, IBAN } from "../support/camt.ts";
 
-const about = { _id: newId(), buildingId: newId(), createdAt: new Date(0) };
+const about = { _id: newId(), buildingId: newId(), createdAt: new Date("2026-12-31") };
 const read = (file: string) => transfersInFile(Buffer.from(file), IBAN, about);
 const refusal = (limit: number) => ({
   code: "STATEMENT_TOO_LARGE",

@@ -2,6 +2,7 @@
 import { excerpt } from "#backbone/basics";
 import { currencyFault } from "#shared/formats/currency";
 import { type Packed, pack } from "#shared/workers/packed";
+import { isPlausibleDay } from "../plausible-days.ts";
 import { isAccountOf } from "./account.ts";
 import { listBankDays, mergeBankDays } from "./chain.ts";
 import { addsUp, type Details, type Message, type Statement } from "./credit.ts";
@@ -100,6 +101,11 @@ export async function transfersInFile(
       1,
       `The account is in ${old.currency}, which is no currency in use.`,
     );
+  const misdated = [...credits, ...debits].find(
+    ({ day }) => day && !isPlausibleDay(day, about.createdAt),
+  );
+  if (misdated)
+    failIn(undefined, 1, `An entry is dated ${misdated.day}. Check its year.`);
   const reversals = debits.filter(({ reversal }) => reversal);
   const inCurrency = ours.filter(({ entries }) =>
     entries.every(({ currency }) => currency === (forTables.currency ?? currency)),
