@@ -15,11 +15,15 @@ export interface Candidate {
   readonly handler:
     | Pick<EventHandler, "batch" | "handleAll" | "lingerMs" | "interactive">
     | undefined;
-  readonly state: { readonly deliveryCount: number; readonly errorCode?: unknown };
+  readonly state: {
+    readonly deliveryCount: number;
+    readonly errorCode?: unknown;
+    readonly waitedMs?: number;
+  };
   /** It has been tried, and waits until then. Monotonic milliseconds. */
   dueAt?: number;
-  /** Its batch has failed or was too slow, so it gets a transaction of its own. */
-  split?: "failed" | "slow";
+  /** Why its batch was given up. It then gets a transaction of its own. */
+  split?: "failed" | "timed out" | "unavailable";
 }
 
 export interface Plan<W extends Candidate = Candidate> {
@@ -67,7 +71,8 @@ export function lingerOf(
  * - While a shared transaction is committing, or other services of the node hold all slots (`taken`), another one
  *   starts only if enough messages are waiting. For a few messages, one larger transaction is cheaper than two
  *   (measured).
- * - Handlers that take all events in one call write to the same documents, so their transactions never run in parallel.
+ * - Handlers that take all events in one call write to the same documents, so their transactions do not run in parallel
+ *   unless one is slow.
  * - Healthy messages go first. Suspects run alone in random order, so that the one that kills the process affects no
  *   others.
  * - A message that has to wait holds up later ones of its aggregate, and no others.
@@ -153,7 +158,11 @@ const takesAll = ({ handler }: Candidate): boolean => handler?.handleAll !== und
 const isAlone = ({ split, dueAt }: Candidate): boolean =>
   split !== undefined || dueAt !== undefined;
 
-const isSlow = ({ handler, split, state }: Candidate): boolean =>
-  handler?.batch === false ||
-  split === "slow" ||
-  state.errorCode === HandlerTimeoutError.code;
+/** A call to a service that is unavailable may last until its timeout. */
+function isSlow(work: Candidate): boolean {
+  const { handler, split, state } = work;
+  const hasTimedOut =
+    split === "timed out" || state.errorCode === HandlerTimeoutError.code;
+  const hasWaited = split === "unavailable" || Boolean(state.waitedMs);
+  return handler?.batch === false || hasTimedOut || (hasWaited && !takesAll(work));
+}

@@ -304,8 +304,7 @@ export class Consumer implements Worker {
     } catch (error) {
       if (await this.#isOutage(error)) return this.#putBack(left);
       this.#meter.counts.fallbacks++;
-      for (const work of left)
-        work.split = error instanceof HandlerTimeoutError ? "slow" : "failed";
+      for (const work of left) work.split = toSplitReason(error);
       return this.#putBack(left);
     }
     for (const work of left) await this.#runOne(work);
@@ -402,4 +401,9 @@ export class Consumer implements Worker {
   async #drained(): Promise<void> {
     if (this.#active > 0) await this.#idle.wait(DRAIN_MS);
   }
+}
+
+function toSplitReason(error: unknown): NonNullable<Work["split"]> {
+  if (error instanceof HandlerTimeoutError) return "timed out";
+  return isServiceUnavailable(error) ? "unavailable" : "failed";
 }

@@ -149,9 +149,15 @@ describe("the consumer", () => {
     );
   });
 
-  it("runs quick handlers while slow ones take all their places", () => {
+  it.each([
+    { handler: { batch: false } },
+    { split: "timed out" },
+    { split: "unavailable" },
+    { state: { deliveryCount: 0, waitedMs: 1_000 } },
+    { state: { deliveryCount: 0, errorCode: "HANDLER_TIMEOUT" } },
+  ])("runs quick events while those with %j take all places for slow ones", (sign) => {
     const quick = { state: { deliveryCount: 0 }, handler: {}, event: { meta: {} } };
-    const slow = { ...quick, handler: { batch: false } };
+    const slow = { ...quick, ...sign };
     const running = Array(limits.singles).fill({ chunk: [slow], kind: "single" });
     expect(takeNext([slow, quick], running, limits)?.chunk).toEqual([quick]);
   });
