@@ -96,6 +96,13 @@ export class Tenure {
         found.push({ name: "ask time", weight: 4, run: () => this.#askTime() });
       return found;
     }
+    if (this.#pipeline.size > 0)
+      found.push({
+        name: "relay without broker",
+        weight: 1,
+        fault: true,
+        run: () => this.#finish(),
+      });
     if (this.#canRead)
       found.push({ name: "read stream", weight: 8, run: () => this.#read() });
     if (!this.#isRenewing)

@@ -30,6 +30,8 @@ describe("the simulated backbone", () => {
         "foreign queue full",
         "replay",
         "contested",
+        "held message is due",
+        "relay without broker",
       ];
       expect(faults.filter((name) => !report.happened[name])).toEqual([]);
     },

@@ -73,7 +73,7 @@ describe("the suite's own pieces", () => {
   });
 
   it("has its mutants, each naming the scenario or the tests that notice it", () => {
-    expect(mutants.map(({ name }) => name)).toHaveLength(13);
+    expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
     const scenarios = readdirSync(join(ROOT, "proof/faults/scenarios"));
     for (const { noticedBy, edits } of mutants) {
       expect(edits.length).toBeGreaterThan(0);

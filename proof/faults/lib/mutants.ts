@@ -144,6 +144,18 @@ export const mutants: readonly Mutant[] = [
     noticedBy: { scenario: "broker-restart" },
   },
   {
+    name: "failed-event-overtaken",
+    what: "an ordered service handles later events of an aggregate while an earlier one waits",
+    edits: [
+      {
+        file: "mixins/consumer/buffer.ts",
+        find: "if (mustWait(work)) heldUp.add(aggregate);",
+        replace: "if (mustWait(work)) continue;",
+      },
+    ],
+    noticedBy: { test: "test/unit/consumer-properties.test.ts" },
+  },
+  {
     name: "refund-without-claim",
     what: "a refund is sent without its amount being claimed in the payment",
     edits: [
