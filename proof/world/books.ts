@@ -5,6 +5,7 @@ import { POSTINGS, type PostingDoc } from "../../services/billing/ledger.ts";
 import { addedUp, keptBalances } from "../../services/billing/ops/balance.ts";
 import type { PaymentDoc, RefundDoc } from "../../services/billing/payments/model.ts";
 import { payments, refunds } from "../../services/billing/payments/repository.ts";
+import { findDailyFaults } from "./daily-books.ts";
 import { accountFaults, readAccounts } from "./payer-accounts.ts";
 
 interface Booking {
@@ -119,9 +120,11 @@ export async function readBooks(billing: Db, booking: Db): Promise<string[]> {
   const differing = [...balances].filter(
     ([key, { balance }]) => (kept.get(key)?.balance ?? 0) !== balance,
   );
+  const accounts = await readAccounts(billing, entries);
   return [
     ...bookFaults({ postings: entries, payments: charged, refunds: back, bookings }),
-    ...accountFaults(await readAccounts(billing, entries)),
+    ...accountFaults(accounts),
+    ...findDailyFaults(accounts),
     ...differing.map(([key]) => `The kept balance ${key} is not that of the postings.`),
   ];
 }

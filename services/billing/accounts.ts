@@ -13,6 +13,7 @@ export type Account =
   | "refunds_pending"
   | "dispute_reserve"
   | `fees:${string}`
+  | `written_off:${string}`
   | `opening:${string}`
   | `unallocated:${string}`
   | `outgoing:${string}`;
@@ -49,6 +50,8 @@ export const disputeReserve: Account = "dispute_reserve";
 export const fees = (provider: string): Account => `fees:${provider}`;
 /** The other side of payers' balances from an earlier system. */
 export const opening = (buildingId: string): Account => `opening:${buildingId}`;
+/** Debts that will not be collected, with their tax. */
+export const writtenOff = (buildingId: string): Account => `written_off:${buildingId}`;
 /** Entries of bank statements that belong to no payer yet. */
 export const unallocated = (buildingId: string): Account => `unallocated:${buildingId}`;
 /** What the building has spent: debits of its bank account that are no returns, and its own repairs. */

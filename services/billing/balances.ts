@@ -39,7 +39,7 @@ export interface Posted {
 
 /** Adds any number of entries in one bulk write. */
 export async function addToBalances(
-  tx: Tx<"billing">,
+  tx: Pick<Tx<"billing">, "collection">,
   posted: readonly Posted[],
 ): Promise<void> {
   const sums = new Map<string, BalanceDoc>();

@@ -3,6 +3,7 @@ import * as actions from "./actions/index.ts";
 import { bills } from "./bills/parts.ts";
 import { completePostings } from "./books/complete-postings.ts";
 import { books } from "./books/parts.ts";
+import { redateReversals } from "./books/redate-reversals.ts";
 import { connect } from "./connect/parts.ts";
 import { billing } from "./contract.ts";
 import { createDeps } from "./deps.ts";
@@ -31,7 +32,7 @@ export default domain(billing, {
   },
   prepare: async ({ database }, _logger, deps) =>
     sampleBilling(database("billing"), deps),
-  migrations: [completePostings, payers.migration],
+  migrations: [completePostings, payers.migration, redateReversals],
   deps: createDeps,
   pools: () => payments.pools,
   jobs: [

@@ -64,6 +64,10 @@ export interface Entry {
   caption?: Partial<Caption>;
 }
 
+/** A transaction, or as much of one as a migration has. */
+export type LedgerWriter = Pick<Tx<"billing">, "db" | "session" | "collection" | "now"> &
+  Partial<Pick<Tx<"billing">, "cause" | "schedule">>;
+
 export const debit = (account: Account, amount: number): Line => ({ account, amount });
 export const credit = (account: Account, amount: number): Line => ({
   account,
@@ -99,7 +103,7 @@ export const postEntry = async (tx: Tx<"billing">, entry: Entry): Promise<boolea
 
 /** Posts any number of entries in as many round trips as one. @returns how many were new */
 export async function postEntries(
-  tx: Tx<"billing">,
+  tx: LedgerWriter,
   entries: readonly Entry[],
 ): Promise<number> {
   const whole = entries.map((entry) => ({
@@ -124,7 +128,7 @@ export async function postEntries(
     ({ entry, lines }) => lines.length > 0 && !known.has(entry.cause),
   );
   if (fresh.length === 0) return 0;
-  const correlationId = tx.cause.correlationId ?? null;
+  const correlationId = tx.cause?.correlationId ?? null;
   for (const [buildingId, some] of Map.groupBy(fresh, ({ entry }) => entry.buildingId)) {
     const calendar = await holdCalendar(tx, buildingId, slotOf(some[0]?.entryId ?? ""));
     const captionOf = await captionsOf(
@@ -157,7 +161,7 @@ export async function postEntries(
     );
     await addToBalances(tx, posted);
     const spent = posted.find(({ lines }) => isBankDebit(buildingId, lines));
-    if (spent) await tx.schedule(pairJob(buildingId, spent.entryId));
+    if (spent) await tx.schedule?.(pairJob(buildingId, spent.entryId));
   }
   return fresh.length;
 }

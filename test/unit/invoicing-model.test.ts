@@ -21,6 +21,7 @@ import {
   referencesIn,
 } from "../../services/billing/invoicing/reference.ts";
 import { feeFor } from "../../services/billing/invoicing/reminder-fee.ts";
+import { invoiceStates } from "../../services/billing/invoicing/states.ts";
 
 const DAY = 24 * 3_600_000;
 const later = (days: number) => new Date(NOW.getTime() + days * DAY);
@@ -253,4 +254,26 @@ describe("references of bank transfers (ISO 11649)", () => {
       ),
     );
   });
+});
+
+it("an invoice takes exactly the steps that its table of states lists", () => {
+  const taken = new Set(["draft issued", "draft void"]);
+  const fresh = issued([line(300)]);
+  for (const [then, now] of [
+    [NOW, NOW],
+    [NOW, later(99)],
+    [later(99), later(99)],
+  ] as const)
+    for (const paid of [0, 100, 300]) {
+      const before = receive(fresh, paid, then);
+      const payments = [0, 100, 300].map((sum) => receive(before, sum - paid, now));
+      for (const { status } of [...payments, credit(before, 300, now)].filter(
+        (one) => one.status !== before.status,
+      ))
+        taken.add(`${before.status} ${status}`);
+    }
+  const listed = Object.entries(invoiceStates.steps).flatMap(([from, next]) =>
+    next.map((to) => `${from} ${to}`),
+  );
+  expect(taken).toEqual(new Set(listed));
 });

@@ -6,6 +6,7 @@ type Label = Readonly<Record<Language, string>>;
 /** By the beginning of an entry's cause; the first that fits counts. */
 const LABELS: readonly (readonly [starts: readonly string[], Label])[] = [
   [["opening."], { en: "Opening balance", de: "Anfangssaldo", uk: "Початкове сальдо" }],
+  [["write_off."], { en: "Written off", de: "Ausbuchung", uk: "Списання боргу" }],
   [["receipt.", "payment.succeeded"], { en: "Payment", de: "Zahlung", uk: "Оплата" }],
   [
     ["repayment.", "transfer.repaid"],

@@ -112,7 +112,7 @@ async function settle(tx: Tx<"billing">, data: Data, outcome: Outcome): Promise<
     return tx.reschedule(jobOf({ ...data, timeZone, isTold: true }, tomorrow));
   }
   const { charging } = outcome;
-  const { run, added } = await writeRun(tx, charging);
+  const { run, added } = await writeRun(tx, { ...charging, plan });
   if (automatic === "issue") await beginIssuing(tx, run);
   const charged = {
     ...about,

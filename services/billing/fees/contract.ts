@@ -4,7 +4,7 @@ import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { byId, command, creation, Id, nullable } from "#shared/fields";
 import { chargeActions } from "../charges/contract.ts";
-import { InvoiceSchema, LanguageSchema } from "../invoicing/schemas.ts";
+import { InvoiceSchema, LanguageSchema, Reason } from "../invoicing/schemas.ts";
 import { Amount, Currency } from "../payments/schemas.ts";
 import { sheetActions } from "../sheets/contract.ts";
 import {
@@ -114,7 +114,8 @@ export const feeActions = {
     rest: { method: "GET", path: "/charge-plans/{id}/preview" },
   }),
   createRun: action({
-    summary: "Draft the invoices of a period. Repeating it only adds missing invoices",
+    summary:
+      "Draft the invoices of a period. Repeating it adds missing invoices and replaces outdated drafts",
     access: "manager",
     params: forPeriod,
     result: RunSchema,
@@ -141,6 +142,28 @@ export const feeActions = {
     params: byId,
     result: RunSchema,
     rest: command("/charge-runs/{id}/issue"),
+  }),
+  redraftRun: action({
+    summary: "Replace all drafts of a run by what its plan says today",
+    access: "manager",
+    params: byId,
+    result: RunSchema,
+    rest: { ...command("/charge-runs/{id}/redraft"), perMinute: 20 },
+  }),
+  discardRun: action({
+    summary: "Discard all drafts of a run. This also stops a run that is being issued",
+    access: "manager",
+    params: byId,
+    result: RunSchema,
+    rest: command("/charge-runs/{id}/discard"),
+  }),
+  creditRun: action({
+    summary:
+      "Take back a whole run: its drafts are discarded, and its invoices credited in the background. What was paid becomes credit",
+    access: "manager",
+    params: { id: Id, reason: Reason },
+    result: RunSchema,
+    rest: command("/charge-runs/{id}/credit"),
   }),
   printRun: action({
     summary:

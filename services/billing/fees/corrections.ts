@@ -1,7 +1,7 @@
 /** Finds the fees of a building that went to the wrong payer, and replaces them. */
 import type { Tx } from "#backbone";
 import { issueAll } from "../invoicing/issue.ts";
-import { issueCredit } from "../invoicing/issue-credit.ts";
+import { issueCredits } from "../invoicing/issue-credit.ts";
 import { discard, type InvoiceDoc } from "../invoicing/model.ts";
 import { WORDS } from "../invoicing/pdf/words.ts";
 import { INVOICES, saveInvoice } from "../invoicing/repository.ts";
@@ -103,7 +103,7 @@ async function replaceInvoice(
   { settings }: Billing,
 ): Promise<InvoiceDoc[]> {
   const reason = WORDS[wrong.language].otherDays(wrong.lines[0]?.text ?? "");
-  const note = await issueCredit(tx, wrong, reason);
-  if (drafts.length === 0) return [note];
-  return [note, ...(await issueAll(tx, { settings, kind: "invoice", drafts }))];
+  const notes = await issueCredits(tx, [wrong], { reason });
+  if (drafts.length === 0) return notes;
+  return [...notes, ...(await issueAll(tx, { settings, kind: "invoice", drafts }))];
 }

@@ -49,3 +49,21 @@ export const UnitUnknownError = invalid(
   (_index: number) => "This is no unit of the building.",
   (index) => at(`/units/${index}/unitId`, "is no unit of the building"),
 );
+export const RunOutdatedError = conflict(
+  "RUN_OUTDATED",
+  (drafts: number) =>
+    `The plan, the units or their payers have changed, and the preview differs from ${drafts} of the drafts. Nothing was issued. Redraft the run, or discard it.`,
+);
+export const RunBusyError = conflict(
+  "RUN_BUSY",
+  (status: string) =>
+    `The run is still ${status} its invoices. Try again when it has finished.`,
+);
+export const RunIssuedError = conflict(
+  "RUN_ISSUED",
+  "The run is issued and has no drafts. Credit it to take its invoices back.",
+);
+export const RunImportedError = conflict(
+  "RUN_IMPORTED",
+  "Imported charges have no plan to draft them from. Discard the run, and import the corrected file.",
+);

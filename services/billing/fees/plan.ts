@@ -70,6 +70,8 @@ export interface Charge {
 
 export interface Charges {
   span: Span;
+  /** What each unit costs for the whole period, by its id. */
+  prices: Map<string, number>;
   /** Everything that is owed. */
   charges: Charge[];
   /** What of it no invoice covers yet. */
@@ -106,6 +108,7 @@ export interface Standing {
   payerId: string | null;
   buyer: { name: string };
   total: number;
+  credited?: number;
 }
 
 /** The days of a period on which the plan is in force. */
@@ -171,7 +174,8 @@ export function chargesOf(
   const full = fullAmounts(plan, findRate(plan, span.from), units);
   const own = findUnitAmounts(plan.unitAmounts ?? [], span.from);
   const coveredIn = Map.groupBy(standing, ({ unitId }) => unitId);
-  const result: Charges = { span: window, charges: [], missing: [], open: [] };
+  const prices = new Map(units.map(({ unitId }, index) => [unitId, full[index] ?? 0]));
+  const result: Charges = { span: window, prices, charges: [], missing: [], open: [] };
   units.forEach(({ unitId, name: unitName, holders }, index) => {
     const taken = (coveredIn.get(unitId) ?? []).map(({ period: days }) => days);
     const chargeOf = (holder: Holder, days: Span): Charge[] => {

@@ -1,9 +1,11 @@
-import type { Db } from "mongodb";
+import type { Db, Filter } from "mongodb";
 import type { Static } from "typebox";
+import type { Tx } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
 import type { InvoiceDoc } from "../invoicing/model.ts";
+import { INVOICES } from "../invoicing/repository.ts";
 import type { Charges, PlanDoc, Standing } from "./plan.ts";
 import type { FeeUnitSchema, RunStatusSchema } from "./schemas.ts";
 
@@ -26,6 +28,8 @@ export interface RunDoc extends ResourceDoc {
   imported?: true;
   /** The wrong invoices of which the managers have been told. */
   told?: string[];
+  /** The text of its credit notes. */
+  creditReason?: string;
 }
 
 /** Inside or outside a transaction. */
@@ -45,6 +49,7 @@ export async function standingIn(
     payerId: 1,
     "buyer.name": 1,
     total: 1,
+    credited: 1,
   };
   const found = await invoices
     .find({ runId: run._id, status: { $ne: "void" } }, { projection, sort: { _id: 1 } })
@@ -52,6 +57,28 @@ export async function standingIn(
   return found.flatMap(({ unitId, period, ...rest }) =>
     unitId && period ? { ...rest, unitId, period } : [],
   );
+}
+
+/** @returns the run with its next version */
+export async function saveRun(tx: Tx<"billing">, run: RunDoc): Promise<RunDoc> {
+  const after = { ...run, version: run.version + 1, updatedAt: tx.now };
+  const { _id, ...fields } = after;
+  await tx.collection<RunDoc>(RUNS).updateOne({ _id }, { $set: fields });
+  return after;
+}
+
+/** @returns how many there were */
+export async function discardDrafts(
+  tx: Tx<"billing">,
+  filter: Filter<InvoiceDoc>,
+): Promise<number> {
+  const { modifiedCount } = await tx
+    .collection<InvoiceDoc>(INVOICES)
+    .updateMany(
+      { ...filter, status: "draft" },
+      { $set: { status: "void", updatedAt: tx.now }, $inc: { version: 1 } },
+    );
+  return modifiedCount;
 }
 
 export const plans = (db: Db) => db.collection<PlanDoc>(PLANS);

@@ -9,8 +9,10 @@ import { INVOICES } from "../invoicing/repository.ts";
 import { residentOf, type SettingsDoc, sellerOf } from "../invoicing/settings.ts";
 import { WHOLE } from "../invoicing/tax.ts";
 import { dueOn, type Span } from "./calendar.ts";
-import { type Charge, chargesOf, type PlanDoc, type UnitFacts } from "./plan.ts";
-import { RUNS, type RunDoc, standingIn } from "./repository.ts";
+import { compareRun } from "./compare-run.ts";
+import { RunBusyError } from "./errors.ts";
+import type { Charge, PlanDoc, UnitFacts } from "./plan.ts";
+import { discardDrafts, RUNS, type RunDoc, saveRun, standingIn } from "./repository.ts";
 import type { Occupancy } from "./units.ts";
 
 const QUESTIONS_AT_A_TIME = 16;
@@ -137,16 +139,26 @@ export interface Written {
   added: InvoiceDoc[];
 }
 
-/** Drafts what is missing for a period. Two writers conflict on the run, so that no day is charged twice. */
+/**
+ * Drafts what is missing for a period, and replaces outdated drafts. Two writers conflict on the run, so that no day is
+ * charged twice. @throws RunBusyError
+ */
 export async function writeRun(tx: Tx<"billing">, charging: Charging): Promise<Written> {
-  const { plan, period, units } = charging;
+  const { plan, period } = charging;
   const runs = tx.collection<RunDoc>(RUNS);
   const invoices = tx.collection<InvoiceDoc>(INVOICES);
   const known = await runs.findOne({ planId: plan._id, period });
+  if (known?.status === "crediting") throw new RunBusyError(known.status);
   const standing = await standingIn(invoices, known);
-  const { missing, open } = chargesOf(plan, period, units, standing);
-  if (known && missing.length === 0 && isDeepStrictEqual(known.open, open))
+  const { missing, open, outdated } = compareRun(charging, standing);
+  if (
+    known &&
+    missing.length + outdated.length === 0 &&
+    isDeepStrictEqual(known.open, open)
+  )
     return { run: known, added: [] };
+  if (outdated.length > 0)
+    await discardDrafts(tx, { _id: { $in: outdated.map(({ _id }) => _id) } });
   const about = { planId: plan._id, buildingId: plan.buildingId, period };
   const run = known
     ? await reviseRun(tx, { ...known, open }, missing.length > 0)
@@ -166,14 +178,11 @@ export const newRun = (
 ): RunDoc => ({ ...fields, status: "draft", version: 1, createdAt: now, updatedAt: now });
 
 /** Call it before invoices are added to a run. */
-export async function reviseRun(
+export function reviseRun(
   tx: Tx<"billing">,
   run: RunDoc,
   getsDrafts: boolean,
 ): Promise<RunDoc> {
-  const status = getsDrafts && run.status === "issued" ? "draft" : run.status;
-  const after = { ...run, status, version: run.version + 1, updatedAt: tx.now };
-  const { _id, ...fields } = after;
-  await tx.collection<RunDoc>(RUNS).updateOne({ _id }, { $set: fields });
-  return after;
+  const hasEnded = run.status === "issued" || run.status === "cancelled";
+  return saveRun(tx, { ...run, status: getsDrafts && hasEnded ? "draft" : run.status });
 }

@@ -191,7 +191,17 @@ export const PreviewSchema = Type.Object({
   total: Amount,
   charges: Type.Array(ChargeSchema, { description: "Everything that is owed." }),
   missing: Type.Array(ChargeSchema, {
-    description: "What no invoice or draft covers yet. A run drafts exactly these.",
+    description:
+      "What no invoice or up-to-date draft covers yet. A run drafts exactly these.",
+  }),
+  runId: nullable(described(Id, "The period's run, if there is one.")),
+  outdated: Type.Integer({
+    description:
+      "The number of drafts that differ from `charges`. The run can't be issued until it is drafted again.",
+  }),
+  mispriced: Type.Integer({
+    description:
+      "The number of issued invoices with another amount than the plan has for their days.",
   }),
   wrong: Type.Integer({
     description:
@@ -213,7 +223,13 @@ export const correctionFields = {
   left: Type.Integer({ description: "How many more follow when these are corrected." }),
 };
 
-export const RunStatusSchema = oneOf("draft", "issuing", "issued");
+export const RunStatusSchema = oneOf(
+  "draft",
+  "issuing",
+  "issued",
+  "crediting",
+  "cancelled",
+);
 export const RunSchema = Type.Object({
   ...resource,
   planId: described(Id, "For imported charges, which have no plan: the run's own id."),
@@ -223,5 +239,9 @@ export const RunSchema = Type.Object({
   status: RunStatusSchema,
   drafts: Type.Integer({ description: "The number of invoices not yet issued." }),
   issued: Type.Integer({ description: "The number of issued invoices." }),
+  credited: Type.Integer({
+    description: "How many of the issued invoices are fully credited.",
+  }),
+  draftTotal: described(Amount, "The sum of the drafts, in minor units."),
   open: Type.Array(OpenUnitSchema),
 });

@@ -1,8 +1,10 @@
 import { stateMachine } from "#shared/states";
 
-/** An issued run returns to `draft` when drafts for more units are added. */
+/** A run returns to `draft` when drafts are added. `cancelled`: it was discarded or credited as a whole. */
 export const runStates = stateMachine(["draft"], {
-  draft: ["issuing"],
-  issuing: ["issued"],
-  issued: ["draft"],
+  draft: ["issuing", "issued", "crediting", "cancelled"],
+  issuing: ["issued", "crediting", "cancelled"],
+  issued: ["draft", "crediting"],
+  crediting: ["cancelled"],
+  cancelled: ["draft"],
 });

@@ -27,7 +27,8 @@ async function charge(
   const invoices = tx.collection<InvoiceDoc>(INVOICES);
   const source = sourceOfFee(invoiceId, level);
   const late = await invoices.findOne({ _id: invoiceId });
-  if (!late || (await invoices.findOne({ source }, { projection: { _id: 1 } }))) return;
+  if (!late || late.status === "void") return;
+  if (await invoices.findOne({ source }, { projection: { _id: 1 } })) return;
   const settings = await findSettings(tx, buildingId);
   const [{ accountId } = late] = await upToDate(tx, [late]);
   const { payerId, account, currency, buyer, number } = late;

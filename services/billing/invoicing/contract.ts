@@ -206,6 +206,12 @@ export const invoicingActions = {
         }),
       ),
       reason: Reason,
+      isMistake: Type.Optional(
+        Type.Boolean({
+          description:
+            "It should never have been charged. The credit note is booked on the invoice's day, and a cancelled invoice's reminder fees are credited too.",
+        }),
+      ),
     },
     result: InvoiceSchema,
     rest: creation("/invoices/{id}/credit-notes", "/invoices/{id}"),

@@ -20,5 +20,13 @@ export function entryOf(invoice: InvoiceDoc): Entry {
           earned(tax(buildingId, one.rate), one.tax),
         ]),
       ];
-  return { cause: `${kind}.issued/${_id}`, lines, subject, currency, buildingId };
+  const undoes = invoice.isMistake && `invoice.issued/${invoice.corrects?.id}`;
+  return {
+    cause: `${kind}.issued/${_id}`,
+    lines,
+    subject,
+    currency,
+    buildingId,
+    ...(undoes && { undoes }),
+  };
 }

@@ -100,6 +100,8 @@ export interface InvoiceDoc extends ResourceDoc {
   /** The amounts paid and credited so far, in minor units. */
   paid: number;
   credited: number;
+  /** The part of `paid` that was written off. */
+  writtenOff?: number;
   period: Period | null;
   /** The creditor reference for bank transfers (ISO 11649). */
   reference: string | null;
@@ -110,6 +112,8 @@ export interface InvoiceDoc extends ResourceDoc {
   dueAt: Date | null;
   /** The invoice that a credit note corrects. */
   corrects: { id: string; number: string } | null;
+  /** A credit note for what should never have been charged. It is booked on the day of its invoice. */
+  isMistake?: true;
   note: string | null;
   files: { pdf: StoredFile; xml: StoredFile | null } | null;
   /** The number of reminders sent. */

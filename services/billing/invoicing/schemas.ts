@@ -148,7 +148,8 @@ export const InvoiceSchema = Type.Object({
   net: Amount,
   tax: Amount,
   total: Amount,
-  paid: Type.Integer({ description: "The amount paid, in minor units." }),
+  paid: Type.Integer({ description: "The amount paid or written off, in minor units." }),
+  writtenOff: Type.Integer({ description: "The part of `paid` that was written off." }),
   credited: Type.Integer({
     description: "The total of its credit notes, in minor units.",
   }),

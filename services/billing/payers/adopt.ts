@@ -2,19 +2,14 @@
  * Gives what earlier releases have stored its accounts, receipts and allocations. It posts nothing: the ledger has all of
  * that money already.
  */
-import type { Db } from "mongodb";
-import {
-  type Migration,
-  SessionCollection,
-  upgradeDocuments,
-  WITHOUT_DEADLINE,
-} from "#backbone/support";
+import { type Migration, upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
 import type { ReceiptDoc } from "../books/receipt.ts";
 import { RECEIPTS } from "../books/repository.ts";
 import { dayIn } from "../invoicing/days.ts";
 import { type InvoiceDoc, paymentIdOf, receive, restOf } from "../invoicing/model.ts";
 import { INVOICES, invoices, SETTINGS } from "../invoicing/repository.ts";
 import type { SettingsDoc } from "../invoicing/settings.ts";
+import { inTransaction } from "../migration-transaction.ts";
 import type { PaymentDoc } from "../payments/model.ts";
 import { PAYMENTS } from "../payments/repository.ts";
 import type { TransferDoc } from "../statements/model.ts";
@@ -240,16 +235,6 @@ export async function upToDate(
   const _id = { $in: some.map((one) => one._id) };
   return tx.collection<InvoiceDoc>(INVOICES).find({ _id }).toArray();
 }
-
-const inTransaction = (db: Db, work: (tx: Writer) => Promise<void>): Promise<void> =>
-  db.client.withSession((session) =>
-    session.withTransaction(() =>
-      work({
-        now: new Date(),
-        collection: (name) => new SessionCollection(db.collection(name), session),
-      }),
-    ),
-  );
 
 export const openAccounts: Migration = (db, logger) =>
   upgradeDocuments(

@@ -147,7 +147,7 @@ export class Book {
     const amount = Math.min(most, netOf(this.items.get(itemId)));
     if (amount <= 0) return 0;
     const isLast = ({ target }: AllocationDoc): number => Number(target.id === lastId);
-    for (const one of this.allocationsOf(itemId).sort((a, b) => isLast(a) - isLast(b)))
+    for (const one of this.#sortForUndo(itemId).sort((a, b) => isLast(a) - isLast(b)))
       if (this.undo(one._id, amount - this.items.get(itemId).open) > 0)
         this.offer(one.itemId === itemId ? one.target.id : one.itemId);
     this.#shrink(itemId, amount);
@@ -169,10 +169,10 @@ export class Book {
     this.trim(invoiceId);
   }
 
-  /** Turns what an invoice was paid too much into credit. */
+  /** Turns what an invoice was paid too much into credit, after giving up what was written off. */
   trim(invoiceId: string): void {
     if (restOf(this.invoices.get(invoiceId)) >= 0) return;
-    for (const { _id, itemId } of this.allocationsOf(invoiceId))
+    for (const { _id, itemId } of this.#sortForUndo(invoiceId))
       if (this.undo(_id, -restOf(this.invoices.get(invoiceId))) > 0) this.offer(itemId);
   }
 
@@ -210,6 +210,17 @@ export class Book {
     this.#fresh.clear();
   }
 
+  #isWriteOff(itemId: string): boolean {
+    return this.items.get(itemId).kind === "write_off";
+  }
+
+  /** When a debt shrinks, its write-offs go before any money is freed. */
+  #sortForUndo(id: string): AllocationDoc[] {
+    const rank = ({ itemId }: AllocationDoc): number =>
+      this.#isWriteOff(itemId) ? 0 : 1;
+    return this.allocationsOf(id).sort((a, b) => rank(a) - rank(b));
+  }
+
   #next<D extends { version: number; updatedAt: Date }>(doc: D): D {
     return { ...doc, version: doc.version + 1, updatedAt: this.now };
   }
@@ -231,6 +242,10 @@ export class Book {
     }
     if (target.type === "item") return;
     const invoice = receive(this.invoices.get(target.id), amount, this.now);
-    this.invoices.put({ ...invoice, allocated: (invoice.allocated ?? 0) + amount });
+    this.invoices.put({
+      ...invoice,
+      allocated: (invoice.allocated ?? 0) + amount,
+      ...(this.#isWriteOff(itemId) && { writtenOff: (invoice.writtenOff ?? 0) + amount }),
+    });
   }
 }

@@ -5,10 +5,12 @@ import type { Book } from "./book.ts";
 import { offsetEarlierMoney } from "./earlier-money.ts";
 import { loadCredits, loadDebts, saveBook } from "./load.ts";
 import { followSales } from "./sales.ts";
+import { trimWriteOffs } from "./write-off.ts";
 
 /** Lets new credit and new debts find each other, and saves everything. */
 export async function closeBook(tx: Tx<"billing">, book: Book): Promise<void> {
   await offsetEarlierMoney(tx, book);
+  await trimWriteOffs(tx, book);
   const { debts, credits } = book.needs();
   await loadDebts(tx, book, debts);
   await loadCredits(tx, book, credits);

@@ -114,7 +114,7 @@ export const payerActions = {
     rest: { method: "GET", path: `${ACCOUNT}/statement.pdf`, download: true },
   }),
   listAccountItems: action({
-    summary: "An account's receipts, opening balance, repayments and returns",
+    summary: "An account's receipts, opening balance, repayments, returns and write-offs",
     access: "user",
     params: { id: Id, ...pagingParams },
     result: pageOf(ItemSchema),
@@ -167,8 +167,29 @@ export const payerActions = {
     result: ItemSchema,
     rest: adding("opening-balance"),
   }),
+  createWriteOff: action({
+    summary:
+      "Write off what a payer will not pay: of one invoice, or of the oldest debts. The revenue stays",
+    access: "manager",
+    params: {
+      id: Id,
+      invoiceId: Type.Optional(Id),
+      day: Day,
+      amount: Type.Optional(
+        described(
+          Sum,
+          "Minor units. Default: all that is open and was charged until that day.",
+        ),
+      ),
+      currency,
+      reason: Reason,
+    },
+    result: ItemSchema,
+    rest: adding("write-offs"),
+  }),
   reverseAccountItem: action({
-    summary: "Reverse a receipt, repayment or opening balance that a manager recorded",
+    summary:
+      "Reverse a receipt, repayment, opening balance or write-off that a manager recorded",
     access: "manager",
     params: { id: Id, reason: Reason },
     result: ItemSchema,

@@ -53,3 +53,8 @@ export const NotMovableError = invalid(
   "Only what the preview lists can go with the login, and the parts of one transfer only together. Nothing was changed.",
   at("/moveIds", "must be ids from the preview"),
 );
+export const WriteOffAboveDebtError = conflict(
+  "WRITE_OFF_ABOVE_DEBT",
+  (open: Money, day: string) =>
+    `Of what was charged until ${day}, ${decimal(open)} ${open.currency} are open. Write off less, or choose a later day.`,
+);

@@ -2,7 +2,7 @@
 import type { Static } from "typebox";
 import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
-import { bank, cash, opening } from "../accounts.ts";
+import { type Account, bank, cash, opening, writtenOff } from "../accounts.ts";
 import { credit, debit, type Entry } from "../ledger.ts";
 import { type AccountDoc, receivableOf } from "./account.ts";
 import { AllocationSchema, ItemSchema } from "./schemas.ts";
@@ -53,6 +53,12 @@ export const netOf = ({ amount, takenBack }: ItemDoc): number => amount - takenB
 export const signed = (item: ItemDoc): number =>
   item.side === "credit" ? item.amount : -item.amount;
 
+function chooseContraAccount({ kind, way, buildingId }: ItemDoc): Account {
+  if (kind === "opening") return opening(buildingId);
+  if (kind === "write_off") return writtenOff(buildingId);
+  return (way === "cash" ? cash : bank)(buildingId);
+}
+
 /** The ledger entry of an item that a manager has recorded, or of its reversal. */
 export function entryOfManual(
   item: ItemDoc,
@@ -60,12 +66,14 @@ export function entryOfManual(
   step: "booked" | "reversed",
   subject: Entry["subject"] = { type: "account", id: account._id },
 ): Entry {
-  const { _id, kind, way, buildingId, currency, day } = item;
-  const place = kind === "opening" ? opening : way === "cash" ? cash : bank;
+  const { _id, kind, buildingId, currency, day } = item;
   const amount = step === "booked" ? signed(item) : -signed(item);
   return {
     cause: `${kind}.${step}/${_id}`,
-    lines: [debit(place(buildingId), amount), credit(receivableOf(account), amount)],
+    lines: [
+      debit(chooseContraAccount(item), amount),
+      credit(receivableOf(account), amount),
+    ],
     subject,
     currency,
     buildingId,

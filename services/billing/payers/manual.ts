@@ -1,4 +1,4 @@
-/** Books and reverses what a manager records: receipts, repayments and opening balances. */
+/** Books and reverses what a manager records: receipts, repayments, opening balances and write-offs. */
 import type { Tx } from "#backbone";
 import { publishCorrection } from "../books/audit.ts";
 import { DayAheadError, ReceiptReversedError } from "../books/errors.ts";
@@ -65,7 +65,7 @@ export async function checkNotInStatement(
 }
 
 /** The entries about a provider's job are on no account, so a receipt for it is about its invoice, as a card payment is. */
-const subjectOf = (invoice?: InvoiceDoc): InvoiceDoc["subject"] | undefined =>
+export const subjectOf = (invoice?: InvoiceDoc): InvoiceDoc["subject"] | undefined =>
   invoice?.soldBy ? { type: "invoice", id: invoice._id } : invoice?.subject;
 
 /** @param invoice what a receipt pays first; the book has it, and the item's account */
@@ -97,12 +97,15 @@ export async function reverseManual(
   await loadItems(tx, book, { _id });
   await loadAccounts(tx, book, [accountId]);
   await loadAllocations(tx, book, [_id]);
-  book.takeBack(_id);
+  const amount = book.takeBack(_id);
   const item = book.items.put({ ...book.items.get(_id), note });
   await closeBook(tx, book);
   await reverseReceipts(tx, [_id], { note });
   const account = book.accounts.get(accountId);
-  await postEntry(tx, entryOfManual(item, account, "reversed", subjectOf(invoice)));
-  publishCorrection(tx, "item_reversed", item, { amount: netOf(stored), currency, day });
+  await postEntry(
+    tx,
+    entryOfManual({ ...item, amount }, account, "reversed", subjectOf(invoice)),
+  );
+  publishCorrection(tx, "item_reversed", item, { amount, currency, day });
   return item;
 }

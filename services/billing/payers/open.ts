@@ -5,15 +5,28 @@ import { Book } from "./book.ts";
 import { loadAccounts, loadAllocations } from "./load.ts";
 import type { Writer } from "./repository.ts";
 
-/** A book with one invoice, its account and its allocations. */
+/** A book with these invoices, their accounts and their allocations. */
+export async function openBook(tx: Writer, stored: readonly InvoiceDoc[]): Promise<Book> {
+  const book = new Book(tx.now);
+  const invoices = await upToDate(tx, stored);
+  book.invoices.load(invoices);
+  await loadAccounts(
+    tx,
+    book,
+    invoices.flatMap(({ accountId }) => accountId ?? []),
+  );
+  await loadAllocations(
+    tx,
+    book,
+    invoices.map(({ _id }) => _id),
+  );
+  return book;
+}
+
 export async function bookOf(
   tx: Writer,
   stored: InvoiceDoc,
 ): Promise<{ book: Book; invoice: InvoiceDoc }> {
-  const book = new Book(tx.now);
-  book.invoices.load(await upToDate(tx, [stored]));
-  const invoice = book.invoices.get(stored._id);
-  await loadAccounts(tx, book, invoice.accountId ? [invoice.accountId] : []);
-  await loadAllocations(tx, book, [invoice._id]);
-  return { book, invoice };
+  const book = await openBook(tx, [stored]);
+  return { book, invoice: book.invoices.get(stored._id) };
 }

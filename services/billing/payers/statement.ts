@@ -27,6 +27,7 @@ const KINDS: readonly (readonly [string, LineKind])[] = [
   ["transfer.repaid", "repayment"],
   ["repayment.booked", "repayment"],
   ["opening.booked", "opening"],
+  ["write_off.booked", "write_off"],
   ["refund.", "refund"],
   ["transfer.returned", "return"],
   ["payment.", "return"],

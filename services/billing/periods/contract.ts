@@ -3,6 +3,7 @@ import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { described, Id, nullable, oneOf, resource } from "#shared/fields";
+import { MisdatedSchema } from "../books/schemas.ts";
 import { AccountNumbersSchema, Day } from "../invoicing/schemas.ts";
 import { Amount } from "../payments/schemas.ts";
 import { ReconciliationSchema } from "../statements/contract.ts";
@@ -45,6 +46,7 @@ export const PeriodSchema = Type.Object({
   accountNumbers: AccountNumbersSchema,
   // What the check found at the close. Periods that earlier releases have closed lack it.
   ...Type.Partial(PeriodCheckSchema).properties,
+  misdated: Type.Optional(MisdatedSchema),
 });
 
 export const periodSchemas = { ClosedPeriod: PeriodSchema };

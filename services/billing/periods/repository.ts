@@ -8,6 +8,7 @@ import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import type { ResourceDoc } from "#shared/fields";
 import { SLOTS } from "../balances.ts";
+import type { MisdatedSchema } from "../books/schemas.ts";
 import { readSettings, SETTINGS } from "../invoicing/repository.ts";
 import type { SettingsDoc } from "../invoicing/settings.ts";
 import type { Calendar } from "./calendar.ts";
@@ -25,6 +26,7 @@ export interface PeriodDoc extends ResourceDoc, Partial<PeriodCheck> {
   until: string;
   /** As they were set when it was closed. */
   accountNumbers: Record<string, string>;
+  misdated?: Static<typeof MisdatedSchema>;
 }
 
 interface GateDoc {
@@ -50,7 +52,7 @@ const calendarOf = (settings: SettingsDoc | null, gate: GateDoc | null): Calenda
 
 /** No period of the building is closed between this call and the end of the transaction. */
 export async function holdCalendar(
-  tx: Tx<"billing">,
+  tx: Pick<Tx<"billing">, "collection">,
   buildingId: string,
   slot: number,
 ): Promise<Calendar> {

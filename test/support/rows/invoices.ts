@@ -137,6 +137,12 @@ export const invoiceRows: Record<string, Row> = {
   "billing.listRuns": { gets: MANAGER, asks: building },
   "billing.getRun": { gets: MANAGER, asks: idOf(run) },
   "billing.issueRun": { gets: MANAGER, asks: idOf(run) },
+  "billing.redraftRun": { gets: MANAGER, asks: idOf(run) },
+  "billing.discardRun": { gets: MANAGER, asks: idOf(run) },
+  "billing.creditRun": {
+    gets: MANAGER,
+    asks: idOf(run, () => ({ reason: "An error." })),
+  },
   "billing.printRun": { gets: MANAGER, asks: idOf(printable) },
   "billing.listFeeCorrections": { gets: MANAGER, asks: billed },
   "billing.correctFees": { gets: MANAGER, asks: billed },

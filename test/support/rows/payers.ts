@@ -92,6 +92,14 @@ export const payerRows: Record<string, Row> = {
     gets: MANAGER,
     asks: idOf(fresh, () => ({ day, amount: 1 })),
   },
+  "billing.createWriteOff": {
+    gets: MANAGER,
+    asks: async (house) => {
+      const { id } = await fresh(house);
+      await post(house, `/payer-accounts/${id}/opening-balance`, { day, amount: 100 });
+      return { id, day, reason: "Insolvent." };
+    },
+  },
   "billing.reverseAccountItem": {
     gets: MANAGER,
     asks: idOf(received, () => ({ reason: "An error." })),

@@ -6,6 +6,7 @@ import { composeIBAN } from "ibantools";
 import type { CallingOptions } from "moleculer";
 import { newId } from "#backbone/basics";
 import type { ParamsOf, ResultOf } from "#shared/contract";
+import { findDailyFaults } from "../../../proof/world/daily-books.ts";
 import { accountFaults, readAccounts } from "../../../proof/world/payer-accounts.ts";
 import schema from "../../../services/billing/billing.service.ts";
 import { camt, type Entry } from "../camt.ts";
@@ -16,7 +17,7 @@ type Occupancy = ResultOf<"residency.occupancy">;
 
 const ELM = { name: "Elm", address: "1 Elm Street", timeZone: "Europe/Berlin" };
 
-/** After each test, the payer accounts must agree with the ledger, and the ledger with the statements. */
+/** After each test, the payer accounts must agree with the ledger, and the ledger with the statements, on every day. */
 export async function setUpBilling(options: ServiceOptions = {}) {
   const houses = new Map<string, Occupancy>();
   /** The logins that iam knows, by user id. */
@@ -42,9 +43,10 @@ export async function setUpBilling(options: ServiceOptions = {}) {
       ...options.answers,
     },
   });
-  afterEach(async () =>
-    expect(accountFaults(await readAccounts(billing.db))).toEqual([]),
-  );
+  afterEach(async () => {
+    const books = await readAccounts(billing.db);
+    expect([...accountFaults(books), ...findDailyFaults(books)]).toEqual([]);
+  });
 
   async function openHouse() {
     const id = newId();

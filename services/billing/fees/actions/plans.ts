@@ -7,12 +7,12 @@ import { checkManages, findSettings, invoices } from "../../invoicing/repository
 import { checkPlausibleDay, checkPlausibleTerm } from "../../plausible-days.ts";
 import { chargeNext } from "../by-itself.ts";
 import { charge, settingsFor } from "../charge.ts";
+import { compareRun } from "../compare-run.ts";
 import { AmountMissingError } from "../errors.ts";
-import { chargesOf, newPlan, type PlanDoc, parsePeriod, viewPlan } from "../plan.ts";
+import { newPlan, type PlanDoc, parsePeriod, viewPlan } from "../plan.ts";
 import { keepRatesBefore } from "../rates.ts";
 import { findPlan, PLANS, plans, runs, standingIn } from "../repository.ts";
 import { viewCharge } from "../views.ts";
-import { wrongAmong } from "../wrong.ts";
 
 export const createPlan = implement(
   "billing.createPlan",
@@ -87,16 +87,23 @@ export const previewPlan = implement(
   async ({ params, actor, store: { db }, call, now }) => {
     const plan = await findPlan(db, params.id, actor);
     const { period } = params;
-    const { units, names, knownAs } = await charge({ call, db, now }, plan, period);
+    const charging = await charge({ call, db, now }, plan, period);
+    const { names } = charging;
     const run = await runs(db).findOne({ planId: plan._id, period });
     const standing = await standingIn(invoices(db), run);
-    const { span, charges, missing, open } = chargesOf(plan, period, units, standing);
+    const { span, charges, missing, open, wrong, outdated, mispriced } = compareRun(
+      charging,
+      standing,
+    );
     return {
       ...span,
       total: charges.reduce((sum, { amount }) => sum + amount, 0),
       charges: charges.map(viewCharge(names)),
       missing: missing.map(viewCharge(names)),
-      wrong: wrongAmong(standing, units, span, knownAs).length,
+      runId: run?._id ?? null,
+      outdated: outdated.length,
+      mispriced: mispriced.length,
+      wrong: wrong.length,
       open,
     };
   },

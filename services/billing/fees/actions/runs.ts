@@ -1,18 +1,28 @@
 import type { Db } from "mongodb";
+import type { Store, Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { viewResource } from "#shared/fields";
 import { findPage } from "#shared/mongo/find-page";
-import { checkManages, invoices } from "../../invoicing/repository.ts";
-import { charge } from "../charge.ts";
-import { beginIssuing } from "../issue-run.ts";
+import { issuingGroup } from "../../invoicing/issue.ts";
+import {
+  checkManages,
+  invoices,
+  type ManagedChange,
+} from "../../invoicing/repository.ts";
+import { charge, houseFor } from "../charge.ts";
+import { RunImportedError } from "../errors.ts";
+import { beginIssuing, checkDrafts } from "../issue-run.ts";
 import { findPlan, findRun, RUNS, type RunDoc, runs } from "../repository.ts";
 import { writeRun } from "../run.ts";
+import { beginCrediting, discardAll, redraft } from "../undo-run.ts";
 
 interface Count {
   _id: string;
   drafts: number;
   issued: number;
+  credited: number;
+  draftTotal: number;
 }
 
 /** Adds each run's progress, counted in one query. */
@@ -23,13 +33,24 @@ async function viewRuns(db: Db, found: readonly RunDoc[]) {
     .aggregate<Count>([
       { $match: { runId: { $in: found.map(({ _id }) => _id) } } },
       {
-        $group: { _id: "$runId", drafts: { $sum: isDraft }, issued: { $sum: isIssued } },
+        $group: {
+          _id: "$runId",
+          drafts: { $sum: isDraft },
+          issued: { $sum: isIssued },
+          credited: { $sum: { $cond: [{ $eq: ["$status", "void"] }, isIssued, 0] } },
+          draftTotal: { $sum: { $multiply: [isDraft, "$total"] } },
+        },
       },
     ])
     .toArray();
   const byId = new Map(counts.map((count) => [count._id, count]));
   return found.map((run) => {
-    const { drafts = 0, issued = 0 } = byId.get(run._id) ?? {};
+    const {
+      drafts = 0,
+      issued = 0,
+      credited = 0,
+      draftTotal = 0,
+    } = byId.get(run._id) ?? {};
     const { planId, buildingId, period, status, open, imported = false } = run;
     return {
       ...viewResource(run),
@@ -39,6 +60,8 @@ async function viewRuns(db: Db, found: readonly RunDoc[]) {
       status,
       drafts,
       issued,
+      credited,
+      draftTotal,
       open,
       imported,
     };
@@ -85,17 +108,61 @@ export const getRun = implement(
     viewRun(db, await findRun(db, params.id, actor)),
 );
 
+/** Changes the run as a transaction finds it. @throws VersionMismatchError */
+async function changeRun(
+  { store, ifMatch }: { store: Store<"billing"> } & Pick<ManagedChange, "ifMatch">,
+  { _id, buildingId }: RunDoc,
+  change: (tx: Tx<"billing">, run: RunDoc) => Promise<RunDoc>,
+): Promise<RunView> {
+  const run = await store.inTransaction(
+    async (tx) => {
+      const known = await tx.collection<RunDoc>(RUNS).findOne({ _id });
+      if (!known) throw new NotFoundError("The run");
+      checkVersion(known, ifMatch);
+      return change(tx, known);
+    },
+    // It gets its turn between two batches of a run that is being issued.
+    issuingGroup(buildingId),
+  );
+  return viewRun(store.db, run);
+}
+
 /** Idempotent: concurrent requests issue the run once. */
 export const issueRun = implement(
   "billing.issueRun",
-  async ({ params, actor, store, ifMatch }) => {
-    await findRun(store.db, params.id, actor);
-    const run = await store.inTransaction(async (tx) => {
-      const known = await tx.collection<RunDoc>(RUNS).findOne({ _id: params.id });
-      if (!known) throw new NotFoundError("The run");
-      checkVersion(known, ifMatch);
-      return beginIssuing(tx, known);
+  async ({ params, actor, store, ifMatch, call, now }) => {
+    const found = await findRun(store.db, params.id, actor);
+    const house = found.imported
+      ? undefined
+      : await houseFor({ call, db: store.db, now }, found.buildingId);
+    return changeRun({ store, ifMatch }, found, async (tx, run) => {
+      if (house) await checkDrafts(tx, run, house.occupancy);
+      return beginIssuing(tx, run);
     });
-    return viewRun(store.db, run);
   },
+);
+
+export const redraftRun = implement(
+  "billing.redraftRun",
+  async ({ params, actor, store, ifMatch, call, now }) => {
+    const found = await findRun(store.db, params.id, actor);
+    if (found.imported) throw new RunImportedError();
+    const plan = await findPlan(store.db, found.planId, actor);
+    const charging = await charge({ call, db: store.db, now }, plan, found.period);
+    return changeRun({ store, ifMatch }, found, (tx, run) => redraft(tx, run, charging));
+  },
+);
+
+export const discardRun = implement(
+  "billing.discardRun",
+  async ({ params, actor, store, ifMatch }) =>
+    changeRun({ store, ifMatch }, await findRun(store.db, params.id, actor), discardAll),
+);
+
+export const creditRun = implement(
+  "billing.creditRun",
+  async ({ params, actor, store, ifMatch }) =>
+    changeRun({ store, ifMatch }, await findRun(store.db, params.id, actor), (tx, run) =>
+      beginCrediting(tx, run, params.reason),
+    ),
 );

@@ -2,6 +2,7 @@ import type { Static } from "typebox";
 import type { Call } from "#backbone";
 import { NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { publishCorrection } from "../../books/audit.ts";
 import { OtherLoginError } from "../../payers/errors.ts";
 import { findAccount } from "../../payers/repository.ts";
 import { checkPlausibleDay } from "../../plausible-days.ts";
@@ -13,7 +14,7 @@ import {
 } from "../errors.ts";
 import { knownSettings } from "../house.ts";
 import { issueAll, issuingGroup } from "../issue.ts";
-import { issueCredit } from "../issue-credit.ts";
+import { issueCredits } from "../issue-credit.ts";
 import {
   checkReverseCharge,
   discard,
@@ -153,6 +154,9 @@ export const creditInvoice = implement(
   async ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       const invoice = await findManaged(tx, { id: params.id, actor, ifMatch });
-      return viewInvoice(await issueCredit(tx, invoice, params.reason, params.amount));
+      const [note] = (await issueCredits(tx, [invoice], params)) as [InvoiceDoc];
+      const { total: amount, currency } = note;
+      publishCorrection(tx, "invoice_credited", invoice, { amount, currency });
+      return viewInvoice(note);
     }),
 );

@@ -3,14 +3,29 @@ import { checkVersion, NotFoundError, newId } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { publishCorrection } from "../../books/audit.ts";
 import { CurrencyMissingError } from "../../invoicing/errors.ts";
-import { findSettings, type ManagedChange } from "../../invoicing/repository.ts";
+import {
+  findManaged,
+  findSettings,
+  type ManagedChange,
+} from "../../invoicing/repository.ts";
+import { postEntry } from "../../ledger.ts";
 import { Book } from "../book.ts";
+import { closeBook } from "../close.ts";
 import { AboveCreditError, OpeningExistsError, OpeningZeroError } from "../errors.ts";
-import { type ItemDoc, newItem, viewItem } from "../item.ts";
-import { loadCredits } from "../load.ts";
-import { bookManual, checkDay, checkNotInStatement, reverseManual } from "../manual.ts";
+import { entryOfManual, type ItemDoc, newItem, viewItem } from "../item.ts";
+import { loadCredits, loadDebts } from "../load.ts";
+import {
+  bookManual,
+  checkDay,
+  checkNotInStatement,
+  reverseManual,
+  subjectOf,
+} from "../manual.ts";
 import { findAccount, findManagedAccount, ITEMS, items } from "../repository.ts";
+import { debtsOf } from "../sales.ts";
+import { addWriteOff } from "../write-off.ts";
 
 export const listAccountItems = implement(
   "billing.listAccountItems",
@@ -36,7 +51,7 @@ async function begin(
   const book = new Book(tx.now);
   book.accounts.load([account]);
   const about = { _id: newId(), buildingId, accountId: id, currency, day, note };
-  return { book, about: { ...about, isManual: true } };
+  return { book, settings, about: { ...about, isManual: true } };
 }
 
 export const createAccountReceipt = implement(
@@ -84,6 +99,43 @@ export const createOpeningBalance = implement(
       const side = amount > 0 ? "debt" : "credit";
       const item = newItem({ ...about, kind, side, amount: Math.abs(amount) }, tx.now);
       return viewItem(await bookManual(tx, book, item));
+    }),
+);
+
+export const createWriteOff = implement(
+  "billing.createWriteOff",
+  ({ params: { invoiceId, reason: note, amount, ...asked }, actor, ifMatch, store }) =>
+    store.inTransaction(async (tx) => {
+      const invoice = invoiceId
+        ? await findManaged(tx, { id: invoiceId, actor, ifMatch: undefined })
+        : undefined;
+      const { book, settings, about } = await begin(
+        tx,
+        { actor, ifMatch },
+        { ...(invoice && { currency: invoice.currency }), ...asked, note },
+      );
+      const named = invoice && (await debtsOf(tx, book, invoice));
+      if (named && named.accountId !== asked.id) throw new NotFoundError("The invoice");
+      await loadDebts(tx, book, [asked.id]);
+      const debts = book
+        .debts()
+        .filter(({ target }) => named?.debtIds.includes(target.id) ?? true);
+      const item = addWriteOff(
+        book,
+        debts,
+        { ...about, amount },
+        settings.house.timeZone,
+      );
+      await closeBook(tx, book);
+      const account = book.accounts.get(asked.id);
+      await postEntry(tx, entryOfManual(item, account, "booked", subjectOf(invoice)));
+      const { currency, day } = item;
+      publishCorrection(tx, "debt_written_off", item, {
+        amount: item.amount,
+        currency,
+        day,
+      });
+      return viewItem(item);
     }),
 );
 
