@@ -32,6 +32,10 @@ export function AmountField(props: {
   );
 }
 
+export const DayField = ({ zone }: { zone: string | undefined }): VNode => (
+  <Field name="day" label={t.date} type="date" initial={today(zone)} max={today(zone)} />
+);
+
 type Way = keyof typeof ways;
 
 export function MoneyFields(props: {
@@ -53,13 +57,7 @@ export function MoneyFields(props: {
         initial={first}
         onChange={setWay}
       />
-      <Field
-        name="day"
-        label={t.date}
-        type="date"
-        initial={today(zone)}
-        max={today(zone)}
-      />
+      <DayField zone={zone} />
       <TextArea name="note" label={t.note} rows={1} optional />
       {way === "transfer" && <Check name="separate" label={t.separate} />}
     </>

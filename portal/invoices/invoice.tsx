@@ -12,7 +12,7 @@ import { Card, Facts, Page } from "../ui/page.tsx";
 import { HowToPay } from "./how-to-pay.tsx";
 import { Managing } from "./managing.tsx";
 import { isOwed, Status, useZones } from "./parts.tsx";
-import { t } from "./words.ts";
+import { lineKinds, t } from "./words.ts";
 
 /** Quantities are thousandths. */
 const ONE = 1_000;
@@ -124,7 +124,8 @@ function Lines({ of }: { of: Invoice }): VNode {
         {of.taxes.map(
           ({ rate, tax }) => tax > 0 && line(t.tax(percent(rate)), tax, "small"),
         )}
-        {isBegun && of.paid > 0 && line(t.paid, -of.paid)}
+        {isBegun && of.paid > of.writtenOff && line(t.paid, of.writtenOff - of.paid)}
+        {of.writtenOff > 0 && line(lineKinds.write_off, -of.writtenOff)}
         {isBegun && of.credited > 0 && line(t.credited, -of.credited)}
         {isBegun && isOwed(of) && line(t.rest, of.rest, "fw-semibold")}
       </tbody>

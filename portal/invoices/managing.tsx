@@ -3,10 +3,11 @@ import type { VNode } from "preact";
 import { api, type Invoice } from "../api/api.ts";
 import { minorUnits } from "../language/format.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { TextArea } from "../ui/fields.tsx";
+import { Check, TextArea } from "../ui/fields.tsx";
 import { AmountField, MoneyFields, moneyIn } from "./fields.tsx";
 import { isOwed, useZones } from "./parts.tsx";
 import { explain, t } from "./words.ts";
+import { WriteOff } from "./write-off.tsx";
 
 export function Managing({ of }: { of: Invoice }): VNode {
   const { id, currency, accountId } = of;
@@ -49,12 +50,13 @@ export function Managing({ of }: { of: Invoice }): VNode {
         <DialogButton
           title={t.credit}
           explain={explain}
-          onSubmit={({ text }) =>
+          onSubmit={({ text, has }) =>
             api.post("/invoices/{id}/credit-notes", {
               path,
               body: {
                 amount: minorUnits(text("amount"), currency),
                 reason: text("reason"),
+                isMistake: has("isMistake"),
               },
             })
           }
@@ -62,7 +64,17 @@ export function Managing({ of }: { of: Invoice }): VNode {
           <p>{t.creditHelp}</p>
           <AmountField currency={currency} initial={creditable} most={creditable} />
           <TextArea name="reason" label={t.reason} rows={2} />
+          <Check name="isMistake" label={t.isMistake} initial />
         </DialogButton>
+      )}
+      {accountId && isOwed(of) && (
+        <WriteOff
+          accountId={accountId}
+          invoiceId={id}
+          open={of.rest}
+          currency={currency}
+          zone={zone}
+        />
       )}
       {accountId && (
         <a class="btn btn-secondary" href={`/app/money/payers/${accountId}`}>

@@ -4,7 +4,7 @@ import type { Invoice, PayerAccount } from "../api/api.ts";
 import { day, money } from "../language/format.ts";
 import { usePerson } from "../shell/person.ts";
 import { Badge, Facts, Row, Rows, Tabs, type Tone } from "../ui/page.tsx";
-import { statuses, t } from "./words.ts";
+import { lineKinds, statuses, t } from "./words.ts";
 
 export const UNPAID: Invoice["status"][] = ["issued", "partly_paid", "overdue"];
 
@@ -37,8 +37,13 @@ const TONES: Partial<Record<Invoice["status"], Tone>> = {
   paid: "success",
 };
 
-export function Status({ of: { kind, status, number } }: { of: Invoice }): VNode {
+export function Status({
+  of: { kind, status, number, writtenOff },
+}: {
+  of: Invoice;
+}): VNode {
   if (kind === "credit_note") return <Badge tone="info">{t.creditNote}</Badge>;
+  if (status === "paid" && writtenOff > 0) return <Badge>{lineKinds.write_off}</Badge>;
   const isDiscarded = status === "void" && number === null;
   return (
     <Badge tone={TONES[status]}>{isDiscarded ? t.discarded : statuses[status]}</Badge>

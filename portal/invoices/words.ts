@@ -108,6 +108,17 @@ export const t = words({
     "Це інші кошти, ніж така сама сума в банківській виписці",
   ],
   credit: ["Issue a credit note", "Rechnung korrigieren", "Скоригувати рахунок"],
+  isMistake: [
+    "It was charged by mistake: book this on the invoice's day",
+    "Irrtümlich berechnet: am Tag der Rechnung buchen",
+    "Нараховано помилково: провести датою рахунку",
+  ],
+  writeOff: ["Write off", "Ausbuchen", "Списати борг"],
+  writeOffHelp: [
+    "For a debt that will not be paid. It is booked as a loss, and gets no more reminders. You can undo this in the payer's account.",
+    "Für eine Forderung, die nicht mehr bezahlt wird. Sie wird als Verlust gebucht und nicht mehr gemahnt. Im Konto des Zahlers lässt sich das zurücknehmen.",
+    "Для боргу, який не буде сплачено. Його буде проведено як збиток, і нагадування припиняться. Скасувати це можна в особовому рахунку платника.",
+  ],
   creditHelp: [
     "This can't be undone, and sends no money: what was paid becomes the payer's credit.",
     "Das lässt sich nicht rückgängig machen und überweist kein Geld: Bereits Bezahltes wird zum Guthaben des Zahlers.",
@@ -134,6 +145,7 @@ export const lineKinds = words({
   repayment: ["Credit paid back", "Guthaben ausgezahlt", "Повернення переплати"],
   return: ["Payment taken back", "Rückbuchung", "Відкликаний платіж"],
   opening: ["Opening balance", "Anfangssaldo", "Початковий залишок"],
+  write_off: ["Written off", "Ausgebucht", "Списано"],
   job: ["Job", "Auftrag", "Замовлення"],
   correction: ["Correction", "Korrektur", "Виправлення"],
 });
@@ -169,6 +181,11 @@ export const explain = words({
     "There is an opening balance already. Undo that one first.",
     "Es gibt bereits einen Anfangssaldo. Nehmen Sie ihn zuerst zurück.",
     "Початковий залишок уже є. Спершу скасуйте його.",
+  ],
+  WRITE_OFF_ABOVE_DEBT: [
+    "Less is open of what was charged until that day. Choose a later day or a smaller amount.",
+    "Von den Forderungen bis zu diesem Tag ist weniger offen. Wählen Sie einen späteren Tag oder einen kleineren Betrag.",
+    "Борг за нарахуваннями до цього дня менший. Оберіть пізніший день або меншу суму.",
   ],
   ABOVE_CREDIT: [
     "The payer has less credit than that.",

@@ -58,7 +58,9 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
           {({ items }) => {
             const drafts = items.reduce((sum, run) => sum + run.drafts, 0);
             if (drafts > 0) return [t.drafts(drafts), true];
-            const last = items.find(({ imported, issued }) => !imported && issued > 0);
+            const last = items.find(
+              ({ imported, issued, credited }) => !imported && issued > credited,
+            );
             return [last ? t.lastCharged(periodName(last.period)) : t.neverCharged];
           }}
         </Step>

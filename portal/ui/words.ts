@@ -74,6 +74,11 @@ export const numbers = words({
 
 /** By error code, otherwise by status. */
 export const refusals: Readonly<Record<string, string>> = words({
+  DAY_IMPLAUSIBLE: [
+    "Please check the year: this date is too far from today.",
+    "Bitte prüfen Sie das Jahr: Das Datum liegt zu weit von heute entfernt.",
+    "Перевірте рік: ця дата надто далека від сьогоднішньої.",
+  ],
   0: [
     "No connection. What you have typed is kept; please try again.",
     "Keine Verbindung. Ihre Eingaben bleiben erhalten; bitte versuchen Sie es erneut.",

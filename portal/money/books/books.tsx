@@ -14,6 +14,7 @@ import { endOfLastMonth, firstOfMonth } from "../calendar.ts";
 import { Frame, Heading } from "../frame.tsx";
 import { t as all } from "../words.ts";
 import { Close } from "./close.tsx";
+import { Misdated } from "./misdated.tsx";
 import { explain, t } from "./words.ts";
 
 /** The first closed period has no first day. */
@@ -68,6 +69,7 @@ function Periods(): VNode {
           </Rows>
         )}
       </Listed>
+      <Misdated of={periods.data} />
       <Card title={t.anyDays}>
         <Form
           submit={t.export}

@@ -68,6 +68,16 @@ export const t = words({
   ],
   from: ["First day", "Erster Tag", "Перший день"],
   to: ["Last day", "Letzter Tag", "Останній день"],
+  misdated: [
+    "Closed days still count these mistakes, because an earlier version booked their reversals on a later day. The open days are right. Please tell your accountant.",
+    "Abgeschlossene Tage enthalten noch diese Fehlbuchungen, weil eine frühere Version das Storno an einem späteren Tag gebucht hat. Die offenen Tage stimmen. Bitte informieren Sie Ihre Buchhaltung.",
+    "Закриті дні досі містять ці помилки, бо попередня версія провела їх скасування пізнішою датою. Відкриті дні правильні. Повідомте свого бухгалтера.",
+  ],
+  reversedOn: [
+    (day: string) => `undone on ${day}`,
+    (day) => `zurückgenommen am ${day}`,
+    (day) => `скасовано ${day}`,
+  ],
   export: ["Export", "Exportieren", "Експортувати"],
 });
 

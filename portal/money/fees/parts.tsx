@@ -2,18 +2,19 @@ import type { VNode } from "preact";
 import type { ChargePlan, ChargeRun } from "../../api/api.ts";
 import { day, money } from "../../language/format.ts";
 import { Badge } from "../../ui/page.tsx";
-import { periodName } from "../calendar.ts";
+import { daysLater, periodName } from "../calendar.ts";
 import { t as sheets } from "../sheets/words.ts";
 import { bases, intervals, t } from "./words.ts";
 
 export const termsOf = (
-  { amount, basis, interval, unitAmounts, to }: ChargePlan,
+  { amount, basis, interval, unitAmounts, to, earlierRates }: ChargePlan,
   currency: string,
 ): string =>
   [
     `${money(amount, currency)} ${bases[basis]}`,
     unitAmounts?.length && sheets.ownAmounts,
     intervals[interval],
+    ...earlierRates.slice(-1).map(({ until }) => t.since(day(daysLater(until, 1)))),
     to && t.until(day(to)),
   ]
     .filter(Boolean)
@@ -25,13 +26,15 @@ export const runName = (run: ChargeRun, plan: ChargePlan | undefined): string =>
     .join(", ");
 
 export function RunStatus({
-  of: { status, drafts, issued },
+  of: { status, drafts, issued, credited },
 }: {
   of: ChargeRun;
 }): VNode | null {
-  if (status === "issuing") return <Badge tone="info">{t.issuing}</Badge>;
+  if (status === "issuing" || status === "crediting")
+    return <Badge tone="info">{t[status]}</Badge>;
   if (drafts > 0) return <Badge tone="warning">{t.toIssue}</Badge>;
-  return issued > 0 ? <Badge tone="success">{t.issued}</Badge> : null;
+  if (issued > credited) return <Badge tone="success">{t.issued}</Badge>;
+  return status === "cancelled" || credited > 0 ? <Badge>{t.cancelled}</Badge> : null;
 }
 
 export const WithoutPayer = ({ of }: { of: ChargeRun["open"] }): VNode | null =>

@@ -10,26 +10,17 @@ import { Field, Select } from "../../ui/fields.tsx";
 import type { Values } from "../../ui/form.tsx";
 import { NumberField } from "../../ui/number-field.tsx";
 import { common } from "../../ui/words.ts";
-import { firstOfMonth } from "../calendar.ts";
+import { firstOfMonth, periodName } from "../calendar.ts";
 import { automatic, bases, intervals, payers, t } from "./words.ts";
 
-const NameAndAmount = ({
-  of,
-  currency,
-}: {
-  of?: ChargePlan;
-  currency: string;
-}): VNode => (
-  <>
-    <Field
-      name="name"
-      label={t.name}
-      help={t.nameHelp}
-      initial={of?.name}
-      maxLength={120}
-    />
-    <AmountField currency={currency} initial={of?.amount} />
-  </>
+const Name = ({ of }: { of?: ChargePlan }): VNode => (
+  <Field
+    name="name"
+    label={t.name}
+    help={t.nameHelp}
+    initial={of?.name}
+    maxLength={120}
+  />
 );
 
 const Automatic = ({ of }: { of?: ChargePlan }): VNode => (
@@ -41,9 +32,8 @@ const Automatic = ({ of }: { of?: ChargePlan }): VNode => (
   />
 );
 
-const changeableIn = ({ text }: Values, currency: string) => ({
+const changeableIn = ({ text }: Values) => ({
   name: text("name"),
-  amount: minorUnits(text("amount"), currency),
   automatic:
     text("automatic") === "none" ? null : (text("automatic") as ChargePlan["automatic"]),
 });
@@ -58,7 +48,8 @@ export function NewPlan({ currency }: { currency: string }): VNode {
     const plan = await api.post("/buildings/{id}/charge-plans", {
       path: { id },
       body: {
-        ...changeableIn(values, currency),
+        ...changeableIn(values),
+        amount: minorUnits(text("amount"), currency),
         basis: text("basis") as ChargePlan["basis"],
         interval: text("interval") as ChargePlan["interval"],
         payer: text("payer") as ChargePlan["payer"],
@@ -78,7 +69,8 @@ export function NewPlan({ currency }: { currency: string }): VNode {
       draft={`plan/${id}`}
       onSubmit={create}
     >
-      <NameAndAmount currency={currency} />
+      <Name />
+      <AmountField currency={currency} />
       <Select name="basis" label={t.basis} choices={Object.entries(bases)} />
       <div class="row row-cols-1 row-cols-sm-2 gx-3">
         <Select name="interval" label={t.interval} choices={Object.entries(intervals)} />
@@ -97,13 +89,41 @@ export function NewPlan({ currency }: { currency: string }): VNode {
   );
 }
 
-export const EditPlan = ({
-  of,
-  currency,
-}: {
+export function ChangeAmount(props: {
   of: ChargePlan;
   currency: string;
-}): VNode => (
+  period: string;
+  periods: readonly string[];
+}): VNode {
+  const { of, currency, period, periods } = props;
+  return (
+    <DialogButton
+      title={t.changeAmount}
+      submit={common.save}
+      onSubmit={({ text }) =>
+        api.patch("/charge-plans/{id}", {
+          path: { id: of.id },
+          version: of.version,
+          body: {
+            amount: minorUnits(text("amount"), currency),
+            amountFrom: text("amountFrom"),
+          },
+        })
+      }
+    >
+      <p>{t.editHelp}</p>
+      <AmountField currency={currency} initial={of.amount} />
+      <Select
+        name="amountFrom"
+        label={t.amountFrom}
+        choices={periods.map((one) => [one, periodName(one)])}
+        initial={period}
+      />
+    </DialogButton>
+  );
+}
+
+export const EditPlan = ({ of }: { of: ChargePlan }): VNode => (
   <DialogButton
     title={t.editPlan}
     isEditing
@@ -113,12 +133,12 @@ export const EditPlan = ({
         stored: of,
         path: { id: of.id },
         version: of.version,
-        body: { ...changeableIn(values, currency), to: values.optional("to") ?? null },
+        body: { ...changeableIn(values), to: values.optional("to") ?? null },
       })
     }
   >
     <p>{t.editHelp}</p>
-    <NameAndAmount of={of} currency={currency} />
+    <Name of={of} />
     <Field
       name="to"
       label={t.lastDay}

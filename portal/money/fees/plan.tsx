@@ -14,7 +14,7 @@ import { periodName, periodsOf } from "../calendar.ts";
 import { useSettings } from "../frame.tsx";
 import { t as sheets } from "../sheets/words.ts";
 import { ChargeTable, termsOf, WithoutPayer } from "./parts.tsx";
-import { EditPlan } from "./plan-forms.tsx";
+import { ChangeAmount, EditPlan } from "./plan-forms.tsx";
 import { automatic, explain, payers, t } from "./words.ts";
 
 export default function Plan({ id }: { id: string }): VNode {
@@ -32,12 +32,21 @@ export default function Plan({ id }: { id: string }): VNode {
                     <Facts
                       of={[
                         [t.amount, termsOf(plan, currency)],
+                        [
+                          t.earlierRates,
+                          plan.earlierRates
+                            .map(
+                              ({ amount, until }) =>
+                                `${money(amount, currency)} ${t.until(day(until))}`,
+                            )
+                            .join(", "),
+                        ],
                         [t.whoPays, payers[plan.payer]],
                         [t.automatic, automatic[plan.automatic ?? "none"]],
                       ]}
                     />
                     <div class="d-flex flex-wrap gap-2 mt-2">
-                      <EditPlan of={plan} currency={currency} />
+                      <EditPlan of={plan} />
                       {plan.basis === "unit" && (
                         <a
                           class="btn btn-secondary"
@@ -73,13 +82,14 @@ function Period({ of, currency }: { of: ChargePlan; currency: string }): VNode {
 
   return (
     <Card title={t.preview}>
-      <div class="d-flex mb-3">
+      <div class="d-flex flex-wrap align-items-end gap-2 mb-3">
         <Choice
           label={t.period}
           value={period}
           choices={all.map((one) => [one, periodName(one)])}
           onChange={(next) => route(`${address}?period=${next}`, true)}
         />
+        <ChangeAmount of={of} currency={currency} period={period} periods={all} />
       </div>
       <Loaded from={preview} explain={explain}>
         {(one) => <Preview of={one} currency={currency} onDraft={draft} />}
@@ -94,7 +104,7 @@ function Preview(props: {
   onDraft: () => unknown;
 }): VNode {
   const {
-    of: { from, to, charges, missing, open, wrong },
+    of: { from, to, charges, missing, open, wrong, outdated, mispriced, runId },
     currency,
   } = props;
   const shown = (missing.length > 0 ? missing : charges).map((one) => ({
@@ -112,6 +122,13 @@ function Preview(props: {
         <p class="alert alert-warning">
           <a class="alert-link" href="/app/money/fees">
             {t.corrections}: {t.invoices(wrong)}
+          </a>
+        </p>
+      )}
+      {outdated + mispriced > 0 && (
+        <p class="alert alert-warning">
+          <a class="alert-link" href={`/app/money/runs/${runId}`}>
+            {mispriced > 0 ? t.mispriced(t.invoices(mispriced)) : explain.RUN_OUTDATED}
           </a>
         </p>
       )}

@@ -1,21 +1,23 @@
-/** The invoices of one period or import: review, issue, print. */
+/** The invoices of one period or import: review, issue, print, take back. */
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { api, type ChargeRun, download } from "../../api/api.ts";
 import { readAgain, useApi, useList } from "../../api/hooks.ts";
-import { InvoiceRows } from "../../invoices/parts.tsx";
+import { InvoiceRows, UNPAID } from "../../invoices/parts.tsx";
+import { money } from "../../language/format.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Listed, Loaded } from "../../ui/loaded.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { runName, WithoutPayer } from "./parts.tsx";
-import { t } from "./words.ts";
+import { UndoRun } from "./undo-run.tsx";
+import { explain, t } from "./words.ts";
 
 export default function Run({ id }: { id: string }): VNode {
   const found = useApi(
     "/charge-runs/{id}",
     { path: { id } },
-    { pollWhile: ({ status }) => status === "issuing" },
+    { pollWhile: ({ status }) => status === "issuing" || status === "crediting" },
   );
   const run = found.data;
   const plan = useApi(
@@ -23,10 +25,17 @@ export default function Run({ id }: { id: string }): VNode {
     { path: { id: run?.planId ?? "" } },
     { enabled: run?.imported === false },
   );
-  const invoices = useList("/invoices", { query: { runId: id, limit: 100 } });
+  // What was replaced would hide what counts.
+  const invoices = useList("/invoices", {
+    query: {
+      runId: id,
+      limit: 100,
+      status: run?.status === "cancelled" ? ["void"] : ["draft", ...UNPAID, "paid"],
+    },
+  });
   // The invoices get their numbers in the background.
   useEffect(() => {
-    if (run?.status === "issued") void readAgain();
+    if (run?.status === "issued" || run?.status === "cancelled") void readAgain();
   }, [run?.status]);
   return (
     <Page title={run ? runName(run, plan.data) : t.runs} back="/app/money/fees">
@@ -34,7 +43,9 @@ export default function Run({ id }: { id: string }): VNode {
         {(one) => (
           <>
             <WithoutPayer of={one.open} />
-            {one.drafts + one.issued > 0 && <Progress of={one} />}
+            {(one.drafts + one.issued > 0 || one.status === "cancelled") && (
+              <Progress of={one} currency={invoices.data?.[0]?.currency} />
+            )}
             <Listed from={invoices} empty={t.nobodyOwes}>
               {(items) => <InvoiceRows of={items} byPayer />}
             </Listed>
@@ -45,41 +56,63 @@ export default function Run({ id }: { id: string }): VNode {
   );
 }
 
+function describe({ status, drafts, issued, credited }: ChargeRun): string {
+  const standing = issued - credited;
+  if (status === "issuing") return t.progress(standing, drafts + standing);
+  if (status === "crediting") return `${t.crediting}: ${t.invoices(standing)}`;
+  if (drafts > 0) return t.review(t.invoices(drafts));
+  return standing > 0 ? t.allIssued(t.invoices(standing)) : t.allCancelled;
+}
+
 function Progress({
-  of: { id, status, drafts, issued, period },
+  of,
+  currency,
 }: {
   of: ChargeRun;
+  currency: string | undefined;
 }): VNode {
+  const { id, version, planId, status, drafts, draftTotal, period } = of;
   const path = { id };
-  const isIssuing = status === "issuing";
+  const standing = of.issued - of.credited;
+  const canIssue = status === "draft" && drafts > 0;
+  const preview = useApi(
+    "/charge-plans/{id}/preview",
+    { path: { id: planId }, query: { period } },
+    { enabled: canIssue && !of.imported },
+  );
+  const isOutdated = canIssue && Boolean(preview.data?.outdated);
   return (
     <Card>
-      <p role="status">
-        {isIssuing
-          ? t.progress(issued, drafts + issued)
-          : drafts > 0
-            ? t.review(t.invoices(drafts))
-            : t.allIssued(t.invoices(issued))}
-      </p>
-      {isIssuing ? (
+      <p role="status">{describe(of)}</p>
+      {isOutdated && <p class="alert alert-warning">{explain.RUN_OUTDATED}</p>}
+      {status === "issuing" && (
         <progress
-          class="w-100"
+          class="w-100 mb-3"
           aria-label={t.issuing}
-          value={issued}
-          max={drafts + issued}
+          value={standing}
+          max={drafts + standing}
         />
+      )}
+      {status === "crediting" ? (
+        <progress class="w-100" aria-label={t.crediting} />
       ) : (
         <div class="d-flex flex-wrap gap-2">
-          {drafts > 0 && (
+          {canIssue && !isOutdated && (
             <DialogButton
               title={t.issueAll}
               opener="primary"
-              onSubmit={() => api.post("/charge-runs/{id}/issue", { path })}
+              explain={explain}
+              onSubmit={() => api.post("/charge-runs/{id}/issue", { path, version })}
             >
+              {currency && (
+                <p class="fw-semibold">
+                  {t.missing(t.invoices(drafts), money(draftTotal, currency))}
+                </p>
+              )}
               <p>{t.issueHelp}</p>
             </DialogButton>
           )}
-          {issued > 0 && (
+          {standing > 0 && status !== "issuing" && (
             <ActionButton
               explain={{ NOT_FOUND: t.noLetters }}
               onClick={() =>
@@ -94,6 +127,7 @@ function Progress({
               {t.letters}
             </ActionButton>
           )}
+          <UndoRun of={of} isOutdated={isOutdated} />
         </div>
       )}
     </Card>

@@ -10,10 +10,18 @@ export const t = words({
   newPlan: ["Add a plan", "Plan anlegen", "Додати план"],
   editPlan: ["Change the plan", "Plan ändern", "Змінити план"],
   editHelp: [
-    "Invoices and drafts that exist stay as they are.",
-    "Bestehende Rechnungen und Entwürfe bleiben, wie sie sind.",
-    "Наявні рахунки й чернетки не зміняться.",
+    "Issued invoices stay as they are. Drafts get the change when you draft them again.",
+    "Ausgestellte Rechnungen bleiben, wie sie sind. Entwürfe übernehmen die Änderung, wenn Sie sie neu erstellen.",
+    "Виставлені рахунки не зміняться. Чернетки врахують зміну, коли ви створите їх заново.",
   ],
+  changeAmount: ["Change the amount", "Betrag ändern", "Змінити суму"],
+  amountFrom: [
+    "For all periods from",
+    "Für alle Zeiträume ab",
+    "Для всіх періодів, починаючи з",
+  ],
+  earlierRates: ["Before that", "Davor", "До того"],
+  since: [(day: string) => `from ${day}`, (day) => `ab ${day}`, (day) => `з ${day}`],
   name: ["Name", "Bezeichnung", "Назва"],
   nameHelp: [
     "It is printed on the invoices.",
@@ -96,6 +104,40 @@ export const t = words({
       `Ausgestellt: ${some}. Zahler ohne Zugang und E-Mail-Adresse brauchen einen Brief.`,
     (some) =>
       `Виставлено: ${some}. Платникам без облікового запису та ел. пошти потрібен лист.`,
+  ],
+  redraft: ["Draft again", "Entwürfe neu erstellen", "Створити чернетки заново"],
+  redraftHelp: [
+    "All drafts of this period are made anew, with the amounts and payers that the plan's preview shows.",
+    "Alle Entwürfe dieses Zeitraums werden neu erstellt, mit den Beträgen und Zahlern aus der Vorschau des Plans.",
+    "Усі чернетки за цей період буде створено заново із сумами й платниками з попереднього перегляду плану.",
+  ],
+  discardAll: ["Discard all drafts", "Alle Entwürfe verwerfen", "Відхилити всі чернетки"],
+  discardHelp: [
+    "Issued invoices stay as they are. You can charge the rest again later.",
+    "Ausgestellte Rechnungen bleiben bestehen. Den Rest können Sie später erneut berechnen.",
+    "Виставлені рахунки не зміняться. Решту можна нарахувати пізніше.",
+  ],
+  creditAll: [
+    "Cancel all invoices",
+    "Alle Rechnungen stornieren",
+    "Анулювати всі рахунки",
+  ],
+  creditHelp: [
+    "Every payer gets a credit note with your reason, also for reminder fees. What they have paid becomes credit. Afterwards you can charge them again.",
+    "Jeder Zahler erhält eine Rechnungskorrektur mit Ihrer Begründung, auch für Mahngebühren. Gezahltes wird Guthaben. Danach können Sie erneut berechnen.",
+    "Кожен платник отримає коригування з вашою причиною, зокрема на плату за нагадування. Сплачене стане переплатою. Після цього можна нарахувати знову.",
+  ],
+  crediting: ["Being cancelled", "Wird storniert", "Анулюються"],
+  cancelled: ["Taken back", "Zurückgenommen", "Скасовано"],
+  allCancelled: [
+    "All of this was taken back.",
+    "Alles wurde zurückgenommen.",
+    "Усі ці нарахування скасовано.",
+  ],
+  mispriced: [
+    (some: string) => `Issued with another amount than shown here: ${some}`,
+    (some) => `Mit anderem Betrag als hier gezeigt ausgestellt: ${some}`,
+    (some) => `Виставлено на іншу суму, ніж показано тут: ${some}`,
   ],
   letters: ["Letters to print", "Briefe zum Drucken", "Листи для друку"],
   noLetters: [
@@ -187,6 +229,21 @@ export const explain = words({
     "The building has no flats yet.",
     "Das Haus hat noch keine Wohnungen.",
     "У будинку ще немає квартир.",
+  ],
+  RUN_OUTDATED: [
+    "The plan or the payers have changed since the drafts were made. Draft them again, or discard them.",
+    "Der Plan oder die Zahler haben sich seit den Entwürfen geändert. Erstellen Sie sie neu, oder verwerfen Sie sie.",
+    "Після створення чернеток змінився план або платники. Створіть їх заново або відхиліть.",
+  ],
+  RUN_BUSY: [
+    "The invoices of this period are still being processed. Please try again in a moment.",
+    "Die Rechnungen dieses Zeitraums werden noch bearbeitet. Bitte versuchen Sie es gleich noch einmal.",
+    "Рахунки за цей період ще обробляються. Спробуйте трохи згодом.",
+  ],
+  RUN_ISSUED: [
+    "All drafts have been issued meanwhile.",
+    "Inzwischen wurden alle Entwürfe ausgestellt.",
+    "Усі чернетки вже виставлено.",
   ],
   PLAN_NOT_DUE: [
     "The plan does not apply to this period.",

@@ -2,12 +2,13 @@
 import type { VNode } from "preact";
 import { type AccountItem, api, type PayerAccount } from "../../api/api.ts";
 import { useAll } from "../../api/hooks.ts";
-import { AmountField, MoneyFields, moneyIn, today } from "../../invoices/fields.tsx";
+import { AmountField, DayField, MoneyFields, moneyIn } from "../../invoices/fields.tsx";
 import { useZones } from "../../invoices/parts.tsx";
 import { explain, t as invoices, lineKinds, ways } from "../../invoices/words.ts";
+import { WriteOff } from "../../invoices/write-off.tsx";
 import { day, minorUnits, money } from "../../language/format.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Field, Select, TextArea } from "../../ui/fields.tsx";
+import { Select, TextArea } from "../../ui/fields.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/page.tsx";
 import { useSettings } from "../frame.tsx";
@@ -19,7 +20,8 @@ export function Recording({ of }: { of: PayerAccount }): VNode | null {
   const currency = own ?? of.balances[0]?.currency;
   if (!currency) return null;
   const path = { id: of.id };
-  const credit = of.balances.find((one) => one.currency === currency)?.credit ?? 0;
+  const { credit = 0, open = 0 } =
+    of.balances.find((one) => one.currency === currency) ?? {};
   return (
     <div class="d-flex flex-wrap gap-2 mt-3">
       <DialogButton
@@ -57,6 +59,9 @@ export function Recording({ of }: { of: PayerAccount }): VNode | null {
           />
         </DialogButton>
       )}
+      {open > 0 && (
+        <WriteOff accountId={of.id} open={open} currency={currency} zone={zone} />
+      )}
       {own && (
         <DialogButton
           title={t.opening}
@@ -75,13 +80,7 @@ export function Recording({ of }: { of: PayerAccount }): VNode | null {
           <p>{t.openingHelp}</p>
           <Select name="side" label={t.side} choices={Object.entries(sides)} />
           <AmountField currency={own} />
-          <Field
-            name="day"
-            label={invoices.date}
-            type="date"
-            initial={today(zone)}
-            max={today(zone)}
-          />
+          <DayField zone={zone} />
         </DialogButton>
       )}
     </div>
@@ -89,7 +88,9 @@ export function Recording({ of }: { of: PayerAccount }): VNode | null {
 }
 
 const kindOf = ({ kind, side, way }: AccountItem): string =>
-  `${lineKinds[kind === "receipt" ? "payment" : kind]} · ${way && way !== "card" ? ways[way] : sides[side]}`;
+  kind === "write_off"
+    ? lineKinds[kind]
+    : `${lineKinds[kind === "receipt" ? "payment" : kind]} · ${way && way !== "card" ? ways[way] : sides[side]}`;
 
 export function Recorded({ of }: { of: PayerAccount }): VNode {
   return (
@@ -109,7 +110,7 @@ export function Recorded({ of }: { of: PayerAccount }): VNode {
                     title={kindOf(one)}
                     aside={
                       <>
-                        <strong>{money(one.amount, one.currency)}</strong>
+                        <strong>{money(one.amount - one.takenBack, one.currency)}</strong>
                         <DialogButton
                           title={t.undo}
                           class="btn-sm"

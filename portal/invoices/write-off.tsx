@@ -1,0 +1,42 @@
+import type { VNode } from "preact";
+import { api } from "../api/api.ts";
+import { minorUnits } from "../language/format.ts";
+import { DialogButton } from "../ui/dialog.tsx";
+import { TextArea } from "../ui/fields.tsx";
+import { AmountField, DayField } from "./fields.tsx";
+import { explain, t } from "./words.ts";
+
+/** Of one invoice, or else of the account's oldest debts. */
+export function WriteOff(props: {
+  accountId: string;
+  invoiceId?: string;
+  open: number;
+  currency: string;
+  zone: string | undefined;
+}): VNode {
+  const { accountId: id, invoiceId, open, currency, zone } = props;
+  return (
+    <DialogButton
+      title={t.writeOff}
+      kind="danger"
+      explain={explain}
+      onSubmit={({ text }) =>
+        api.post("/payer-accounts/{id}/write-offs", {
+          path: { id },
+          body: {
+            invoiceId,
+            currency,
+            amount: minorUnits(text("amount"), currency),
+            day: text("day"),
+            reason: text("reason"),
+          },
+        })
+      }
+    >
+      <p>{t.writeOffHelp}</p>
+      <AmountField currency={currency} initial={open} most={open} />
+      <DayField zone={zone} />
+      <TextArea name="reason" label={t.reason} rows={2} />
+    </DialogButton>
+  );
+}

@@ -1,0 +1,57 @@
+/** The ways to take back a whole run. */
+import type { VNode } from "preact";
+import { api, type ChargeRun } from "../../api/api.ts";
+import { t as invoices } from "../../invoices/words.ts";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { TextArea } from "../../ui/fields.tsx";
+import { explain, t } from "./words.ts";
+
+export function UndoRun({
+  of,
+  isOutdated,
+}: {
+  of: ChargeRun;
+  isOutdated: boolean;
+}): VNode {
+  const { id, status, drafts, issued, credited, imported } = of;
+  const path = { id };
+  return (
+    <>
+      {!imported && (status === "draft" || status === "cancelled") && (
+        <DialogButton
+          title={t.redraft}
+          opener={isOutdated ? "primary" : "secondary"}
+          explain={explain}
+          onSubmit={() => api.post("/charge-runs/{id}/redraft", { path })}
+        >
+          <p>{t.redraftHelp}</p>
+        </DialogButton>
+      )}
+      {drafts > 0 && (
+        <DialogButton
+          title={t.discardAll}
+          kind="danger"
+          explain={explain}
+          onSubmit={() => api.post("/charge-runs/{id}/discard", { path })}
+        >
+          <p>{t.discardHelp}</p>
+        </DialogButton>
+      )}
+      {issued > credited && (
+        <DialogButton
+          title={t.creditAll}
+          kind="danger"
+          onSubmit={({ text }) =>
+            api.post("/charge-runs/{id}/credit", {
+              path,
+              body: { reason: text("reason") },
+            })
+          }
+        >
+          <p>{t.creditHelp}</p>
+          <TextArea name="reason" label={invoices.reason} rows={2} />
+        </DialogButton>
+      )}
+    </>
+  );
+}
