@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { generate } from "otplib";
 import { FORGOTTEN_TOKEN } from "#backbone/operations";
 import { createWorld, urlOf } from "../../proof/world/cluster.ts";
+import { findDailyFaults } from "../../proof/world/daily-books.ts";
 import { accountFaults, readAccounts } from "../../proof/world/payer-accounts.ts";
 import { paidAt, SECRET } from "../../proof/world/paying.ts";
 import { ADMIN, allServices, type Body, Rest } from "../../proof/world/product.ts";
@@ -151,6 +152,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
       const books = await readAccounts(product.billing);
       expect(books.transfers.length).toBeGreaterThan(0);
       expect(accountFaults(books)).toEqual([]);
+      expect(findDailyFaults(books)).toEqual([]);
     });
 
   it("finds the same once an outdated search index is rebuilt", async () => {

@@ -61,6 +61,12 @@ export const CHANGED: readonly Changed[] = [
     reason: "The file is made at each request, and no two have the same bytes.",
   },
   {
+    format: 3,
+    route: /\/(journal\.csv|statement)$/,
+    field: /^(rows|lines)\.length$/,
+    reason: "Two new entries move each reversal to the day of its mistake.",
+  },
+  {
     route: /^\/ops\/billing\/reconciliation$/,
     field: /^items\.length$/,
     reason: "It asks the payment provider, whose data are not in the recording.",
