@@ -39,7 +39,10 @@ export function findDailyFaults({ postings, items, transfers }: DailyBooks): str
   // The transfers of a withdrawn statement are gone, and so have no day at all.
   const elsewhere = postings.filter((posting) => {
     const id = parseId(posting);
-    return id !== undefined && realDay(posting) !== days.get(id);
+    // The opening balance of the bank account has the id of its building, and is no item.
+    return (
+      id !== undefined && id !== posting.buildingId && realDay(posting) !== days.get(id)
+    );
   });
   const byCause = new Map(postings.map((posting) => [posting.cause, posting]));
   return [

@@ -1,10 +1,24 @@
 /** Compares the invoices and drafts of a run with what its plan says. Previews, drafting and issuing all use it. Pure. */
 import { daysOf, prorated } from "./calendar.ts";
-import { type Charges, chargesOf, parsePeriod, type Standing } from "./plan.ts";
-import type { Charging } from "./run.ts";
+import {
+  type Charges,
+  chargesOf,
+  type PlanDoc,
+  parsePeriod,
+  type Standing,
+  type UnitFacts,
+} from "./plan.ts";
+import type { Occupancy } from "./units.ts";
 import { wrongAmong } from "./wrong.ts";
 
-export interface Comparison extends Charges {
+export interface PlanPeriod {
+  plan: PlanDoc;
+  period: string;
+  units: readonly UnitFacts[];
+  knownAs: Occupancy["knownAs"];
+}
+
+interface Comparison extends Charges {
   /** Invoices and drafts with days that are not their payer's. */
   wrong: Standing[];
   /** Drafts with another amount or payer than the plan's. Their days count as missing. */
@@ -15,12 +29,7 @@ export interface Comparison extends Charges {
 
 /** @throws as `chargesOf` */
 export function compareRun(
-  {
-    plan,
-    period,
-    units,
-    knownAs,
-  }: Pick<Charging, "plan" | "period" | "units" | "knownAs">,
+  { plan, period, units, knownAs }: PlanPeriod,
   standing: readonly Standing[],
 ): Comparison {
   const whole = parsePeriod(plan, period);

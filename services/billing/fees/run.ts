@@ -9,11 +9,10 @@ import { INVOICES } from "../invoicing/repository.ts";
 import { residentOf, type SettingsDoc, sellerOf } from "../invoicing/settings.ts";
 import { WHOLE } from "../invoicing/tax.ts";
 import { dueOn, type Span } from "./calendar.ts";
-import { compareRun } from "./compare-run.ts";
+import { compareRun, type PlanPeriod } from "./compare-run.ts";
 import { RunBusyError } from "./errors.ts";
-import type { Charge, PlanDoc, UnitFacts } from "./plan.ts";
+import type { Charge, PlanDoc } from "./plan.ts";
 import { discardDrafts, RUNS, type RunDoc, saveRun, standingIn } from "./repository.ts";
-import type { Occupancy } from "./units.ts";
 
 const QUESTIONS_AT_A_TIME = 16;
 
@@ -41,12 +40,8 @@ export interface Billing {
 }
 
 /** A plan's charges for one period, with the data for their invoices. */
-export interface Charging extends Billing {
-  plan: PlanDoc;
-  period: string;
-  units: readonly UnitFacts[];
+export interface Charging extends Billing, PlanPeriod {
   charges: readonly Charge[];
-  knownAs: Occupancy["knownAs"];
 }
 
 /** What an invoice to the holder of a unit is about. */
