@@ -42,6 +42,7 @@ import { foreignEventsOf } from "./foreign.ts";
 import { concerns, type EventHandler, type Handlers, handlerFor } from "./handler.ts";
 import { ConsumerMeter } from "./meter.ts";
 import { Outage } from "./outage.ts";
+import { isForOtherRelease } from "./skipped.ts";
 import { HandlerTimeoutError } from "./time-limit.ts";
 import { probeInbox, type Work, type WorkContext } from "./work.ts";
 
@@ -191,13 +192,21 @@ export class Consumer implements Worker {
       return this.#isOrdered ? undefined : this.#subscription.giveBack(delivery);
     const state = stateOf(delivery.message);
     this.#meter.received(state);
+    this.#admit(delivery, state);
+  }
+
+  #admit(delivery: Delivery, state: Work["state"], hasReadRecord = false): void {
     const { registry } = this.#options.backbone;
     const decoded = decode(
       delivery.message.content,
       metaOf(delivery.message),
       registry,
-      this.#isForeign,
+      (envelope, meta) =>
+        this.#isForeign(envelope, meta) ||
+        isForOtherRelease(this.#context, envelope.eventType),
     );
+    if (!decoded.ok && decoded.refusal.code === "UNKNOWN_TYPE" && !hasReadRecord)
+      return void this.#track(() => this.#admitAfterRead(delivery, state));
     if (!decoded.ok)
       return void this.#track(() => this.#refuse(delivery, decoded.refusal));
     const { event } = decoded;
@@ -211,6 +220,13 @@ export class Consumer implements Worker {
       this.#arriving = undefined;
       this.#pump();
     });
+  }
+
+  /** A release that knows the type may have started since the record was read. */
+  async #admitAfterRead(delivery: Delivery, state: Work["state"]): Promise<void> {
+    // Without the record the event becomes a dead letter, so it is kept.
+    await this.#options.backbone.record.refresh().catch(() => {});
+    if (this.#subscription.isLive(delivery)) this.#admit(delivery, state, true);
   }
 
   #handlerOf(event: IncomingEvent): EventHandler | undefined {

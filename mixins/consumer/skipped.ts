@@ -43,18 +43,24 @@ export function listHandled(handlers: Handlers, registry: Registry): string[] {
   return [...new Set(patterns)].sort();
 }
 
-const covers = (patterns: readonly string[] | undefined, { event }: Received): boolean =>
+const covers = (patterns: readonly string[] | undefined, eventType: string): boolean =>
   patterns?.some((pattern) =>
-    /[*#]/.test(pattern)
-      ? matches(pattern, event.eventType)
-      : pattern === event.eventType,
+    /[*#]/.test(pattern) ? matches(pattern, eventType) : pattern === eventType,
   ) ?? false;
 
 const findOwn = ({ backbone, service }: Consuming) =>
   backbone.services().find((one) => one.service === service);
 
 export const hasHandler = (context: Consuming, one: Received): boolean =>
-  one.handler !== undefined || covers(findOwn(context)?.handles, one);
+  one.handler !== undefined || covers(findOwn(context)?.handles, one.event.eventType);
+
+/** By the record as it was last read. */
+export const isForOtherRelease = (context: Consuming, eventType: string): boolean =>
+  !covers(findOwn(context)?.handles, eventType) &&
+  context.backbone.record.releases.some(
+    ({ service, isRunning, handles }) =>
+      service === context.service && isRunning && covers(handles, eventType),
+  );
 
 /**
  * Runs the transaction of some deliveries by the rules above.
@@ -85,13 +91,9 @@ async function leaveToOtherRelease(context: Consuming, one: Received): Promise<v
   const { record } = backbone;
   // A release is recorded before it binds, so a read after the arrival shows who has asked for this event. What our own
   // wildcards bring is too frequent for a read; the relay recovers what is skipped before the next heartbeat.
-  if (!covers(findOwn(context)?.consumes, one))
+  if (!covers(findOwn(context)?.consumes, one.event.eventType))
     await bookkeeping("Reading the record", record.refresh(one.since));
-  const isWanted = record.releases.some(
-    (release) =>
-      release.service === service && release.isRunning && covers(release.handles, one),
-  );
-  if (isWanted)
+  if (isForOtherRelease(context, one.event.eventType))
     throw new UnavailableError(
       `Only another release of ${service} handles ${one.event.eventType}.`,
     );

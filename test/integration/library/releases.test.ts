@@ -2,6 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { consumerMixin, outboxMixin } from "#backbone";
 import { HOUR_MS, newId } from "#backbone/basics";
+import { event } from "#backbone/contracts";
 import type { InboxEntry } from "#backbone/operations";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -96,5 +97,32 @@ describe("an event that only one release handles", () => {
     });
     await entry(eventId, { result: "handled" });
     expect(await ground.all("shipping", "effects")).toHaveLength(15);
+  });
+});
+
+describe("an event type that only the newer contracts declare", () => {
+  it("waits for the newer release instead of becoming a dead letter", async () => {
+    const start = (...types: string[]) => {
+      const each = (value) => Object.fromEntries(types.map((type) => [type, value]));
+      return ground.start(
+        [{ name: "posts", mixins: [consumerMixin()], consumes: each(note) }],
+        {
+          relay: false,
+          relayOptions: {},
+          contracts: [{ service: "posts", events: each(event({})), consumes: types }],
+        },
+      );
+    };
+    await start("post.written");
+    const newer = await start("post.written", "post.liked");
+    await newer
+      .getLocalService("posts")
+      .transaction(null, async (tx) =>
+        Array.from({ length: 8 }, () => tx.publish("post.liked", {})),
+      );
+    await waitFor(async () => (await ground.all("posts", "effects")).length === 8, {
+      message: "all effects",
+    });
+    expect(await ground.all("posts", "dead_letters")).toEqual([]);
   });
 });
