@@ -3,6 +3,10 @@ import { describe, expect, it } from "@jest/globals";
 import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
 import { demoAccounts, seedDemo } from "../../scripts/lib/demo.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
+import { allowServerErrors } from "../support/server-errors.ts";
+
+// There is no payment provider, which the demo finds out by trying to pay.
+allowServerErrors(503);
 
 const password = "a password of the demo";
 const seed = (url: string) => seedDemo({ url, admin: ADMIN, password });

@@ -47,6 +47,10 @@ async function agedFor(collection: Collection<Aged>): Promise<Omit<Aged, "_id">>
   for (const index of await collection.indexes()) {
     if (index.expireAfterSeconds === undefined) continue;
     for (const field of Object.keys(index.key)) aged[field] = LONG_AGO;
+    for (const [field, { $exists }] of Object.entries(
+      index.partialFilterExpression ?? {},
+    ))
+      if ($exists) aged[field] ??= "";
     const [status] = index.partialFilterExpression?.status?.$in ?? [];
     if (status) aged.status = status;
   }

@@ -62,7 +62,7 @@ describe("what a mail server's answer means", () => {
     ],
     [
       { responseCode: 550, command: "RCPT TO", response: "550 5.7.1 Blocked by policy" },
-      RefusedError,
+      ChannelAwayError,
     ],
     [
       {
@@ -76,8 +76,11 @@ describe("what a mail server's answer means", () => {
       { responseCode: 552, command: "RCPT TO", response: "552 5.2.2 Mailbox full" },
       RefusedError,
     ],
-    [{ responseCode: 554, command: "DATA", response: "554 5.7.1 Spam" }, RefusedError],
-    [{ responseCode: 550, command: "DATA", response: "550 rejected" }, RefusedError],
+    [
+      { responseCode: 554, command: "DATA", response: "554 5.7.1 Spam" },
+      ChannelAwayError,
+    ],
+    [{ responseCode: 550, command: "DATA", response: "550 rejected" }, ChannelAwayError],
     [
       {
         responseCode: 421,
