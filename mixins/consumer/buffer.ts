@@ -1,6 +1,7 @@
 /** Selects what a consumer handles next. Pure, except that it removes items from the given buffer. */
+
+import { HandlerTimeoutError } from "../errors/errors.ts";
 import type { EventHandler } from "./handler.ts";
-import { HandlerTimeoutError } from "./time-limit.ts";
 
 /** Deliveries without a result after which a message is suspected of killing its process. */
 export const SUSPECT_AFTER = 5;

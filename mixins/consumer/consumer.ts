@@ -25,7 +25,7 @@ import { CopySender } from "../amqp/send-copy.ts";
 import { type Delivery, Subscription } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
-import { UnavailableError } from "../errors/errors.ts";
+import { HandlerTimeoutError, UnavailableError } from "../errors/errors.ts";
 import {
   isInfrastructureFailure,
   isPassing,
@@ -43,7 +43,6 @@ import { concerns, type EventHandler, type Handlers, handlerFor } from "./handle
 import { ConsumerMeter } from "./meter.ts";
 import { Outage } from "./outage.ts";
 import { isForOtherRelease } from "./skipped.ts";
-import { HandlerTimeoutError } from "./time-limit.ts";
 import { probeInbox, type Work, type WorkContext } from "./work.ts";
 
 export interface ConsumerOptions {

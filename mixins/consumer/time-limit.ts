@@ -1,13 +1,11 @@
 /** The time limit of a handler. */
-import { failure } from "../errors/errors.ts";
+import { HandlerTimeoutError } from "../errors/errors.ts";
 import type { EventHandler } from "./handler.ts";
 
 /** The default and the maximum, in milliseconds: MongoDB ends a transaction after a minute. */
 export const HANDLER_TIMEOUT_MS = 60_000;
 /** In a shared transaction, other events wait for the handler. Passing this limit splits the batch and costs no attempt. */
 const SHARED_TIMEOUT_MS = 5_000;
-
-export const HandlerTimeoutError = failure("HANDLER_TIMEOUT");
 
 /** Aborts the attempt when the handler's time is up. The transaction then ends, even if `run` never does. */
 export async function withTimeLimit(

@@ -136,3 +136,7 @@ export const TransactionEndedError = errorsOf(500)(
   "TRANSACTION_ENDED",
   "tx was used outside of its transaction, whose function had ended; remedy: await all work that uses tx, with for…of or Promise.all instead of forEach.",
 );
+/** A handler has passed its time limit. */
+export const HandlerTimeoutError = failure("HANDLER_TIMEOUT");
+/** A job has passed its time limit. */
+export const JobTimeoutError = failure("JOB_TIMEOUT");

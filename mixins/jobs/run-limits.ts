@@ -1,5 +1,6 @@
 /** What holds while a job runs: its lease is renewed, and its time is limited. */
 import type { Collection } from "mongodb";
+import { JobTimeoutError } from "../errors/errors.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
 import { abortable } from "../time/abortable.ts";
 import { LEASE_MS } from "./job.ts";
@@ -8,10 +9,6 @@ const TIMEOUT_MS = 3_600_000;
 
 /** Another node has taken over the job, or it was rescheduled, so nothing is written. */
 export class JobLostError extends Error {}
-
-class JobTimeoutError extends Error {
-  readonly code = "JOB_TIMEOUT";
-}
 
 interface Limits {
   timeoutMs?: number | undefined;
