@@ -9,6 +9,10 @@ import { contracts } from "../../services/contracts.ts";
 import { type Route, routesOf } from "../../services/gateway/routes.ts";
 import { openProduct, soon } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
+import { allowServerErrors } from "../support/server-errors.ts";
+
+// There is no payment provider, which the demo finds out by trying to pay.
+allowServerErrors(503);
 
 const password = "a password of the demo";
 const lists = routesOf(contracts).filter(({ inQuery }) => inQuery.includes("cursor"));
