@@ -8,6 +8,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Channel, ChannelModel, Message, Options } from "amqplib";
 import { type ServiceBroker, Transporters } from "moleculer";
 import type { Logger } from "#backbone";
+import { closeChannel } from "#backbone/operations";
 import { AMQP_TLS, classOf, tlsFault, tlsFilesOf } from "#backbone/support";
 
 interface Topic {
@@ -160,6 +161,6 @@ async function areFree(connection: ChannelModel, queues: Set<string>): Promise<b
     if (TAKEN_CODES.has((error as { code?: unknown }).code)) return false;
     throw error;
   }
-  await channel.close();
+  await closeChannel(channel);
   return true;
 }
