@@ -53,11 +53,11 @@ export interface Limits {
  * monotonic.
  */
 export function lingerOf(
-  buffer: readonly (Pick<Candidate, "handler"> & { readonly since: number })[],
+  buffer: readonly (Pick<Candidate, "handler" | "split"> & { readonly since: number })[],
   batch: number,
   now: number,
 ): number {
-  if (buffer.length >= batch) return 0;
+  if (buffer.length >= batch || buffer.some(({ split }) => split)) return 0;
   const dueTimes = buffer.map(
     ({ handler, since }) =>
       since + (handler ? (handler.lingerMs ?? 0) : IGNORED_LINGER_MS),
