@@ -46,6 +46,8 @@ it("is taken over: what was published stays so, what was not is sent once", asyn
   const db = world.client.db(`${world.env.DB_PREFIX}_tickets`);
   const outbox = db.collection<Omit<OutboxRow, "arrived">>(OUTBOX);
   await outbox.createIndex({ publishedAt: 1 }, { expireAfterSeconds: 604_800 });
+  // Every build has made it, which tells its outbox from an application's own.
+  await db.createCollection("dead_letter_audit");
   const marked = Array.from({ length: ROWS }, (_, n) => rowOf(n, new Date()));
   const waiting = Array.from({ length: ROWS }, (_, n) => rowOf(n, null));
   await outbox.insertMany([...marked, ...waiting]);
