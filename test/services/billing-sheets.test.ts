@@ -133,12 +133,22 @@ describe("units' own amounts", () => {
       total: 20_500,
     });
     await sendAmounts("2026-03", "1;2.505,00\n2;310,00\n2;\nGarage;0");
-    await sendAmounts("2026-06", "1;260,00\n2;");
-    await sendAmounts("2026-03", "1;250,50");
+    await sendAmounts("2026-06", "1;260,00\n2;\nGarage;0");
+    await sendAmounts("2026-03", "1;250,50\nGarage;9,00");
     expect(await preview("2026-02")).toEqual([10_000, 10_000, 10_000]);
-    expect(await preview("2026-05")).toEqual([25_050, 31_000]);
+    expect(await preview("2026-05")).toEqual([25_050, 31_000, 900]);
     expect(await preview("2026-06")).toEqual([26_000, 10_000]);
     expect(await listSteps()).toEqual(Array(3).fill("unit_amounts_imported"));
+  });
+
+  it("are what a run issues that was drafted before them", async () => {
+    const { asManager, plan, sendAmounts, listAccounts } = await openHouse();
+    const draft = () =>
+      asManager("billing.createRun", { id: plan.id, period: "2026-03" });
+    await draft();
+    await sendAmounts("2026-03", "1;250,00\nGarage;0");
+    await asManager("billing.issueRun", { id: (await draft()).id });
+    expect(await listAccounts()).toEqual(["Ann Müller 25000", "Bob Baker 10000"]);
   });
 
   it("are refused if they are negative, contradict each other, or the plan divides by shares", async () => {

@@ -12,7 +12,7 @@ export const termsOf = (
 ): string =>
   [
     `${money(amount, currency)} ${bases[basis]}`,
-    unitAmounts?.length && sheets.ownAmounts,
+    unitAmounts?.some((own) => own.amount !== null) && sheets.ownAmounts,
     intervals[interval],
     ...earlierRates.slice(-1).map(({ until }) => t.since(day(daysLater(until, 1)))),
     to && t.until(day(to)),

@@ -17,16 +17,15 @@ export const findUnitAmounts = (
     all.filter(({ from }) => from <= day).map(({ unitId, amount }) => [unitId, amount]),
   );
 
-/** The new amounts hold from `from` until each unit's next change, so correcting last year leaves this year alone. */
+/** An amount that repeats the previous one is stored too, so that correcting last year leaves this year alone. */
 export function setUnitAmounts(
   all: readonly UnitAmount[],
   from: string,
   amounts: ReadonlyMap<string, number | null>,
 ): UnitAmount[] {
   const others = all.filter((one) => one.from !== from || !amounts.has(one.unitId));
-  const before = findUnitAmounts(others, from);
-  const added = [...amounts].flatMap(([unitId, amount]) =>
-    amount === (before.get(unitId) ?? null) ? [] : { unitId, from, amount },
+  const added = [...amounts].map(([unitId, amount]) => ({ unitId, from, amount }));
+  return [...others, ...added].sort((a, b) =>
+    a.from + a.unitId < b.from + b.unitId ? -1 : 1,
   );
-  return [...others, ...added].sort((a, b) => a.from.localeCompare(b.from));
 }

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { inWorker } from "#shared/workers/pool";
@@ -59,7 +60,7 @@ export const importUnitAmounts = implement(
           before: before.get(unitId) ?? usual,
           amount: amount ?? usual,
         }));
-      if (!dryRun && changes.length > 0) {
+      if (!dryRun && !isDeepStrictEqual(unitAmounts, plan.unitAmounts ?? [])) {
         await plans.updateOne(
           { _id },
           { $set: { unitAmounts, version: plan.version + 1, updatedAt: tx.now } },
