@@ -174,12 +174,14 @@ export function chargesOf(
   const full = fullAmounts(plan, findRate(plan, span.from), units);
   const own = findUnitAmounts(plan.unitAmounts ?? [], span.from);
   const coveredIn = Map.groupBy(standing, ({ unitId }) => unitId);
-  const prices = new Map(units.map(({ unitId }, index) => [unitId, full[index] ?? 0]));
+  const prices = new Map(
+    units.map(({ unitId }, index) => [unitId, own.get(unitId) ?? full[index] ?? 0]),
+  );
   const result: Charges = { span: window, prices, charges: [], missing: [], open: [] };
-  units.forEach(({ unitId, name: unitName, holders }, index) => {
+  units.forEach(({ unitId, name: unitName, holders }) => {
     const taken = (coveredIn.get(unitId) ?? []).map(({ period: days }) => days);
     const chargeOf = (holder: Holder, days: Span): Charge[] => {
-      const amount = prorated(own.get(unitId) ?? full[index] ?? 0, span, days);
+      const amount = prorated(prices.get(unitId) ?? 0, span, days);
       return amount > 0 ? [{ unitId, unitName, holder, days, amount }] : [];
     };
     let open = daysOf(window);
