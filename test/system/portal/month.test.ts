@@ -123,8 +123,9 @@ describeInChromium("a manager's month", () => {
     await link(page, "Bernd Brandt").click();
     await inDialog(page, "Discard the draft");
     await page.goBack();
-    await page.getByText("Discarded").waitFor();
-    expect(await page.getByRole("main").getByRole("listitem").count()).toBe(2);
+    await page.getByText("Drafted: 1 invoice.").waitFor();
+    await link(page, "Clara Conti").waitFor();
+    await link(page, "Bernd Brandt").waitFor({ state: "detached" });
     await inDialog(page, "Issue all");
     await page.getByText("Issued: 1 invoice.").waitFor();
     expect(await balances()).toEqual({
