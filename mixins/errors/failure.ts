@@ -16,6 +16,7 @@ import { DATA_ERRORS } from "./data-errors.ts";
 import { CommitUnknownError } from "./errors.ts";
 
 const WRITE_CONFLICT = 112;
+const UNAUTHORIZED = 13;
 const DUPLICATE_KEY = 11000;
 /** Node's own errors. mongodb 7 does not wrap them if a connection ends before a command was written. */
 const SOCKET_ENDED: readonly unknown[] = ["EPIPE", "ECONNRESET"];
@@ -23,6 +24,10 @@ const SOCKET_ENDED: readonly unknown[] = ["EPIPE", "ECONNRESET"];
 /** Other transactions kept changing the same documents until the deadline. */
 export const isWriteConflict = (error: unknown): boolean =>
   error instanceof MongoServerError && error.code === WRITE_CONFLICT;
+
+/** The user lacks a permission. */
+export const isUnauthorized = (error: unknown): boolean =>
+  partOf(error, "code") === UNAUTHORIZED;
 
 /** A unique index already contains the value. */
 export const isDuplicateKey = (error: unknown): error is MongoServerError =>

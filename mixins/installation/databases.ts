@@ -1,13 +1,12 @@
 /** The database of each service. Each records its own, because the active relay may run on a node that names it otherwise. */
 import type { Db, MongoClient } from "mongodb";
 import type { Subscriber } from "../amqp/topology.ts";
+import { isUnauthorized } from "../errors/failure.ts";
 import { SetupError } from "../errors/setup-error.ts";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
 import { OUTBOX } from "../outbox/row.ts";
-import { partOf } from "../values/part-of.ts";
 
 export const SERVICES = "services";
-const UNAUTHORIZED = 13;
 
 /** Nodes of 1.0.0 write only the `_id`. */
 interface ServiceDoc {
@@ -50,7 +49,7 @@ async function hasOutbox(db: Db): Promise<boolean> {
       .listCollections({ name: ownName(db, OUTBOX) }, { nameOnly: true })
       .hasNext();
   } catch (error) {
-    if (partOf(error, "code") === UNAUTHORIZED) return true;
+    if (isUnauthorized(error)) return true;
     throw error;
   }
 }

@@ -3,10 +3,14 @@
  * with other options (85), which would prevent the start, so the existing one is modified.
  */
 import type { Collection, Document, IndexDescription } from "mongodb";
+import { isUnauthorized } from "../errors/failure.ts";
 import { DAY_S } from "../time/clock.ts";
 import { partOf } from "../values/part-of.ts";
 
 const INDEX_OPTIONS_CONFLICT = 85;
+/** IndexNotFound, IndexBuildAborted: another service or node replaces the same index. */
+const REPLACED_MEANWHILE: readonly unknown[] = [27, 276];
+const MAX_TRIES = 10;
 /** MongoDB's maximum, 68 years. */
 export const FOR_EVER_S = 2 ** 31 - 1;
 
@@ -18,12 +22,17 @@ export async function makeIndexes<T extends Document>(
   collection: Collection<T>,
   indexes: readonly IndexDescription[],
 ): Promise<void> {
-  try {
-    await collection.createIndexes([...indexes]);
-  } catch (error) {
-    if (partOf(error, "code") !== INDEX_OPTIONS_CONFLICT) throw error;
-    await changeLives(collection, indexes);
-    await collection.createIndexes([...indexes]);
+  for (let tries = 1; ; tries++) {
+    try {
+      if (tries > 1) await changeLives(collection, indexes);
+      await collection.createIndexes([...indexes]);
+      return;
+    } catch (error) {
+      const code = partOf(error, "code");
+      const mayPass =
+        code === INDEX_OPTIONS_CONFLICT || REPLACED_MEANWHILE.includes(code);
+      if (!mayPass || tries === MAX_TRIES) throw error;
+    }
   }
 }
 
@@ -42,10 +51,16 @@ async function changeLives<T extends Document>(
       index.expireAfterSeconds === expireAfterSeconds
     )
       continue;
-    await collection.db.command({
-      collMod: collection.collectionName,
-      index: { name: index.name, expireAfterSeconds },
-    });
+    try {
+      await collection.db.command({
+        collMod: collection.collectionName,
+        index: { name: index.name, expireAfterSeconds },
+      });
+    } catch (error) {
+      if (!isUnauthorized(error) || index.unique) throw error;
+      // `readWrite` does not allow collMod, but it allows making the index again.
+      await collection.dropIndex(String(index.name));
+    }
   }
 }
 

@@ -12,7 +12,7 @@ import type {
   Timestamp,
 } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
-import { messageOfError } from "../errors/failure.ts";
+import { isUnauthorized, messageOfError } from "../errors/failure.ts";
 import { ownName } from "../mongo/own-collection.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { Seldom } from "../process/repeats.ts";
@@ -80,6 +80,8 @@ export class LivePath {
   #progressAt = performance.now();
   readonly #telling = new Seldom();
   #lostPlaces = 0;
+  /** Set if the user may not watch the whole server, and this database has all outboxes. */
+  #onlyDatabase: string | undefined;
   readonly #closing = new AbortController();
   #from: { resumeAfter: ResumeToken } | { startAtOperationTime: Timestamp } | undefined;
 
@@ -160,6 +162,8 @@ export class LivePath {
         if (!mayGoOn()) return;
         const change = await stream.tryNext();
         if (!mayGoOn()) return;
+        if (this.#onlyDatabase && !change && stream.closed)
+          throw new Error("its database was dropped");
         this.#gotTo(change?._id ?? stream.resumeToken, change !== null);
         if (change && isRowOf(databases, change, outbox))
           this.#ahead.push(change, change.fullDocument.body.length);
@@ -179,7 +183,9 @@ export class LivePath {
   }
 
   #watch(): ChangeStream<OutboxRow, Insert> {
-    return this.#options.client.watch<OutboxRow, Insert>(this.#pipeline, {
+    const { client } = this.#options;
+    const source = this.#onlyDatabase ? client.db(this.#onlyDatabase) : client;
+    return source.watch<OutboxRow, Insert>(this.#pipeline, {
       batchSize: 1_000,
       maxAwaitTimeMS: 1_000,
       ...this.#from,
@@ -187,6 +193,11 @@ export class LivePath {
   }
 
   async #afterError(error: unknown): Promise<void> {
+    const [first, ...others] = new Set(this.#options.databases);
+    if (isUnauthorized(error) && others.length === 0 && this.#onlyDatabase !== first) {
+      this.#onlyDatabase = first;
+      return;
+    }
     const verdict = this.#place.failed(error, this.#readToken);
     this.#tell(error, verdict);
     if (verdict === "lost") {
@@ -210,8 +221,11 @@ export class LivePath {
       verdict === "lost"
         ? "it can't continue there, so it restarts at the present, and the sweep publishes the gap"
         : "reopening it";
+    const remedy = isUnauthorized(error)
+      ? " Remedy: allow its user find and changeStream on all databases, or give the relay and all services one database."
+      : "";
     this.#options.logger.warn(
-      `Relay: change stream ended (${messageOfError(error)}), ${this.#place.failures} failures without progress; ${then}.`,
+      `Relay: change stream ended (${messageOfError(error)}), ${this.#place.failures} failures without progress; ${then}.${remedy}`,
     );
   }
 

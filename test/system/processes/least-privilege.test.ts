@@ -1,9 +1,5 @@
 /** The product with the users of `deploy/users.mjs`, on a mongod that enforces their permissions. */
 import { execFile } from "node:child_process";
-import { randomBytes } from "node:crypto";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
@@ -14,54 +10,10 @@ import { allServices } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { createVhost, management, testServers } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { mongoFolder, spawnMongod, startMongod } from "../../../scripts/lib/mongod.ts";
-import { findMongod } from "../../../scripts/lib/mongod-binary.ts";
-import { randomPort } from "../../../scripts/lib/ports.ts";
-import { pidOf, stopProcess } from "../../../scripts/lib/processes.ts";
-import { type Defer, deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
+import { guardedMongod, PASSWORD } from "../../support/fixtures/guarded-mongod.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 
-const PASSWORD = "least-secret";
 const DAY_S = 24 * 3600;
-
-/** A replica set with the administrator `root`, which is created before logins are required. */
-async function guardedMongod(defer: Defer) {
-  const dataDir = mkdtempSync(join(tmpdir(), "residents-privileges-"));
-  defer(() => rmSync(dataDir, { recursive: true }));
-  const binDir = join(ROOT, ".data", "bin");
-  const open = await startMongod({
-    dataDir,
-    binDir,
-    port: await randomPort(),
-    forTests: true,
-  });
-  const client = new MongoClient(open.url);
-  await client
-    .db("admin")
-    .command({ createUser: "root", pwd: PASSWORD, roles: ["root"] })
-    .finally(() => client.close())
-    .finally(() => open.stop());
-  const key = join(dataDir, "key");
-  writeFileSync(key, randomBytes(48).toString("base64"), { mode: 0o600 });
-  const log = join(dataDir, "guarded.log");
-  const child = spawnMongod({
-    binary: await findMongod(binDir),
-    dbPath: mongoFolder(dataDir),
-    port: Number(new URL(open.url).port),
-    log,
-    cacheGb: 0.5,
-    forTests: true,
-    extra: ["--keyFile", key],
-  });
-  defer(() => stopProcess(pidOf(child), 0, "SIGKILL"));
-  return {
-    urlOf: (user: string) =>
-      `${open.url.replace("//", `//${user}:${PASSWORD}@`)}&authSource=admin`,
-    refusals: () =>
-      readFileSync(log, "utf8")
-        .split("\n")
-        .filter((line) => line.includes("not authorized")),
-  };
-}
 
 const { world, mongo, settingsOf } = await setUp(async (defer) => {
   const mongo = await guardedMongod(defer);

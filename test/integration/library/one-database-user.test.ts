@@ -1,0 +1,63 @@
+/** A user as managed hosts give it: `readWrite` on one database, and nothing else. */
+import { expect, it } from "@jest/globals";
+import { MongoClient } from "mongodb";
+import { consumerMixin, outboxMixin } from "#backbone";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { guardedMongod, PASSWORD } from "../../support/fixtures/guarded-mongod.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const defer = deferPerTest();
+
+it("gets its events through the change stream, and may change the retention", async () => {
+  const { urlOf } = await guardedMongod(defer);
+  const root = new MongoClient(urlOf("root"));
+  defer(() => root.close());
+  await root.db("admin").command({
+    createUser: "shop",
+    pwd: PASSWORD,
+    roles: [{ role: "readWrite", db: "shop" }],
+  });
+  const ground = await libraryGround(defer);
+  const db = root.db("shop");
+  const services = [
+    ...["orders", "stock", "prices"].map((name) => ({ name, mixins: [outboxMixin()] })),
+    {
+      name: "shipping",
+      mixins: [consumerMixin()],
+      consumes: { "order.placed": (_, tx) => tx.collection("shipments").insertOne({}) },
+    },
+  ];
+  let placed = 0;
+  for (const inboxDays of [30, 60]) {
+    const broker = await ground.start(services, {
+      mongoUrl: urlOf("shop"),
+      database: () => "shop",
+      retention: { inboxDays },
+      relayOptions: { sweepMs: 600_000 },
+    });
+    // The sweep at the start can publish only the first one.
+    for (const _ of [1, 2, 3]) {
+      await broker
+        .getLocalService("orders")
+        .transaction(null, async (tx) => tx.publish("order.placed", {}));
+      placed += 1;
+      await waitFor(
+        async () => (await db.collection("shipments").countDocuments()) === placed,
+        { message: "the shipment" },
+      );
+    }
+    const streams = await root
+      .db("admin")
+      .aggregate([
+        { $currentOp: { allUsers: true, idleCursors: true } },
+        { $match: { ns: /^shop\./, "cursor.tailable": true } },
+      ])
+      .toArray();
+    expect(streams).not.toEqual([]);
+    expect(await db.collection("inbox").indexes()).toContainEqual(
+      expect.objectContaining({ expireAfterSeconds: inboxDays * 86_400 }),
+    );
+    await broker.stop();
+  }
+});
