@@ -7,18 +7,23 @@ import MongoDbAdapter from "moleculer-db-adapter-mongo";
 import {
   type ClientSession,
   type Collection,
+  type Db,
   type Document,
   type Filter,
+  type MongoClient,
   ObjectId,
   type Sort,
 } from "mongodb";
-import { SetupError } from "../errors/setup-error.ts";
-import type { Tx } from "../outbox/transaction.ts";
 import { nameOf } from "../schema/checked-action.ts";
 import { backboneOf } from "../service/member.ts";
-import { transaction } from "../service/outbox-mixin.ts";
 import { scopeOf } from "../service/scope.ts";
 import { partOf } from "../values/part-of.ts";
+import {
+  changeEntities,
+  changeEntity,
+  type DbService,
+  pickChanged,
+} from "./entity-events.ts";
 
 /** What moleculer-db passes to `find` and `count`. */
 interface Search {
@@ -27,12 +32,6 @@ interface Search {
   sort?: string | string[];
   offset?: number;
   limit?: number | null;
-}
-
-/** The methods that moleculer-db gives a service. */
-interface DbService extends Service {
-  transformDocuments(ctx: unknown, params: object, doc: Document): Promise<Document>;
-  clearCache(): Promise<void>;
 }
 
 /** What the official adapter does the same way for driver 7. Its own types describe driver 3. */
@@ -44,7 +43,8 @@ interface Official {
 }
 const Official = MongoDbAdapter as unknown as new (uri: string) => Official;
 
-type Change = "created" | "updated" | "removed";
+/** As with the official adapter, setting a field to `undefined` makes it null. */
+const UPDATE = { ignoreUndefined: false } as const;
 
 /**
  * Inside `this.transaction` or a handler of `consumes` it joins that transaction.
@@ -53,6 +53,8 @@ type Change = "created" | "updated" | "removed";
 export class OutboxAdapter extends Official {
   /** Tells the mixins that it needs the running call and transaction. */
   readonly writesEvents = true;
+  declare client: MongoClient;
+  declare db: Db;
 
   constructor() {
     super("");
@@ -61,7 +63,10 @@ export class OutboxAdapter extends Official {
   override init(broker: ServiceBroker, service: Service): void {
     super.init(broker, service);
     const name = String(partOf(service.schema, "collection"));
-    this.collection = backboneOf(service).database(nameOf(service)).collection(name);
+    const { client, database } = backboneOf(service);
+    this.client = client;
+    this.db = database(nameOf(service));
+    this.collection = this.db.collection(name);
   }
 
   /** The backbone connects before any service starts, and disconnects after the last one has stopped. */
@@ -104,43 +109,46 @@ export class OutboxAdapter extends Official {
     return (await this.insertMany([entity]))[0];
   }
   insertMany(entities: readonly Document[]): Promise<Document[]> {
-    return changing(this, "created", async (session) => {
+    return changeEntities(this.service, "created", async (session) => {
       const docs = entities.map((entity) => ({ ...entity }));
       if (docs.length > 0) await this.collection.insertMany(docs, { session });
       return docs;
     });
   }
-  async updateById(id: unknown, update: Document): Promise<Document | null> {
-    const [doc = null] = await changing(this, "updated", async (session) => {
-      const options = { session, returnDocument: "after" } as const;
-      return [
-        (await this.collection.findOneAndUpdate(byId(this, id), update, options)) ?? [],
-      ].flat();
-    });
-    return doc;
-  }
-  async removeById(id: unknown): Promise<Document | null> {
-    const [doc = null] = await changing(this, "removed", async (session) =>
-      [
-        (await this.collection.findOneAndDelete(byId(this, id), { session })) ?? [],
-      ].flat(),
+  updateById(id: unknown, update: Document): Promise<Document | null> {
+    return changeEntity(this.service, "updated", id, (session) =>
+      this.collection.findOneAndUpdate(byId(this, id), update, {
+        ...UPDATE,
+        session,
+        returnDocument: "after",
+      }),
     );
-    return doc;
   }
-  /** One event for each entity that matches. */
+  removeById(id: unknown): Promise<Document | null> {
+    return changeEntity(this.service, "removed", id, (session) =>
+      this.collection.findOneAndDelete(byId(this, id), { session }),
+    );
+  }
+  /** One event for each entity that has changed. */
   async updateMany(query: Document, update: Document): Promise<number> {
-    const docs = await changing(this, "updated", async (session) => {
-      const found = {
-        _id: { $in: await this.collection.distinct("_id", query, { session }) },
-      };
-      await this.collection.updateMany(found, update, { session });
-      return this.collection.find(found, { session }).toArray();
+    const docs = await changeEntities(this.service, "updated", async (session) => {
+      const before = await this.collection.find(query, { session }).toArray();
+      const found = { _id: { $in: before.map(({ _id }) => _id) } };
+      // The positional `$` needs the query.
+      await this.collection.updateMany({ $and: [query, found] }, update, {
+        ...UPDATE,
+        session,
+      });
+      return pickChanged(
+        before,
+        await this.collection.find(found, { session }).toArray(),
+      );
     });
     return docs.length;
   }
   /** One event for each entity. */
   async removeMany(query: Document): Promise<number> {
-    const docs = await changing(this, "removed", async (session) => {
+    const docs = await changeEntities(this.service, "removed", async (session) => {
       const found = await this.collection.find(query, { session }).toArray();
       await this.collection.deleteMany(
         { _id: { $in: found.map(({ _id }) => _id) } },
@@ -166,53 +174,4 @@ const filterOf = ({ query = {}, search }: Search): Filter<Document> =>
 function sessionOf({ service }: OutboxAdapter): { session?: ClientSession } {
   const { tx } = scopeOf(service);
   return tx ? { session: tx.session } : {};
-}
-
-/** Makes a change and publishes each changed entity, as the service's `fields` and `excludeFields` show it. */
-async function changing(
-  { service }: OutboxAdapter,
-  change: Change,
-  write: (session: ClientSession) => Promise<Document[]>,
-): Promise<Document[]> {
-  if (typeof partOf(service, "transaction") !== "function")
-    throw new SetupError(
-      `${service.name} has the OutboxAdapter, but no outbox`,
-      "add outboxMixin() to its mixins",
-    );
-  const { ctx, tx: running } = scopeOf(service);
-  const eventType = `${partOf(service.schema, "entity") ?? nameOf(service)}.${change}`;
-  let docs: Document[] = [];
-  const work = async (tx: Tx): Promise<Document | Document[] | undefined> => {
-    docs = await write(tx.session);
-    const shown: Document[] = [];
-    for (const doc of docs) {
-      const entity = await service.transformDocuments(ctx, {}, doc);
-      // As consumers will read it, which is also what a contract describes.
-      const payload: unknown = JSON.parse(JSON.stringify(entity));
-      tx.publish(eventType as never, payload as never, { aggregateId: String(doc._id) });
-      shown.push(entity);
-    }
-    // An idempotency key stores this, so it must not contain hidden fields.
-    return shown.length > 1 ? shown : shown[0];
-  };
-  if (running) {
-    await work(running);
-    // moleculer-db clears its cache before this commit, and a read in between would fill it with the old state.
-    running.afterCommit(() => void service.clearCache().catch(() => {}));
-  } else
-    await transaction(
-      service,
-      ctx,
-      async (tx) => (await work(tx)) ?? nothingChanged(),
-    ).catch(unlessUnchanged);
-  return docs;
-}
-
-/** Rolls back, so that an idempotency key is not used up by a call that moleculer-db then refuses as not found. */
-class Unchanged extends Error {}
-function nothingChanged(): never {
-  throw new Unchanged();
-}
-function unlessUnchanged(error: unknown): void {
-  if (!(error instanceof Unchanged)) throw error;
 }

@@ -16,6 +16,7 @@ import {
 } from "mongodb";
 import { TransactionEndedError } from "../errors/errors.ts";
 import { BookkeepingError, concernsAll, isDuplicateKey } from "../errors/failure.ts";
+import { inTime } from "../time/in-time.ts";
 import { isTransient } from "./commit.ts";
 import { Operation } from "./operation.ts";
 import { sendWrites, type Write, type WritesOf } from "./send-writes.ts";
@@ -60,6 +61,8 @@ export class TransactionAttempt {
   /** By namespace. Only the order within a collection can matter. */
   readonly #collected = new Map<string, WritesOf>();
   readonly #pending = new Set<Operation<unknown>>();
+  readonly #tracked = new Set<Promise<unknown>>();
+  readonly #rollbackHooks: (() => void)[] = [];
   #queue: Promise<void> = Promise.resolve();
   #failure: Failure | undefined;
   #hasEnded = false;
@@ -188,6 +191,40 @@ export class TransactionAttempt {
     return operation;
   }
 
+  /** Notes work of a data layer that leads to operations. If the function returns before it ends, nothing is committed. */
+  track<T>(work: Promise<T>): Promise<T> {
+    if (this.#isCommitting) return work;
+    const operation = new Operation<T>((resolve) => resolve(work));
+    operation.markHandled();
+    const ended: Promise<unknown> = work
+      .catch(async (error: unknown) => {
+        // An `await` takes a moment to subscribe.
+        if (!operation.isAwaited) await Promise.resolve();
+        if (!operation.isAwaited) this.#failure ??= { error, wasTold: false };
+      })
+      .then(() => this.#tracked.delete(ended));
+    this.#tracked.add(ended);
+    return operation;
+  }
+
+  /** For a data layer that remembers what it has written. The last hook runs first. */
+  onRollback(hook: () => void): void {
+    this.#rollbackHooks.push(hook);
+  }
+
+  async runRollbackHooks(): Promise<void> {
+    await this.#waitForTracked();
+    for (const hook of this.#rollbackHooks.toReversed()) hook();
+  }
+
+  async #waitForTracked(): Promise<void> {
+    const deadline = performance.now() + STRAY_MS;
+    while (this.#tracked.size > 0 && performance.now() < deadline) {
+      await inTime(STRAY_MS, Promise.all(this.#tracked), Error).catch(() => {});
+      await settlePromises();
+    }
+  }
+
   /** Sends the collected writes. @throws the attempt's first failure */
   async send(): Promise<void> {
     this.#flush();
@@ -201,11 +238,16 @@ export class TransactionAttempt {
    */
   async end(): Promise<void> {
     await settlePromises();
-    if ([...this.#pending].some(({ isAwaited }) => isAwaited)) {
+    if (this.#tracked.size > 0 || [...this.#pending].some(({ isAwaited }) => isAwaited)) {
       // Nobody would catch an error in that code, which ends the process. So it may finish before the rollback.
       const deadline = performance.now() + STRAY_MS;
-      while (this.#pending.size > 0 && performance.now() < deadline)
+      while (
+        this.#pending.size + this.#tracked.size > 0 &&
+        performance.now() < deadline
+      ) {
         await this.#queue.then(settlePromises);
+        if (this.#tracked.size > 0) await this.#waitForTracked();
+      }
       this.abort(new TransactionEndedError());
     }
     this.#hasEnded = true;

@@ -22,7 +22,7 @@ const UPDATE = [keepConditions, keepPulls, keepFilters];
 const REPLACE = [keepConditions, identity, identity];
 
 /** The arguments of each method. The last one is its options. */
-const METHODS: Record<string, readonly Prepare[]> = {
+export const METHODS: Record<string, readonly Prepare[]> = {
   aggregate: [keepMatches, identity],
   bulkWrite: [keepBulkFilters, identity],
   count: BY_FILTER,

@@ -8,6 +8,7 @@ import { CommitUnknownError } from "../errors/errors.ts";
 import { isWriteConflict } from "../errors/failure.ts";
 import { type CrashPoint, crashPoint } from "../process/crash-point.ts";
 import { abortable } from "../time/abortable.ts";
+import { enterAmbient } from "./ambient.ts";
 import { DeferralFailed, TransactionAttempt } from "./attempt.ts";
 import { TRANSACTION } from "./client.ts";
 import { commit, isTransient } from "./commit.ts";
@@ -51,7 +52,9 @@ export async function withTransaction<R>(
     if (seen) session.advanceOperationTime(seen);
     try {
       const attempt = new TransactionAttempt(client, session, mayDefer);
-      return await runAttempt(attempt, session, work, options);
+      const run = () =>
+        enterAmbient({ client, session, attempt }, () => work(session, attempt));
+      return await runAttempt(attempt, session, run, options);
     } catch (error) {
       if (error instanceof DeferralFailed && mayDefer) {
         mayDefer = false;
@@ -78,12 +81,12 @@ async function prepareRetry(
 async function runAttempt<R>(
   attempt: TransactionAttempt,
   session: ClientSession,
-  work: Work<R>,
+  work: () => Promise<R>,
   { signal, blindCommits, beforeCommit }: RunOptions,
 ): Promise<R> {
   session.startTransaction(TRANSACTION);
   try {
-    const working = work(session, attempt).catch(async (error: unknown) => {
+    const working = work().catch(async (error: unknown) => {
       await attempt.sendDeferred();
       throw error;
     });
@@ -103,7 +106,10 @@ async function runAttempt<R>(
     const error = attempt.abort(thrown);
     // An abort must not overtake the command that begins the transaction.
     const released = attempt.idle.then(() => session.endSession()).catch(() => {});
-    if (!signal?.aborted && !(error instanceof CommitUnknownError)) await released;
+    if (!signal?.aborted && !(error instanceof CommitUnknownError)) {
+      await released;
+      await attempt.runRollbackHooks();
+    }
     throw error;
   }
 }

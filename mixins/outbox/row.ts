@@ -23,6 +23,8 @@ export interface OutboxRow extends Sendable {
   waits?: Date;
   /** There was no queue for it at the last attempt. The sweep tries again. */
   unroutable?: { since: Date; lastTriedAt: Date; count: number };
+  /** See `FactOptions`. */
+  optional?: true;
   /** A queue did not take it at the last attempt; other queues may have it. The sweep tries again. */
   refused?: { routingKey: string; lastTriedAt: Date; count: number };
   /** It can't be published; shown to operators. */
@@ -82,6 +84,8 @@ export interface FactOptions {
   timestamp?: Date;
   /** For events without a contract. Default: `v1`. */
   version?: Version;
+  /** It may have no consumer: once no queue has been bound for its type for an hour, it counts as published. */
+  optional?: boolean;
 }
 
 export interface Fact {
@@ -165,6 +169,7 @@ export function outboxRow(
     body,
     meta,
     arrived: ON_ARRIVAL,
+    ...(options.optional && { optional: true }),
   };
   return person === undefined ? row : { ...row, person };
 }

@@ -9,6 +9,7 @@ import type { EventMeta } from "../amqp/envelope.ts";
 import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { messageOfError } from "../errors/failure.ts";
+import { leaveAmbient } from "../mongo/ambient.ts";
 import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
@@ -173,7 +174,7 @@ export function openTx<O extends string>(
 /** A failing hook must not look like a failed transaction, which would be repeated although it was committed. */
 async function runHook(hook: () => unknown): Promise<void> {
   try {
-    await hook();
+    await leaveAmbient(hook);
   } catch (error) {
     process.emitWarning(`A hook after a commit has failed: ${messageOfError(error)}`);
   }

@@ -24,6 +24,7 @@ import { type Command, Pipeline } from "./pipeline.ts";
 import { Recovery } from "./recovery.ts";
 import { isRefusedTooLong, Refusals } from "./refusals.ts";
 import { SweepRun } from "./sweep-run.ts";
+import { UnheardTypes } from "./unheard.ts";
 import { Horizon, Progress } from "./verified.ts";
 
 export interface TenureOptions {
@@ -85,6 +86,7 @@ export class Tenure {
   readonly #probes = new Map<string, Deferred<Outcome>>();
   readonly #fences = new Fences(() => this.#live.stalledMs);
   readonly #backlog: BacklogMonitor;
+  readonly #unheard: UnheardTypes;
   readonly #refusals = new Refusals();
   readonly #tellingRefusals = new Seldom();
   /** Waiting until more rows are marked. */
@@ -105,6 +107,7 @@ export class Tenure {
     const { backbone, logger, lease, databases, token } = options;
     const { client, connection, settings } = backbone;
     this.#options = options;
+    this.#unheard = new UnheardTypes(backbone.clock, logger);
     this.#publisher = new ConfirmedPublisher({
       connection,
       logger,
@@ -311,15 +314,18 @@ export class Tenure {
 
   #publish(database: string, row: OutboxRow): void {
     // Keeps only these fields, because thousands of rows may be in progress, and the message already contains the body.
-    const { _id: id, eventType, eventId, arrived, waits } = row;
+    const { _id: id, eventType, eventId, arrived, waits, optional, unroutable } = row;
     const marked = { _id: id, arrived, ...(waits && { waits }) };
     const { settings } = this.#options.backbone;
-    const mayGoUnheard = settings.relay.unrouted === "drop" && !row.target;
+    const dropsAll = settings.relay.unrouted === "drop" && !row.target;
     const onSettled = (answer: Outcome): void => {
+      const mayGoUnheard =
+        dropsAll ||
+        (optional && this.#unheard.mayDrop(eventType, answer, unroutable?.since));
       const outcome: Outcome =
         mayGoUnheard && answer.kind === "unroutable" ? { kind: "routed" } : answer;
       crashPoint("relay.after-confirm");
-      this.#count({ eventType, eventId }, outcome);
+      this.#count({ eventType, eventId }, outcome, optional);
       // Before the mark is written: a database that refuses marks would otherwise delay the sweep of all databases.
       this.#probes.get(id)?.resolve(outcome);
       this.#probes.delete(id);
@@ -354,13 +360,15 @@ export class Tenure {
   #count(
     { eventType, eventId }: Pick<OutboxRow, "eventType" | "eventId">,
     outcome: Outcome,
+    isOptional = false,
   ): void {
     this.#backlog.progressed();
     if (outcome.kind === "refused") return;
     if (outcome.kind === "routed") this.#counts.published++;
     else if (outcome.kind === "unroutable") this.#counts.returned++;
     else this.#counts.failed++;
-    if (outcome.kind === "routed") return;
+    if (outcome.kind === "routed" || (isOptional && outcome.kind === "unroutable"))
+      return;
     const reason = outcome.kind === "failed" ? ` (${outcome.reason})` : "";
     this.#options.logger.warn(
       `Relay: ${eventType} ${eventId} is ${outcome.kind}${reason}.`,

@@ -155,12 +155,12 @@ async function runAction(
   const { db } = keyed;
   /** Set while a transaction runs, and for good if it has committed. */
   let committed: Promise<Progress | undefined> | undefined;
-  const inTransaction: Store<string>["inTransaction"] = async (work) => {
+  const inTransaction: Store<string>["inTransaction"] = async (work, options) => {
     if (committed)
       throw new Error(
         `${ctx.action?.name} was called with an idempotency key, so all its writes must be in one transaction.`,
       );
-    const result = keyed.inTransaction(work);
+    const result = keyed.inTransaction(work, options);
     committed = result.then(
       (value) => new Progress(db, id, serializeAnswer(value)),
       () => (committed = undefined),

@@ -14,6 +14,7 @@ import type { BackboneOptions } from "../options.ts";
 import { middlewareOf, serviceOf } from "../process/moleculer.ts";
 import { settingsOf } from "../settings.ts";
 import { partOf } from "../values/part-of.ts";
+import { checkClient, checkMongoose } from "./data-layers.ts";
 import { enterInstallation } from "./enter-installation.ts";
 import { withIdempotency } from "./idempotency-mixin.ts";
 import { scopeKeys } from "./key-scope.ts";
@@ -44,6 +45,8 @@ export function backbone(options: BackboneOptions): Middleware {
     },
     async starting(broker: ServiceBroker) {
       try {
+        if (options.mongoClient) checkClient(broker, options.mongoClient);
+        checkMongoose(broker);
         await connect(broker, beginStart(broker));
       } catch (error) {
         // Open sockets would keep a process alive whose start has failed.

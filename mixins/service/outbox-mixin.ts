@@ -3,17 +3,18 @@ import type { Context, Service, ServiceSchema } from "moleculer";
 import { SetupError } from "../errors/setup-error.ts";
 import { recordDatabase } from "../installation/databases.ts";
 import { registerKinds } from "../outbox/job-kinds.ts";
+import type { GroupOptions } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { mixinOf } from "../process/moleculer.ts";
 import { nameOf } from "../schema/checked-action.ts";
-import { partOf } from "../values/part-of.ts";
+import { checkDataLayer } from "./data-layers.ts";
 import { checkCollections } from "./enter-installation.ts";
 import { storeOf } from "./idempotency-mixin.ts";
 import { ensureBackboneIndexes } from "./indexes.ts";
 import { backboneOf } from "./member.ts";
 import { outboxActions } from "./operator-actions.ts";
 import { sampleService } from "./samples.ts";
-import { inScope, needsScope } from "./scope.ts";
+import { inScope } from "./scope.ts";
 import { startStep } from "./start-step.ts";
 
 export interface OutboxOptions {
@@ -95,13 +96,15 @@ export async function transaction<R>(
   service: Service,
   ctx: Context | null | undefined,
   work: (tx: Tx) => Promise<R>,
+  options?: GroupOptions,
 ): Promise<R> {
   if (typeof work !== "function")
     throw new TypeError(
       `${service.name}: call this.transaction(ctx, async (tx) => …), with null as ctx outside of calls.`,
     );
-  return storeOf(service, ctx).inTransaction((tx) =>
-    inScope({ service, ctx, tx }, () => work(tx)),
+  return storeOf(service, ctx).inTransaction(
+    (tx) => inScope({ service, ctx, tx }, () => work(tx)),
+    options,
   );
 }
 
@@ -112,10 +115,5 @@ function checkService(service: Service): void {
       `${service.name} can't name a database and a queue`,
       'name the service with at most 48 letters, digits, _ and -, and not "relay"',
     );
-  const canWrite = typeof partOf(service, "_create") === "function";
-  if (canWrite && !needsScope(service))
-    throw new SetupError(
-      `With its adapter, moleculer-db would change the entities of ${service.name} without events`,
-      'set adapter: new OutboxAdapter(), from "@residents/backbone/db"',
-    );
+  if (!created.has(service)) checkDataLayer(service);
 }

@@ -16,7 +16,7 @@ import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { ROOT } from "../../proof/world/root.ts";
-import { createVhost } from "../../proof/world/servers.ts";
+import { createVhost, testServers } from "../../proof/world/servers.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { buildLibrary } from "../../scripts/lib/build-library.ts";
 import { startMongod } from "../../scripts/lib/mongod.ts";
@@ -41,12 +41,18 @@ const systemPath = (process.env.PATH ?? "")
 const SET_UPS = [
   {
     name: "oldest",
-    peers: ["moleculer@0.14", "moleculer-repl@0.7", "mongodb@7.0", "amqplib@0.10"],
+    peers: [
+      "moleculer@0.14",
+      "moleculer-repl@0.7",
+      "mongodb@7.0",
+      "amqplib@0.10",
+      "mongoose@8",
+    ],
     PATH: systemPath,
   },
   {
     name: "newest",
-    peers: ["moleculer", "moleculer-repl", "mongodb", "amqplib"],
+    peers: ["moleculer", "moleculer-repl", "mongodb", "amqplib", "mongoose@9"],
     PATH: `${dirname(process.execPath)}:${systemPath}`,
   },
 ];
@@ -199,6 +205,26 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
         },
       } });`;
     expect(check("typed", { "a.mts": typed })).toBe("");
+    const adopted = `${exampleWith("backbone/service-types")}
+      import { Service, ServiceBroker } from "moleculer";
+      import mongoose from "mongoose";
+      import { mongooseTransactions } from "@residents/backbone/mongoose";
+      class Orders extends Service {
+        constructor(broker: ServiceBroker) {
+          super(broker);
+          this.parseServiceSchema({ name: "orders", mixins: [consumerMixin()], consumes: {
+            // @ts-expect-error: tx has a type
+            "a.b": (event, tx) => tx.publis(event.eventId),
+          } });
+        }
+        place(ctx: Context): Promise<string> {
+          return this.transaction(ctx, async (tx) => tx.publish("a.b", {}));
+        }
+      }
+      const broker = new ServiceBroker({ middlewares: [mongooseTransactions(mongoose)] });
+      broker.createService(shipping);
+      new Orders(broker);`;
+    expect(check("adopted", { "a.mts": adopted, "b.cts": adopted })).toBe("");
   });
 
   const withTransporter = program.replace(
@@ -232,6 +258,18 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
         eventType: "product.created",
       }),
     ).toBe(1);
+  });
+
+  it("keeps its guarantees for Mongoose models, alone and under moleculer-db", async () => {
+    cpSync(join(ROOT, "test/support/mongoose-program.mjs"), join(folder, "models.mjs"));
+    const started = (await emptyServers(app))(["--test-reporter=tap", "models.mjs"], {
+      OTHER_MONGO_URL: testServers().mongoUrl,
+    });
+    await started.until(() => started.output().includes("# fail"));
+    expect([await started.ended, started.output()]).toEqual([
+      0,
+      expect.stringMatching(/# pass [1-9]\d+\n# fail 0/),
+    ]);
   });
 
   it("is watched from the REPL of a node without the backbone", async () => {

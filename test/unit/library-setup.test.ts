@@ -1,6 +1,6 @@
 /** Mistakes in setting the library up end the start with the reason and the remedy. */
 import { readFileSync } from "node:fs";
-import { expect, it } from "@jest/globals";
+import { expect, it, jest } from "@jest/globals";
 import { ServiceBroker } from "moleculer";
 import DbService from "moleculer-db";
 import { backbone, consumerMixin, idempotencyMixin, outboxMixin } from "#backbone";
@@ -101,4 +101,18 @@ it("the README describes every option", () => {
   const table = readme.split("## `backbone(options)`")[1].split("\n## ")[0];
   const described = [...table.matchAll(/^\| `(\w+)`/gm)].map(([, name]) => name);
   expect(() => backbone({ unknown: 1 })).toThrow(`there are ${described.join(", ")}.`);
+});
+
+it("a service with the methods of @moleculer/database gets one warning with the remedy", () => {
+  const broker = brokerWith(backbone(urls));
+  const warn = jest.fn();
+  jest.spyOn(broker, "getLogger").mockReturnValue({ ...broker.logger, warn });
+  broker.createService({
+    name: "posts",
+    mixins: [outboxMixin(), outboxMixin()],
+    methods: { createEntity: handle, getAdapter: handle },
+  });
+  expect(warn.mock.calls).toEqual([
+    [expect.stringMatching(/survive a rollback.*Remedy/)],
+  ]);
 });

@@ -6,7 +6,9 @@ import { defineContract, event } from "#backbone/contracts";
 import { OutboxAdapter } from "#backbone/db";
 import { isolate } from "#backbone/testing";
 import { testServers } from "../../../proof/world/servers.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
 
 const defer = deferPerTest();
 
@@ -47,7 +49,8 @@ async function products(options = {}) {
   defer(service.stop);
   const events = async () =>
     (await service.published()).map(({ eventType, payload }) => [eventType, payload]);
-  return { ...service, events, count: () => service.call("products.count") };
+  const { adapter } = service.broker.getLocalService("products");
+  return { ...service, adapter, events, count: () => service.call("products.count") };
 }
 
 it("create, update and remove publish the entity as its fields show it", async () => {
@@ -133,4 +136,72 @@ it("a create with an idempotency key happens once, and its stored answer has no 
   expect(await create()).toEqual(await create());
   expect(await count()).toBe(1);
   expect((await db.collection("idempotency").findOne()).answer).not.toContain("cost");
+});
+
+it("simultaneous changes of one entity all succeed, each with its event", async () => {
+  const { adapter, events } = await products();
+  const { _id } = await adapter.insert({ price: 0 });
+  await Promise.all(
+    Array.from({ length: 300 }, () => adapter.updateById(_id, { $inc: { price: 1 } })),
+  );
+  expect((await events()).map(([, { price }]) => price)).toEqual([...Array(301).keys()]);
+});
+
+it("the event of a large entity names the fields that it leaves out", async () => {
+  const { call, events, count } = await products();
+  const { _id } = await call("products.create", { name: "é".repeat(140_000), price: 5 });
+  await call("products.remove", { id: _id });
+  const payload = { _id, price: 5, _omitted: ["name"] };
+  expect(await events()).toEqual([
+    ["product.created", payload],
+    ["product.removed", payload],
+  ]);
+  expect(await count()).toBe(0);
+});
+
+it("updates mean what they mean with the official adapter", async () => {
+  const { adapter, events } = await products();
+  await adapter.db.collection("products").insertMany([
+    { _id: "a", sizes: [1, 2], price: 5 },
+    { _id: "b", price: 6 },
+  ]);
+  expect(await adapter.updateMany({ sizes: 2 }, { $set: { "sizes.$": 3 } })).toBe(1);
+  expect(await adapter.updateMany({}, { $set: { price: 5 } })).toBe(1);
+  expect(await adapter.updateById("a", { $set: { price: undefined } })).toEqual({
+    _id: "a",
+    sizes: [1, 3],
+    price: null,
+  });
+  expect((await events()).map(([, { _id }]) => _id)).toEqual(["a", "b", "a"]);
+});
+
+it("entity events wait an hour for their first consumer, and other events for ever", async () => {
+  const ground = await libraryGround(defer);
+  let aheadMs = 0;
+  const broker = await ground.start(
+    [
+      {
+        name: "notes",
+        mixins: [DbService, outboxMixin()],
+        adapter: new OutboxAdapter(),
+        collection: "notes",
+      },
+    ],
+    { clock: () => new Date(Date.now() + aheadMs) },
+  );
+  const listWaiting = async () =>
+    (await ground.all("notes", "outbox", { waits: { $exists: true } })).map(
+      ({ eventType }) => eventType,
+    );
+  await broker.call("notes.insert", { entities: [{}, {}] });
+  await broker
+    .getLocalService("notes")
+    .transaction(null, async (tx) => tx.publish("note.read", {}));
+  await ground.settled();
+  expect(await listWaiting()).toHaveLength(3);
+  aheadMs = 3_600_000;
+  await waitFor(async () => (await listWaiting()).length < 2, { message: "the sweep" });
+  await broker.call("notes.create", {});
+  await ground.settled();
+  expect(await listWaiting()).toEqual(["note.read"]);
 });

@@ -1,0 +1,38 @@
+/** Decides when optional events stop waiting for a queue. They wait at first, because their consumer may be about to start. */
+import type { Outcome } from "../amqp/publisher.ts";
+import type { Logger } from "../contracts/tools.ts";
+import type { Clock } from "../time/clock.ts";
+
+const PATIENCE_MS = 3_600_000;
+
+export class UnheardTypes {
+  readonly #clock: Clock;
+  readonly #logger: Logger;
+  /** By event type: since when no queue is bound for it, in milliseconds. */
+  readonly #since = new Map<string, number>();
+
+  constructor(clock: Clock, logger: Logger) {
+    this.#clock = clock;
+    this.#logger = logger;
+  }
+
+  /**
+   * Notes RabbitMQ's answer to an optional event.
+   * @param returnedAt when this event was first returned, which an earlier relay may have seen
+   */
+  mayDrop(eventType: string, answer: Outcome, returnedAt?: Date): boolean {
+    if (answer.kind !== "unroutable") {
+      this.#since.delete(eventType);
+      return false;
+    }
+    const now = this.#clock().getTime();
+    const known = this.#since.get(eventType);
+    if (known === undefined)
+      this.#logger.info(
+        `Relay: nobody consumes ${eventType}. After an hour without a consumer, such events count as published.`,
+      );
+    const since = Math.min(known ?? now, returnedAt?.getTime() ?? now);
+    this.#since.set(eventType, since);
+    return now - since >= PATIENCE_MS;
+  }
+}

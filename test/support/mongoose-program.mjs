@@ -1,0 +1,312 @@
+/** An application with Mongoose. The test of the packed library runs it beside each version, where jest is not installed. */
+import assert from "node:assert/strict";
+import { after, beforeEach, test } from "node:test";
+import { backbone, consumerMixin, jobsMixin, outboxMixin } from "@residents/backbone";
+import {
+  MongooseOutboxAdapter,
+  mongooseTransactions,
+} from "@residents/backbone/mongoose";
+import { settled } from "@residents/backbone/testing";
+import { ServiceBroker } from "moleculer";
+import DbService from "moleculer-db";
+import mongoose from "mongoose";
+
+const { MONGO_URL: mongoUrl, AMQP_URL: amqpUrl, OTHER_MONGO_URL } = process.env;
+const { Schema, Types } = mongoose;
+const Post = mongoose.model(
+  "Post",
+  new Schema({
+    title: { type: String, required: true, unique: true },
+    votes: { type: Number, default: 0 },
+    tags: [String],
+    price: Schema.Types.Decimal128,
+    image: Buffer,
+    labels: { type: Map, of: String },
+    lines: [{ count: Number }],
+    parent: { type: Schema.Types.ObjectId, ref: "Post" },
+    secret: { type: String, select: false },
+  }),
+);
+const dbName = "app_orders";
+const database = () => dbName;
+const broker = new ServiceBroker({
+  logLevel: "error",
+  middlewares: [
+    backbone({ mongoUrl, amqpUrl, database }),
+    mongooseTransactions(mongoose),
+  ],
+});
+const failedOnce = new Set();
+async function createAndFailOnce(title) {
+  await Post.create({ title: `${title} ${failedOnce.has(title) ? "kept" : "undone"}` });
+  if (failedOnce.has(title)) return;
+  failedOnce.add(title);
+  throw new Error("Once more.");
+}
+const blog = broker.createService({
+  name: "blog",
+  mixins: [
+    consumerMixin(),
+    jobsMixin({
+      kinds: [
+        {
+          kind: "write",
+          run: async () => () => createAndFailOnce("job"),
+          retryAfter: () => 0,
+        },
+      ],
+    }),
+  ],
+  actions: { write: ({ params }) => Post.create(params) },
+  consumes: { "draft.sent": () => createAndFailOnce("handler") },
+});
+const posts = broker.createService({
+  name: "posts",
+  mixins: [DbService, outboxMixin({ entity: "post" })],
+  adapter: new MongooseOutboxAdapter(mongoUrl, { dbName }),
+  model: Post,
+  settings: { fields: ["_id", "title", "votes"] },
+});
+await broker.start();
+await Post.init();
+after(() => broker.stop());
+beforeEach(() => Post.deleteMany().exec());
+
+const transact = (work) => blog.transaction(null, work);
+const assertTitles = async (...titles) =>
+  assert.deepEqual((await Post.distinct("title")).sort(), titles);
+const listEvents = async (eventType) =>
+  (await mongoose.connection.db.collection("outbox").find({ eventType }).toArray()).map(
+    ({ body }) => JSON.parse(body).payload,
+  );
+const failOnce = (data) =>
+  mongoose.connection.db.admin().command({
+    configureFailPoint: "failCommand",
+    mode: { times: 1 },
+    data: { appName: broker.nodeID, ...data },
+  });
+
+test("every way to write is committed or rolled back with its event", async () => {
+  const write = async (tx) => {
+    await Promise.all([
+      Post.create({ title: "a" }),
+      new Post({ title: "b" }).save({ session: tx.session }),
+      Post.insertMany([{ title: "c" }]),
+      Post.bulkWrite([{ insertOne: { document: { title: "d" } } }]),
+      Post.updateOne({ title: "e" }, { votes: 1 }, { upsert: true }),
+      Post.bulkSave([new Post({ title: "f" })]),
+    ]);
+    await (await Post.findOne({ title: "a" })).deleteOne();
+    tx.publish("all.written", {});
+  };
+  await assert.rejects(
+    transact((tx) => write(tx).then(() => assert.fail("Undo."))),
+    /Undo/,
+  );
+  await assertTitles();
+  await transact(write);
+  await assertTitles("b", "c", "d", "e", "f");
+  assert.equal((await listEvents("all.written")).length, 1);
+});
+
+test("reads see the transaction's writes, and return Mongoose's own types", async () => {
+  const [post, seen] = await transact(async (tx) => {
+    await tx.collection("posts").insertOne({ title: "a" });
+    const parent = await Post.findOne().orFail();
+    const post = await Post.create({
+      title: "b",
+      parent,
+      price: "1.10",
+      image: Buffer.from("x"),
+      labels: { k: "v" },
+      lines: [{ count: 1 }],
+    });
+    assert.equal((await Post.findById(post.id).populate("parent")).parent.title, "a");
+    const ids = [
+      ...(await Post.distinct("_id")),
+      ...(await Post.aggregate([{ $match: { parent: parent._id } }])).map(
+        ({ _id }) => _id,
+      ),
+    ];
+    for await (const { _id } of Post.find().lean().cursor({ batchSize: 1 }))
+      ids.push(_id);
+    assert.equal(ids.filter((id) => id instanceof Types.ObjectId).length, 5);
+    return [post, await Post.findById(post._id).lean()];
+  });
+  assert.deepEqual(seen, await Post.findById(post._id).lean());
+  assert.deepEqual(
+    [`${seen.price}`, `${seen.image}`, seen.labels],
+    ["1.10", "x", { k: "v" }],
+  );
+  await post.set({ title: "c" }).save();
+  await assertTitles("a", "c");
+});
+
+test("conflicts are tried again", async () => {
+  await Post.create({ title: "a" });
+  const vote = async () => {
+    const post = await Post.findOne();
+    post.votes += 1;
+    await post.save();
+  };
+  await Promise.all(Array.from({ length: 5 }, () => transact(vote)));
+  assert.equal((await Post.findOne()).votes, 5);
+});
+
+test("the next attempt saves documents from outside again", async () => {
+  const old = await Post.create({ title: "a", tags: ["x"], lines: [{ count: 1 }] });
+  old.tags.push("y");
+  old.lines[0].count = 2;
+  old.$inc("votes", 1);
+  await Post.updateOne({}, { $push: { tags: "other" }, votes: 10 });
+  const fresh = new Post({ title: "b" });
+  await failOnce({
+    failCommands: ["commitTransaction"],
+    errorCode: 112,
+    errorLabels: ["TransientTransactionError"],
+  });
+  let runs = 0;
+  await transact(() => Promise.all([old.save(), fresh.save(), runs++]));
+  const { tags, lines, votes } = await Post.findById(old.id).lean();
+  assert.deepEqual([runs, tags, lines[0].count, votes], [2, ["x", "other", "y"], 2, 11]);
+  await assertTitles("a", "b");
+});
+
+test("a commit without an answer does not run the function again", async () => {
+  await failOnce({ failCommands: ["commitTransaction"], closeConnection: true });
+  let runs = 0;
+  await transact(() => Post.create({ title: `run ${++runs}` }));
+  await assertTitles("run 1");
+});
+
+test("a caught duplicate key fails the transaction, and a caught validation does not", async () => {
+  const createBoth = (second) =>
+    transact(async () => {
+      await Post.create({ title: "a" });
+      await Post.create(second).catch(() => {});
+    });
+  await assert.rejects(createBoth({ title: "a" }), /even if the error is caught/);
+  await createBoth({});
+  await assertTitles("a");
+});
+
+test("nothing is written by code that the function has not awaited", async () => {
+  const ended = { name: "TransactionEndedError" };
+  await assert.rejects(
+    transact(async () => void Post.create({ title: "a" })),
+    ended,
+  );
+  await assert.rejects(
+    transact(async () => void Post.create({})),
+    { name: "ValidationError" },
+  );
+  await assert.rejects(
+    transact(async () =>
+      ["b", "c"].forEach(async (title) => {
+        await Post.create({ title });
+        await Post.updateOne({ title }, { votes: 1 });
+      }),
+    ),
+    ended,
+  );
+  let late;
+  const done = transact(async () => {
+    await Post.countDocuments();
+    late = done.then(() => Post.create({ title: "d" }));
+  });
+  await done;
+  await assert.rejects(late, ended);
+  await assertTitles();
+});
+
+test("a called action commits by itself", async () => {
+  await assert.rejects(
+    transact(() =>
+      broker.call("blog.write", { title: "a" }).then(() => assert.fail("Undo.")),
+    ),
+    /Undo/,
+  );
+  await assertTitles("a");
+});
+
+test("models join the transactions of handlers and jobs", async () => {
+  await transact(async (tx) => {
+    tx.publish("draft.sent", {});
+    await tx.schedule({ kind: "write", key: "1", data: {} });
+  });
+  while ((await Post.countDocuments()) < 2) await settled(broker);
+  await assertTitles("handler kept", "job kept");
+});
+
+test("a model of another MongoDB is refused", async (t) => {
+  const other = await mongoose
+    .createConnection(OTHER_MONGO_URL, { autoCreate: false })
+    .asPromise();
+  t.after(() => other.close());
+  const Note = other.model("Note", new Schema({}, { autoCreate: false }));
+  await assert.rejects(
+    transact(() => Note.findOne()),
+    /another MongoDB.*Remedy/,
+  );
+});
+
+test("moleculer-db changes entities together with their events", async () => {
+  const { _id } = await broker.call("posts.create", { title: "C++", secret: "s" });
+  await assert.rejects(
+    broker.call("posts.insert", { entities: [{ title: "x" }, {}] }),
+    /required/,
+  );
+  await broker.call("posts.insert", { entities: [{ title: "CC", tags: ["x", "y"] }] });
+  await broker.call("posts.update", { id: _id, votes: 1 });
+  await Promise.all(
+    Array.from({ length: 60 }, () =>
+      posts.adapter.updateById(_id, { $inc: { votes: 1 } }),
+    ),
+  );
+  assert.equal(await posts.adapter.updateMany({}, { secret: "s" }), 1);
+  assert.equal(await posts.adapter.updateMany({ tags: "y" }, { "tags.$": "z" }), 1);
+  const last = { _id, title: "C++", votes: 61 };
+  assert.deepEqual(
+    (await broker.call("posts.list", { search: "c+", searchFields: "title" })).rows,
+    [last],
+  );
+  assert.deepEqual(await broker.call("posts.find", { sort: "-title", offset: 1 }), [
+    last,
+  ]);
+  assert.deepEqual(await broker.call("posts.get", { id: [_id] }), [last]);
+  await broker.call("posts.remove", { id: _id });
+  await assert.rejects(broker.call("posts.remove", { id: _id }), { code: 404 });
+  assert.deepEqual(await listEvents("post.removed"), [last]);
+  assert.equal((await listEvents("post.created")).length, 2);
+  assert.equal((await listEvents("post.updated")).length, 63);
+  assert.equal(await posts.adapter.clear(), 1);
+});
+
+test("simultaneous transactions keep their entities apart", async () => {
+  const create = (title, at) =>
+    posts.transaction(null, async () => {
+      await posts._create(null, { title });
+      assert.equal(await posts._count(null, { query: { title } }), 1);
+      if (at % 2) throw new Error("Undo.");
+    });
+  await Promise.allSettled([..."abcdef"].map(create));
+  await assertTitles("a", "c", "e");
+});
+
+test("a node without the middleware is told the remedy", async (t) => {
+  const create = (options) =>
+    new ServiceBroker({
+      logger: false,
+      middlewares: [backbone({ amqpUrl: false, database, ...options })],
+    });
+  const plain = create({ mongoUrl });
+  t.after(() => plain.stop());
+  const warn = t.mock.method(plain.logger, "warn");
+  await plain.start();
+  assert.match(warn.mock.calls[0].arguments[0], /Remedy: add mongooseTransactions/);
+  if (mongoose.version.startsWith("8."))
+    await assert.rejects(
+      create({ mongoClient: mongoose.connection.getClient() }).start(),
+      /Remedy: give mongoUrl/,
+    );
+});
