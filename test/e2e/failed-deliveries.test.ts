@@ -43,7 +43,8 @@ const failure = (what: string): Promise<Body> =>
 const retry = ({ channel, id }: Body) =>
   ops.post(`/ops/failed-deliveries/${channel}/${id}/retry`);
 const refuseMails = (isRefusing: boolean): void => {
-  smtp.onMessage = () => (isRefusing ? { code: 554, text: "Spam." } : undefined);
+  smtp.onMessage = () =>
+    isRefusing ? { code: 552, text: "5.2.2 Mailbox full" } : undefined;
 };
 const report = () => {
   const ticket = { unitId, category: "other", title: newId(), description: "It drips." };
