@@ -1,5 +1,7 @@
-/** Checks the options that say how a handler fails, and lists the retry queues that they need. */
+/** Checks the options of a handler, and lists the retry queues that they need. */
+import { isAsyncFunction } from "node:util/types";
 import { SetupError } from "../errors/setup-error.ts";
+import { warnOfUnknownOptions } from "../process/warnings.ts";
 import type { EventHandler, Handlers } from "./handler.ts";
 import { selectWaitDelays } from "./policy.ts";
 import { HANDLER_TIMEOUT_MS } from "./time-limit.ts";
@@ -7,19 +9,40 @@ import { HANDLER_TIMEOUT_MS } from "./time-limit.ts";
 /** An ordered service holds a waiting message, which RabbitMQ takes back after 30 minutes. */
 const MAX_HELD_S = 900;
 
+const OPTIONS: readonly (keyof EventHandler)[] = [
+  "handle",
+  "handleAll",
+  "when",
+  "batch",
+  "lingerMs",
+  "interactive",
+  "foreign",
+  "pure",
+  "timeoutMs",
+  "retryDelaysSeconds",
+  "isFinal",
+];
+
 const isBetween = (value: unknown, least: number, most: number): boolean =>
   typeof value === "number" && value >= least && value <= most;
 
+/** A promise would always count as true. */
+const isCondition = (value: unknown): boolean =>
+  !value || (typeof value === "function" && !isAsyncFunction(value));
+
 /** @throws SetupError */
 export function checkHandlerOptions(
-  {
-    timeoutMs = HANDLER_TIMEOUT_MS,
-    retryDelaysSeconds: delays = [],
-    isFinal,
-  }: EventHandler,
+  handler: EventHandler,
   about: string,
   isOrdered: boolean,
 ): void {
+  const {
+    timeoutMs = HANDLER_TIMEOUT_MS,
+    retryDelaysSeconds: delays = [],
+    isFinal,
+    when,
+  } = handler;
+  warnOfUnknownOptions(about, handler, OPTIONS);
   const wrong = (option: string, remedy: string): SetupError =>
     new SetupError(`${about} has a wrong ${option}`, remedy);
   if (!isBetween(timeoutMs, 1, HANDLER_TIMEOUT_MS))
@@ -37,10 +60,15 @@ export function checkHandlerOptions(
       "retryDelaysSeconds",
       `in an ordered service, let them add up to at most ${MAX_HELD_S}`,
     );
-  if (isFinal !== undefined && typeof isFinal !== "function")
+  if (!isCondition(when))
+    throw wrong(
+      "when",
+      "make it a function that is not async, such as (payload) => payload.total > 0",
+    );
+  if (!isCondition(isFinal))
     throw wrong(
       "isFinal",
-      'make it a function, such as (error) => error.code === "NO_STOCK"',
+      'make it a function that is not async, such as (error) => error.code === "NO_STOCK"',
     );
 }
 

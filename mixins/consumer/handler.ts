@@ -3,6 +3,7 @@ import type { IncomingEvent } from "../amqp/envelope.ts";
 import type { EventName, PayloadOf } from "../contracts/contract.ts";
 import type { Tools } from "../contracts/tools.ts";
 import type { Tx } from "../outbox/transaction.ts";
+import { warnOnce } from "../process/warnings.ts";
 
 interface HandlerOptions {
   /**
@@ -80,12 +81,22 @@ export interface EventHandler<K extends EventName = EventName, O extends string 
   readonly when?: (payload: PayloadOf<K>) => boolean;
 }
 
-/** A condition that throws selects the event, so that a mistake in it neither loses the event nor ends the process. */
-export function concerns({ when }: EventHandler, { payload }: IncomingEvent): boolean {
-  try {
-    return when?.(payload) ?? true;
-  } catch {
+/** A condition without an answer selects the event, so that a mistake in it neither loses the event nor ends the process. */
+export function concerns(
+  { when }: EventHandler,
+  { eventType, payload }: IncomingEvent,
+): boolean {
+  const select = (fault: string): true => {
+    warnOnce(
+      "BACKBONE_WRONG_RESULT",
+      `\`when\` has ${fault} for ${eventType}, so the event is handled; remedy: return true or false.`,
+    );
     return true;
+  };
+  try {
+    return !when || (when(payload) ?? select("returned nothing"));
+  } catch {
+    return select("thrown");
   }
 }
 

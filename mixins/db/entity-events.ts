@@ -7,8 +7,8 @@ import { enterAmbient, findAmbient } from "../mongo/ambient.ts";
 import type { GroupOptions } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { nameOf } from "../schema/checked-action.ts";
-import { transaction } from "../service/outbox-mixin.ts";
 import { scopeOf } from "../service/scope.ts";
+import { transaction } from "../service/transaction.ts";
 import { partOf } from "../values/part-of.ts";
 
 /** The methods that moleculer-db gives a service. */

@@ -136,6 +136,11 @@ export const TransactionEndedError = errorsOf(500)(
   "TRANSACTION_ENDED",
   "tx was used outside of its transaction, whose function had ended; remedy: await all work that uses tx, with for…of or Promise.all instead of forEach.",
 );
+/** Every attempt has met a conflict, after an action that it called had committed. */
+export const SelfConflictError = errorsOf(500)(
+  "TRANSACTION_SELF_CONFLICT",
+  "A transaction keeps conflicting, and calls an action that commits by itself in every attempt; remedy: do that action's work through tx, in a method, or after the transaction.",
+);
 /** A handler has passed its time limit. */
 export const HandlerTimeoutError = failure("HANDLER_TIMEOUT");
 /** A job has passed its time limit. */

@@ -4,6 +4,7 @@
  * lease with a fencing token; its results are committed together with the end of the job, or not at all.
  */
 import { randomUUID } from "node:crypto";
+import { isDate } from "node:util/types";
 import type { Collection, Db, Document, Filter } from "mongodb";
 import type { Tools } from "../contracts/tools.ts";
 import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
@@ -181,7 +182,17 @@ export async function firstDueAt(
   kinds: readonly string[],
 ): Promise<Date | undefined> {
   const options = { sort: { dueAt: 1 }, projection: { dueAt: 1 } } as const;
-  return (await jobs.findOne(jobsOf(lanes, kinds), options))?.dueAt;
+  const own = jobsOf(lanes, kinds);
+  const first = await jobs.findOne(own, options);
+  if (!first || isDate(first.dueAt)) return first?.dueAt;
+  // Release 1.0.0 stores a text or a number as it gets it. Those sort before all dates, and are never due.
+  const dueAt = {
+    $convert: { input: "$dueAt", to: "date", onError: "$$NOW", onNull: "$$NOW" },
+  };
+  await jobs.updateMany({ ...own, dueAt: { $not: { $type: "date" } } }, [
+    { $set: { dueAt } },
+  ]);
+  return new Date(0);
 }
 
 const jobsOf = (lanes: readonly string[], kinds: readonly string[]): Filter<JobDoc> => ({

@@ -1,7 +1,10 @@
 /** The kinds of jobs as programs declare them, and their defaults. */
+
+import { messageOfError } from "../errors/failure.ts";
 import { SetupError } from "../errors/setup-error.ts";
+import { warnOfUnknownOptions, warnOnce } from "../process/warnings.ts";
 import { backOff } from "../time/back-off.ts";
-import type { AnyJobKind } from "./job.ts";
+import type { AnyJobKind, Retry } from "./job.ts";
 
 type Defaults = "retryAfter" | "giveUp";
 export type DeclaredJobKind = Omit<AnyJobKind<never>, Defaults> &
@@ -11,6 +14,8 @@ export type DeclaredJobKind = Omit<AnyJobKind<never>, Defaults> &
 const MAX_FAILURES = 25;
 /** The longest delay of Node's timers. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
+
+const OPTIONS = ["kind", "run", "timeoutMs", "retryAfter", "giveUp", "endTogether"];
 
 const DEFAULTS: Pick<AnyJobKind<never>, Defaults> = {
   retryAfter: (failures) =>
@@ -30,6 +35,26 @@ export function completeKind(declared: DeclaredJobKind): AnyJobKind<never> {
       `The kind of job ${kind} has wrong options`,
       `give it { kind: "name", async run(job) {…} }, and a timeoutMs from 1 to ${MAX_TIMEOUT_MS} if any`,
     );
+  warnOfUnknownOptions(`The kind of job ${kind}`, declared, OPTIONS);
   const isComplete = declared.retryAfter && declared.giveUp;
   return (isComplete ? declared : { ...DEFAULTS, ...declared }) as AnyJobKind<never>;
+}
+
+/** A mistake in `retryAfter` must neither end the job nor repeat it without a pause, so the default decides then. */
+export async function planRetry(
+  kind: Pick<AnyJobKind<never>, "kind" | "retryAfter">,
+  ...args: Parameters<AnyJobKind<never>["retryAfter"]>
+): Promise<Retry | null> {
+  try {
+    const retry = (await kind.retryAfter(...args)) ?? null;
+    if (retry === null || Number.isFinite(typeof retry === "number" ? retry : retry.inMs))
+      return retry;
+    throw new TypeError("It must return milliseconds, or null to give up.");
+  } catch (error) {
+    warnOnce(
+      "BACKBONE_WRONG_RESULT",
+      `retryAfter of the kind of job ${kind.kind} has failed, so the default applies: ${messageOfError(error)}`,
+    );
+    return DEFAULTS.retryAfter(...args);
+  }
 }

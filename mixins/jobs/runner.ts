@@ -27,6 +27,7 @@ import {
   releaseJob,
   type Settle,
 } from "./job.ts";
+import { planRetry } from "./kinds.ts";
 import { NextDue } from "./next-due.ts";
 import { JobPool, type PoolOptions } from "./pool.ts";
 import { JobLostError, runLeased } from "./run-limits.ts";
@@ -58,6 +59,8 @@ export interface JobRunnerOptions<O extends string> {
   pools?: readonly PoolOptions[];
   /** Interval at which the leases of running jobs are renewed, in milliseconds. */
   renewMs?: number;
+  /** Wraps each run, and the function that gets its last transaction. */
+  enter?: <R>(tx: Tx<O> | undefined, work: () => R) => R;
 }
 
 export class JobRunner<O extends string> implements Worker {
@@ -178,10 +181,16 @@ export class JobRunner<O extends string> implements Worker {
       requestId,
       traceparent: span?.traceparent ?? traceparent,
     };
-    const work = () => withLogContext(context, () => this.#work(job));
+    const work = () =>
+      withLogContext(context, () => this.#enter(undefined, () => this.#work(job)));
     backbone.activity.steps++;
     this.#begun.add(job);
     return (span ? inSpan(span, work) : work()).finally(() => this.#begun.delete(job));
+  }
+
+  #enter<R>(tx: Tx<O> | undefined, work: () => R): R {
+    const { enter } = this.#options;
+    return enter ? enter(tx, work) : work();
   }
 
   async #work(stored: JobDoc): Promise<void> {
@@ -237,7 +246,7 @@ export class JobRunner<O extends string> implements Worker {
     const retry: Retry | null =
       isPassing(error) && !isAwayTooLong(job, now)
         ? { inMs: awayPauseMs(job, now), free: true }
-        : (kind.retryAfter(failures, error, job as never, now) ?? null);
+        : await planRetry(kind, failures, error, job as never, now);
     if (retry === null) {
       logger.warn(
         `job ${job._id}: given up after ${failures} failures (${codeOf(error)})`,
@@ -282,7 +291,8 @@ export class JobRunner<O extends string> implements Worker {
       return store.inTransaction(async (tx) => {
         await deleteClaimed(tx, [job]);
         // Anything else is what the work happened to return, such as the answer of a mail server.
-        if (typeof end === "function") await (end as Settle<O>)(tx);
+        if (typeof end === "function")
+          await this.#enter(tx, () => (end as Settle<O>)(tx));
       });
     const endAll = async (
       members: readonly Member<O, { job: JobDoc; end: unknown }>[],

@@ -16,21 +16,14 @@ import {
 } from "mongodb";
 import { TransactionEndedError } from "../errors/errors.ts";
 import { BookkeepingError, concernsAll, isDuplicateKey } from "../errors/failure.ts";
-import { inTime } from "../time/in-time.ts";
 import { isTransient } from "./commit.ts";
 import { Operation } from "./operation.ts";
 import { sendWrites, type Write, type WritesOf } from "./send-writes.ts";
 import { isCopyable, snapshot } from "./snapshot.ts";
+import { StrayWork, settlePromises } from "./stray-work.ts";
 
 const CAUGHT =
   ". MongoDB aborts a transaction at a duplicate key, even if the error is caught; remedy: use updateOne with upsert, look first, or catch the error outside of the transaction.";
-
-/** How long code that the function has not awaited may go on, in milliseconds. */
-const STRAY_MS = 1_000;
-
-/** Resolves when all code has run that waits for nothing but settled promises. */
-const settlePromises = (): Promise<void> =>
-  new Promise((resolve) => process.nextTick(resolve));
 
 /** More documents are worth a command of their own. */
 const MAX_DEFERRED = 100;
@@ -60,14 +53,16 @@ export class TransactionAttempt {
   readonly #session: ClientSession;
   /** By namespace. Only the order within a collection can matter. */
   readonly #collected = new Map<string, WritesOf>();
-  readonly #pending = new Set<Operation<unknown>>();
-  readonly #tracked = new Set<Promise<unknown>>();
+  readonly #stray = new StrayWork();
+  readonly #nested = new Set<Promise<unknown>>();
   readonly #rollbackHooks: (() => void)[] = [];
   #queue: Promise<void> = Promise.resolve();
   #failure: Failure | undefined;
   #hasEnded = false;
   #isCommitting = false;
   #isBlind = true;
+  #writes = 0;
+  #hasCalleeCommit = false;
   #mayDefer: boolean;
   /** Set while deferred inserts wait to be sent. */
   #deferredTo: Db | undefined;
@@ -82,6 +77,28 @@ export class TransactionAttempt {
   /** Resolves when no command is on its way. */
   get idle(): Promise<void> {
     return this.#queue;
+  }
+
+  /** Its function has returned, and nothing has failed. */
+  get hasSucceeded(): boolean {
+    return this.#hasEnded && !this.#failure;
+  }
+
+  get hasWritten(): boolean {
+    return this.#writes > 0;
+  }
+
+  /** An action that the function has called has committed a transaction of its own. */
+  get hasCalleeCommit(): boolean {
+    return this.#hasCalleeCommit;
+  }
+
+  noteCalleeCommit(): void {
+    this.#hasCalleeCommit = true;
+  }
+
+  noteWrite(): void {
+    this.#writes++;
   }
 
   /** @throws TransactionEndedError, which also prevents the commit unless that has begun */
@@ -146,6 +163,7 @@ export class TransactionAttempt {
   /** Collects a write, which must not be changed afterwards. */
   add(collection: Collection, write: Write): void {
     this.assertOpen();
+    this.noteWrite();
     const { namespace } = collection;
     const known = this.#collected.get(namespace);
     if (known) known.writes.push(write);
@@ -184,27 +202,35 @@ export class TransactionAttempt {
           operation.markHandled();
           reject(error);
         }
-        this.#pending.delete(operation);
+        this.#stray.pending.delete(operation);
       });
     });
-    this.#pending.add(operation);
+    this.#stray.pending.add(operation);
     return operation;
   }
 
   /** Notes work of a data layer that leads to operations. If the function returns before it ends, nothing is committed. */
   track<T>(work: Promise<T>): Promise<T> {
     if (this.#isCommitting) return work;
-    const operation = new Operation<T>((resolve) => resolve(work));
-    operation.markHandled();
-    const ended: Promise<unknown> = work
-      .catch(async (error: unknown) => {
-        // An `await` takes a moment to subscribe.
-        if (!operation.isAwaited) await Promise.resolve();
-        if (!operation.isAwaited) this.#failure ??= { error, wasTold: false };
-      })
-      .then(() => this.#tracked.delete(ended));
-    this.#tracked.add(ended);
-    return operation;
+    return this.#stray.track(work, (error) => {
+      this.#failure ??= { error, wasTold: false };
+    });
+  }
+
+  /**
+   * Runs an inner transaction as a part of this one, which waits for it even if the function does not. MongoDB has no
+   * savepoints, so if it fails after a write, the whole attempt has failed.
+   */
+  nest<T>(work: () => Promise<T>): Promise<T> {
+    const before = this.#writes;
+    const inner = work().catch((error: unknown) => {
+      if (this.#writes > before) this.#failure ??= { error, wasTold: true };
+      throw error;
+    });
+    const ended = (): void => void this.#nested.delete(inner);
+    this.#nested.add(inner);
+    inner.then(ended, ended);
+    return this.track(inner);
   }
 
   /** For a data layer that remembers what it has written. The last hook runs first. */
@@ -213,16 +239,8 @@ export class TransactionAttempt {
   }
 
   async runRollbackHooks(): Promise<void> {
-    await this.#waitForTracked();
+    await this.#stray.drain(() => this.#queue);
     for (const hook of this.#rollbackHooks.toReversed()) hook();
-  }
-
-  async #waitForTracked(): Promise<void> {
-    const deadline = performance.now() + STRAY_MS;
-    while (this.#tracked.size > 0 && performance.now() < deadline) {
-      await inTime(STRAY_MS, Promise.all(this.#tracked), Error).catch(() => {});
-      await settlePromises();
-    }
   }
 
   /** Sends the collected writes. @throws the attempt's first failure */
@@ -238,16 +256,11 @@ export class TransactionAttempt {
    */
   async end(): Promise<void> {
     await settlePromises();
-    if (this.#tracked.size > 0 || [...this.#pending].some(({ isAwaited }) => isAwaited)) {
+    while (this.#nested.size > 0)
+      await Promise.allSettled(this.#nested).then(settlePromises);
+    if (this.#stray.exists) {
       // Nobody would catch an error in that code, which ends the process. So it may finish before the rollback.
-      const deadline = performance.now() + STRAY_MS;
-      while (
-        this.#pending.size + this.#tracked.size > 0 &&
-        performance.now() < deadline
-      ) {
-        await this.#queue.then(settlePromises);
-        if (this.#tracked.size > 0) await this.#waitForTracked();
-      }
+      await this.#stray.drain(() => this.#queue);
       this.abort(new TransactionEndedError());
     }
     this.#hasEnded = true;

@@ -2,13 +2,10 @@
  * Our databases leave `undefined` out of what they send. That is right for documents, but a filter would lose a condition
  * and match other people's rows. So conditions get `null` instead, as they do with the driver's defaults.
  */
+import { warnOnce } from "../process/warnings.ts";
 import { partOf } from "../values/part-of.ts";
 
 type Rewrite = (value: unknown, key: string) => unknown;
-
-/** Keys can come from callers, so the memory of warnings has a limit. */
-const MAX_WARNINGS = 100;
-const warned = new Set<string>();
 
 /** Applies `rewrite` to the members of a document or an array, and copies it only if one of them changes. */
 function mapMembers<T>(value: T, rewrite: Rewrite): T {
@@ -31,6 +28,7 @@ export const keepConditions = <T>(filter: T, collection: string): T =>
   mapMembers(filter, (value, key) => {
     if (value !== undefined) return keepConditions(value, collection);
     warnOnce(
+      "BACKBONE_UNDEFINED_FILTER",
       `A filter on ${collection} has undefined for ${key}, which is compared as null; remedy: leave an optional condition out.`,
     );
     return null;
@@ -64,9 +62,3 @@ export const keepBulkFilters = <T>(operations: T, collection: string): T =>
       name === "insertOne" ? write : keepFilters(write, collection),
     ),
   );
-
-function warnOnce(message: string): void {
-  if (warned.has(message) || warned.size >= MAX_WARNINGS) return;
-  warned.add(message);
-  process.emitWarning(message, { code: "BACKBONE_UNDEFINED_FILTER" });
-}

@@ -4,6 +4,7 @@
  */
 import type { AbstractCursor, Collection, Document } from "mongodb";
 import { partOf } from "../values/part-of.ts";
+import { refusePromises } from "../values/promises.ts";
 import { findAttempt, type TransactionAttempt } from "./attempt.ts";
 import {
   keepBulkFilters,
@@ -43,6 +44,7 @@ export const METHODS: Record<string, readonly Prepare[]> = {
 };
 /** The methods that return a cursor, and the cursor's method that takes their first argument later. */
 const CURSORS: Record<string, string> = { find: "filter", aggregate: "addStage" };
+const READS = ["aggregate", "count", "countDocuments", "distinct", "find", "findOne"];
 
 const guardedOnes = new WeakSet<object>();
 
@@ -56,9 +58,15 @@ export function guard<T extends Document>(collection: Collection<T>): Collection
     // A pipeline can read other collections.
     const namespaces = name === "aggregate" ? "all" : [namespace];
     const builder = CURSORS[name];
+    const admit = (attempt: TransactionAttempt, args: readonly unknown[]): void => {
+      for (const one of args.slice(0, prepare.length - 1))
+        refusePromises(one, `${name} on ${collectionName}`);
+      if (!READS.includes(name)) attempt.noteWrite();
+    };
     define(guarded, name, (...given) => {
       const args = given.map((one, place) => prepare[place]?.(one, collectionName));
       const attempt = findAttempt(partOf(args[prepare.length - 1], "session"));
+      if (attempt) admit(attempt, args);
       const call = <R>(): R => Reflect.get(collection, name).apply(collection, args);
       if (!builder) return attempt ? attempt.run(namespaces, call) : call();
       const cursor: AbstractCursor = call();

@@ -1,6 +1,7 @@
 /** `tx.collection(name).later`: writes without a result, which are sent together with the transaction's other ones. */
 import type { Collection, Document, Filter, UpdateFilter, UpdateOptions } from "mongodb";
 import { TransactionEndedError } from "../errors/errors.ts";
+import { refusePromises } from "../values/promises.ts";
 import type { TransactionAttempt } from "./attempt.ts";
 import { keepFilters } from "./filters.ts";
 import type { Write } from "./send-writes.ts";
@@ -42,6 +43,7 @@ export class Later<T extends Document> {
 
   #add(write: Write): void {
     if (!this.#attempt) throw new TransactionEndedError();
+    refusePromises(write, `${write.name} on ${this.#collection.collectionName}`);
     const copy = snapshot(keepFilters(write, this.#collection.collectionName));
     this.#attempt.add(this.#collection, copy as Write);
   }

@@ -1,20 +1,30 @@
 /** A collection bound to a transaction's session, so that no write can forget the session. */
 import type {
+  AggregateOptions,
+  AggregationCursor,
   AnyBulkWriteOperation,
   BulkWriteOptions,
   ClientSession,
   Collection,
+  CountDocumentsOptions,
+  DeleteOptions,
+  DistinctOptions,
   Document,
   Filter,
   FindCursor,
+  FindOneAndDeleteOptions,
+  FindOneAndReplaceOptions,
   FindOneAndUpdateOptions,
   FindOptions,
   InsertManyResult,
   InsertOneResult,
   OptionalUnlessRequiredId,
+  ReplaceOptions,
   UpdateFilter,
   UpdateOptions,
+  UpdateResult,
   WithId,
+  WithoutId,
 } from "mongodb";
 import { findAttempt, type TransactionAttempt } from "./attempt.ts";
 import { guard } from "./guarded-collection.ts";
@@ -103,9 +113,9 @@ export class SessionCollection<T extends Document> {
     }).toArray();
     return new Set(found.map(({ _id }) => String(_id)));
   }
-  /** Ordered, with one command. */
-  bulkWrite(operations: AnyBulkWriteOperation<T>[]) {
-    return this.#collection.bulkWrite(operations, { session: this.#session });
+  /** Ordered by default, with one command. */
+  bulkWrite(operations: AnyBulkWriteOperation<T>[], options: BulkWriteOptions = {}) {
+    return this.#collection.bulkWrite(operations, { ...options, session: this.#session });
   }
   findOne(filter: Filter<T>, options: FindOptions = {}): Promise<WithId<T> | null> {
     return this.#collection.findOne(filter, { ...options, session: this.#session });
@@ -113,8 +123,37 @@ export class SessionCollection<T extends Document> {
   find(filter: Filter<T>, options: FindOptions = {}): FindCursor<WithId<T>> {
     return this.#collection.find(filter, { ...options, session: this.#session });
   }
-  countDocuments(filter: Filter<T>) {
-    return this.#collection.countDocuments(filter, { session: this.#session });
+  countDocuments(filter: Filter<T>, options: CountDocumentsOptions = {}) {
+    return this.#collection.countDocuments(filter, {
+      ...options,
+      session: this.#session,
+    });
+  }
+  aggregate<R extends Document>(
+    pipeline: Document[],
+    options: AggregateOptions = {},
+  ): AggregationCursor<R> {
+    return this.#collection.aggregate<R>(pipeline, {
+      ...options,
+      session: this.#session,
+    });
+  }
+  distinct(
+    key: string,
+    filter: Filter<T> = {},
+    options: DistinctOptions = {},
+  ): Promise<unknown[]> {
+    return this.#collection.distinct(key, filter, { ...options, session: this.#session });
+  }
+  replaceOne(
+    filter: Filter<T>,
+    document: WithoutId<T>,
+    options: ReplaceOptions = {},
+  ): Promise<UpdateResult<T>> {
+    return this.#collection.replaceOne(filter, document, {
+      ...options,
+      session: this.#session,
+    });
   }
   updateOne(
     filter: Filter<T>,
@@ -148,10 +187,31 @@ export class SessionCollection<T extends Document> {
       session: this.#session,
     });
   }
-  deleteOne(filter: Filter<T>) {
-    return this.#collection.deleteOne(filter, { session: this.#session });
+  /** Returns the new document by default, or null. */
+  findOneAndReplace(
+    filter: Filter<T>,
+    document: WithoutId<T>,
+    options: FindOneAndReplaceOptions = {},
+  ): Promise<WithId<T> | null> {
+    return this.#collection.findOneAndReplace(filter, document, {
+      returnDocument: "after",
+      ...options,
+      session: this.#session,
+    });
   }
-  deleteMany(filter: Filter<T>) {
-    return this.#collection.deleteMany(filter, { session: this.#session });
+  findOneAndDelete(
+    filter: Filter<T>,
+    options: FindOneAndDeleteOptions = {},
+  ): Promise<WithId<T> | null> {
+    return this.#collection.findOneAndDelete(filter, {
+      ...options,
+      session: this.#session,
+    });
+  }
+  deleteOne(filter: Filter<T>, options: DeleteOptions = {}) {
+    return this.#collection.deleteOne(filter, { ...options, session: this.#session });
+  }
+  deleteMany(filter: Filter<T>, options: DeleteOptions = {}) {
+    return this.#collection.deleteMany(filter, { ...options, session: this.#session });
   }
 }

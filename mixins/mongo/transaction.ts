@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClientSession, MongoClient, Timestamp } from "mongodb";
-import { CommitUnknownError } from "../errors/errors.ts";
+import { CommitUnknownError, SelfConflictError } from "../errors/errors.ts";
 import { isWriteConflict } from "../errors/failure.ts";
 import { type CrashPoint, crashPoint } from "../process/crash-point.ts";
 import { abortable } from "../time/abortable.ts";
@@ -50,8 +50,8 @@ export async function withTransaction<R>(
     const session = client.startSession();
     // The snapshot must include what the last attempt has conflicted with.
     if (seen) session.advanceOperationTime(seen);
+    const attempt = new TransactionAttempt(client, session, mayDefer);
     try {
-      const attempt = new TransactionAttempt(client, session, mayDefer);
       const run = () =>
         enterAmbient({ client, session, attempt }, () => work(session, attempt));
       return await runAttempt(attempt, session, run, options);
@@ -61,12 +61,18 @@ export async function withTransaction<R>(
         continue;
       }
       const spent = performance.now() - since;
-      if (!isTransient(error) || spent > deadlineMs) throw error;
+      if (!isTransient(error) || spent > deadlineMs) throw explain(error, attempt);
       seen = session.operationTime;
       await prepareRetry(client, error, tries, spent);
     }
   }
 }
+
+/** Unlike a conflict, a SelfConflictError counts as a failure, so that handlers and jobs do not try for a day. */
+const explain = (error: unknown, attempt: TransactionAttempt): unknown =>
+  isWriteConflict(error) && attempt.hasCalleeCommit
+    ? Object.assign(new SelfConflictError(), { cause: error })
+    : error;
 
 async function prepareRetry(
   client: MongoClient,

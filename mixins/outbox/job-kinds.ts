@@ -4,6 +4,7 @@
  */
 import type { Db } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
+import { warnOnce } from "../process/warnings.ts";
 
 export const JOB_KINDS = "job_kinds";
 
@@ -18,6 +19,15 @@ const storedKinds = new WeakMap<Db, ReadonlyMap<string, string>>();
 
 export const storedKind = (db: Db, kind: string): string =>
   storedKinds.get(db)?.get(kind) ?? kind;
+
+/** It is no error, because a node with that kind may start later. */
+export function warnOfUnknownKind(db: Db, kind: string): void {
+  if (storedKinds.get(db)?.has(kind) === false)
+    warnOnce(
+      "BACKBONE_UNKNOWN_JOB",
+      `The job ${kind} in ${db.databaseName} waits until a node runs that kind; remedy: check its spelling, and list it in jobsMixin({ kinds }).`,
+    );
+}
 
 const readKinds = (db: Db): Promise<KindDoc[]> =>
   ownCollection<KindDoc>(db, JOB_KINDS).find().toArray();

@@ -7,7 +7,7 @@ import type { Db, Document } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Doc, SessionCollection } from "../mongo/session-collection.ts";
-import { storedKind } from "./job-kinds.ts";
+import { storedKind, warnOfUnknownKind } from "./job-kinds.ts";
 
 export const JOBS = "jobs";
 export const DEFAULT_LANE = "default";
@@ -73,6 +73,7 @@ function jobDoc(
   tx: JobWriter,
   { kind: name, key, data, lane, dueAt = tx.now, cause = tx.cause }: NewJob,
 ): JobDoc {
+  warnOfUnknownKind(tx.db, name);
   const kind = storedKind(tx.db, name);
   const place = { _id: `${kind}/${key}`, kind, ...(lane !== undefined && { lane }) };
   const state = {

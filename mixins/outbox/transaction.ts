@@ -15,7 +15,9 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { crashPoint } from "../process/crash-point.ts";
+import { refusePromises } from "../values/promises.ts";
 import type { BlindCommits } from "./blind-commits.ts";
+import { checkJob, checkJobKey } from "./check-job.ts";
 import {
   DEFAULT_LANE,
   deleteJob,
@@ -108,6 +110,12 @@ export async function inTransaction<O extends string, R>(
   return result;
 }
 
+const attempts = new WeakMap<object, TransactionAttempt>();
+
+/** The attempt behind `tx`. It may have ended. */
+export const findTxAttempt = (tx: object | undefined): TransactionAttempt | undefined =>
+  tx && attempts.get(tx);
+
 export interface OpenTx<O extends string> {
   tx: Tx<O>;
   /** Runs the hooks. Call it after the commit. */
@@ -137,12 +145,23 @@ export function openTx<O extends string>(
     attempt.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
     hooks.push(() => options.onCommitted?.(row));
   };
+  /** A refusal fails the transaction even if the `await` is missing. */
+  const collecting =
+    <A extends readonly unknown[]>(collect: (...args: A) => void) =>
+    (...args: A): Promise<void> => {
+      try {
+        return Promise.resolve(collect(...args));
+      } catch (error) {
+        return attempt.track(Promise.reject(error));
+      }
+    };
   const tx: Tx<O> = {
     get session() {
       return attempt.lendSession();
     },
     ...writer,
     publish: (eventType, payload, factOptions = {}) => {
+      refusePromises(payload, `The payload of ${eventType}`);
       const row = outboxRow(
         { eventType, payload: payload as object, options: factOptions },
         service,
@@ -153,21 +172,24 @@ export function openTx<O extends string>(
       enqueue(row);
       return row.eventId;
     },
-    schedule: async (...jobs) => {
+    schedule: collecting((...given) => {
+      const jobs = given.map(checkJob);
       jobs.forEach(wakeWhenDue);
       insertJobs(writer, jobs);
-    },
-    reschedule: async (job) => {
+    }),
+    reschedule: collecting((given) => {
+      const job = checkJob({ ...given, ...checkJobKey(given) });
       wakeWhenDue(job);
       replaceJob(writer, job);
-    },
-    unschedule: async (job) => deleteJob(writer, job),
+    }),
+    unschedule: collecting((job) => deleteJob(writer, checkJobKey(job))),
     enqueue,
     afterCommit: (hook) => {
       attempt.assertOpen();
       hooks.push(hook);
     },
   };
+  attempts.set(tx, attempt);
   return { tx, committed: () => hooks.forEach(runHook) };
 }
 

@@ -14,7 +14,7 @@ import type { Tx } from "../outbox/transaction.ts";
 import { nameOf } from "../schema/checked-action.ts";
 import { partOf } from "../values/part-of.ts";
 import { backboneOf } from "./member.ts";
-import { inScope, needsScope } from "./scope.ts";
+import { inScope } from "./scope.ts";
 
 /** Runs in the transaction of the inbox entry, and maybe several times. It must write through `tx` only. */
 export type Consume<K extends EventName = EventName, This = Service> = (
@@ -84,7 +84,6 @@ function bound(service: Service, entry: unknown, about: string): EventHandler {
   const isOrdered = backboneOf(service).settings.ordered.includes(nameOf(service));
   checkHandlerOptions(handler, about, isOrdered);
   const own: EventHandler["handle"] = handle.bind(service);
-  if (!needsScope(service)) return { ...handler, handle: own };
   return {
     ...handler,
     handle: (event, tx, tools) => inScope({ service, tx }, () => own(event, tx, tools)),

@@ -5,7 +5,6 @@ import { BSON, MongoClient } from "mongodb";
 import { SetupError } from "../errors/setup-error.ts";
 import { hasAmbient } from "../mongo/ambient.ts";
 import { partOf } from "../values/part-of.ts";
-import { needsScope } from "./scope.ts";
 
 const ADD_MIDDLEWARE =
   'add mongooseTransactions(mongoose), from "@residents/backbone/mongoose", to the middlewares';
@@ -13,7 +12,7 @@ const ADD_MIDDLEWARE =
 /** @throws SetupError */
 export function checkDataLayer(service: Service): void {
   const has = (method: string): boolean => typeof partOf(service, method) === "function";
-  if (has("_create") && !needsScope(service))
+  if (has("_create") && !partOf(partOf(service.schema, "adapter"), "writesEvents"))
     throw new SetupError(
       `With its adapter, moleculer-db would change the entities of ${service.name} without events`,
       partOf(service.schema, "model")

@@ -31,6 +31,8 @@ export interface IdempotencyMeta {
   idempotencyReplayed?: boolean;
   /** Tells the actions that a running one calls that the key in their `meta` is not theirs. */
   $idempotencyOf?: { action: string; key: string };
+  /** Tells that action, by its key, of a commit that a second run would repeat. */
+  $idempotencyCommitted?: string;
 }
 
 type Handler = (ctx: Context) => Promise<unknown>;
@@ -44,6 +46,12 @@ export const storeOf = (
 ): Store<string> =>
   (ctx && stores.get(ctx)) ||
   backboneOf(service).store(nameOf(service), causeOf(service, ctx));
+
+/** Moleculer returns `meta` to the caller, so this also reaches an action with a key on another node. */
+export function noteCommit(ctx: Context): void {
+  const meta: IdempotencyMeta | undefined = ctx.meta;
+  if (meta?.$idempotencyOf) meta.$idempotencyCommitted = meta.$idempotencyOf.key;
+}
 
 /** Use it beside `outboxMixin()` or `consumerMixin()`: the key is stored in the action's own transaction. */
 export const idempotencyMixin = (): Partial<ServiceSchema> =>
@@ -89,7 +97,7 @@ export function withIdempotency(
       throw forMoleculer(error);
     } finally {
       const changes = Object.entries(ctx.meta).filter(
-        ([field, value]) => field !== "$idempotencyOf" && value !== given[field],
+        ([field, value]) => !field.startsWith("$idempotency") && value !== given[field],
       );
       ctx.meta = Object.assign(meta, Object.fromEntries(changes));
     }
@@ -105,8 +113,7 @@ async function once(
 ): Promise<unknown> {
   const cause = causeOf(service, ctx);
   const store = backboneOf(service).store(nameOf(service), cause);
-  // As JSON, so that a date is the same on this node as it is after a transporter.
-  const params: unknown = JSON.parse(JSON.stringify(ctx.params ?? {}));
+  const params = readParams(ctx);
   const { actorId = SYSTEM } = cause;
   const asked = { actorId, action, key, params };
   // The fingerprint of a user without a known id may change between two calls. As a part of the parameters, a change is
@@ -130,6 +137,21 @@ async function once(
   );
   (ctx.meta as IdempotencyMeta).idempotencyReplayed = isRepeated;
   return answer;
+}
+
+const firstParams = new WeakMap<object, unknown>();
+
+/**
+ * As JSON, so that a date is the same on this node as it is after a transporter. A local retry gets the object that the
+ * first run may have changed.
+ */
+function readParams(ctx: Context): unknown {
+  const given: unknown = ctx.params ?? {};
+  const isRetry = Boolean(partOf(ctx, "_retryAttempts"));
+  const params: unknown =
+    (isRetry && firstParams.get(given as object)) || JSON.parse(JSON.stringify(given));
+  if (typeof given === "object") firstParams.set(given as object, params);
+  return params;
 }
 
 /**
@@ -174,6 +196,11 @@ async function runAction(
     await (await committed)?.finish(serializeAnswer(answer));
     return answer;
   } catch (error) {
+    const { $idempotencyOf: own, $idempotencyCommitted: noted }: IdempotencyMeta =
+      ctx.meta;
+    // What was committed without the key uses it up too. If this fails, the action's error is still the one to tell.
+    if (!(await committed) && own && noted === own.key)
+      await inTransaction(async () => null).catch(() => {});
     await (await committed)?.fail();
     throw error;
   } finally {

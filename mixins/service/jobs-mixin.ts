@@ -10,6 +10,7 @@ import { mixinOf } from "../process/moleculer.ts";
 import { type Actions, checkedAction, nameOf } from "../schema/checked-action.ts";
 import { backboneOf, toolsOf } from "./member.ts";
 import { outboxMixin } from "./outbox-mixin.ts";
+import { inScope } from "./scope.ts";
 import { startStep } from "./start-step.ts";
 
 interface WorkingService extends Service {
@@ -49,6 +50,7 @@ export const jobsMixin = ({
         service: nameOf(this),
         backbone: backboneOf(this),
         tools,
+        enter: (tx, work) => inScope({ service: this, tx }, work),
         pools: pools?.(tools.deps) ?? [],
       });
       for (const kind of kinds) this.jobs.add(completeKind(kind));

@@ -19,7 +19,7 @@ import { enterInstallation } from "./enter-installation.ts";
 import { withIdempotency } from "./idempotency-mixin.ts";
 import { scopeKeys } from "./key-scope.ts";
 import { relayMixin } from "./relay-mixin.ts";
-import { inScope, needsScope } from "./scope.ts";
+import { withScope } from "./scope.ts";
 import { beginStart, endStart, startStep } from "./start-step.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
@@ -66,12 +66,10 @@ export function backbone(options: BackboneOptions): Middleware {
     },
     call: scopeKeys,
     localAction(next: Handler, action: ActionSchema & { service: Service }): Handler {
-      const { service } = action;
-      const once = withIdempotency(next, action);
-      return needsScope(service)
-        ? (ctx) => inScope({ service, ctx }, () => once(ctx))
-        : once;
+      return withScope(action.service, withIdempotency(next, action));
     },
+    localEvent: (next: Handler, { service }: { service: Service }): Handler =>
+      withScope(service, next),
   });
 }
 

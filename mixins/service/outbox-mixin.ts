@@ -3,19 +3,17 @@ import type { Context, Service, ServiceSchema } from "moleculer";
 import { SetupError } from "../errors/setup-error.ts";
 import { recordDatabase } from "../installation/databases.ts";
 import { registerKinds } from "../outbox/job-kinds.ts";
-import type { GroupOptions } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { mixinOf } from "../process/moleculer.ts";
 import { nameOf } from "../schema/checked-action.ts";
 import { checkDataLayer } from "./data-layers.ts";
 import { checkCollections } from "./enter-installation.ts";
-import { storeOf } from "./idempotency-mixin.ts";
 import { ensureBackboneIndexes } from "./indexes.ts";
 import { backboneOf } from "./member.ts";
 import { outboxActions } from "./operator-actions.ts";
 import { sampleService } from "./samples.ts";
-import { inScope } from "./scope.ts";
 import { startStep } from "./start-step.ts";
+import { transaction } from "./transaction.ts";
 
 export interface OutboxOptions {
   /** With moleculer-db: its events are `{entity}.created`, `.updated` and `.removed`. Default: the service's name. */
@@ -25,7 +23,7 @@ export interface OutboxOptions {
 export interface OutboxMethods {
   /**
    * Commits the writes and the events of `work` together, or neither. `work` may run several times, so it must have no
-   * effect outside MongoDB.
+   * effect outside MongoDB. Inside a transaction or a handler of this service, it joins that transaction.
    * @param ctx the call, whose request id and actor the events carry; null outside of calls
    */
   transaction<R>(ctx: Context | null, work: (tx: Tx) => Promise<R>): Promise<R>;
@@ -90,22 +88,6 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
       running.delete(this);
     },
   });
-}
-
-export async function transaction<R>(
-  service: Service,
-  ctx: Context | null | undefined,
-  work: (tx: Tx) => Promise<R>,
-  options?: GroupOptions,
-): Promise<R> {
-  if (typeof work !== "function")
-    throw new TypeError(
-      `${service.name}: call this.transaction(ctx, async (tx) => …), with null as ctx outside of calls.`,
-    );
-  return storeOf(service, ctx).inTransaction(
-    (tx) => inScope({ service, ctx, tx }, () => work(tx)),
-    options,
-  );
 }
 
 function checkService(service: Service): void {

@@ -1,5 +1,6 @@
 /** Idempotent calls on two nodes, the ids of their users, and jobs with nothing but `run`. */
 import { describe, expect, it } from "@jest/globals";
+import { Errors } from "moleculer";
 import { ObjectId } from "mongodb";
 import { idempotencyKeys, idempotencyMixin, jobsMixin } from "#backbone";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -16,6 +17,11 @@ const orders = {
   name: "orders",
   mixins: [jobsMixin({ kinds }), idempotencyMixin()],
   actions: {
+    add(ctx) {
+      return this.transaction(ctx, (tx) =>
+        tx.collection("orders").insertOne({ ...ctx.params }),
+      );
+    },
     place(ctx) {
       const { sku } = ctx.params;
       const write = (more = () => {}) =>
@@ -23,13 +29,14 @@ const orders = {
           tx.collection("orders").later.insertOne({ sku });
           return more(tx);
         });
-      return programs.get(sku)?.(write) ?? write((tx) => tx.cause.actorId);
+      return programs.get(sku)?.(write, ctx) ?? write((tx) => tx.cause.actorId);
     },
   },
 };
 const basket = {
   name: "basket",
   actions: {
+    add: (ctx) => ctx.call("orders.add", ctx.params),
     async fill(ctx) {
       await ctx.call("orders.place", ctx.params, { meta: { idempotencyKey: "fill" } });
       await ctx.call("orders.place", ctx.params);
@@ -41,7 +48,17 @@ const { one, two, gateway, all } = await setUp(async (defer) => {
   const remote = { transporter: "Fake", namespace: crypto.randomUUID() };
   return {
     all,
-    one: await start([orders, basket], { amqpUrl: false }),
+    one: await start(
+      [orders, basket],
+      { amqpUrl: false },
+      {
+        retryPolicy: {
+          enabled: true,
+          delay: 1,
+          check: ({ message }) => message === "Again.",
+        },
+      },
+    ),
     two: await start([orders], { amqpUrl: false }, remote),
     gateway: await start([basket], {}, { ...remote, middlewares: [idempotencyKeys()] }),
   };
@@ -102,6 +119,59 @@ describe("a repeat", () => {
       "system",
       1,
     ]);
+  });
+
+  it.each([
+    [
+      "a transaction without ctx",
+      (ctx, sku) =>
+        ctx.service.transaction(null, (tx) => tx.collection("orders").insertOne({ sku })),
+    ],
+    ["a local action", (ctx, sku) => ctx.call("orders.add", { sku })],
+    ["a remote action", (ctx, sku) => ctx.call("basket.add", { sku })],
+  ])(
+    "does not write again what %s has committed before a failure",
+    async (sku, commit) => {
+      await Promise.all([
+        two.waitForServices("basket"),
+        gateway.waitForServices("orders"),
+      ]);
+      programs.set(sku, (_, ctx) =>
+        commit(ctx, sku).then(() => Promise.reject(new Error("Late."))),
+      );
+      expect([await place(two, sku), await place(two, sku), await count(sku)]).toEqual([
+        "Late.",
+        "IDEMPOTENCY_ACTION_INCOMPLETE",
+        1,
+      ]);
+    },
+  );
+
+  it("goes on after the steps that have keys of their own", async () => {
+    let tries = 0;
+    programs.set("steps", async (_, ctx) => {
+      await ctx.call("orders.add", ctx.params, { meta: { idempotencyKey: "steps/1" } });
+      if (++tries === 1) throw new Error("Late.");
+      return "done";
+    });
+    expect([
+      await place(one, "steps"),
+      await place(one, "steps"),
+      await count("steps"),
+    ]).toEqual(["Late.", "done", 1]);
+  });
+
+  it("is recognised although a retried action has changed its parameters", async () => {
+    programs.set("changed", (write, { params }) => {
+      params.tries = (params.tries ?? 0) + 1;
+      if (params.tries === 1) throw new Errors.MoleculerRetryableError("Again.");
+      return write(() => write(() => "nested"));
+    });
+    expect([
+      await place(one, "changed"),
+      await place(one, "changed"),
+      await count("changed"),
+    ]).toEqual(["nested", "nested", 2]);
   });
 
   it("gets the transaction's result if the process has died after the commit", async () => {

@@ -1,0 +1,49 @@
+/** Reads a job as a JavaScript program may give it: with the text of a payload as its time, or an ObjectId as its key. */
+import { isDate } from "node:util/types";
+import { formatId, newId } from "../values/ids.ts";
+import type { JobKey, NewJob } from "./job-row.ts";
+
+/** A day, or an instant with its zone. Other texts depend on the machine that reads them. */
+const ISO_TIME = /^\d{4}-\d\d-\d\d(T[\d:.]{5,18}(Z|[+-]\d\d:\d\d))?$/;
+/** A smaller number is a delay, or counts seconds. */
+const EARLIEST_MS = Date.UTC(2000, 0);
+/** What other job queues call the time. */
+const OTHER_NAMES = /^(at|when|delay\w*|due\w*|(run|start)_?(at|after))$/i;
+
+/** @throws TypeError */
+export function checkJobKey({ kind, key }: JobKey): JobKey {
+  if (typeof kind !== "string")
+    throw new TypeError(
+      "A job has no kind; remedy: give { kind, key, data }, and several jobs as tx.schedule(...jobs).",
+    );
+  const text = typeof key === "string" ? key : formatId(key);
+  if (text === undefined)
+    throw new TypeError(`The key of a job ${kind} must be a text, a number or an id.`);
+  return { kind, key: text };
+}
+
+/** Without a key, a job is unlike any other. @throws TypeError */
+export function checkJob(job: NewJob): NewJob {
+  const checked = { ...job, ...checkJobKey({ ...job, key: job?.key ?? newId() }) };
+  if ("dueAt" in job)
+    return job.dueAt === undefined ? checked : { ...checked, dueAt: parseDueAt(job) };
+  const other = Object.keys(job).find((name) => OTHER_NAMES.test(name));
+  if (other)
+    throw new TypeError(
+      `A job ${job.kind} has ${other}, and would run at once; remedy: give its time as dueAt.`,
+    );
+  return checked;
+}
+
+function parseDueAt({ kind, dueAt }: { kind: string; dueAt?: unknown }): Date {
+  const isTime =
+    isDate(dueAt) ||
+    (typeof dueAt === "string" && ISO_TIME.test(dueAt)) ||
+    (typeof dueAt === "number" && dueAt >= EARLIEST_MS);
+  const date = new Date(isTime ? dueAt : Number.NaN);
+  if (Number.isNaN(date.getTime()))
+    throw new TypeError(
+      `dueAt of a job ${kind} is no time; remedy: give a Date, such as new Date(Date.now() + 60_000).`,
+    );
+  return date;
+}

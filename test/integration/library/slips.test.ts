@@ -1,0 +1,190 @@
+/** Nested transactions, forgotten awaits and jobs as plain JavaScript gives them. */
+import { describe, expect, it, jest } from "@jest/globals";
+import { ObjectId } from "mongodb";
+import { consumerMixin, jobsMixin } from "#backbone";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const add = (_id) => (tx) =>
+  tx.collection("counts").updateOne({ _id }, { $inc: { n: 1 } }, { upsert: true });
+const fail = () => Promise.reject(new Error("Refused."));
+const run = (work) => broker.getLocalService("shop").transaction(null, work);
+/** Conflicts with itself unless `inner` joins. */
+const addTwice =
+  (id, inner = () => run(add(id))) =>
+  async (tx) => {
+    await tx.collection("counts").findOne({ _id: id });
+    await inner();
+    await add(id)(tx);
+  };
+const kinds = [
+  { kind: "add", run: async ({ data }) => addTwice(data.id) },
+  {
+    kind: "async",
+    run: fail,
+    retryAfter: async (n) => (n < 2 ? 1 : null),
+    giveUp: () => add("async"),
+  },
+  {
+    kind: "nan",
+    run: async (job) => (job.failures ? add("nan") : fail()),
+    retryAfter: () => Number.NaN,
+  },
+];
+const shop = {
+  name: "shop",
+  mixins: [consumerMixin(), jobsMixin({ kinds })],
+  actions: { add: ({ params }) => run(add(params.id)) },
+  consumes: { "thing.counted": ({ payload }, tx) => addTwice(payload.id)(tx) },
+};
+const { broker, all, settled, create } = await setUp(async (defer) => {
+  const ground = await libraryGround(defer);
+  return { ...ground, broker: await ground.start([shop]) };
+});
+const count = async (_id) => (await all("shop", "counts", { _id }))[0]?.n ?? 0;
+const counted = (id) => waitFor(() => count(id), { message: id });
+const schedule = (...jobs) => run((tx) => tx.schedule(...jobs));
+async function collectWarnings(work) {
+  const warnings = [];
+  const spy = jest
+    .spyOn(process, "emitWarning")
+    .mockImplementation((one) => warnings.push(one));
+  await work().finally(() => spy.mockRestore());
+  return warnings.join("\n");
+}
+
+describe("a nested transaction", () => {
+  it.each([
+    ["transaction", (id) => run(addTwice(id))],
+    ["handler", (id) => run((tx) => tx.publish("thing.counted", { id }))],
+    ["job", (id) => schedule({ kind: "add", data: { id } })],
+    ["function that does not await it", (id) => run(() => void run(addTwice(id)))],
+  ])("in a %s takes effect once", async (id, begin) => {
+    await begin(id);
+    await settled();
+    expect(await count(id)).toBe(2);
+  });
+
+  it.each([
+    ["the outer one fails", (id) => run(add(id)).then(fail)],
+    [
+      "its own error is caught",
+      (id) => run((tx) => add(id)(tx).then(fail)).catch(() => {}),
+    ],
+  ])("leaves nothing if %s", async (id, work) => {
+    await expect(run(() => work(id))).rejects.toThrow("Refused.");
+    expect(await count(id)).toBe(0);
+  });
+
+  it("that refuses before it writes may be caught", async () => {
+    const look = (tx) => tx.collection("counts").findOne({}).then(fail);
+    await run(addTwice("looked", () => run(look).catch(() => {})));
+    expect(await count("looked")).toBe(1);
+  });
+
+  it.each([
+    ["a commit stands by itself", () => {}, 1],
+    ["a failure fails too", fail, 0],
+  ])("that begins after %s", async (id, end, expected) => {
+    const ended = Promise.withResolvers();
+    const late = [];
+    await run(() => {
+      late.push(ended.promise.then(() => run(add(id))));
+      return end();
+    }).then(ended.resolve, ended.resolve);
+    await Promise.allSettled(late);
+    expect(await count(id)).toBe(expected);
+  });
+
+  it("in a called action is named as the cause of endless conflicts", async () => {
+    const ended = run(
+      addTwice("called", () => broker.call("shop.add", { id: "called" })),
+    );
+    await expect(ended).rejects.toMatchObject({ code: "TRANSACTION_SELF_CONFLICT" });
+  });
+});
+
+it.each([
+  ["document", (tx, n) => tx.collection("counts").insertOne({ deep: [{ n }] })],
+  [
+    "collected write",
+    (tx, n) => tx.collection("counts").later.updateMany({}, { $set: { n } }),
+  ],
+  ["filter", (tx, n) => tx.collection("counts").deleteMany({ n })],
+  ["payload", (tx, n) => tx.publish("thing.counted", { n })],
+  ["job", (tx, n) => tx.schedule({ kind: "add", data: { n } })],
+])("a promise in a %s is refused", async (_, use) => {
+  const ended = run((tx) => use(tx, tx.collection("counts").countDocuments({})));
+  await expect(ended).rejects.toThrow("has a promise as n; remedy: await it.");
+});
+
+it("the driver's other methods and options are bound to the transaction", async () => {
+  const collation = { locale: "en", strength: 2 };
+  const ended = run(async (tx) => {
+    const tags = tx.collection("tags");
+    await tags.insertMany(["a", "b", "c"].map((tag) => ({ tag })));
+    await tags.replaceOne({ tag: "a" }, { tag: "x" });
+    await tags.findOneAndReplace({ tag: "x" }, { tag: "y" });
+    await tags.findOneAndDelete({ tag: "b" });
+    await tags.deleteOne({ tag: "C" }, { collation });
+    throw [await tags.distinct("tag"), await tags.aggregate([{ $count: "n" }]).toArray()];
+  });
+  await expect(ended).rejects.toEqual([["y"], [{ n: 1 }]]);
+  expect(await all("shop", "tags")).toEqual([]);
+});
+
+describe("a job", () => {
+  const dueAt = new Date("2200-01-01T10:00:00Z");
+
+  it("takes a text or a number as its time, and needs no key", async () => {
+    await schedule(
+      { kind: "add", dueAt: dueAt.toISOString() },
+      { kind: "add", dueAt: dueAt.getTime() },
+      { kind: "add", dueAt, key: new ObjectId() },
+    );
+    expect(await all("shop", "jobs", { dueAt })).toHaveLength(3);
+  });
+
+  it.each([
+    [{ kind: "add", dueAt: 60_000 }, "give a Date"],
+    [{ kind: "add", dueAt: "3.4.2200" }, "give a Date"],
+    [{ kind: "add", dueAt: new Date("soon") }, "give a Date"],
+    [{ kind: "add", runAt: dueAt }, "as dueAt"],
+    [{ kind: "add", key: { id: 1 } }, "must be a text"],
+    [[{ kind: "add" }], "tx.schedule(...jobs)"],
+  ])("%j is refused, even without an await", async (job, remedy) => {
+    await expect(run((tx) => void tx.schedule(job))).rejects.toThrow(remedy);
+  });
+
+  it("that 1.0.0 has stored with a text as its time runs", async () => {
+    await schedule({ kind: "add", key: "old", dueAt, data: { id: "old" } });
+    await broker.backbone
+      .database("shop")
+      .collection("jobs")
+      .updateOne({ _id: "add/old" }, { $set: { dueAt: "2020-01-01T00:00:00.000Z" } });
+    await schedule({ kind: "add", data: { id: "new" } });
+    expect([await counted("old"), await counted("new")]).toEqual([2, 2]);
+  });
+
+  it("ends although its retryAfter is async or wrong, and a misspelled kind is named", async () => {
+    const warnings = await collectWarnings(async () => {
+      await schedule({ kind: "async" }, { kind: "nan" }, { kind: "ad" });
+      expect([await counted("async"), await counted("nan")]).toEqual([1, 1]);
+    });
+    expect(warnings).toMatch(/The job ad in.*\n.*job nan has failed/);
+  });
+});
+
+it("a handler's misspelled option is named, and an async condition is refused", async () => {
+  const declare = async (options) =>
+    create().createService({
+      name: "other",
+      mixins: [consumerMixin()],
+      consumes: { "a.b": { ...options, handle() {} } },
+    });
+  expect(await collectWarnings(() => declare({ timeout: 1 }))).toContain(
+    "has timeout, which is no option",
+  );
+  await expect(declare({ when: async () => false })).rejects.toThrow("wrong when");
+});
