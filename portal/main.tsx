@@ -1,5 +1,6 @@
 import { render } from "preact";
 import { queries } from "./api/hooks.ts";
+import { loadTexts } from "./language/texts.ts";
 import { App } from "./shell/app.tsx";
 
 const dark = matchMedia("(prefers-color-scheme: dark)");
@@ -9,7 +10,10 @@ dark.addEventListener("change", followTheme);
 followTheme();
 
 addEventListener("sessionchange", () => queries.clear());
-render(<App />, document.getElementById("app") as HTMLElement);
+loadTexts().then(
+  () => render(<App />, document.getElementById("app") as HTMLElement),
+  () => addEventListener("online", () => location.reload()),
+);
 
 // Plain http has no service workers, and a private window may refuse them.
 navigator.serviceWorker

@@ -100,7 +100,7 @@ const Table = ({
               </a>
               <div class="small text-body-secondary">
                 {[
-                  terms.numbered(one.number),
+                  terms.numbered({ number: one.number }),
                   namesBuildings && one.buildingName,
                   one.unitName,
                   categories[one.category],

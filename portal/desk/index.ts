@@ -1,9 +1,9 @@
 import { Inbox } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 import { worksIn } from "../shell/person.ts";
 
-const t = words({ desk: ["Ticket desk", "Eingang", "Заявки"] });
+const t = texts("menu/desk");
 
 export const desk: Feature = {
   views: [

@@ -1,8 +1,8 @@
 import { FileText } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 
-const menu = words({ documents: ["Documents", "Dokumente", "Документи"] });
+const menu = texts("menu/documents");
 
 export const documents: Feature = {
   views: [

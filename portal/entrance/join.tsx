@@ -57,13 +57,13 @@ function Accept(props: { token: string; invitation: Invitation }): VNode {
     route("/app/", true);
   }
 
-  if (accepted && hasAccount) return <Done text={t.joined(buildingName)} />;
+  if (accepted && hasAccount) return <Done text={t.joined({ house: buildingName })} />;
   return (
     <Form submit={t.accept} onSubmit={accept} explain={explain}>
       <p>
         {unitName === null
-          ? t.invitedToWork(buildingName)
-          : t.invitedToLive(unitName, buildingName)}
+          ? t.invitedToWork({ house: buildingName })
+          : t.invitedToLive({ unit: unitName, house: buildingName })}
       </p>
       <Field
         name="email"

@@ -1,5 +1,6 @@
 import type { ComponentChildren, VNode } from "preact";
-import { LANGUAGES, language, locale, setLocale } from "../language/language.ts";
+import { LANGUAGES, language, locale } from "../language/language.ts";
+import { setLocale } from "../language/texts.ts";
 import { Field } from "../ui/fields.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { t } from "./words.ts";

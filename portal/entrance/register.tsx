@@ -17,7 +17,7 @@ export default function Register(): VNode {
   return (
     <Door title={t.register} below={!sentTo && <a href="/app/login">{t.haveAccount}</a>}>
       {sentTo ? (
-        <Done text={t.openMail(sentTo)} />
+        <Done text={t.openMail({ to: sentTo })} />
       ) : (
         <Form draft="register" submit={t.register} onSubmit={register} explain={explain}>
           <Name />

@@ -29,7 +29,7 @@ export function HowToPay({
   }
 
   return (
-    <Card title={t.toPay(money(rest, currency))}>
+    <Card title={t.toPay({ sum: money(rest, currency) })}>
       <ActionButton kind="primary" explain={explain} onClick={pay}>
         {t.byCard}
       </ActionButton>
@@ -67,7 +67,7 @@ const ToCopy = ({
       <button
         type="button"
         class="btn btn-secondary"
-        aria-label={t.copy(name)}
+        aria-label={t.copy({ what: name })}
         onClick={() =>
           navigator.clipboard.writeText(value).then(
             () => tell(t.copied),

@@ -1,8 +1,8 @@
 import { ReceiptText } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 
-const menu = words({ invoices: ["Invoices", "Rechnungen", "Рахунки"] });
+const menu = texts("menu/invoices");
 
 export const invoices: Feature = {
   views: [

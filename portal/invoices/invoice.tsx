@@ -122,7 +122,8 @@ function Lines({ of }: { of: Invoice }): VNode {
         )}
         {line(t.total, of.total, "fw-semibold")}
         {of.taxes.map(
-          ({ rate, tax }) => tax > 0 && line(t.tax(percent(rate)), tax, "small"),
+          ({ rate, tax }) =>
+            tax > 0 && line(t.tax({ rate: percent(rate) }), tax, "small"),
         )}
         {isBegun && of.paid > of.writtenOff && line(t.paid, of.writtenOff - of.paid)}
         {of.writtenOff > 0 && line(lineKinds.write_off, -of.writtenOff)}

@@ -54,7 +54,7 @@ export function InvoiceRows(props: { of: readonly Invoice[]; byPayer?: boolean }
   const zoneOf = useZones();
   const when = (one: Invoice): string | null =>
     isOwed(one) && one.dueAt
-      ? t.dueOn(day(one.dueAt, zoneOf(one.buildingId)))
+      ? t.dueOn({ day: day(one.dueAt, zoneOf(one.buildingId)) })
       : one.issuedAt && day(one.issuedAt, zoneOf(one.buildingId));
   return (
     <Rows>
@@ -83,7 +83,7 @@ export function InvoiceRows(props: { of: readonly Invoice[]; byPayer?: boolean }
 export const standing = (balance: number, currency: string): string =>
   balance === 0
     ? t.settled
-    : (balance > 0 ? t.toPay : t.inCredit)(money(Math.abs(balance), currency));
+    : (balance > 0 ? t.toPay : t.inCredit)({ sum: money(Math.abs(balance), currency) });
 
 export function Balance({ of: { balances } }: { of: PayerAccount }): VNode {
   if (balances.length === 0) return <p class="fs-3 fw-semibold mb-0">{t.settled}</p>;

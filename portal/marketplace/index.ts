@@ -1,17 +1,9 @@
 import { BadgeCheck, Hammer, HandCoins, Handshake, Inbox, Store } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 import type { Person } from "../shell/person.ts";
 
-const menu = words({
-  services: ["Services", "Dienstleistungen", "Послуги"],
-  providers: ["Providers", "Dienstleister", "Виконавці"],
-  requests: ["Requests", "Anfragen", "Запити"],
-  jobs: ["Jobs", "Aufträge", "Замовлення"],
-  profile: ["Profile and services", "Profil und Leistungen", "Профіль і послуги"],
-  earnings: ["Earnings", "Einnahmen", "Доходи"],
-  apply: ["Offer services", "Leistungen anbieten", "Пропонувати послуги"],
-});
+const menu = texts("menu/marketplace");
 
 const isFor = ({ isProvider }: Person): boolean => isProvider;
 

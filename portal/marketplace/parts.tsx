@@ -46,7 +46,7 @@ export function Stars({ of }: { of: number }): VNode {
     <span
       class="d-inline-flex align-items-center gap-1"
       role="img"
-      aria-label={terms.stars(number)}
+      aria-label={terms.stars({ count: number })}
     >
       <Star class="text-warning-emphasis" fill="currentColor" aria-hidden="true" />
       {number}
@@ -60,7 +60,7 @@ export const Rating = ({ of }: { of: Provider["rating"] }): VNode =>
   ) : (
     <span class="d-inline-flex flex-wrap align-items-center gap-2">
       <Stars of={of.average} />
-      <span class="text-body-secondary">({terms.reviewCount(of.count)})</span>
+      <span class="text-body-secondary">({terms.reviewCount({ count: of.count })})</span>
     </span>
   );
 
@@ -71,8 +71,8 @@ export function policyText(tiers: Quote["cancellation"]): string {
     .sort((a, b) => b.hoursBefore - a.hoursBefore)
     .map(({ hoursBefore, refundPercent }) =>
       hoursBefore === 0
-        ? terms.untilStart(refundPercent)
-        : terms.tier(refundPercent, hoursBefore),
+        ? terms.untilStart({ percent: refundPercent })
+        : terms.tier({ percent: refundPercent, hours: hoursBefore }),
     );
   return refunds.length === 0 ? terms.noRefund : refunds.join("; ");
 }

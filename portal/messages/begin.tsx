@@ -73,7 +73,7 @@ function People({ of }: { of: Member[] }): VNode {
           title={displayName}
           aside={
             <ActionButton
-              label={t.writeTo(displayName)}
+              label={t.writeTo({ name: displayName })}
               explain={explain}
               onClick={() => open(userId)}
             >

@@ -1,8 +1,8 @@
 import { MessageCircle } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 
-const t = words({ messages: ["Messages", "Nachrichten", "Розмови"] });
+const t = texts("menu/messages");
 
 export const messages: Feature = {
   views: [

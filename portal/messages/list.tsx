@@ -30,7 +30,9 @@ export default function Conversations(): VNode {
                 title={titleOf(one, me.id)}
                 href={`/app/conversations/${one.id}`}
                 aside={
-                  one.unread > 0 && <Badge tone="danger">{t.unread(one.unread)}</Badge>
+                  one.unread > 0 && (
+                    <Badge tone="danger">{t.unread({ all: one.unread })}</Badge>
+                  )
                 }
               >
                 {[

@@ -1,8 +1,8 @@
 import { ShieldCheck } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 
-const t = words({ moderation: ["Moderation", "Moderation", "Модерація"] });
+const t = texts("menu/moderation");
 
 export const moderation: Feature = {
   views: [{ path: "/moderation", load: () => import("./cases.tsx"), inBuilding: true }],

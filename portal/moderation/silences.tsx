@@ -29,7 +29,7 @@ export function Silence({ userId, name }: { userId: string; name: string }): VNo
       explain={explain}
       onSubmit={silence}
     >
-      <p>{t.silenceHelp(name)}</p>
+      <p>{t.silenceHelp({ name })}</p>
       <Field name="lastDay" label={t.lastDay} type="date" max="9999-12-31" />
       <TextArea name="reason" label={t.reason} rows={2} maxLength={500} />
     </DialogButton>
@@ -60,7 +60,7 @@ export function Silenced(): VNode | null {
               </ActionButton>
             }
           >
-            {t.until(day(until, timeZone))} · {reason}
+            {t.until({ day: day(until, timeZone) })} · {reason}
           </Row>
         ))}
       </Rows>

@@ -1,8 +1,8 @@
 import { Landmark } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 
-const menu = words({ money: ["Money", "Finanzen", "Фінанси"] });
+const menu = texts("menu/money");
 
 export const money: Feature = {
   views: [

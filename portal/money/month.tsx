@@ -40,7 +40,7 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
     <>
       {missing.length > 0 && (
         <div class="alert alert-warning">
-          <p>{t.missing(missing.map((name) => fields[name]).join(", "))}</p>
+          <p>{t.missing({ names: missing.map((name) => fields[name]).join(", ") })}</p>
           <a class="btn btn-primary" href="/app/money/settings">
             {t.toSettings}
           </a>
@@ -49,7 +49,7 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
       {links.length > 0 && (
         <p class="alert alert-warning">
           <a class="alert-link" href="/app/money/payers">
-            {linking.toCheck(links.length)}
+            {linking.toCheck({ count: links.length })}
           </a>
         </p>
       )}
@@ -57,18 +57,20 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
         <Step name="fees" from={runs}>
           {({ items }) => {
             const drafts = items.reduce((sum, run) => sum + run.drafts, 0);
-            if (drafts > 0) return [t.drafts(drafts), true];
+            if (drafts > 0) return [t.drafts({ count: drafts }), true];
             const last = items.find(
               ({ imported, issued, credited }) => !imported && issued > credited,
             );
-            return [last ? t.lastCharged(periodName(last.period)) : t.neverCharged];
+            return [
+              last ? t.lastCharged({ period: periodName(last.period) }) : t.neverCharged,
+            ];
           }}
         </Step>
         <Step name="bank" from={statements}>
           {({ items }) => {
             const last = items.find(({ withdrawal }) => !withdrawal);
             return [
-              last ? t.lastRead(day(last.createdAt, timeZone)) : t.neverRead,
+              last ? t.lastRead({ day: day(last.createdAt, timeZone) }) : t.neverRead,
               items.some(({ uploadAgain }) => uploadAgain),
             ];
           }}
@@ -76,7 +78,7 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
         <Step name="transfers" from={transfers}>
           {({ items, nextCursor }) =>
             items.length > 0
-              ? [t.waiting(`${items.length}${nextCursor ? "+" : ""}`), true]
+              ? [t.waiting({ count: `${items.length}${nextCursor ? "+" : ""}` }), true]
               : [t.noneWaits]
           }
         </Step>
@@ -85,7 +87,8 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
             const sums = totals
               .filter(({ overdue }) => overdue > 0)
               .map(({ overdue, currency }) => money(overdue, currency));
-            const text = sums.length > 0 ? t.overdue(sums.join(", ")) : t.noneOverdue;
+            const text =
+              sums.length > 0 ? t.overdue({ sum: sums.join(", ") }) : t.noneOverdue;
             return [
               settings.reminderDays.length > 0 ? text : `${text} ${t.noReminders}`,
               sums.length > 0,
@@ -96,7 +99,7 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
           {({ items: [last] }) =>
             last
               ? [
-                  t.closedUntil(day(last.until)),
+                  t.closedUntil({ day: day(last.until) }),
                   last.until < endOfLastMonth(today(timeZone)),
                 ]
               : [t.neverClosed]

@@ -1,8 +1,8 @@
 import { Bell } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 
-const t = words({ title: ["Notifications", "Mitteilungen", "Сповіщення"] });
+const t = texts("menu/notifications");
 
 export const notifications: Feature = {
   views: [{ path: "/notifications", load: () => import("./list.tsx") }],

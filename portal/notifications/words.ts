@@ -1,17 +1,3 @@
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 
-export const t = words({
-  title: ["Notifications", "Mitteilungen", "Сповіщення"],
-  none: [
-    "You have no notifications.",
-    "Sie haben keine Mitteilungen.",
-    "У вас немає сповіщень.",
-  ],
-  isNew: ["New", "Neu", "Нове"],
-  read: ["Mark as read", "Als gelesen markieren", "Позначити прочитаним"],
-  readAll: [
-    "Mark all as read",
-    "Alle als gelesen markieren",
-    "Позначити всі прочитаними",
-  ],
-});
+export const t = texts("notifications");

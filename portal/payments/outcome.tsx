@@ -25,16 +25,20 @@ export function Outcome({ of, zone }: { of: Payment; zone: string | undefined })
   return (
     <>
       {returnedAmount ? (
-        <p class="alert alert-warning">{t.returned(money(returnedAmount, currency))}</p>
+        <p class="alert alert-warning">
+          {t.returned({ sum: money(returnedAmount, currency) })}
+        </p>
       ) : (
-        <p class="alert alert-success">{t.paid(moment(paidAt ?? of.updatedAt, zone))}</p>
+        <p class="alert alert-success">
+          {t.paid({ at: moment(paidAt ?? of.updatedAt, zone) })}
+        </p>
       )}
       {paidBack.data?.map((one) => (
         <p
           key={one.id}
           class={`alert alert-${one.status === "failed" ? "warning" : "info"}`}
         >
-          {refunds[one.status](money(one.amount, currency))}
+          {refunds[one.status]({ sum: money(one.amount, currency) })}
         </p>
       ))}
     </>

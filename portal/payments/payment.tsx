@@ -53,7 +53,7 @@ export default function OnePayment({ id }: { id: string }): VNode {
               {!isOpen(one) && <Outcome of={one} zone={zone} />}
             </div>
             {isOpen(one) && !isSent && one.expiresAt && (
-              <p>{t.payUntil(moment(one.expiresAt, zone))}</p>
+              <p>{t.payUntil({ at: moment(one.expiresAt, zone) })}</p>
             )}
             {isOpen(one) && !isSent && one.payerId === me.id ? (
               <Pay

@@ -77,7 +77,10 @@ export function StripeForm(props: {
         </>
       )}
       {typeof state === "object" && (
-        <Form submit={t.pay(money(amount, currency))} onSubmit={() => pay(state)} />
+        <Form
+          submit={t.pay({ sum: money(amount, currency) })}
+          onSubmit={() => pay(state)}
+        />
       )}
     </>
   );

@@ -105,7 +105,7 @@ const Found = ({ q, ask }: { q: string; ask: Ask }): VNode => (
                     })
                   }
                 >
-                  <p>{t.claimHelp(name)}</p>
+                  <p>{t.claimHelp({ building: name })}</p>
                   <Field
                     name="unitName"
                     label={t.yourFlat}

@@ -54,7 +54,7 @@ function Waiting({ buildingId }: { buildingId: string }): VNode | null {
   if (!data?.items.length) return null;
   return (
     <a class="alert alert-warning d-block" href="/app/people/claims">
-      {t.waiting(`${data.items.length}${data.nextCursor ? "+" : ""}`)}
+      {t.waiting({ count: `${data.items.length}${data.nextCursor ? "+" : ""}` })}
     </a>
   );
 }

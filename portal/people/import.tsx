@@ -16,7 +16,7 @@ export default function Import(): VNode {
   const { id, name } = useBuilding();
   const path = { id };
   function done({ units, people }: Result): void {
-    tell(importing.done(units.added, people.added));
+    tell(importing.done({ flats: units.added, people: people.added }));
     route("/app/people");
   }
   const save = (): Promise<void> =>
@@ -27,7 +27,7 @@ export default function Import(): VNode {
       back="/app/people"
       actions={<ActionButton onClick={save}>{importing.export}</ActionButton>}
     >
-      <p>{importing.intro(name)}</p>
+      <p>{importing.intro({ building: name })}</p>
       <TableImport
         request={(file, query) =>
           api.post("/buildings/{id}/import", { path, query, file })
@@ -45,7 +45,10 @@ export default function Import(): VNode {
               [t.flats, importing.counts(units)],
               [t.people, importing.counts(people)],
               [importing.residencies, residenciesChanged || undefined],
-              [columns.share, shareFactor > 1 && importing.multiplied(shareFactor)],
+              [
+                columns.share,
+                shareFactor > 1 && importing.multiplied({ by: shareFactor }),
+              ],
             ]}
           />
         )}

@@ -1,11 +1,8 @@
 import { Building2, Users } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 
-const menu = words({
-  people: ["People", "Personen", "Люди"],
-  building: ["Building", "Gebäude", "Будинок"],
-});
+const menu = texts("menu/people");
 
 export const people: Feature = {
   views: [

@@ -31,7 +31,9 @@ export function Joining({ buildingId, totals }: Props): VNode {
   ] as const;
   return (
     <Card>
-      {all > 0 && <Progress text={t.joined(joined, all)} done={joined} of={all} />}
+      {all > 0 && (
+        <Progress text={t.joined({ count: joined, all })} done={joined} of={all} />
+      )}
       <p class="small text-body-secondary">
         {numbers
           .filter(([, number]) => number > 0)
@@ -70,7 +72,7 @@ function InviteAll({ buildingId: id, totals: { invited, toInvite } }: Props): VN
       setSent({ done, of: done + portion.left });
       isOver = portion.left === 0 || portion.invited === 0;
     }
-    tell(done > 0 ? t.sent(done) : t.noneSent);
+    tell(done > 0 ? t.sent({ count: done }) : t.noneSent);
   }
   return (
     <DialogButton
@@ -80,10 +82,10 @@ function InviteAll({ buildingId: id, totals: { invited, toInvite } }: Props): VN
       onSubmit={invite}
       onDone={() => setSent(undefined)}
     >
-      <p>{toInvite > 0 ? t.inviteAllHelp(toInvite) : t.remindHelp}</p>
+      <p>{toInvite > 0 ? t.inviteAllHelp({ count: toInvite }) : t.remindHelp}</p>
       <LanguageField />
       {toInvite > 0 && invited > 0 && <Check name="again" label={t.remindToo} />}
-      {sent && sent.of > 0 && <Progress text={t.sent(sent.done)} {...sent} />}
+      {sent && sent.of > 0 && <Progress text={t.sent({ count: sent.done })} {...sent} />}
     </DialogButton>
   );
 }

@@ -33,7 +33,11 @@ export const StatusBadge = ({ of }: { of: Status }): VNode => (
 );
 
 export const stayOf = ({ relation, from, to }: Occupant | Residency): string =>
-  [relations[relation], from && t.since(day(from)), to && t.until(day(to))]
+  [
+    relations[relation],
+    from && t.since({ day: day(from) }),
+    to && t.until({ day: day(to) }),
+  ]
     .filter(Boolean)
     .join(" · ");
 

@@ -84,7 +84,9 @@ export function PersonRow({ of }: { of: Occupant }): VNode {
       <div>
         {[email ?? (status === "listed" && t.noEmail), phone].filter(Boolean).join(" · ")}
       </div>
-      {status === "invited" && invitedAt && <div>{t.invitedOn(day(invitedAt))}</div>}
+      {status === "invited" && invitedAt && (
+        <div>{t.invitedOn({ day: day(invitedAt) })}</div>
+      )}
       {!residencyId && contactId && <Changes of={of} id={contactId} />}
     </Row>
   );
@@ -101,7 +103,7 @@ function Changes({ of, id }: { of: Occupant; id: string }): VNode {
   const path = { id };
   async function invite(): Promise<void> {
     await api.post("/contacts/{id}/invite", { path, body: {} });
-    tell(t.sent(1));
+    tell(t.sent({ count: 1 }));
   }
   return (
     <div class="d-flex flex-wrap gap-2 mt-2 text-body fs-6">
@@ -145,7 +147,7 @@ function Changes({ of, id }: { of: Occupant; id: string }): VNode {
         kind="danger"
         onSubmit={() => api.delete("/contacts/{id}", { path })}
       >
-        <p>{t.removeHelp(nameOf(of))}</p>
+        <p>{t.removeHelp({ name: nameOf(of) })}</p>
       </DialogButton>
     </div>
   );

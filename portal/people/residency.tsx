@@ -99,7 +99,7 @@ function Known({ of: { buildingId: id, unitId, unitName } }: { of: Residency }):
   const found = useApi("/buildings/{id}/people", { path: { id }, query: { unitId } });
   return (
     <>
-      <h2 class="h5 mt-4">{t.known(unitName)}</h2>
+      <h2 class="h5 mt-4">{t.known({ flat: unitName })}</h2>
       <Loaded from={found}>
         {({ items: [flat] }) =>
           flat?.people.length ? (

@@ -60,7 +60,7 @@ const Members = ({ id }: { id: string }): VNode => (
                     api.delete("/buildings/{id}/staff/{userId}", { path: { id, userId } })
                   }
                 >
-                  <p>{t.dismissHelp(displayName)}</p>
+                  <p>{t.dismissHelp({ name: displayName })}</p>
                 </DialogButton>
               )
             }
@@ -96,7 +96,7 @@ function Invitations({ id }: { id: string }): VNode | null {
                   </ActionButton>
                 }
               >
-                {roles[one.role]} · {t.invitedOn(day(one.sentAt))}
+                {roles[one.role]} · {t.invitedOn({ day: day(one.sentAt) })}
               </Row>
             ))}
           </Rows>

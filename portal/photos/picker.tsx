@@ -21,7 +21,7 @@ export function usePhotos(): Photos {
   const [files, set] = useState<readonly File[]>([]);
   const [sending, setSending] = useState<number>();
   async function send<T>(upload: (file: File) => Promise<T>): Promise<T[]> {
-    if (files.length > MOST) throw new InputError(t.tooMany(MOST));
+    if (files.length > MOST) throw new InputError(t.tooMany({ most: MOST }));
     const sent: T[] = [];
     try {
       for (const file of files) {
@@ -61,7 +61,7 @@ export function PhotoPicker({ of: { files, set, sending } }: { of: Photos }): VN
         </div>
       ) : (
         <label class="d-block small" aria-live="polite">
-          {t.sending(sending, files.length)}
+          {t.sending({ at: sending, all: files.length })}
           <progress
             class="upload d-block w-100"
             max={files.length}
@@ -110,7 +110,7 @@ function Preview({ file, onRemove }: { file: File; onRemove: () => void }): VNod
       <button
         type="button"
         class="btn btn-sm btn-secondary position-absolute top-0 end-0 m-1 p-1"
-        aria-label={t.remove(file.name)}
+        aria-label={t.remove({ name: file.name })}
         onClick={onRemove}
       >
         <X aria-hidden="true" />

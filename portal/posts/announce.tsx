@@ -49,7 +49,7 @@ export default function Announce(): VNode {
     return (
       <Page title={t.announce} back="/app/posts">
         <p class="alert alert-warning" role="alert">
-          {t.notReached(missed.map(({ name }) => name).join(", "))}
+          {t.notReached({ names: missed.map(({ name }) => name).join(", ") })}
         </p>
         <a class="btn btn-primary" href={`/app/posts/${partial.posts[0]?.id}`}>
           {t.toPost}

@@ -73,7 +73,9 @@ const Teaser = ({ of, files }: { of: FeedItem; files: Shown[] }): VNode => (
     <div class="prose teaser">{of.body}</div>
     <Gallery of={files} />
     {of.commentCount > 0 && (
-      <div class="small text-body-secondary mt-2">{t.commentCount(of.commentCount)}</div>
+      <div class="small text-body-secondary mt-2">
+        {t.commentCount({ all: of.commentCount })}
+      </div>
     )}
   </article>
 );

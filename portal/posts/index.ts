@@ -1,8 +1,8 @@
 import { Newspaper } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 
-const t = words({ posts: ["Posts", "Beiträge", "Дописи"] });
+const t = texts("menu/posts");
 
 export const posts: Feature = {
   views: [

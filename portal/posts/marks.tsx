@@ -1,13 +1,9 @@
 import type { VNode } from "preact";
 import type { Post } from "../api/api.ts";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import { Badge } from "../ui/page.tsx";
 
-export const marks = words({
-  announcement: ["Announcement", "Ankündigung", "Оголошення"],
-  emergency: ["Emergency", "Notfall", "Надзвичайна ситуація"],
-  pinned: ["Pinned", "Angeheftet", "Закріплено"],
-});
+export const marks = texts("posts/marks");
 
 export const Marks = ({
   of: { kind, pinned },

@@ -38,7 +38,7 @@ function Whole({ post }: { post: Post }): VNode {
     authorName,
     moment(publishedAt, building?.timeZone),
     editedAt && t.edited,
-    readCount && t.readBy(readCount),
+    readCount && t.readBy({ people: readCount }),
   ];
   return (
     <Page title={post.title ?? t.post} back={building ? "/app/posts" : "/app/"}>

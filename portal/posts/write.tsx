@@ -28,7 +28,7 @@ export default function Write(): VNode {
           onSubmit={publish}
           explain={explain}
         >
-          <PostFields help={t.readers(name)} />
+          <PostFields help={t.readers({ building: name })} />
           <PhotoPicker of={photos} />
         </Form>
       </Card>

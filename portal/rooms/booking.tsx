@@ -45,7 +45,7 @@ export default function OneBooking({ id }: { id: string }): VNode {
             />
             {one.status === "pending_payment" && one.holdExpiresAt && (
               <p class="alert alert-warning mt-3 mb-0">
-                {t.heldUntil(time(one.holdExpiresAt, timeZone))}
+                {t.heldUntil({ at: time(one.holdExpiresAt, timeZone) })}
               </p>
             )}
             {OPEN.includes(one.status) && <Steps of={one} />}
@@ -147,7 +147,9 @@ const Refund = ({ bookingId }: { bookingId: string }): VNode => (
   >
     {({ refundAmount, currency }) => (
       <p>
-        {refundAmount > 0 ? t.refunded(money(refundAmount, currency)) : t.notRefunded}
+        {refundAmount > 0
+          ? t.refunded({ sum: money(refundAmount, currency) })
+          : t.notRefunded}
       </p>
     )}
   </Loaded>

@@ -1,8 +1,8 @@
 import { CalendarDays } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 
-const menu = words({ rooms: ["Rooms", "Räume", "Приміщення"] });
+const menu = texts("menu/rooms");
 
 export const rooms: Feature = {
   views: [

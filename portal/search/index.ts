@@ -1,10 +1,8 @@
 import { Search } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 
-const menu = words({
-  search: ["Search and ask", "Suchen und fragen", "Пошук і запитання"],
-});
+const menu = texts("menu/search");
 
 export const search: Feature = {
   views: [{ path: "/search", load: () => import("./search.tsx"), inBuilding: true }],

@@ -1,8 +1,8 @@
 import { Settings } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 
-const menu = words({ settings: ["Settings", "Einstellungen", "Налаштування"] });
+const menu = texts("menu/settings");
 
 export const settings: Feature = {
   views: [

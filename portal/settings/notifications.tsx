@@ -16,7 +16,7 @@ import { canPush, startPush, stopPush, subscription } from "./push.ts";
 import { channels, t, topics } from "./words.ts";
 
 type Topic = keyof NotificationPreferences["types"];
-const TOPICS = Object.keys(topics) as Topic[];
+const listTopics = (): Topic[] => Object.keys(topics) as Topic[];
 
 export default function Notifications(): VNode {
   return (
@@ -56,7 +56,7 @@ function ThisDevice(): VNode | null {
 
 function Preferences({ now }: { now: NotificationPreferences }): VNode {
   const { isManager } = usePerson();
-  const shown = TOPICS.filter((topic) => isManager || topic !== "moderation");
+  const shown = listTopics().filter((topic) => isManager || topic !== "moderation");
   const ways = (["in_app", "email", "push", "sms"] as const).filter(
     (way) => way !== "sms" || now.addresses.sms,
   );

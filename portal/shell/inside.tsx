@@ -7,7 +7,7 @@ import type { Building, User } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { followChanges } from "../api/live.ts";
 import { features } from "../features.ts";
-import { setLocale } from "../language/language.ts";
+import { setLocale } from "../language/texts.ts";
 import { renewPush } from "../settings/push.ts";
 import { draftsBelongTo } from "../ui/drafts.ts";
 import { Loaded } from "../ui/loaded.tsx";

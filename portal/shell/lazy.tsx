@@ -1,5 +1,6 @@
 import type { ComponentType, VNode } from "preact";
 import { useEffect, useErrorBoundary, useState } from "preact/hooks";
+import { withTexts } from "../language/texts.ts";
 import { Loading } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
@@ -13,13 +14,16 @@ export function Lazy({ view, params }: { view: View; params: object }): VNode {
   const [thrown] = useErrorBoundary((error) => console.error(error));
   const [state, setState] = useState<"loading" | "loaded" | "failed">("loading");
   useEffect(() => {
-    view.load().then(
-      (module) => {
-        loaded.set(view, module.default as ComponentType<object>);
-        setState("loaded");
-      },
-      () => setState("failed"),
-    );
+    view
+      .load()
+      .then(withTexts)
+      .then(
+        (module) => {
+          loaded.set(view, module.default as ComponentType<object>);
+          setState("loaded");
+        },
+        () => setState("failed"),
+      );
   }, [view]);
   if (thrown || state === "failed")
     return (

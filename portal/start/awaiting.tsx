@@ -28,7 +28,8 @@ export function Awaiting({ of }: { of: Start["awaiting"] }): VNode | null {
             }
           >
             {title}
-            {until && ` · ${t.until((type === "invoice" ? day : moment)(until, zone))}`}
+            {until &&
+              ` · ${t.until({ when: (type === "invoice" ? day : moment)(until, zone) })}`}
           </Row>
         ))}
       </Rows>

@@ -36,7 +36,7 @@ export function Homes({ of: { offers, claims } }: { of: Start }): VNode | null {
         ))}
         {claims.map(({ id, unitName, buildingName, status, from }) => (
           <Row key={id} title={`${unitName}, ${buildingName}`}>
-            {status === "upcoming" && from ? t.upcoming(day(from)) : t.pending}
+            {status === "upcoming" && from ? t.upcoming({ day: day(from) }) : t.pending}
           </Row>
         ))}
       </Rows>

@@ -1,8 +1,8 @@
 import { House } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 
-const t = words({ start: ["Start", "Start", "Головна"] });
+const t = texts("menu/start");
 
 export const start: Feature = {
   views: [{ path: "/", load: () => import("./start.tsx") }],

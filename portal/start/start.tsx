@@ -21,7 +21,7 @@ export default function StartView(): VNode {
   const start = useApi("/start");
   return (
     <Page
-      title={t.hello(me.displayName)}
+      title={t.hello({ name: me.displayName })}
       actions={<Unread count={start.data?.unread?.notifications ?? 0} />}
     >
       {isResident && (

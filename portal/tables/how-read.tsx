@@ -97,7 +97,7 @@ const Columns = (props: {
   <ul class="list-group list-group-flush mb-3">
     {props.table.columns.map(({ column, heading, samples = [], reason }) => {
       const name = props.mapping[column];
-      const title = heading || t.column(column);
+      const title = heading || t.column({ count: column });
       return (
         <li
           key={column}
@@ -111,7 +111,7 @@ const Columns = (props: {
           <div class="read-as">
             <select
               class={`form-select ${name ? "" : "border-warning"}`}
-              aria-label={t.readAs(title)}
+              aria-label={t.readAs({ column: title })}
               value={name ?? ""}
               onChange={({ currentTarget }) => props.onMap(column, currentTarget.value)}
             >

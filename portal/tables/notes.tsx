@@ -6,13 +6,13 @@ import { t } from "./words.ts";
 
 /** `line 3, column email` as "Line 3, E-mail". A parameter's name is no place. */
 function placeOf(path: string, columns: ColumnNames): string {
-  if (path.startsWith("/lines/")) return t.line(path.slice("/lines/".length));
+  if (path.startsWith("/lines/")) return t.line({ count: path.slice("/lines/".length) });
   if (path.startsWith("/")) return "";
   if (path.startsWith("sheet ")) return `${t.sheet} ${path.slice("sheet ".length)}`;
   const part = (text: string): string => {
     const [kind, name = ""] = text.split(" ");
-    if (kind === "line") return t.line(name);
-    return kind === "column" ? (columns[name] ?? t.column(name)) : text;
+    if (kind === "line") return t.line({ count: name });
+    return kind === "column" ? (columns[name] ?? t.column({ count: name })) : text;
   };
   return path.split(", ").map(part).join(", ");
 }
@@ -49,7 +49,7 @@ export function LeftOut(props: { of: Told; columns: ColumnNames }): VNode | null
   if (leftOutCount === 0) return null;
   return (
     <details class="card card-body d-block mb-3" open={leftOutCount <= FEW}>
-      <summary class="fw-semibold">{t.leftOut(leftOutCount)}</summary>
+      <summary class="fw-semibold">{t.leftOut({ count: leftOutCount })}</summary>
       <ul class="mt-2 mb-0">
         {leftOut.map(({ path, reason }) => (
           <Note key={path + reason} path={path} text={reason} columns={props.columns} />

@@ -148,7 +148,7 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
       )}
       {isBusy && <Loading />}
       {tried?.preview && !isBusy && !isEdited && (
-        <Card title={t.preview(tried.file.name)}>
+        <Card title={t.preview({ file: tried.file.name })}>
           <div role="status" class="mb-3" tabIndex={-1} data-outcome>
             {props.children(tried.preview)}
           </div>

@@ -1,8 +1,8 @@
 import { Wrench } from "lucide-preact";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 
-const t = words({ tickets: ["My reports", "Meldungen", "Мої заявки"] });
+const t = texts("menu/tickets");
 
 export const tickets: Feature = {
   views: [

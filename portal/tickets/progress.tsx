@@ -17,7 +17,7 @@ interface Props {
 export function Progress({ ticket, zone, isStaff }: Props): VNode {
   const { status, assigneeName, deferUntil, mergedInto } = ticket;
   const isRunning = status === "open" || status === "in_progress";
-  const next = assigneeName ? t.takesCare(assigneeName) : !isStaff && t.waits;
+  const next = assigneeName ? t.takesCare({ name: assigneeName }) : !isStaff && t.waits;
   return (
     <div aria-live="polite">
       <div class="d-flex flex-wrap gap-2 fs-5">
@@ -27,8 +27,10 @@ export function Progress({ ticket, zone, isStaff }: Props): VNode {
       </div>
       {isRunning && next && <p class="mt-2 mb-0">{next}</p>}
       {isRunning && (ticket.jobId || mergedInto) && <Visit id={ticket.id} zone={zone} />}
-      {deferUntil && <p class="mt-2 mb-0">{t.deferredUntil(day(deferUntil, zone))}</p>}
-      {mergedInto && <p class="mt-2 mb-0">{t.merged(mergedInto.number)}</p>}
+      {deferUntil && (
+        <p class="mt-2 mb-0">{t.deferredUntil({ day: day(deferUntil, zone) })}</p>
+      )}
+      {mergedInto && <p class="mt-2 mb-0">{t.merged({ number: mergedInto.number })}</p>}
       <Facts
         of={[
           [t.due, isStaff && isRunning && moment(ticket.dueAt, zone)],
@@ -51,7 +53,10 @@ function Visit({ id, zone }: { id: string; zone: string | undefined }): VNode | 
   return (
     <p class="d-flex gap-2 fw-semibold mt-2 mb-0">
       <CalendarClock aria-hidden="true" />
-      {t.comes(name ?? t.provider, `${moment(startsAt, zone)} – ${end(endsAt, zone)}`)}
+      {t.comes({
+        name: name ?? t.provider,
+        when: `${moment(startsAt, zone)} – ${end(endsAt, zone)}`,
+      })}
     </p>
   );
 }

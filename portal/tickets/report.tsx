@@ -76,7 +76,7 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
     await photos.send((file) =>
       api.post("/tickets/{id}/attachments", { path: { id: ticket.id }, file }),
     );
-    tell(t.arrived(ticket.number));
+    tell(t.arrived({ number: ticket.number }));
     // Photos take long enough for the person to have gone elsewhere.
     if (location.pathname === path) route(`/app/tickets/${ticket.id}`, true);
   }
@@ -100,7 +100,7 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
         {arrived ? (
           <>
             <Danger of={arrived} />
-            <p role="status">{t.arrived(arrived.number)}</p>
+            <p role="status">{t.arrived({ number: arrived.number })}</p>
           </>
         ) : (
           <>

@@ -64,7 +64,7 @@ function Rate({ id }: { id: string }): VNode {
             key={stars}
             type="button"
             class="btn btn-secondary p-2 fs-5"
-            aria-label={t.stars(stars)}
+            aria-label={t.stars({ stars })}
             onClick={() => run(() => rate(stars))}
           >
             <Star aria-hidden="true" />

@@ -13,7 +13,7 @@ export const TicketRows = ({ of }: { of: Start["tickets"] }): VNode => (
         href={`/app/tickets/${id}`}
         aside={<Status of={status} />}
       >
-        {terms.numbered(number)} · {ago(updatedAt)}
+        {terms.numbered({ number })} · {ago(updatedAt)}
       </Row>
     ))}
   </Rows>

@@ -1,47 +1,13 @@
 /** What tickets are called wherever they are listed. */
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
-import { words } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
 import { Badge, type Tone } from "../ui/page.tsx";
 
-export const statuses = words({
-  open: ["Open", "Offen", "Відкрита"],
-  in_progress: ["In progress", "In Arbeit", "У роботі"],
-  deferred: ["Deferred", "Zurückgestellt", "Відкладена"],
-  resolved: ["Resolved", "Gelöst", "Вирішена"],
-  closed: ["Closed", "Abgeschlossen", "Закрита"],
-  cancelled: ["Cancelled", "Abgebrochen", "Скасована"],
-});
-
-export const priorities = words({
-  low: ["Low", "Niedrig", "Низький"],
-  normal: ["Normal", "Normal", "Звичайний"],
-  high: ["High", "Hoch", "Високий"],
-  urgent: ["Urgent", "Dringend", "Терміновий"],
-});
-
-export const categories = words({
-  plumbing: ["Water", "Wasser", "Вода"],
-  heating: ["Heating", "Heizung", "Опалення"],
-  electrical: ["Electricity", "Strom", "Електрика"],
-  appliance: ["Appliance", "Gerät", "Техніка"],
-  structural: ["Walls, doors, windows", "Wände, Türen, Fenster", "Стіни, двері, вікна"],
-  elevator: ["Lift", "Aufzug", "Ліфт"],
-  cleaning: ["Cleaning", "Reinigung", "Прибирання"],
-  security: ["Security", "Sicherheit", "Безпека"],
-  noise: ["Noise", "Lärm", "Шум"],
-  other: ["Other", "Sonstiges", "Інше"],
-});
-
-export const terms = words({
-  report: ["Report a problem", "Problem melden", "Повідомити про проблему"],
-  own: ["My reports", "Meine Meldungen", "Мої заявки"],
-  numbered: [
-    (number: number) => `No. ${number}`,
-    (number) => `Nr. ${number}`,
-    (number) => `№ ${number}`,
-  ],
-});
+export const statuses = texts("tickets/statuses");
+export const priorities = texts("tickets/priorities");
+export const categories = texts("tickets/categories");
+export const terms = texts("tickets/terms");
 
 const TONES: Partial<Record<Ticket["status"] | Ticket["priority"], Tone>> = {
   open: "warning",

@@ -67,7 +67,7 @@ function Details({
   const email = !caller && reporterContact?.email;
   const reporter = `${caller?.name ?? ticket.reporterName}${ticket.reporterLeft ? ` (${t.movedOut})` : ""}`;
   return (
-    <Card title={terms.numbered(ticket.number)}>
+    <Card title={terms.numbered({ number: ticket.number })}>
       {ticket.description !== ticket.title && <p class="prose">{ticket.description}</p>}
       <Loaded from={photos}>{(all) => <Gallery of={all.toReversed()} />}</Loaded>
       <Facts
@@ -80,7 +80,7 @@ function Details({
           [t.phone, phone && <a href={`tel:${phone}`}>{phone}</a>],
           [t.email, email && <a href={`mailto:${email}`}>{email}</a>],
           [t.recordedBy, ticket.recordedByName ?? (caller && ticket.reporterName)],
-          [t.rating, ticket.rating && t.stars(ticket.rating)],
+          [t.rating, ticket.rating && t.stars({ stars: ticket.rating })],
         ]}
       />
     </Card>

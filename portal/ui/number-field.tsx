@@ -73,7 +73,8 @@ export function NumberField(props: NumberProps): VNode {
             class={`form-text ${places > 0 ? "number-read" : ""}`}
             aria-live="polite"
           >
-            {typed && (problem || (isEchoed && t.readAs(formatNumber(value, props))))}
+            {typed &&
+              (problem || (isEchoed && t.readAs({ count: formatNumber(value, props) })))}
             {parsed.kind === "ambiguous" && (
               <div class="d-flex flex-wrap gap-2 mt-1">
                 {parsed.values.map((meant) => (
@@ -157,10 +158,13 @@ function findProblem(parsed: ParsedNumber, props: NumberProps): string {
     case "ambiguous":
       return t[parsed.kind];
     case "tooPrecise":
-      return places > 0 ? t.tooPrecise(places) : t.whole;
+      return places > 0 ? t.tooPrecise({ count: places }) : t.whole;
     case "number":
-      if (Number(parsed.value) < min) return t.atLeast(formatNumber(min, props));
-      return Number(parsed.value) > max ? t.atMost(formatNumber(max, props)) : "";
+      if (Number(parsed.value) < min)
+        return t.atLeast({ count: formatNumber(min, props) });
+      return Number(parsed.value) > max
+        ? t.atMost({ count: formatNumber(max, props) })
+        : "";
   }
 }
 

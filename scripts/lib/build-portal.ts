@@ -5,24 +5,30 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type OutputChunk, rolldown } from "rolldown";
 import sharp from "sharp";
+import { parseCatalog } from "#shared/catalog-files";
+import { LANGUAGE_CODES } from "#shared/languages";
 import { ROOT } from "./folders.ts";
 
 type Files = Map<string, string | Buffer>;
 
 const SOURCE = join(ROOT, "portal");
 const BUILT = join(SOURCE, "built");
+const PARSER = "@formatjs/icu-messageformat-parser";
 const ICON_SIZES = [192, 512];
 
 export async function buildPortal(): Promise<void> {
+  const texts = splitCatalogs();
+  const textsHash = shortHash(texts.join());
   const [chunks, [worker], style] = await Promise.all([
-    bundle("main.tsx", "[name].[hash].js"),
+    bundle("main.tsx", "[name].[hash].js", { CATALOG_HASH: `"${textsHash}"` }),
     bundle("worker/service-worker.ts", "[name].js"),
     styleSheet(),
   ]);
   const files: Files = new Map();
   for (const { fileName, code } of [...chunks, worker as OutputChunk])
     files.set(fileName, code);
-  const hash = createHash("sha256").update(style).digest("hex").slice(0, 8);
+  for (const [name, json] of texts) files.set(`texts.${name}.${textsHash}.json`, json);
+  const hash = shortHash(style);
   files.set(`style.${hash}.css`, style);
   for (const name of await readdir(join(SOURCE, "static")))
     files.set(name, await readFile(join(SOURCE, "static", name)));
@@ -43,13 +49,36 @@ export async function buildPortal(): Promise<void> {
   await replaceFolder(files);
 }
 
-async function bundle(entry: string, names: string): Promise<OutputChunk[]> {
+const shortHash = (text: string): string =>
+  createHash("sha256").update(text).digest("hex").slice(0, 8);
+
+/** `de.money` holds the German sections `money`, `money/fees` and so on. */
+const splitCatalogs = (): [name: string, json: string][] =>
+  LANGUAGE_CODES.flatMap((language) => {
+    const sections = Object.entries(parseCatalog(join(SOURCE, "locales"), language));
+    return [...Map.groupBy(sections, ([name]) => name.split("/")[0])].map(
+      ([part, own]): [string, string] => [
+        `${language}.${part}`,
+        JSON.stringify(Object.fromEntries(own)),
+      ],
+    );
+  });
+
+async function bundle(
+  entry: string,
+  names: string,
+  constants: Record<string, string> = {},
+): Promise<OutputChunk[]> {
   const made = await rolldown({
     input: join(SOURCE, entry),
     cwd: SOURCE,
     platform: "browser",
     tsconfig: join(SOURCE, "tsconfig.json"),
-    transform: { define: { "process.env.NODE_ENV": '"production"' } },
+    transform: { define: { "process.env.NODE_ENV": '"production"', ...constants } },
+    // Messages are parsed here, so browsers need no parser.
+    resolve: {
+      alias: { [PARSER]: fileURLToPath(import.meta.resolve(`${PARSER}/no-parser.js`)) },
+    },
     // TanStack Query marks its files for React's servers.
     checks: { moduleLevelDirective: false, pluginTimings: false },
   });

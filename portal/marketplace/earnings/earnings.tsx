@@ -78,8 +78,11 @@ const EarningRow = ({ of }: { of: Earning }): VNode => (
     {dotted(
       day(of.createdAt),
       of.commission > 0 &&
-        t.less(money(of.amount, of.currency), money(of.commission, of.currency)),
-      of.status === "payable" && of.dueAt && t.due(day(of.dueAt)),
+        t.less({
+          price: money(of.amount, of.currency),
+          commission: money(of.commission, of.currency),
+        }),
+      of.status === "payable" && of.dueAt && t.due({ day: day(of.dueAt) }),
     )}
   </Row>
 );

@@ -37,9 +37,13 @@ function hintOf(
   const isCustomer = party === "customer";
   if (status === "disputed") return party === "manager" ? hints.decide : hints.disputed;
   if (status === "payment_pending")
-    return isCustomer ? hints.pay(time(payBefore ?? from, timeZone)) : hints.unpaid;
+    return isCustomer
+      ? hints.pay({ time: time(payBefore ?? from, timeZone) })
+      : hints.unpaid;
   if (status === "delivered" && nextStepAt)
-    return (isCustomer ? hints.confirm : hints.unconfirmed)(day(nextStepAt, timeZone));
+    return (isCustomer ? hints.confirm : hints.unconfirmed)({
+      day: day(nextStepAt, timeZone),
+    });
   return undefined;
 }
 

@@ -41,7 +41,7 @@ export function Proposal({
   return (
     <div class="alert alert-warning d-flex flex-wrap align-items-center justify-content-between gap-2 mt-3 mb-0">
       <div>
-        <div class="fw-semibold">{t.proposed(span(proposal, timeZone))}</div>
+        <div class="fw-semibold">{t.proposed({ time: span(proposal, timeZone) })}</div>
         {hints.move}
       </div>
       {party !== "manager" && party !== proposal.by && (

@@ -159,9 +159,12 @@ function Refund({ of: { id, buildingId, amount, onAccount } }: { of: Job }): VNo
       {({ refundAmount, currency, until }) => (
         <p>
           {onAccount
-            ? hints.owed(money(amount - refundAmount, currency))
-            : hints.refunded(money(refundAmount, currency), money(amount, currency))}{" "}
-          {until && hints.holdsUntil(moment(until, timeZone))}
+            ? hints.owed({ sum: money(amount - refundAmount, currency) })
+            : hints.refunded({
+                part: money(refundAmount, currency),
+                whole: money(amount, currency),
+              })}{" "}
+          {until && hints.holdsUntil({ time: moment(until, timeZone) })}
         </p>
       )}
     </Loaded>

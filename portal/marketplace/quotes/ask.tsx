@@ -112,7 +112,7 @@ function Request({
     const providers = new Set(ticked.map(({ providerId }) => providerId)).size;
     const most = MOST_PROVIDERS - askedIds.length;
     if (providers === 0 || providers > most || providers < ticked.length)
-      throw new InputError(t.choose(MOST_PROVIDERS));
+      throw new InputError(t.choose({ most: MOST_PROVIDERS }));
     const asked = { description: text("description"), buildingId, ticketId: ticket?.id };
     let first: { id: string; requestId: string } | undefined;
     for (const { id: listingId } of ticked) {

@@ -98,7 +98,9 @@ function OfferForm({ of }: { of: Quote }): VNode {
           </button>
         )}
         {rate ? (
-          <p class="form-text">{t.commission((rate / 100).toLocaleString(locale()))}</p>
+          <p class="form-text">
+            {t.commission({ rate: (rate / 100).toLocaleString(locale()) })}
+          </p>
         ) : null}
         <h2 class="h5 mt-3">{terms.when}</h2>
         <HoursFields timeZone={timeZone} initial={from && to ? { from, to } : before} />
@@ -131,7 +133,7 @@ const Line = ({
     <div class="col-12 col-md-5">
       <Field
         name={`text${number}`}
-        label={t.line(number)}
+        label={t.line({ count: number })}
         initial={of?.text}
         maxLength={200}
         optional={number > 1}
@@ -163,7 +165,7 @@ const Line = ({
 function lineOf(values: Values, number: number, currency: string): Offer["lines"] {
   const [text, price] = [values.text(`text${number}`), values.text(`price${number}`)];
   if (!text && !price) return [];
-  if (!text || !price) throw new InputError(t.halfLine(number));
+  if (!text || !price) throw new InputError(t.halfLine({ count: number }));
   return [
     {
       text,

@@ -32,7 +32,7 @@ export function OfferTerms({ of, offer }: { of: Quote; offer: Offer }): VNode {
                 {unmasked(text)}
                 {taxRate > 0 && (
                   <div class="small text-body-secondary">
-                    {t.withTax((taxRate / 100).toLocaleString(locale()))}
+                    {t.withTax({ rate: (taxRate / 100).toLocaleString(locale()) })}
                   </div>
                 )}
               </th>
@@ -52,7 +52,7 @@ export function OfferTerms({ of, offer }: { of: Quote; offer: Offer }): VNode {
       <Facts
         of={[
           [terms.when, span(offer, timeZone)],
-          [t.duration, offer.minutes && t.within(duration(offer.minutes))],
+          [t.duration, offer.minutes && t.within({ hours: duration(offer.minutes) })],
           [t.validUntil, isOpen && moment(offer.expiresAt, timeZone)],
           [terms.policy, policyText(of.cancellation)],
         ]}

@@ -7,7 +7,7 @@ import { categories } from "../words.ts";
 import { statuses, t } from "./words.ts";
 
 export const priceOf = ({ priceFrom, currency }: CatalogueListing): string =>
-  t.from(money(priceFrom, currency));
+  t.from({ price: money(priceFrom, currency) });
 
 /** Says why customers don't find it. */
 export function ServiceStatus({ of }: { of: CatalogueListing }): VNode | null {

@@ -66,7 +66,7 @@ function Upload({ listingId: id }: { listingId: string }): VNode {
     const all = files("photos");
     try {
       for (const [index, file] of all.entries()) {
-        setProgress(t.sending(index + 1, all.length));
+        setProgress(t.sending({ at: index + 1, all: all.length }));
         await api.post("/listings/{id}/photos", {
           path: { id },
           query: { name: file.name },

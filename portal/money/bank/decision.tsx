@@ -45,9 +45,9 @@ export function Decision({ of }: { of: BankTransfer }): VNode {
             {found.credits.map((one) =>
               option(
                 `return ${one.id}`,
-                t.takesBack(`${one.name ?? t.noName}, ${day(one.day)}`) +
+                t.takesBack({ credit: `${one.name ?? t.noName}, ${day(one.day)}` }) +
                   (one.amount < -of.amount
-                    ? ` · ${t.fee(sum(-of.amount - one.amount))}`
+                    ? ` · ${t.fee({ sum: sum(-of.amount - one.amount) })}`
                     : ""),
               ),
             )}
@@ -75,7 +75,7 @@ export function Decision({ of }: { of: BankTransfer }): VNode {
             {found.accounts.map((one) =>
               option(
                 `account ${one.accountId}`,
-                `${of.amount > 0 ? `${one.name} · ${t.owes(sum(one.open))}` : t.paysBack(one.name)} (${one.reasons.map((reason) => reasons[reason]).join(", ")})`,
+                `${of.amount > 0 ? `${one.name} · ${t.owes({ sum: sum(one.open) })}` : t.paysBack({ name: one.name })} (${one.reasons.map((reason) => reasons[reason]).join(", ")})`,
               ),
             )}
             {option("parts", of.amount > 0 ? t.otherPayer : t.paysBackOther)}

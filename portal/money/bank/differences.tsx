@@ -12,9 +12,9 @@ export const Differences = (props: {
     {props.of.map(({ kind, from, to, amount }) => (
       <li key={kind + to}>
         <strong>{from && from !== to ? `${day(from)} – ${day(to)}` : day(to)}:</strong>{" "}
-        {(amount > 0 ? t.bankHasMore : t.bankHasLess)(
-          money(Math.abs(amount), props.currency),
-        )}{" "}
+        {(amount > 0 ? t.bankHasMore : t.bankHasLess)({
+          sum: money(Math.abs(amount), props.currency),
+        })}{" "}
         {from ? differences[kind] : t.noOpening}
       </li>
     ))}

@@ -53,10 +53,10 @@ export function Opening({ currency }: { currency: string }): VNode {
                 initial={openingBalance ?? suggestion?.openingBalance}
                 help={
                   suggestion
-                    ? t.suggested(
-                        day(suggestion.firstDay),
-                        money(suggestion.openingBalance, currency),
-                      )
+                    ? t.suggested({
+                        on: day(suggestion.firstDay),
+                        sum: money(suggestion.openingBalance, currency),
+                      })
                     : undefined
                 }
               />
@@ -64,7 +64,7 @@ export function Opening({ currency }: { currency: string }): VNode {
           </Heading>
           <p>
             {firstDay
-              ? t.opened(day(firstDay), money(openingBalance ?? 0, currency))
+              ? t.opened({ on: day(firstDay), sum: money(openingBalance ?? 0, currency) })
               : t.noOpening}
           </p>
         </>

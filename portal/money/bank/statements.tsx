@@ -106,14 +106,14 @@ function Uploaded({ of }: { of: BankStatement }): VNode {
               })
             }
           >
-            <p>{t.withdrawHelp(of.name)}</p>
+            <p>{t.withdrawHelp({ name: of.name })}</p>
             <TextArea name="reason" label={t.reason} rows={2} />
           </DialogButton>
         )
       }
     >
       {moment(of.createdAt, timeZone)} ·{" "}
-      {withdrawal?.reason ?? t.fresh(of.fresh, of.freshDebits ?? 0)}
+      {withdrawal?.reason ?? t.fresh({ credits: of.fresh, debits: of.freshDebits ?? 0 })}
       {of.uploadAgain && <div class="text-warning-emphasis">{t.uploadAgain}</div>}
     </Row>
   );
@@ -133,9 +133,10 @@ function Preview({
   return (
     <>
       <p>
-        {t.fresh(fresh, freshDebits)} {known > 0 && t.known(known)}{" "}
-        {beforeFirstDay > 0 && t.beforeFirstDay(beforeFirstDay)}{" "}
-        {reading?.pending ? t.pending(reading.pending) : null}
+        {t.fresh({ credits: fresh, debits: freshDebits })}{" "}
+        {known > 0 && t.known({ count: known })}{" "}
+        {beforeFirstDay > 0 && t.beforeFirstDay({ count: beforeFirstDay })}{" "}
+        {reading?.pending ? t.pending({ count: reading.pending }) : null}
       </p>
       {reading?.balanced === false && <p class="alert alert-warning">{t.unbalanced}</p>}
       {warnings && currency && (
@@ -144,7 +145,7 @@ function Preview({
         </div>
       )}
       {skipped.length > 0 && (
-        <p class="alert alert-warning">{t.skipped(skipped.join(", "))}</p>
+        <p class="alert alert-warning">{t.skipped({ names: skipped.join(", ") })}</p>
       )}
       {preview.length > 0 && (
         <table class="table figures mb-0">

@@ -145,7 +145,7 @@ function Decided({ of }: { of: readonly BankTransfer[] }): VNode {
           {day(one.day)} · {one.text}
           {one.payoutId && <div>{t.payout}</div>}
           {one.isCash && <div>{one.amount > 0 ? t.cashIn : t.cashOut}</div>}
-          {one.fee ? <div>{t.fee(money(one.fee, one.currency))}</div> : null}
+          {one.fee ? <div>{t.fee({ sum: money(one.fee, one.currency) })}</div> : null}
           {one.parts?.map(({ accountId, amount }) => (
             <div key={accountId}>
               {t.bookedFor}{" "}

@@ -51,7 +51,9 @@ function Periods(): VNode {
               <Row
                 key={id}
                 title={
-                  from ? `${day(from)} – ${day(until)}` : all.closedUntil(day(until))
+                  from
+                    ? `${day(from)} – ${day(until)}`
+                    : all.closedUntil({ day: day(until) })
                 }
                 aside={
                   <ActionButton

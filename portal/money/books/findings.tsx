@@ -22,7 +22,7 @@ export function Findings({ of }: { of: PeriodCheck }): VNode {
       <Bank of={of} />
       {waitingTransfers > 0 && (
         <div class="alert alert-warning">
-          {all.waiting(String(waitingTransfers))}
+          {all.waiting({ count: String(waitingTransfers) })}
           <StepLink to="transfers" />
         </div>
       )}
@@ -56,13 +56,13 @@ function Bank({ of: { bank, warnings } }: { of: PeriodCheck }): VNode | null {
   const [on, ledger] = [day(bank.day), money(bank.ledger, currency)];
   const isUnproven = warnings.includes("bank_unproven");
   if (!isUnproven && differences.length === 0)
-    return <p class="alert alert-success">{t.agrees(on, ledger)}</p>;
+    return <p class="alert alert-success">{t.agrees({ on, sum: ledger })}</p>;
   return (
     <div class="alert alert-warning">
       <p class="mb-2">
         {balance === null
-          ? t.noBalance(ledger)
-          : t.differs(on, money(balance, currency), ledger)}{" "}
+          ? t.noBalance({ sum: ledger })
+          : t.differs({ on, bank: money(balance, currency), books: ledger })}{" "}
         {balance !== null && isUnproven && t.noLaterBalance}
       </p>
       {differences.length > 0 && <Differences of={differences} currency={currency} />}

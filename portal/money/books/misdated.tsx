@@ -25,7 +25,7 @@ export function Misdated({
               day(one.day),
               one.name,
               money(one.amount, one.currency),
-              t.reversedOn(day(one.reversedOn)),
+              t.reversedOn({ day: day(one.reversedOn) }),
             ]
               .filter(Boolean)
               .join(" · ")}

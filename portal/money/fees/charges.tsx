@@ -58,9 +58,12 @@ function Import({ currency }: { currency: string }): VNode {
           <>
             <p>
               {added > 0
-                ? t.missing(t.invoices(added), money(total, currency))
+                ? t.missing({
+                    some: t.invoices({ count: added }),
+                    sum: money(total, currency),
+                  })
                 : t.nothingNew}{" "}
-              {unchanged > 0 && t.unchanged(unchanged)}
+              {unchanged > 0 && t.unchanged({ count: unchanged })}
             </p>
             {charges.length > 0 && (
               <ChargeTable

@@ -64,7 +64,7 @@ export function Corrections({ currency }: { currency: string }): VNode | null {
               </Row>
             ))}
           </Rows>
-          {left > 0 && <p>{t.moreFollow(left)}</p>}
+          {left > 0 && <p>{t.moreFollow({ count: left })}</p>}
         </>
       )}
     </Loaded>

@@ -63,7 +63,7 @@ function Lists({ currency }: { currency: string }): VNode {
                 href={`/app/money/runs/${run.id}`}
                 aside={<RunStatus of={run} />}
               >
-                {t.invoices(run.drafts + run.issued - run.credited)}
+                {t.invoices({ count: run.drafts + run.issued - run.credited })}
               </Row>
             ))}
           </Rows>

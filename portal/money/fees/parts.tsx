@@ -14,8 +14,10 @@ export const termsOf = (
     `${money(amount, currency)} ${bases[basis]}`,
     unitAmounts?.some((own) => own.amount !== null) && sheets.ownAmounts,
     intervals[interval],
-    ...earlierRates.slice(-1).map(({ until }) => t.since(day(daysLater(until, 1)))),
-    to && t.until(day(to)),
+    ...earlierRates
+      .slice(-1)
+      .map(({ until }) => t.since({ day: day(daysLater(until, 1)) })),
+    to && t.until({ day: day(to) }),
   ]
     .filter(Boolean)
     .join(" · ");
@@ -40,9 +42,11 @@ export function RunStatus({
 export const WithoutPayer = ({ of }: { of: ChargeRun["open"] }): VNode | null =>
   of.length === 0 ? null : (
     <p class="alert alert-warning">
-      {t.withoutPayer(
-        of.map(({ unitName, days }) => `${unitName} (${t.days(days)})`).join(", "),
-      )}{" "}
+      {t.withoutPayer({
+        units: of
+          .map(({ unitName, days }) => `${unitName} (${t.days({ count: days })})`)
+          .join(", "),
+      })}{" "}
       <a class="alert-link" href="/app/people">
         {t.toPeople}
       </a>

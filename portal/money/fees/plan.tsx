@@ -37,7 +37,7 @@ export default function Plan({ id }: { id: string }): VNode {
                           plan.earlierRates
                             .map(
                               ({ amount, until }) =>
-                                `${money(amount, currency)} ${t.until(day(until))}`,
+                                `${money(amount, currency)} ${t.until({ day: day(until) })}`,
                             )
                             .join(", "),
                         ],
@@ -121,26 +121,28 @@ function Preview(props: {
       {wrong > 0 && (
         <p class="alert alert-warning">
           <a class="alert-link" href="/app/money/fees">
-            {t.corrections}: {t.invoices(wrong)}
+            {t.corrections}: {t.invoices({ count: wrong })}
           </a>
         </p>
       )}
       {outdated + mispriced > 0 && (
         <p class="alert alert-warning">
           <a class="alert-link" href={`/app/money/runs/${runId}`}>
-            {mispriced > 0 ? t.mispriced(t.invoices(mispriced)) : explain.RUN_OUTDATED}
+            {mispriced > 0
+              ? t.mispriced({ some: t.invoices({ count: mispriced }) })
+              : explain.RUN_OUTDATED}
           </a>
         </p>
       )}
       {missing.length > 0 ? (
         <div class="d-flex flex-wrap align-items-center justify-content-between gap-2 mb-3">
-          <span>{t.missing(t.invoices(missing.length), sum)}</span>
+          <span>{t.missing({ some: t.invoices({ count: missing.length }), sum })}</span>
           <ActionButton kind="primary" explain={explain} onClick={props.onDraft}>
             {t.draft}
           </ActionButton>
         </div>
       ) : (
-        <p>{charges.length > 0 ? t.allCharged(sum) : t.nobodyOwes}</p>
+        <p>{charges.length > 0 ? t.allCharged({ sum }) : t.nobodyOwes}</p>
       )}
       {shown.length > 0 && <ChargeTable of={shown} currency={currency} />}
     </>

@@ -58,10 +58,12 @@ export default function Run({ id }: { id: string }): VNode {
 
 function describe({ status, drafts, issued, credited }: ChargeRun): string {
   const standing = issued - credited;
-  if (status === "issuing") return t.progress(standing, drafts + standing);
-  if (status === "crediting") return `${t.crediting}: ${t.invoices(standing)}`;
-  if (drafts > 0) return t.review(t.invoices(drafts));
-  return standing > 0 ? t.allIssued(t.invoices(standing)) : t.allCancelled;
+  if (status === "issuing") return t.progress({ done: standing, all: drafts + standing });
+  if (status === "crediting") return `${t.crediting}: ${t.invoices({ count: standing })}`;
+  if (drafts > 0) return t.review({ some: t.invoices({ count: drafts }) });
+  return standing > 0
+    ? t.allIssued({ some: t.invoices({ count: standing }) })
+    : t.allCancelled;
 }
 
 function Progress({
@@ -106,7 +108,10 @@ function Progress({
             >
               {currency && (
                 <p class="fw-semibold">
-                  {t.missing(t.invoices(drafts), money(draftTotal, currency))}
+                  {t.missing({
+                    some: t.invoices({ count: drafts }),
+                    sum: money(draftTotal, currency),
+                  })}
                 </p>
               )}
               <p>{t.issueHelp}</p>

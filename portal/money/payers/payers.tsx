@@ -101,7 +101,7 @@ function Debtors(): VNode {
                     <>
                       {one.overdue > 0 && (
                         <Badge tone="danger">
-                          {t.overdue(money(one.overdue, one.currency))}
+                          {t.overdue({ sum: money(one.overdue, one.currency) })}
                         </Badge>
                       )}
                       <strong>{money(one.open, one.currency)}</strong>
@@ -110,8 +110,9 @@ function Debtors(): VNode {
                 >
                   {[
                     one.address,
-                    one.oldestDueAt && invoices.dueOn(day(one.oldestDueAt, timeZone)),
-                    one.reminders > 0 && t.reminders(one.reminders),
+                    one.oldestDueAt &&
+                      invoices.dueOn({ day: day(one.oldestDueAt, timeZone) }),
+                    one.reminders > 0 && t.reminders({ count: one.reminders }),
                   ]
                     .filter(Boolean)
                     .join(" · ")}

@@ -146,7 +146,7 @@ function Reminders({
         <div key={at} class={TWO_COLUMNS}>
           <NumberField
             name="days"
-            label={t.reminderDays(at + 1)}
+            label={t.reminderDays({ count: at + 1 })}
             min={1}
             max={365}
             initial={reminderDays[at]}
@@ -154,7 +154,7 @@ function Reminders({
           />
           <CurrencyField
             name="fee"
-            label={t.reminderFee(at + 1)}
+            label={t.reminderFee({ count: at + 1 })}
             currency={currency}
             min={0}
             initial={reminderFees[at] || undefined}

@@ -90,10 +90,16 @@ function Import({ currency }: { currency: string }): VNode {
           return (
             <>
               <p>
-                {t.sums(formatDay(day), money(debt, currency), money(credit, currency))}{" "}
-                {unchanged > 0 && t.unchanged(unchanged)}
+                {t.sums({
+                  day: formatDay(day),
+                  debt: money(debt, currency),
+                  credit: money(credit, currency),
+                })}{" "}
+                {unchanged > 0 && t.unchanged({ count: unchanged })}
               </p>
-              {replaced > 0 && <p class="alert alert-warning">{t.replaces(replaced)}</p>}
+              {replaced > 0 && (
+                <p class="alert alert-warning">{t.replaces({ count: replaced })}</p>
+              )}
               <Changes
                 of={changes.map((one) => ({
                   ...one,

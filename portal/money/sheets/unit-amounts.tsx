@@ -68,9 +68,12 @@ function Import({ plan, currency }: { plan: ChargePlan; currency: string }): VNo
         {({ total, unchanged, unlisted, changes }) => (
           <>
             <p>
-              {t.total(money(total, currency))} {unchanged > 0 && t.unchanged(unchanged)}
+              {t.total({ sum: money(total, currency) })}{" "}
+              {unchanged > 0 && t.unchanged({ count: unchanged })}
             </p>
-            {unlisted > 0 && <p class="alert alert-warning">{t.unlisted(unlisted)}</p>}
+            {unlisted > 0 && (
+              <p class="alert alert-warning">{t.unlisted({ count: unlisted })}</p>
+            )}
             <Changes of={changes} format={(amount) => money(amount, currency)} />
           </>
         )}

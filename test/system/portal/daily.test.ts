@@ -293,7 +293,7 @@ describeInChromium("everyday work in the portal", () => {
         "/users/me",
       ]);
       expect(bytes).toBeGreaterThan(50_000);
-      expect(bytes).toBeLessThanOrEqual(200_000);
+      expect(bytes).toBeLessThanOrEqual(120_000);
       await sees(page, "The window does not close");
       await sees(page, "Answer the offer");
       await look(page, "start-resident");
