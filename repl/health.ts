@@ -20,6 +20,7 @@ interface Line {
 interface Relay {
   state: string;
   holder: string | null;
+  streamFault?: string;
   tenure?: { stalled?: boolean; refusedKeys?: string[] } | null;
 }
 
@@ -59,10 +60,19 @@ export const health = replCommand({
           };
         },
       ),
-      look("relay", ask, "relay.status", ({ state, holder, tenure }: Relay) => ({
-        fine: holder !== null && !tenure?.stalled && !tenure?.refusedKeys?.length,
-        detail: `${state}, lease held by ${holder ?? "nobody"}${tenure?.stalled ? "; rows are waiting, but nothing is published" : ""}${tenure?.refusedKeys?.length ? `; a full queue refuses ${tenure.refusedKeys.join(", ")}` : ""}`,
-      })),
+      look(
+        "relay",
+        ask,
+        "relay.status",
+        ({ state, holder, tenure, streamFault }: Relay) => ({
+          fine:
+            holder !== null &&
+            !streamFault &&
+            !tenure?.stalled &&
+            !tenure?.refusedKeys?.length,
+          detail: `${state}, lease held by ${holder ?? "nobody"}${streamFault ? `; ${streamFault}` : ""}${tenure?.stalled ? "; rows are waiting, but nothing is published" : ""}${tenure?.refusedKeys?.length ? `; a full queue refuses ${tenure.refusedKeys.join(", ")}` : ""}`,
+        }),
+      ),
       look(
         "queues",
         ask,

@@ -25,6 +25,7 @@ export {
 } from "../amqp/topology.ts";
 export { withHeartbeat } from "../amqp/url.ts";
 export { type Gathered, gatherFrom } from "../cluster/gather.ts";
+export { checkHealth, type Health } from "../cluster/health.ts";
 export { ClusterLetters } from "../cluster/letters.ts";
 export { ClusterOutboxes } from "../cluster/outboxes.ts";
 export { type QueueDepth, queueDepths } from "../cluster/queue-depths.ts";

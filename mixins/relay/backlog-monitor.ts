@@ -19,6 +19,8 @@ export interface RelayReport {
   oldestWaitingSeconds: number;
   /** Routing keys of rows that wait because a queue refuses them. */
   refusedKeys?: string[];
+  /** Why the change stream does not work. The sweep publishes meanwhile. */
+  streamFault?: string | undefined;
 }
 
 export interface BacklogMonitorOptions {

@@ -69,6 +69,9 @@ export const streamOf = (version: string): Document[] => [
 /** Limits for events read in advance: about one batch of the stream. */
 const READ_AHEAD = { items: 1_000, bytes: 8 * 1024 * 1024 };
 
+const RIGHTS_REMEDY =
+  " Remedy: allow its user find and changeStream on all databases, or give the relay and all services one database.";
+
 export class LivePath {
   readonly #options: LivePathOptions;
   readonly #ahead = new ReadAhead<Insert>(READ_AHEAD);
@@ -80,6 +83,7 @@ export class LivePath {
   #progressAt = performance.now();
   readonly #telling = new Seldom();
   #lostPlaces = 0;
+  #fault: string | undefined;
   /** Set if the user may not watch the whole server, and this database has all outboxes. */
   #onlyDatabase: string | undefined;
   readonly #closing = new AbortController();
@@ -98,6 +102,10 @@ export class LivePath {
   /** Milliseconds since it last read or handed over an event, or learned that there is none. */
   get stalledMs(): number {
     return performance.now() - this.#progressAt;
+  }
+  /** Why the stream does not work. Health checks show it to anybody, so it does not quote MongoDB. */
+  get fault(): string | undefined {
+    return this.#fault;
   }
   /** Number of skipped positions. */
   get lostPlaces(): number {
@@ -178,6 +186,7 @@ export class LivePath {
    */
   #gotTo(token: ResumeToken | undefined, isEvent: boolean): void {
     if (isEvent || !isSamePlace(token, this.#readToken)) this.#place.progressed();
+    this.#fault = undefined;
     if (this.#place.failures === 0) this.#progressAt = performance.now();
     this.#readToken = token ?? this.#readToken;
   }
@@ -200,6 +209,11 @@ export class LivePath {
     }
     const verdict = this.#place.failed(error, this.#readToken);
     this.#tell(error, verdict);
+    if (isUnauthorized(error))
+      this.#fault = `The relay may not read the change stream, so events are late.${RIGHTS_REMEDY}`;
+    else if (this.#place.failures > 2)
+      this.#fault =
+        "The change stream keeps failing, so events are late. The relay's log has the cause.";
     if (verdict === "lost") {
       this.#lostPlaces += 1;
       this.#readToken = undefined;
@@ -221,9 +235,7 @@ export class LivePath {
       verdict === "lost"
         ? "it can't continue there, so it restarts at the present, and the sweep publishes the gap"
         : "reopening it";
-    const remedy = isUnauthorized(error)
-      ? " Remedy: allow its user find and changeStream on all databases, or give the relay and all services one database."
-      : "";
+    const remedy = isUnauthorized(error) ? RIGHTS_REMEDY : "";
     this.#options.logger.warn(
       `Relay: change stream ended (${messageOfError(error)}), ${this.#place.failures} failures without progress; ${then}.${remedy}`,
     );

@@ -25,6 +25,8 @@ export interface RelayStatus {
   holder: string | null;
   epoch: number | null;
   tenure: TenureStatus | null;
+  /** Why the holder's change stream does not work. */
+  streamFault?: string;
 }
 
 export class Relay {
@@ -77,6 +79,7 @@ export class Relay {
       holder: lease?.holder ?? null,
       epoch: lease?.epoch ?? null,
       tenure: this.#tenure?.status() ?? null,
+      ...(lease?.report?.streamFault && { streamFault: lease.report.streamFault }),
     };
   }
 

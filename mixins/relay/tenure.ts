@@ -436,7 +436,11 @@ export class Tenure {
     if (!this.#mayGoOn) return;
     const { lease, logger } = this.#options;
     const token = this.#pipeline.safeToken(this.#live.idleToken);
-    const report = { ...this.#backlog.report, refusedKeys: this.#refusals.routingKeys };
+    const report = {
+      ...this.#backlog.report,
+      refusedKeys: this.#refusals.routingKeys,
+      streamFault: this.#live.fault,
+    };
     try {
       if (await lease.renew(token, report)) return;
       logger.warn("Relay: another replica holds the lease now.");

@@ -8,12 +8,12 @@ import { dirname, extname, join } from "node:path";
 import type { ServiceBroker } from "moleculer";
 import { NotFoundError } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
+import { checkHealth } from "#backbone/operations";
 import { amqpUrls, callOf } from "#backbone/support";
 import { asyncApi } from "./asyncapi.ts";
 import { MethodNotAllowedError } from "./errors.ts";
 import { eventsPage } from "./events-page.ts";
 import { answerOptions, PAGE_CSP } from "./headers.ts";
-import { readiness, statusOf } from "./health.ts";
 import { openApi } from "./openapi.ts";
 import { portalPages } from "./portal.ts";
 import { HTML, sendBody, sendJson } from "./respond.ts";
@@ -38,8 +38,10 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
     [
       "/health/ready",
       async (req, res) => {
-        const state = await readiness(broker, isStopping());
-        sendJson(req, res, statusOf(state), state);
+        const state = await checkHealth(broker, isStopping());
+        // 503 removes this node from the load balancer, so it is used only if the node can't serve requests.
+        const serves = state.status === "ready" || state.status === "degraded";
+        sendJson(req, res, serves ? 200 : 503, state);
       },
     ],
     [

@@ -8,6 +8,9 @@ export const RelayStatusSchema = Type.Object({
   state: oneOf("stopped", "standby", "holder"),
   holder: nullable(Type.String()),
   epoch: nullable(Type.Integer()),
+  streamFault: Type.Optional(
+    Type.String({ description: "Why the holder's change stream does not work." }),
+  ),
   tenure: nullable(
     Type.Object({
       inFlight: Type.Integer(),

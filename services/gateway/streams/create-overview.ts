@@ -2,12 +2,12 @@
 import type { ServiceBroker } from "moleculer";
 import type { Logger } from "#backbone";
 import { newId } from "#backbone/basics";
+import { checkHealth } from "#backbone/operations";
 import { callOf, withLogContext, withoutSpan } from "#backbone/support";
 import { checkAccess } from "#shared/access/access";
 import type { Actor } from "#shared/actor";
 import type { ResultOf } from "#shared/contract";
 import { type OverviewPart, ops } from "../../ops/contract.ts";
-import { readiness } from "../health.ts";
 import { logUnexpected } from "../log.ts";
 import { problemOf } from "../problem.ts";
 import { sampleFrame } from "./frames.ts";
@@ -35,7 +35,7 @@ export function createOverview(
   const frameOf = async (part: Part, requestId: string): Promise<string> => {
     try {
       const value = await (part === "health"
-        ? readiness(broker, isStopping())
+        ? checkHealth(broker, isStopping())
         : ask(broker, part, requestId));
       return sampleFrame(part, { value });
     } catch (error) {

@@ -4,13 +4,13 @@ import { request } from "node:http";
 import { mock } from "node:test";
 import { describe, expect, it } from "@jest/globals";
 import { later, RateLimitedError } from "#backbone/basics";
+import type { Health } from "#backbone/operations";
 import { OUTBOX } from "#backbone/operations";
 import { ON_ARRIVAL } from "../../../mixins/outbox/row.ts";
 import { BacklogMonitor, STANDSTILL_MS } from "../../../mixins/relay/backlog-monitor.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
 import { createWorld, urlOf } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import type { Readiness } from "../../../services/gateway/health.ts";
 import { type CounterDoc, RateLimiter } from "../../../services/gateway/rate-limit.ts";
 import relay from "../../../services/relay/relay.service.ts";
 import { setUpGatewayLimits } from "../../support/fixtures/gateway-limits.ts";
@@ -148,7 +148,7 @@ describe("health", () => {
         waitFor(
           async () => {
             const answer = await fetch(`${base}/health/ready`);
-            const found = (await answer.json()) as Readiness;
+            const found = (await answer.json()) as Health;
             return found.status === status && { code: answer.status, ...found };
           },
           { message: status },

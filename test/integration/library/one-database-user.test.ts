@@ -2,6 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { consumerMixin, outboxMixin } from "#backbone";
+import { checkHealth } from "#backbone/operations";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { guardedMongod, PASSWORD } from "../../support/fixtures/guarded-mongod.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
@@ -9,7 +10,7 @@ import { libraryGround } from "./ground.ts";
 
 const defer = deferPerTest();
 
-it("gets its events through the change stream, and may change the retention", async () => {
+it("gets its events through the change stream, may change the retention, and is told when a second database ends that", async () => {
   const { urlOf } = await guardedMongod(defer);
   const root = new MongoClient(urlOf("root"));
   defer(() => root.close());
@@ -58,6 +59,24 @@ it("gets its events through the change stream, and may change the retention", as
     expect(await db.collection("inbox").indexes()).toContainEqual(
       expect.objectContaining({ expireAfterSeconds: inboxDays * 86_400 }),
     );
+    expect(await checkHealth(broker)).toMatchObject({ status: "ready" });
     await broker.stop();
   }
+
+  await root
+    .db("admin")
+    .command({ grantRolesToUser: "shop", roles: [{ role: "readWrite", db: "mail" }] });
+  const broker = await ground.start([{ name: "mail", mixins: [outboxMixin()] }], {
+    mongoUrl: urlOf("shop"),
+    database: (service) => (service === "mail" ? "mail" : "shop"),
+  });
+  const streamFault = await waitFor(
+    async () => (await broker.call("relay.status")).streamFault,
+    { message: "the fault of the stream" },
+  );
+  expect(streamFault).toMatch(/may not read the change stream.*Remedy: allow/);
+  expect(await checkHealth(broker)).toMatchObject({
+    status: "degraded",
+    dependencies: { relay: { state: "stalled", streamFault } },
+  });
 });

@@ -1,14 +1,17 @@
-/** Liveness and readiness checks. */
+/** Whether a node can serve requests, and whether their events are delivered. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
-import type { Backbone } from "#backbone";
-import { LEASE_ID, type LeaseDoc } from "#backbone/operations";
+import type { Backbone } from "../backbone.ts";
+import { SetupError } from "../errors/setup-error.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
+import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
+import { nameOf } from "../schema/checked-action.ts";
 
 const PROBE_MS = 1_000;
 
-export type DependencyState = "up" | "down" | "blocked" | "stalled";
+export type DependencyState = "up" | "down" | "blocked" | "stalled" | "unused";
 
-export interface Readiness {
+export interface Health {
   /**
    * `degraded`: requests are served and events stored, but not delivered at the moment (RabbitMQ unavailable, no relay,
    * or a stalled one). `unavailable`: requests can't be served.
@@ -16,37 +19,45 @@ export interface Readiness {
   status: "ready" | "degraded" | "unavailable" | "stopping";
   dependencies: {
     mongodb: { state: DependencyState };
-    /** `stalled`: connected, but a request has had no reply for some seconds. */
+    /** `stalled`: connected, but a request has had no reply for some seconds. `unused`: `amqpUrl` is false. */
     rabbitmq: { state: DependencyState };
-    /** `stalled`: a relay holds the lease and rows are waiting, but nothing was published for a while. */
+    /** `stalled`: a relay holds the lease, but its change stream fails, or rows wait and nothing was published for a while. */
     relay: {
       state: DependencyState;
       holder: string | null;
       oldestWaitingSeconds: number | null;
       /** Set while a full queue refuses events with these routing keys. */
       refusedKeys?: string[];
+      /** Why the change stream does not work, with the remedy. */
+      streamFault?: string;
     };
     services: Record<string, { state: DependencyState }>;
   };
 }
 
-export async function readiness(
+/** Answers within 1.5 s, also during an outage. @param stopping the node takes no more requests */
+export async function checkHealth(
   broker: ServiceBroker,
-  stopping: boolean,
-): Promise<Readiness> {
+  stopping = false,
+): Promise<Health> {
   const { backbone } = broker;
+  if (!backbone)
+    throw new SetupError(
+      "checkHealth() needs a broker with a backbone",
+      "add backbone() to its middlewares, or call operations.health",
+    );
   const [mongodb, relay] = await Promise.all([
     mongoState(backbone),
     relayState(backbone),
   ]);
-  const dependencies: Readiness["dependencies"] = {
+  const dependencies: Health["dependencies"] = {
     mongodb: { state: mongodb },
     rabbitmq: { state: rabbitState(backbone) },
     relay,
     services: serviceStates(broker),
   };
   const status = verdict(dependencies, stopping);
-  // This gateway has no routes to them, so they do not decide its status.
+  // This node does not depend on them, so they do not decide its status.
   dependencies.services = { ...recordedStates(backbone), ...dependencies.services };
   return { status, dependencies };
 }
@@ -55,7 +66,7 @@ export async function readiness(
 function recordedStates({
   record,
   registry,
-}: Backbone): Readiness["dependencies"]["services"] {
+}: Backbone): Health["dependencies"]["services"] {
   const others = record.releases.filter(
     ({ service, handles }) => handles && !registry.contract(service),
   );
@@ -66,22 +77,20 @@ function recordedStates({
   );
 }
 
-export function verdict(
-  { mongodb, rabbitmq, relay, services }: Readiness["dependencies"],
+function verdict(
+  { mongodb, rabbitmq, relay, services }: Health["dependencies"],
   stopping: boolean,
-): Readiness["status"] {
+): Health["status"] {
   if (stopping) return "stopping";
   if (
     mongodb.state !== "up" ||
     Object.values(services).some(({ state }) => state !== "up")
   )
     return "unavailable";
-  return rabbitmq.state === "up" && relay.state === "up" ? "ready" : "degraded";
+  return ["up", "unused"].includes(rabbitmq.state) && relay.state === "up"
+    ? "ready"
+    : "degraded";
 }
-
-/** 503 removes this node from the load balancer, so it is used only if the node can't serve requests. */
-export const statusOf = ({ status }: Readiness): 200 | 503 =>
-  status === "ready" || status === "degraded" ? 200 : 503;
 
 async function mongoState({ client }: Backbone): Promise<DependencyState> {
   return within(
@@ -93,17 +102,16 @@ async function mongoState({ client }: Backbone): Promise<DependencyState> {
   );
 }
 
-function rabbitState({ connection, consuming }: Backbone): DependencyState {
+function rabbitState({ connection, consuming, settings }: Backbone): DependencyState {
+  if (!settings.hasAmqp) return "unused";
   if (!connection.connected || !consuming.connected) return "down";
   if (connection.blocked) return "blocked";
   return connection.stalled || consuming.stalled ? "stalled" : "up";
 }
 
 /** The holder of the relay's lease by MongoDB's clock, with its state at the last renewal. */
-async function relayState(
-  backbone: Backbone,
-): Promise<Readiness["dependencies"]["relay"]> {
-  const leases = backbone.database("relay").collection<LeaseDoc>("leases");
+async function relayState(backbone: Backbone): Promise<Health["dependencies"]["relay"]> {
+  const leases = ownCollection<LeaseDoc>(backbone.database("relay"), "leases");
   const held = leases.findOne(
     { _id: LEASE_ID, $expr: { $gt: ["$expiresAt", "$$NOW"] } },
     { projection: { holder: 1, report: 1 }, timeoutMS: PROBE_MS },
@@ -112,9 +120,10 @@ async function relayState(
   if (!lease?.holder) return { state: "down", holder: null, oldestWaitingSeconds: null };
   const { holder, report } = lease;
   return {
-    state: report?.stalled ? "stalled" : "up",
+    state: report?.stalled || report?.streamFault ? "stalled" : "up",
     holder,
     oldestWaitingSeconds: report?.oldestWaitingSeconds ?? null,
+    ...(report?.streamFault && { streamFault: report.streamFault }),
     ...(report?.refusedKeys?.length ? { refusedKeys: report.refusedKeys } : {}),
   };
 }
@@ -131,9 +140,7 @@ function serviceStates(
   broker: ServiceBroker,
 ): Record<string, { state: DependencyState }> {
   const present = new Set(
-    broker.registry
-      .getServiceList({ onlyAvailable: true })
-      .map((service: { name: string }) => service.name),
+    broker.registry.getServiceList({ onlyAvailable: true }).map(nameOf),
   );
   return Object.fromEntries(
     broker.backbone.registry.contracts.map(({ service }) => [
