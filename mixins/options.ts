@@ -5,6 +5,7 @@ import type { QueueNames } from "./amqp/names.ts";
 import type { Contract } from "./contracts/contract.ts";
 import type { Metrics } from "./metrics/metrics.ts";
 import type { Clock } from "./time/clock.ts";
+import type { OpenTelemetryApi } from "./tracing/propagation.ts";
 
 export interface BackboneOptions {
   /** A replica set, such as `mongodb://localhost/?replicaSet=rs0`. Required unless `mongoClient` is given. */
@@ -53,6 +54,10 @@ export interface BackboneOptions {
    * Default: the id of `ctx.meta.user` under one of its usual names, and `system` without a user.
    */
   actorOf?: ((ctx: Context) => string | undefined) | undefined;
+  /** The keys of `ctx.meta` that travel with events and jobs, and on into the calls of their handlers. */
+  metaKeys?: readonly string[] | undefined;
+  /** The module `@opentelemetry/api`. Handlers and jobs then run in the trace that was active in their transaction. */
+  openTelemetry?: OpenTelemetryApi | undefined;
   /** The field of a payload that names its tenant. Dead letters show it, and an edit can't change it. */
   tenantField?: string | undefined;
   /** Default: the system's. */
@@ -91,6 +96,8 @@ export interface Settings {
   readonly ordered: readonly string[];
   readonly retention: Readonly<Retention>;
   readonly relay: Readonly<RelayLimits>;
+  readonly metaKeys: readonly string[];
+  readonly openTelemetry: OpenTelemetryApi | undefined;
   readonly hasAmqp: boolean;
   readonly databaseOf: (service: string) => string;
   readonly actorOf: (ctx: Context) => string | undefined;

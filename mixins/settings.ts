@@ -78,6 +78,17 @@ const RULES: Rules<BackboneOptions> = {
       Array.isArray(partOf(one, "consumes")),
   ),
   actorOf: aFunction,
+  metaKeys: listOf(
+    'a list of top-level keys of ctx.meta, such as ["tenantId"], without idempotencyKey and those that begin with $',
+    (one) =>
+      typeof one === "string" && /^(?!\$|idempotency(Key|Replayed)$)[^.]+$/.test(one),
+  ),
+  openTelemetry: rule(
+    "the module @opentelemetry/api",
+    (value) =>
+      hasMethod("inject")(partOf(value, "propagation")) &&
+      Boolean(partOf(value, "ROOT_CONTEXT")),
+  ),
   tenantField: name(
     "the name of a field that ends with Id, such as tenantId",
     /^(?!eventId$)[a-z]\w*Id$/,
@@ -155,6 +166,8 @@ export function settingsOf(options: BackboneOptions): Settings {
       sweepMs: relay.sweepMs ?? 30_000,
       unrouted: relay.unrouted ?? "keep",
     },
+    metaKeys: options.metaKeys ?? [],
+    openTelemetry: options.openTelemetry,
     hasAmqp: options.amqpUrl !== false,
     databaseOf: options.database ?? ((service) => `app_${service}`),
     actorOf: (ctx) => formatId((options.actorOf ?? defaultActor)(ctx)),

@@ -33,6 +33,12 @@ export interface EventMeta {
   traceparent?: string;
   /** The service that published the event. */
   producer?: string;
+  /** The publisher's own headers. */
+  headers?: Record<string, string | number | boolean>;
+  /** The `metaKeys` of the request's `ctx.meta`, as JSON. */
+  context?: Record<string, unknown>;
+  /** The span of Moleculer's tracer that has caused the event. */
+  parentSpan?: { id: string; traceID: string; sampled: boolean };
 }
 
 /** What handlers receive: a validated payload in its current version. */

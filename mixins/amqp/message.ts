@@ -6,6 +6,7 @@ import type { ConsumeMessage, MessageProperties, Options } from "amqplib";
 import { canonicalIds } from "../values/ids.ts";
 import type { EventMeta } from "./envelope.ts";
 import { EVENTS_EXCHANGE, HEADER } from "./names.ts";
+import { MAX_HEADER_BYTES, pickOwnHeaders } from "./own-headers.ts";
 
 /** What the relay sends: an event or a replay. */
 export interface Sendable {
@@ -50,14 +51,16 @@ export function messageOf(
   };
 }
 
-function headersOf(meta: EventMeta): Record<string, string | number> {
-  const headers: Record<string, string | number> = {};
+function headersOf(meta: EventMeta): Record<string, unknown> {
+  const headers: Record<string, unknown> = { ...meta.headers };
   if (meta.causationId) headers[HEADER.causationId] = meta.causationId;
   if (meta.actorId) headers[HEADER.actorId] = meta.actorId;
   if (meta.aggregateId) headers[HEADER.aggregateId] = meta.aggregateId;
   if (meta.aggregateVersion !== undefined)
     headers[HEADER.aggregateVersion] = meta.aggregateVersion;
   if (meta.traceparent) headers[HEADER.traceparent] = meta.traceparent;
+  if (meta.context) headers[HEADER.context] = JSON.stringify(meta.context);
+  if (meta.parentSpan) headers[HEADER.parentSpan] = JSON.stringify(meta.parentSpan);
   return headers;
 }
 
@@ -69,6 +72,23 @@ const text = (value: unknown): string | undefined =>
 const numberAsText = (value: unknown): unknown =>
   typeof value === "number" ? String(value) : value;
 
+function parseObject(json: unknown): Record<string, unknown> | undefined {
+  if (typeof json !== "string" || json[0] !== "{" || json.length > MAX_HEADER_BYTES)
+    return undefined;
+  try {
+    return JSON.parse(json);
+  } catch {
+    return undefined;
+  }
+}
+
+function parseSpan(json: unknown): EventMeta["parentSpan"] {
+  const { id, traceID, sampled } = parseObject(json) ?? {};
+  return typeof id === "string" && typeof traceID === "string"
+    ? { id, traceID, sampled: sampled === true }
+    : undefined;
+}
+
 /** Never throws. Missing or invalid values are omitted. */
 export function metaOf(message: Pick<ConsumeMessage, "properties">): EventMeta {
   const {
@@ -77,7 +97,7 @@ export function metaOf(message: Pick<ConsumeMessage, "properties">): EventMeta {
     appId,
   } = message.properties as MessageProperties & { headers?: Record<string, unknown> };
   const version = headers[HEADER.aggregateVersion];
-  const meta: Record<keyof EventMeta, string | number | undefined> = {
+  const meta: Record<keyof EventMeta, unknown> = {
     correlationId: text(correlationId),
     producer: text(appId),
     causationId: text(headers[HEADER.causationId]),
@@ -85,6 +105,9 @@ export function metaOf(message: Pick<ConsumeMessage, "properties">): EventMeta {
     aggregateId: text(numberAsText(headers[HEADER.aggregateId])),
     traceparent: text(headers[HEADER.traceparent]),
     aggregateVersion: typeof version === "number" ? version : undefined,
+    headers: pickOwnHeaders(headers),
+    context: parseObject(headers[HEADER.context]),
+    parentSpan: parseSpan(headers[HEADER.parentSpan]),
   };
   return Object.fromEntries(
     Object.entries(meta).filter(([, value]) => value !== undefined),

@@ -51,6 +51,10 @@ export const HEADER = {
   /** Version of the aggregate after the change. A higher number is newer. */
   aggregateVersion: "x-aggregate-version",
   traceparent: "traceparent",
+  /** JSON: the `metaKeys` of the request's `ctx.meta`. */
+  context: "x-moleculer-meta",
+  /** JSON: the span of Moleculer's tracer that has caused the event. */
+  parentSpan: "x-moleculer-span",
   /** Earlier attempts in this episode (in retry copies and dead letters). */
   attempt: "x-attempt",
   firstFailedAt: "x-first-failed-at",

@@ -45,9 +45,10 @@ export async function traceWorks(
 }
 
 /** Events published by the handler belong to this span. */
-const inTrace = (work: Work, { traceparent }: Span): Work => ({
+const inTrace = (work: Work, span: Span): Work => ({
   ...work,
-  event: { ...work.event, meta: { ...work.event.meta, traceparent } },
+  span,
+  event: { ...work.event, meta: { ...work.event.meta, traceparent: span.traceparent } },
 });
 
 /** The span for moving a failed message, including the broker's confirm. */

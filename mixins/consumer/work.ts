@@ -18,11 +18,13 @@ import {
 } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
-import { openTx } from "../outbox/transaction.ts";
+import { openTx, type Tx } from "../outbox/transaction.ts";
 import { crashPoint } from "../process/crash-point.ts";
+import { continueRequest, continueTrace, pickContext } from "../tracing/propagation.ts";
+import { type Span, withSpan } from "../tracing/span.ts";
 import { newId } from "../values/ids.ts";
 import type { Candidate } from "./buffer.ts";
-import type { Arrival, EventHandler } from "./handler.ts";
+import type { Arrival, EventHandler, HandlerTools } from "./handler.ts";
 import { hasHandler, withSkipping } from "./skipped.ts";
 import { withTimeLimit } from "./time-limit.ts";
 
@@ -35,10 +37,12 @@ export interface Work extends Candidate {
   readonly state: DeliveryState;
   /** Time of arrival, in monotonic milliseconds. */
   readonly since: number;
+  /** That of the current attempt, if the backbone has a tracer. */
+  readonly span?: Span;
 }
 
 /** What its transaction needs of it. */
-type Handled = Pick<Work, "event" | "handler"> & {
+type Handled = Pick<Work, "event" | "handler" | "span"> & {
   readonly state: Pick<DeliveryState, "episode">;
 };
 
@@ -141,19 +145,19 @@ async function transact<W extends Handled>(
         const gone = group.flatMap((work) => goneOf(work) ?? []);
         const arrivals = group.map(({ event }) => {
           const options = {
-            ...backbone.transactionOptions(service, causeOf(event, service)),
+            ...backbone.transactionOptions(service, causeOf(event, context)),
             now,
           };
           const { tx, committed } = openTx(options, session, collected, works.length > 1);
           hooks.push(committed);
           return { event, tx };
         }) as [Arrival<EventName, string>, ...Arrival<EventName, string>[]];
-        const [{ event, tx }] = arrivals;
+        const [{ tx }] = arrivals;
         if (handler)
           await withTimeLimit(handler, works.length > 1, abort, () =>
             arrivals.length > 1
               ? handler.handleAll?.(arrivals, tools)
-              : handler.handle(event, tx, tools),
+              : handleInRequest(context, group[0], tx, tools),
           );
         for (const personId of gone) await erasePerson(tx, registry, personId);
       }
@@ -166,6 +170,21 @@ async function transact<W extends Handled>(
   );
   crashPoint("consumer.before-ack");
   for (const hook of committed) hook();
+}
+
+/** The events of a batch come from different requests. */
+function handleInRequest(
+  { backbone: { settings } }: WorkContext,
+  { event, handler, span }: Handled,
+  tx: Tx,
+  tools: HandlerTools,
+): Promise<void> | undefined {
+  const call = continueRequest(tools.call, event.meta, settings.metaKeys);
+  const handle = () =>
+    continueTrace(settings.openTelemetry, event.meta, () =>
+      handler?.handle(event, tx, { ...tools, call }),
+    );
+  return span ? withSpan(span, handle) : handle();
 }
 
 /** Groups consecutive events that their handler takes in one call. All others stay separate. */
@@ -205,9 +224,18 @@ function inboxEntry(
 }
 
 /** Metadata for events that a handler publishes: they were caused by the event it handles. */
-const causeOf = (event: IncomingEvent, service: string): EventMeta => ({
-  causationId: event.eventId,
-  actorId: `system:${service}`,
-  ...(event.meta.correlationId && { correlationId: event.meta.correlationId }),
-  ...(event.meta.traceparent && { traceparent: event.meta.traceparent }),
-});
+function causeOf(
+  { eventId, meta }: IncomingEvent,
+  { service, backbone }: WorkContext,
+): EventMeta {
+  const { correlationId, traceparent, parentSpan } = meta;
+  const context = pickContext(meta.context, backbone.settings.metaKeys);
+  return {
+    causationId: eventId,
+    actorId: `system:${service}`,
+    ...(correlationId && { correlationId }),
+    ...(traceparent && { traceparent }),
+    ...(parentSpan && { parentSpan }),
+    ...(context && { context }),
+  };
+}

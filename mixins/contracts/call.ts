@@ -7,9 +7,9 @@ import type { Call } from "./tools.ts";
 
 /** Wraps `ctx.call`, which passes on the actor and correlation id, or `broker.call`. */
 export function callOf(caller: Context | ServiceBroker): Call {
-  return async (action, params) => {
+  return async (action, params, options) => {
     try {
-      return (await caller.call(action, params)) as never;
+      return (await caller.call(action, params, options)) as never;
     } catch (error) {
       if (
         error instanceof Errors.MoleculerRetryableError &&

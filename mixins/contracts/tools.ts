@@ -1,4 +1,6 @@
 /** The context shared by all parts of a service. */
+
+import type { CallingOptions } from "moleculer";
 import type { ActionName, DepsOf, ParamsOf, ResultOf } from "./contract.ts";
 import type { Registry } from "./registry.ts";
 
@@ -6,6 +8,7 @@ import type { Registry } from "./registry.ts";
 export type Call = <K extends ActionName>(
   action: K,
   params: ParamsOf<K>,
+  options?: CallingOptions,
 ) => Promise<ResultOf<K>>;
 
 export interface Logger {

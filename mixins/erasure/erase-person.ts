@@ -13,6 +13,7 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { blankAnswers } from "../idempotency/blank-answers.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
+import { DELAYED, type DelayedRow } from "../outbox/delayed.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { rememberErased } from "../privacy/erased-people.ts";
@@ -34,6 +35,12 @@ async function eraseRows(tx: Tx, registry: Registry, personId: string): Promise<
   const outbox = ownCollection<OutboxRow>(tx, OUTBOX);
   for (const { _id, body } of await outbox.find({ person: personId }).toArray())
     await outbox.updateOne({ _id }, { $set: { body: blankedBody(body, registry) } });
+  const delayed = ownCollection<DelayedRow>(tx, DELAYED);
+  for (const { _id, row } of await delayed.find({ "row.person": personId }).toArray())
+    await delayed.updateOne(
+      { _id },
+      { $set: { "row.body": blankedBody(row.body, registry) } },
+    );
 }
 
 async function eraseDeadLetters(

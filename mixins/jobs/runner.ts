@@ -11,6 +11,7 @@ import type { Tx } from "../outbox/transaction.ts";
 import type { Worker } from "../process/activity.ts";
 import { withLogContext } from "../process/log-context.ts";
 import { later } from "../time/clock.ts";
+import { continueRequest, continueTrace } from "../tracing/propagation.ts";
 import { activeSpan, inSpan } from "../tracing/span.ts";
 import { groupBy } from "../values/tables.ts";
 import type { JobTools } from "./job.ts";
@@ -182,7 +183,13 @@ export class JobRunner<O extends string> implements Worker {
       traceparent: span?.traceparent ?? traceparent,
     };
     const work = () =>
-      withLogContext(context, () => this.#enter(undefined, () => this.#work(job)));
+      withLogContext(context, () =>
+        this.#enter(undefined, () =>
+          continueTrace(backbone.settings.openTelemetry, job.cause, () =>
+            this.#work(job),
+          ),
+        ),
+      );
     backbone.activity.steps++;
     this.#begun.add(job);
     return (span ? inSpan(span, work) : work()).finally(() => this.#begun.delete(job));
@@ -227,6 +234,7 @@ export class JobRunner<O extends string> implements Worker {
     const { backbone, service, tools } = this.#options;
     return {
       ...tools,
+      call: continueRequest(tools.call, cause, backbone.settings.metaKeys),
       store: backbone.store(service, { ...cause, actorId: `system:${service}` }),
     };
   }

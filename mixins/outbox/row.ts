@@ -8,8 +8,9 @@ import type { Sendable } from "../amqp/message.ts";
 import type { Version } from "../contracts/contract.ts";
 import { personIn } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { formatId, newId } from "../values/ids.ts";
+import { newId } from "../values/ids.ts";
 import { ContractViolatedError, NotOwnerError, PayloadTooLargeError } from "./errors.ts";
+import { checkOptions, type FactOptions } from "./publish-options.ts";
 
 export const OUTBOX = "outbox";
 
@@ -76,17 +77,7 @@ export const waitsSince = ({
   waits,
 }: Pick<OutboxRow, "timestamp" | "waits">): Date => waits ?? timestamp;
 
-export interface FactOptions {
-  aggregateId?: string;
-  /** Version of the aggregate after the change. */
-  aggregateVersion?: number;
-  /** When it happened. Default: the transaction's clock. */
-  timestamp?: Date;
-  /** For events without a contract. Default: `v1`. */
-  version?: Version;
-  /** It may have no consumer: once no queue has been bound for its type for an hour, it counts as published. */
-  optional?: boolean;
-}
+export type { FactOptions };
 
 export interface Fact {
   eventType: string;
@@ -142,22 +133,16 @@ export function outboxRow(
   const reading = known.read(version, payload);
   if (!reading.ok) throw new ContractViolatedError(reading.message);
   const eventId = newId();
-  const timestamp = options.timestamp ?? now;
+  const meta = { ...checkOptions(eventType, options, cause), producer: service };
+  const { dueAt = now } = options;
+  // Lag and the age of waiting rows are measured from the timestamp.
+  const timestamp = options.timestamp ?? (dueAt > now ? new Date(dueAt) : now);
   const head = JSON.stringify({
     eventId,
     version,
     eventType,
     timestamp: timestamp.toISOString(),
   });
-  const aggregateId = formatId(options.aggregateId);
-  const meta: EventMeta = {
-    ...cause,
-    producer: service,
-    ...(aggregateId !== undefined && { aggregateId }),
-    ...(options.aggregateVersion !== undefined && {
-      aggregateVersion: options.aggregateVersion,
-    }),
-  };
   const body = `${head.slice(0, -1)},"payload":${json}}`;
   const person = personIn(known.def, payload);
   const row: OutboxRow = {

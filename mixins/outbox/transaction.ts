@@ -18,6 +18,7 @@ import { crashPoint } from "../process/crash-point.ts";
 import { refusePromises } from "../values/promises.ts";
 import type { BlindCommits } from "./blind-commits.ts";
 import { checkJob, checkJobKey } from "./check-job.ts";
+import { DELAYED, delayWakers, toDelayed } from "./delayed.ts";
 import {
   DEFAULT_LANE,
   deleteJob,
@@ -155,6 +156,11 @@ export function openTx<O extends string>(
         return attempt.track(Promise.reject(error));
       }
     };
+  const delay = (row: OutboxRow, dueAt: Date): void => {
+    const document = toDelayed(row, dueAt);
+    attempt.add(ownCollection(db, DELAYED), { name: "insertOne", document });
+    hooks.push(() => delayWakers.get(db)?.(document.dueAt));
+  };
   const tx: Tx<O> = {
     get session() {
       return attempt.lendSession();
@@ -169,7 +175,9 @@ export function openTx<O extends string>(
         cause,
         registry,
       );
-      enqueue(row);
+      const { dueAt = now } = factOptions;
+      if (dueAt > now) delay(row, dueAt);
+      else enqueue(row);
       return row.eventId;
     },
     schedule: collecting((...given) => {

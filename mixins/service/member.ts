@@ -6,6 +6,7 @@ import { callOf } from "../contracts/call.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { SetupError } from "../errors/setup-error.ts";
 import { nameOf } from "../schema/checked-action.ts";
+import { pickContext, readTraceparent } from "../tracing/propagation.ts";
 import { formatId } from "../values/ids.ts";
 import { partOf } from "../values/part-of.ts";
 
@@ -29,16 +30,21 @@ export const toolsOf = (service: Service): Tools<never> => ({
 /** The metadata of the events that a call publishes. Without a call, the service itself acts. */
 export function causeOf(service: Service, ctx: Context | null | undefined): EventMeta {
   const itself = `system:${nameOf(service)}`;
-  if (!ctx) return { actorId: itself };
-  const { correlationId, traceparent } = ctx.meta as Pick<
-    EventMeta,
-    "correlationId" | "traceparent"
-  >;
-  const actorId = backboneOf(service).settings.actorOf(ctx) ?? itself;
+  const { actorOf, metaKeys, openTelemetry } = backboneOf(service).settings;
+  const traceparent =
+    readTraceparent(openTelemetry) ?? header(partOf(ctx?.meta, "traceparent"));
+  if (!ctx) return { actorId: itself, ...(traceparent && { traceparent }) };
+  const { span, meta, requestID } = ctx;
+  const context = pickContext(meta, metaKeys);
+  const traceID = header(span?.traceID);
   return {
-    correlationId: header(formatId(correlationId)) ?? header(ctx.requestID) ?? ctx.id,
-    actorId,
-    ...(header(traceparent) && { traceparent: String(traceparent) }),
+    correlationId:
+      header(formatId(partOf(meta, "correlationId"))) ?? header(requestID) ?? ctx.id,
+    actorId: actorOf(ctx) ?? itself,
+    ...(traceparent && { traceparent }),
+    ...(context && { context }),
+    ...(span &&
+      traceID && { parentSpan: { id: span.id, traceID, sampled: span.sampled } }),
   };
 }
 

@@ -2,6 +2,7 @@
 import type { Context, Service, ServiceSchema } from "moleculer";
 import { SetupError } from "../errors/setup-error.ts";
 import { recordDatabase } from "../installation/databases.ts";
+import { startDelayTimer } from "../outbox/delay-timer.ts";
 import { registerKinds } from "../outbox/job-kinds.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { mixinOf } from "../process/moleculer.ts";
@@ -29,8 +30,8 @@ export interface OutboxMethods {
   transaction<R>(ctx: Context | null, work: (tx: Tx) => Promise<R>): Promise<R>;
 }
 
-/** Ends the samples of a started service. A mixin that is reached twice runs twice, but starts once. */
-const running = new WeakMap<Service, () => void>();
+/** Ends the timers of a started service. A mixin that is reached twice runs twice, but starts once. */
+const running = new WeakMap<Service, (() => void)[]>();
 
 const created = new WeakSet<Service>();
 
@@ -81,10 +82,13 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
       const consumes = backbone
         .services()
         .some((known) => known.service === service && known.consumes.length > 0);
-      running.set(this, sampleService(backbone, service, consumes));
+      running.set(this, [
+        sampleService(backbone, service, consumes),
+        startDelayTimer(backbone.store(service, {}), backbone.clock, this.logger),
+      ]);
     },
     async stopped(this: Service) {
-      running.get(this)?.();
+      for (const stop of running.get(this) ?? []) stop();
       running.delete(this);
     },
   });

@@ -1,0 +1,77 @@
+/** Moves delayed events into the outbox when they are due. The transaction lets only one node move each. */
+
+import { AsyncResource } from "node:async_hooks";
+import type { Logger } from "../contracts/tools.ts";
+import { isPassing, messageOfError } from "../errors/failure.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
+import type { Clock } from "../time/clock.ts";
+import { DELAYED, type DelayedRow, delayWakers } from "./delayed.ts";
+import { ON_ARRIVAL } from "./row.ts";
+import type { Store } from "./store.ts";
+import type { Tx } from "./transaction.ts";
+
+/** Events of other nodes are noticed after this time at the latest. */
+const POLL_MS = 10_000;
+const BATCH = 50;
+
+async function releaseDue(tx: Tx): Promise<void> {
+  const delayed = ownCollection<DelayedRow>(tx, DELAYED);
+  const due = await delayed
+    .find(
+      { _id: { $lt: `${tx.now.toISOString()}/~` } },
+      { sort: { _id: 1 }, limit: BATCH },
+    )
+    .toArray();
+  await delayed.deleteMany({ _id: { $in: due.map(({ _id }) => _id) } });
+  for (const { row } of due) tx.enqueue({ ...row, arrived: ON_ARRIVAL });
+}
+
+/** @returns a function that stops it */
+export function startDelayTimer(
+  store: Store<string>,
+  clock: Clock,
+  logger: Logger,
+): () => void {
+  const delayed = ownCollection<DelayedRow>(store.db, DELAYED);
+  let timer: NodeJS.Timeout | undefined;
+  let nextAt = Number.POSITIVE_INFINITY;
+  let turn = Promise.resolve();
+  let isStopped = false;
+
+  const wake = (dueAt?: Date): void => {
+    const left = dueAt ? dueAt.getTime() - clock().getTime() : POLL_MS;
+    const inMs = Math.max(0, Math.min(left, POLL_MS));
+    if (isStopped || performance.now() + inMs >= nextAt) return;
+    nextAt = performance.now() + inMs;
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      turn = turn.then(look);
+    }, inMs).unref();
+  };
+  const look = async (): Promise<void> => {
+    if (isStopped) return;
+    nextAt = Number.POSITIVE_INFINITY;
+    try {
+      const first = await delayed.findOne(
+        {},
+        { sort: { _id: 1 }, projection: { dueAt: 1 } },
+      );
+      if (first && first.dueAt <= clock() && !isStopped)
+        await store.inTransaction(releaseDue);
+      wake(first?.dueAt);
+    } catch (error) {
+      // The relay and the consumers report an outage of MongoDB.
+      if (!isStopped && !isPassing(error))
+        logger.warn(`Delayed events wait for another try (${messageOfError(error)}).`);
+      wake();
+    }
+  };
+
+  // Bound, so that the timer does not keep the scope and the trace of the request that wakes it.
+  delayWakers.set(store.db, AsyncResource.bind(wake));
+  turn = look();
+  return () => {
+    isStopped = true;
+    clearTimeout(timer);
+  };
+}

@@ -1,0 +1,93 @@
+/** The options of `tx.publish`. They are checked at the call, because the relay could only fail long after the commit. */
+import { isDate } from "node:util/types";
+import type { EventMeta } from "../amqp/envelope.ts";
+import { MAX_HEADER_BYTES, pickOwnHeaders } from "../amqp/own-headers.ts";
+import type { Version } from "../contracts/contract.ts";
+import { warnOfUnknownOptions } from "../process/warnings.ts";
+import { formatId } from "../values/ids.ts";
+import { ContractViolatedError } from "./errors.ts";
+
+export interface FactOptions {
+  /** A number or an ObjectId arrives as a text. */
+  aggregateId?: string;
+  /** Version of the aggregate after the change. */
+  aggregateVersion?: number;
+  /** When it happened. Default: the transaction's clock, or a later `dueAt`. */
+  timestamp?: Date;
+  /** For events without a contract. Default: `v1`. */
+  version?: Version;
+  /** It may have no consumer: once no queue has been bound for its type for an hour, it counts as published. */
+  optional?: boolean;
+  /** AMQP headers of your own. Handlers find them in `event.meta.headers`. */
+  headers?: Readonly<Record<string, string | number | boolean | undefined>>;
+  /** It is not published before this time. */
+  dueAt?: Date;
+}
+
+const NAMES: readonly (keyof FactOptions)[] = [
+  "aggregateId",
+  "aggregateVersion",
+  "timestamp",
+  "version",
+  "optional",
+  "headers",
+  "dueAt",
+];
+
+/** Later years have another form in ISO 8601. */
+const isTime = (value: unknown): boolean =>
+  isDate(value) && value.getUTCFullYear() <= 9999;
+
+/** A promise and a document of Mongoose have a text too, but it is no id. */
+const isAggregateId = (value: unknown): boolean =>
+  typeof value === "string" ||
+  (!Number.isNaN(value) && !/^(\{|\[object )/.test(formatId(value) ?? "{"));
+
+function checkValues(
+  options: FactOptions,
+  refuse: (name: string, fault: string) => never,
+): void {
+  const { aggregateVersion } = options;
+  if (!isAggregateId(options.aggregateId ?? ""))
+    refuse("aggregateId", "must be a text, a number or an ObjectId, such as order._id");
+  if (!Number.isFinite(Number(aggregateVersion ?? 0)))
+    refuse("aggregateVersion", `must be a number, but is ${aggregateVersion}`);
+  if (!isTime(options.dueAt ?? new Date(0)))
+    refuse("dueAt", "must be a valid Date, such as new Date(Date.now() + 60_000)");
+  if (options.timestamp && Number.isNaN(options.timestamp.getTime?.() ?? Number.NaN))
+    refuse("timestamp", "must be a valid Date");
+}
+
+/** @returns the event's metadata @throws ContractViolatedError */
+export function checkOptions(
+  eventType: string,
+  options: FactOptions,
+  cause: EventMeta,
+): EventMeta {
+  const refuse = (name: string, fault: string): never => {
+    throw new ContractViolatedError(`The ${name} of ${eventType} ${fault}.`);
+  };
+  warnOfUnknownOptions(`tx.publish("${eventType}")`, options, NAMES);
+  checkValues(options, refuse);
+  const { aggregateVersion } = options;
+  if (
+    cause.context &&
+    Buffer.byteLength(JSON.stringify(cause.context)) > MAX_HEADER_BYTES
+  )
+    refuse(
+      "metaKeys",
+      `have more than ${MAX_HEADER_BYTES} bytes in ctx.meta; let ids travel instead of documents`,
+    );
+  if (options.headers && Symbol.iterator in Object(options.headers))
+    refuse("headers", 'must be a plain object, such as { region: "north" }');
+  const headers =
+    options.headers &&
+    pickOwnHeaders(options.headers, (name, fault) => refuse(`header ${name}`, fault));
+  const aggregateId = formatId(options.aggregateId);
+  return {
+    ...cause,
+    ...(aggregateId !== undefined && { aggregateId }),
+    ...(aggregateVersion !== undefined && { aggregateVersion }),
+    ...(headers && { headers }),
+  };
+}

@@ -1,0 +1,179 @@
+/** What travels with an event, and when it leaves. */
+import { AsyncLocalStorage } from "node:async_hooks";
+import { expect, it } from "@jest/globals";
+import * as otel from "@opentelemetry/api";
+import { W3CTraceContextPropagator } from "@opentelemetry/core";
+import { TracerProvider } from "@opentelemetry/sdk-trace";
+import { ObjectId } from "mongodb";
+import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+import { deadLetter, libraryGround } from "./ground.ts";
+
+const defer = deferPerTest();
+
+const orders = () => ({
+  name: "orders",
+  mixins: [outboxMixin()],
+  actions: {
+    async place(ctx) {
+      const { fails, name, ...options } = ctx.params;
+      const eventId = await this.transaction(ctx, async (tx) => {
+        const id = tx.publish("order.placed", { name }, options);
+        if (fails) throw new Error("Undone.");
+        return id;
+      });
+      return { eventId, spanId: ctx.span?.id };
+    },
+  },
+});
+const shipping = (handler) => ({
+  name: "shipping",
+  mixins: [consumerMixin()],
+  consumes: { "order.placed": handler },
+});
+
+it("a request's id, span, chosen meta and headers outlast retries and a replay, and reach later events and jobs", async () => {
+  const ground = await libraryGround(defer);
+  const [calls, seen] = [[], []];
+  let isBroken = true;
+  const broker = await ground.start(
+    [
+      orders(),
+      { name: "stock", actions: { look: (ctx) => void calls.push(ctx) } },
+      shipping(async ({ meta }, tx, { call }) => {
+        seen.push(meta.headers);
+        if (isBroken) throw new Error("Closed.");
+        await call("stock.look", {}, { meta: { shelf: 4 }, timeout: 9_000 });
+        tx.publish("order.shipped", {});
+      }),
+      {
+        name: "mail",
+        mixins: [
+          consumerMixin(),
+          jobsMixin({
+            kinds: [{ kind: "tell", run: (_, { call }) => call("stock.look") }],
+          }),
+        ],
+        consumes: {
+          "order.shipped": ({ eventId }, tx) =>
+            tx.schedule({ kind: "tell", key: eventId, data: {} }),
+        },
+      },
+    ],
+    { metaKeys: ["tenant", "locale"] },
+    { tracing: { enabled: true } },
+  );
+  const headers = { "x-region": "Süd", weight: 1.5, express: false };
+  const tenant = { id: "elm" };
+  const { spanId } = await broker.call(
+    "orders.place",
+    { headers },
+    { requestID: "r-1", meta: { tenant, token: "secret" } },
+  );
+  const { id } = await deadLetter(broker, "shipping");
+  isBroken = false;
+  await broker.call("shipping.deadLetters.replay", { id }, { meta: { tenant: "other" } });
+  await waitFor(() => calls.length >= 2, { message: "both calls" });
+  expect(seen.length).toBeGreaterThanOrEqual(5);
+  expect(seen).toEqual(seen.map(() => headers));
+  expect(
+    [calls[0], calls.at(-1)].map((ctx) => [ctx.requestID, ctx.parentID, ctx.meta]),
+  ).toEqual([
+    ["r-1", spanId, { correlationId: "r-1", tenant, shelf: 4 }],
+    ["r-1", spanId, { correlationId: "r-1", tenant }],
+  ]);
+  expect(calls[0].options.timeout).toBe(9_000);
+});
+
+it("each handler of a batch runs in its own OpenTelemetry trace, and passes on only its node's metaKeys", async () => {
+  const storage = new AsyncLocalStorage();
+  otel.context.setGlobalContextManager({
+    active: () => storage.getStore() ?? otel.ROOT_CONTEXT,
+    with: (context, work, self, ...args) =>
+      storage.run(context, () => work.apply(self, args)),
+    disable() {},
+  });
+  otel.propagation.setGlobalPropagator(new W3CTraceContextPropagator());
+  defer(() => [otel.context.disable(), otel.propagation.disable()]);
+  const tracer = new TracerProvider().getTracer("shop");
+  const ground = await libraryGround(defer);
+  const [sent, seen] = [{}, {}];
+  const look = ({ params, meta }) => {
+    seen[params.name] = [tracer.startSpan("look").spanContext().traceId, meta.user];
+  };
+  const handle = ({ payload }, _, { call }) => call("stock.look", payload);
+  const broker = await ground.start([orders()], {
+    openTelemetry: otel,
+    metaKeys: ["user"],
+    relay: false,
+  });
+  await ground.start(
+    [{ name: "stock", actions: { look } }, shipping({ lingerMs: 200, handle })],
+    { openTelemetry: otel },
+  );
+  await Promise.all(
+    ["a", "b", "c"].map((name) =>
+      tracer.startActiveSpan(name, (span) => {
+        sent[name] = [span.spanContext().traceId, undefined];
+        return broker.call("orders.place", { name }, { meta: { user: "ida" } });
+      }),
+    ),
+  );
+  await ground.settled();
+  expect(seen).toEqual(sent);
+});
+
+it("a delayed event stays out of the outbox until it is due, outlasts its node, and is published once", async () => {
+  const ground = await libraryGround(defer);
+  let aheadMs = 0;
+  const clock = () => new Date(Date.now() + aheadMs);
+  const arrived = new Map();
+  const first = await ground.start([orders()], { clock, relay: false });
+  await ground.start([shipping((event) => arrived.set(event.payload.name, event))]);
+  const place = (name, dueAt, more) =>
+    first.call("orders.place", { name, dueAt, ...more });
+  const dueAt = new Date(Date.now() + 40 * 86_400_000);
+  const { eventId } = await place("late", dueAt, { headers: { a: 1 } });
+  await expect(place("undone", dueAt, { fails: true })).rejects.toThrow("Undone.");
+  await place("past", new Date(0));
+  await place("soon", new Date(Date.now() + 300));
+  await waitFor(() => arrived.size === 2, { message: "the due events" });
+  expect(await ground.all("orders", "outbox", { eventId })).toEqual([]);
+
+  await first.stop();
+  aheadMs = 41 * 86_400_000;
+  await Promise.all([1, 2].map(() => ground.start([orders()], { clock, relay: false })));
+  expect(
+    await waitFor(() => arrived.get("late"), { message: "the delayed event" }),
+  ).toMatchObject({ eventId, timestamp: dueAt, meta: { headers: { a: 1 } } });
+  expect(await ground.all("orders", "outbox")).toHaveLength(3);
+  expect(await ground.all("orders", "outbox_delayed")).toEqual([]);
+});
+
+it("refuses options that could not arrive as they are meant", async () => {
+  const ground = await libraryGround(defer);
+  const broker = await ground.start([orders()], { amqpUrl: false, metaKeys: ["user"] });
+  for (const [options, message, meta] of [
+    [{ aggregateId: { id: 1 } }, /aggregateId of order.placed must be/],
+    [{ aggregateId: Promise.resolve("a") }, /aggregateId/],
+    [{ aggregateId: Number.NaN }, /aggregateId/],
+    [{ aggregateVersion: Number.NaN }, /aggregateVersion .* is NaN/],
+    [{ version: Number.NaN }, /version .* must be v1/],
+    [{ dueAt: 60_000 }, /dueAt .* valid Date/],
+    [{ dueAt: new Date("soon") }, /dueAt/],
+    [{ timestamp: "2026-01-01" }, /timestamp/],
+    [{ headers: { "x-attempt": 9 } }, /x-attempt .* reserved/],
+    [{ headers: { CC: "a" } }, /reserved/],
+    [{ headers: { a: {} } }, /must be a text/],
+    [{ headers: new Map() }, /plain object/],
+    [{ headers: { a: "x".repeat(9_000) } }, /limit/],
+    [{}, /metaKeys/, { user: { id: "ida", photo: "x".repeat(9_000) } }],
+  ])
+    await expect(broker.call("orders.place", options, { meta })).rejects.toThrow(message);
+  const ids = [0, new ObjectId()];
+  for (const aggregateId of ids) await broker.call("orders.place", { aggregateId });
+  expect(
+    (await ground.all("orders", "outbox")).map(({ meta }) => meta.aggregateId),
+  ).toEqual(ids.map(String));
+});
