@@ -129,7 +129,11 @@ export async function download<M extends "get" | "post", P extends Path<M>>(
   input: Input<M, P> = {},
 ): Promise<void> {
   const { data } = await send(method, path, input, "blob");
-  const href = URL.createObjectURL(data as Blob);
+  saveBlob(name, data as Blob);
+}
+
+export function saveBlob(name: string, blob: Blob): void {
+  const href = URL.createObjectURL(blob);
   saveAs(name, href);
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }

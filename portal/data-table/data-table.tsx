@@ -1,0 +1,196 @@
+/** The staff's table. Its filter and its order live in the address, as `q` and `sort`. */
+import { ArrowDown, ArrowUp, Download } from "lucide-preact";
+import type { ComponentChildren, VNode } from "preact";
+import { useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { saveBlob } from "../api/api.ts";
+import { locale } from "../language/language.ts";
+import { withQuery } from "../shell/address.ts";
+import { ActionButton } from "../ui/button.tsx";
+import { common } from "../ui/words.ts";
+import { type Column, exportValue, formatSum, formatValue } from "./column.ts";
+import { formatCsv } from "./csv.ts";
+import { useRows } from "./use-rows.ts";
+import { t } from "./words.ts";
+
+export type { Column } from "./column.ts";
+
+const ROWS_AT_ONCE = 100;
+
+interface Props<Row> {
+  /** Names the table and its exported file. */
+  label: string;
+  rows: readonly Row[];
+  rowId: (row: Row) => string;
+  /** The first one names the row. */
+  columns: readonly Column<Row>[];
+  /** Buttons for the selected rows. Without it, rows can't be selected. */
+  actions?: ((selected: Row[], clear: () => void) => ComponentChildren) | undefined;
+  toolbar?: ComponentChildren;
+  /** A column's id, after a minus for descending order. */
+  initialSort?: string;
+  /** The rows are one page of a list that the API filters, sorts and exports. */
+  remote?: { count: string; sortable: readonly string[]; exportAll: () => Promise<void> };
+}
+
+const cellClass = <Row,>({ numeric, currency, wideOnly }: Column<Row>): string =>
+  `${numeric || currency ? "numeric" : ""} ${wideOnly ? "d-none d-md-table-cell" : ""}`;
+
+export function DataTable<Row extends object>(props: Props<Row>): VNode {
+  const { label, rows, columns, actions, remote } = props;
+  const { path, query, route } = useLocation();
+  const { q: filter = "", sort = props.initialSort ?? "" } = query;
+  const table = useRows({
+    ...props,
+    ...(remote ? { filter: "", sort: "" } : { filter, sort }),
+  });
+  const [drawn, setDrawn] = useState(ROWS_AT_ONCE);
+  const matches = table.getRowModel().rows;
+  const found = matches.map(({ original }) => original);
+  // An action never reaches a row that the filter hides.
+  const selected = matches
+    .filter((row) => row.getIsSelected())
+    .map(({ original }) => original);
+  const isAllSelected = selected.length > 0 && selected.length === found.length;
+  const setQuery = (changes: Record<string, string>): void =>
+    route(withQuery(path, { ...query, cursor: "", ...changes }), true);
+
+  async function exportRows(): Promise<void> {
+    if (remote && selected.length === 0) return remote.exportAll();
+    const records = (selected.length > 0 ? selected : found).map((row) =>
+      columns.map((column) => exportValue(column, row)),
+    );
+    const csv = formatCsv([columns.map(({ header }) => header), ...records], locale());
+    saveBlob(`${label}.csv`, new Blob([csv], { type: "text/csv" }));
+  }
+
+  return (
+    <div class="data-table card mb-3">
+      <div class="data-table-bar d-flex flex-wrap align-items-center gap-2 p-2 border-bottom">
+        {!remote && (
+          <input
+            class="form-control form-control-sm w-auto"
+            type="search"
+            aria-label={t.filter}
+            placeholder={t.filter}
+            value={filter}
+            onInput={({ currentTarget }) => setQuery({ q: currentTarget.value })}
+          />
+        )}
+        {props.toolbar}
+        <span class="small text-body-secondary me-auto px-1" aria-live="polite">
+          {selected.length > 0
+            ? t.selected({ rows: selected.length })
+            : (remote?.count ?? t.shown({ rows: found.length, total: rows.length }))}
+        </span>
+        {selected.length > 0 && actions?.(selected, () => table.resetRowSelection(true))}
+        <ActionButton onClick={exportRows}>
+          <Download aria-hidden="true" /> {t.export}
+        </ActionButton>
+      </div>
+      <div class="table-responsive position-relative rounded-bottom">
+        <table class="table table-sm table-hover align-middle mb-0" aria-label={label}>
+          <thead>
+            <tr>
+              {actions && (
+                <td class="tick">
+                  <input
+                    class="form-check-input"
+                    type="checkbox"
+                    aria-label={t.selectAll}
+                    checked={isAllSelected}
+                    indeterminate={selected.length > 0 && !isAllSelected}
+                    onClick={() => table.toggleAllRowsSelected(!isAllSelected)}
+                  />
+                </td>
+              )}
+              {columns.map((column) => (
+                <Header
+                  key={column.id}
+                  column={column}
+                  sort={sort}
+                  onSort={
+                    !remote || remote.sortable.includes(column.id)
+                      ? (next) => setQuery({ sort: next })
+                      : undefined
+                  }
+                />
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {matches.slice(0, drawn).map((row) => (
+              <tr key={row.id}>
+                {actions && (
+                  <td class="tick">
+                    <input
+                      class="form-check-input"
+                      type="checkbox"
+                      aria-label={t.select({
+                        name: String(columns[0]?.value(row.original)),
+                      })}
+                      checked={row.getIsSelected()}
+                      onClick={row.getToggleSelectedHandler()}
+                    />
+                  </td>
+                )}
+                {columns.map((column) => (
+                  <td key={column.id} class={cellClass(column)}>
+                    {column.cell
+                      ? column.cell(row.original)
+                      : formatValue(column, row.original)}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+          {found.length > 1 && !remote && columns.some(({ currency }) => currency) && (
+            <tfoot class="fw-semibold">
+              <tr>
+                {actions && <td />}
+                {columns.map((column, index) => (
+                  <td key={column.id} class={cellClass(column)}>
+                    {index === 0 ? t.sum : formatSum(column, found)}
+                  </td>
+                ))}
+              </tr>
+            </tfoot>
+          )}
+        </table>
+      </div>
+      {found.length === 0 && <p class="text-body-secondary text-center my-4">{t.none}</p>}
+      {found.length > drawn && (
+        <button
+          type="button"
+          class="btn btn-secondary m-2"
+          onClick={() => setDrawn(drawn + ROWS_AT_ONCE)}
+        >
+          {common.more}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function Header<Row>(props: {
+  column: Column<Row>;
+  sort: string;
+  onSort: ((sort: string) => void) | undefined;
+}): VNode {
+  const { column, sort, onSort } = props;
+  const { id, header } = column;
+  const order = sort === id ? "ascending" : sort === `-${id}` ? "descending" : undefined;
+  return (
+    <th scope="col" class={cellClass(column)} aria-sort={order}>
+      {onSort && header ? (
+        <button type="button" onClick={() => onSort(sort === id ? `-${id}` : id)}>
+          {header}
+          {order === "ascending" && <ArrowUp aria-hidden="true" />}
+          {order === "descending" && <ArrowDown aria-hidden="true" />}
+        </button>
+      ) : (
+        header
+      )}
+    </th>
+  );
+}
