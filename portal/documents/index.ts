@@ -7,7 +7,11 @@ const menu = texts("menu/documents");
 export const documents: Feature = {
   views: [
     { path: "/documents", load: () => import("./list.tsx"), inBuilding: true },
-    { path: "/documents/:id", load: () => import("./document.tsx") },
+    {
+      path: "/documents/:id",
+      record: "/documents/{id}",
+      load: () => import("./document.tsx"),
+    },
   ],
   menu: [
     {

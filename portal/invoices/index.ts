@@ -8,7 +8,11 @@ export const invoices: Feature = {
   views: [
     { path: "/invoices", load: () => import("./list.tsx") },
     { path: "/invoices/statement", load: () => import("./own-statement.tsx") },
-    { path: "/invoices/:id", load: () => import("./invoice.tsx") },
+    {
+      path: "/invoices/:id",
+      record: "/invoices/{id}",
+      load: () => import("./invoice.tsx"),
+    },
   ],
   menu: [
     {

@@ -27,10 +27,14 @@ export const marketplace: Feature = {
     { path: "/provider/edit", load: () => import("./providers/edit.tsx") },
     { path: "/quotes", load: () => import("./quotes/quotes.tsx") },
     { path: "/quotes/new", load: () => import("./quotes/ask.tsx"), inBuilding: true },
-    { path: "/quotes/:id", load: () => import("./quotes/quote.tsx") },
+    {
+      path: "/quotes/:id",
+      record: "/quotes/{id}",
+      load: () => import("./quotes/quote.tsx"),
+    },
     { path: "/quotes/:id/offer", load: () => import("./quotes/make-offer.tsx") },
     { path: "/jobs", load: () => import("./jobs/jobs.tsx") },
-    { path: "/jobs/:id", load: () => import("./jobs/job.tsx") },
+    { path: "/jobs/:id", record: "/jobs/{id}", load: () => import("./jobs/job.tsx") },
     { path: "/earnings", load: () => import("./earnings/earnings.tsx") },
   ],
   menu: [

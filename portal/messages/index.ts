@@ -8,7 +8,11 @@ export const messages: Feature = {
   views: [
     { path: "/conversations", load: () => import("./list.tsx"), inBuilding: true },
     { path: "/conversations/new", load: () => import("./begin.tsx"), inBuilding: true },
-    { path: "/conversations/:id", load: () => import("./conversation.tsx") },
+    {
+      path: "/conversations/:id",
+      record: "/conversations/{id}",
+      load: () => import("./conversation.tsx"),
+    },
   ],
   menu: [
     {

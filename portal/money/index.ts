@@ -13,14 +13,26 @@ export const money: Feature = {
       load: () => import("./fees/charges.tsx"),
       inBuilding: true,
     },
-    { path: "/money/plans/:id", load: () => import("./fees/plan.tsx") },
-    { path: "/money/plans/:id/import", load: () => import("./sheets/unit-amounts.tsx") },
+    {
+      path: "/money/plans/:id",
+      record: "/charge-plans/{id}",
+      load: () => import("./fees/plan.tsx"),
+    },
+    {
+      path: "/money/plans/:id/import",
+      record: "/charge-plans/{id}",
+      load: () => import("./sheets/unit-amounts.tsx"),
+    },
     {
       path: "/money/opening-balances",
       load: () => import("./sheets/opening-balances.tsx"),
       inBuilding: true,
     },
-    { path: "/money/runs/:id", load: () => import("./fees/run.tsx") },
+    {
+      path: "/money/runs/:id",
+      record: "/charge-runs/{id}",
+      load: () => import("./fees/run.tsx"),
+    },
     {
       path: "/money/bank",
       load: () => import("./bank/statements.tsx"),
@@ -36,7 +48,11 @@ export const money: Feature = {
       load: () => import("./payers/payers.tsx"),
       inBuilding: true,
     },
-    { path: "/money/payers/:id", load: () => import("./payers/account.tsx") },
+    {
+      path: "/money/payers/:id",
+      record: "/payer-accounts/{id}",
+      load: () => import("./payers/account.tsx"),
+    },
     { path: "/money/books", load: () => import("./books/books.tsx"), inBuilding: true },
     {
       path: "/money/settings",

@@ -1,9 +1,11 @@
 /** A building's or a provider's own account at the payment provider. */
+
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type ConnectedAccount } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { ApiError } from "../api/problem.ts";
+import { inCurrentBuilding } from "../shell/router.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Badge, Card } from "../ui/page.tsx";
@@ -38,7 +40,9 @@ export function OwnAccount({ buildingId, title, without, help }: Props): VNode |
   const refusal = found.error instanceof ApiError ? found.error : undefined;
 
   async function onboard(): Promise<void> {
-    const body = { returnUrl: `${location.origin}${address}?from=provider` };
+    const body = {
+      returnUrl: `${location.origin}${inCurrentBuilding(address)}?from=provider`,
+    };
     const { url } = await (buildingId
       ? api.post("/buildings/{id}/connected-account/onboarding", { path, body })
       : api.post("/connected-account/onboarding", { body }));

@@ -11,7 +11,11 @@ export const people: Feature = {
     { path: "/people/staff", load: () => import("./staff.tsx"), inBuilding: true },
     { path: "/people/import", load: () => import("./import.tsx"), inBuilding: true },
     { path: "/people/:buildingId/:unitId", load: () => import("./flat.tsx") },
-    { path: "/residencies/:id", load: () => import("./residency.tsx") },
+    {
+      path: "/residencies/:id",
+      record: "/residencies/{id}",
+      load: () => import("./residency.tsx"),
+    },
     { path: "/buildings", load: () => import("./building.tsx"), inBuilding: true },
     { path: "/buildings/:id", load: () => import("./building.tsx") },
     { path: "/claim", load: () => import("./claim.tsx") },

@@ -9,7 +9,7 @@ export const posts: Feature = {
     { path: "/posts", load: () => import("./feed.tsx"), inBuilding: true },
     { path: "/posts/new", load: () => import("./write.tsx"), inBuilding: true },
     { path: "/posts/announce", load: () => import("./announce.tsx"), inBuilding: true },
-    { path: "/posts/:id", load: () => import("./post.tsx") },
+    { path: "/posts/:id", record: "/posts/{id}", load: () => import("./post.tsx") },
   ],
   menu: [
     {

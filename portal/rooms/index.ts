@@ -8,10 +8,19 @@ export const rooms: Feature = {
   views: [
     { path: "/rooms", load: () => import("./rooms.tsx"), inBuilding: true },
     { path: "/rooms/new", load: () => import("./set-up.tsx"), inBuilding: true },
-    { path: "/rooms/:id", load: () => import("./room.tsx") },
-    { path: "/rooms/:id/edit", load: () => import("./set-up.tsx"), inBuilding: true },
+    { path: "/rooms/:id", record: "/resources/{id}", load: () => import("./room.tsx") },
+    {
+      path: "/rooms/:id/edit",
+      record: "/resources/{id}",
+      load: () => import("./set-up.tsx"),
+      inBuilding: true,
+    },
     { path: "/bookings", load: () => import("./bookings.tsx"), inBuilding: true },
-    { path: "/bookings/:id", load: () => import("./booking.tsx") },
+    {
+      path: "/bookings/:id",
+      record: "/bookings/{id}",
+      load: () => import("./booking.tsx"),
+    },
     { path: "/booking-series/:id", load: () => import("./series.tsx") },
     { path: "/waiting/:id", load: () => import("./waiting.tsx") },
   ],

@@ -1,7 +1,7 @@
 import { QueryClientProvider } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
-import { LocationProvider, useLocation } from "preact-iso/router";
+import { useLocation } from "preact-iso/router";
 import { queries } from "../api/hooks.ts";
 import { isLoggedIn } from "../api/session.ts";
 import { entrance, LOGIN } from "../entrance/index.ts";
@@ -10,6 +10,7 @@ import { Toasts } from "../ui/toast.tsx";
 import { Inside } from "./inside.tsx";
 import { Lazy } from "./lazy.tsx";
 import { match } from "./match.ts";
+import { Router } from "./router.tsx";
 import { t } from "./words.ts";
 
 /** Draws again after each of these events of the window. @returns how many have come */
@@ -26,13 +27,13 @@ function useEvents(...names: string[]): number {
 }
 
 export const App = (): VNode => (
-  <LocationProvider scope="/app">
+  <Router>
     <QueryClientProvider client={queries}>
       <Offline />
       <Current />
       <Toasts />
     </QueryClientProvider>
-  </LocationProvider>
+  </Router>
 );
 
 function Current(): VNode {

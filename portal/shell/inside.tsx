@@ -13,17 +13,14 @@ import { draftsBelongTo } from "../ui/drafts.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { tell } from "../ui/toast.tsx";
+import { inBuilding } from "./address.ts";
+import { useCurrentPerson } from "./current-building.ts";
 import { Lazy } from "./lazy.tsx";
 import { match } from "./match.ts";
 import { MenuView, PhoneBar, WholeMenu } from "./menu.tsx";
 import { useOwnBuildings } from "./own-buildings.ts";
-import {
-  PersonContext,
-  personOf,
-  rememberBuilding,
-  rememberedBuilding,
-  usePerson,
-} from "./person.ts";
+import { PersonContext, usePerson } from "./person.ts";
+import { useAddressedBuilding } from "./router.tsx";
 import { t } from "./words.ts";
 
 const VIEWS = features.flatMap(({ views }) => views);
@@ -46,10 +43,7 @@ export function Inside(): VNode {
 }
 
 function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
-  const [chosen, setChosen] = useState(() => {
-    draftsBelongTo(me.id);
-    return rememberedBuilding();
-  });
+  useState(() => draftsBelongTo(me.id));
   useLayoutEffect(() => setLocale(me.locale), [me.locale]);
   useEffect(() => {
     renewPush().then(
@@ -58,10 +52,7 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
       () => {},
     );
   }, [me.id]);
-  const person = personOf(me, buildings, chosen, (id) => {
-    rememberBuilding(id);
-    setChosen(id);
-  });
+  const person = useCurrentPerson(me, buildings, match(VIEWS, useLocation().path));
   return (
     <PersonContext.Provider value={person}>
       <div class="d-flex">
@@ -90,6 +81,14 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
 
 function Place(): VNode {
   const { building, buildings, choose } = usePerson();
+  const { path, route } = useLocation();
+  const [addressed] = useAddressedBuilding();
+  function switchTo(id: string): void {
+    // A record, and what the query names, belong to the building that is left.
+    const isRecord = match(VIEWS, path)?.view.path.includes(":");
+    if (addressed) route(inBuilding(id, isRecord ? "/app/" : path));
+    else choose(id);
+  }
   return (
     <div class="d-flex align-items-center gap-2 fw-semibold">
       <img class="rounded" src="/app/assets/icon.svg" alt="" width={32} height={32} />
@@ -100,7 +99,7 @@ function Place(): VNode {
           class="form-select form-select-sm"
           aria-label={t.building}
           value={building?.id}
-          onChange={({ currentTarget }) => choose(currentTarget.value)}
+          onChange={({ currentTarget }) => switchTo(currentTarget.value)}
         >
           {buildings.map(({ id, name }) => (
             <option key={id} value={id}>
@@ -116,12 +115,13 @@ function Place(): VNode {
 function CurrentView(): VNode {
   const { path } = useLocation();
   const { building } = usePerson();
+  const [addressed = building?.id] = useAddressedBuilding();
   const found = match(VIEWS, path);
   if (path === "/app/menu") return <MenuView />;
-  if (!found)
+  if (!found || (found.view.inBuilding && building && building.id !== addressed))
     return (
       <Page title={t.notFound}>
-        <a href="/app/">{t.toStart}</a>
+        <a href={inBuilding(building?.id, "/app/")}>{t.toStart}</a>
       </Page>
     );
   if (found.view.inBuilding && !building) return <NoBuilding />;

@@ -14,7 +14,7 @@ import { usePerson } from "./person.ts";
 import { t } from "./words.ts";
 
 const MORE: MenuEntry = { path: "/menu", icon: Menu, text: () => t.more, group: "me" };
-const GROUPS = ["home", "office", "provider", "me"] as const;
+const GROUPS = ["top", "office", "home", "provider", "me"] as const;
 const TABS = 4;
 
 function useEntries(): MenuEntry[] {
@@ -56,9 +56,9 @@ export function WholeMenu({ label }: { label: string }): VNode {
   const groups = GROUPS.filter((name) => entries.some(({ group }) => group === name));
   return (
     <nav class="menu nav nav-pills flex-column flex-nowrap" aria-label={label}>
-      {groups.map((name, index) => (
+      {groups.map((name) => (
         <>
-          {index > 0 && (
+          {name !== "top" && (name !== "home" || groups.includes("office")) && (
             <div class="small text-body-secondary px-3 mt-3 mb-1">{t[name]}</div>
           )}
           {entries

@@ -1,6 +1,8 @@
 /** What needs action by staff, managers and providers. */
+
 import type { VNode } from "preact";
 import type { Start } from "../api/api.ts";
+import { inBuilding } from "../shell/address.ts";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { Empty } from "../ui/loaded.tsx";
 import { Badge, Row, Rows } from "../ui/page.tsx";
@@ -25,7 +27,7 @@ const PRESSING: readonly Entry["kind"][] = ["urgent_tickets", "overdue_tickets"]
 const OF_PROVIDER = ["requests", "jobs"] as const;
 
 export function Work({ of: { work, incomplete } }: { of: Start }): VNode | null {
-  const { me, buildings, choose, isProvider } = usePerson();
+  const { me, buildings, isProvider } = usePerson();
   if (!isProvider && !buildings.some(({ id }) => worksIn(me, id))) return null;
   const idle =
     isProvider && !incomplete
@@ -46,8 +48,7 @@ export function Work({ of: { work, incomplete } }: { of: Start }): VNode | null 
             <Row
               key={`${kind} ${buildingId}`}
               title={kinds[kind]}
-              href={`/app${PATHS[kind]}`}
-              onOpen={() => buildingId && choose(buildingId)}
+              href={inBuilding(buildingId, `/app${PATHS[kind]}`)}
               aside={
                 <span class="fs-5">
                   <Badge

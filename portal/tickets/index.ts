@@ -8,7 +8,7 @@ export const tickets: Feature = {
   views: [
     { path: "/tickets", load: () => import("./list.tsx") },
     { path: "/tickets/new", load: () => import("./report.tsx"), inBuilding: true },
-    { path: "/tickets/:id", load: () => import("./ticket.tsx") },
+    { path: "/tickets/:id", record: "/tickets/{id}", load: () => import("./ticket.tsx") },
   ],
   menu: [
     {

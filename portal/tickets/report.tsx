@@ -4,6 +4,7 @@ import { useLocation } from "preact-iso/router";
 import { api, type Ticket } from "../api/api.ts";
 import { useAll, useApi } from "../api/hooks.ts";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
+import { withoutBuilding } from "../shell/address.ts";
 import { useBuilding } from "../shell/person.ts";
 import { dropDraft } from "../ui/drafts.ts";
 import { Check, type Choices, Select } from "../ui/fields.tsx";
@@ -78,7 +79,8 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
     );
     tell(t.arrived({ number: ticket.number }));
     // Photos take long enough for the person to have gone elsewhere.
-    if (location.pathname === path) route(`/app/tickets/${ticket.id}`, true);
+    if (withoutBuilding(location.pathname) === path)
+      route(`/app/tickets/${ticket.id}`, true);
   }
 
   return (

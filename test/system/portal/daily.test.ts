@@ -357,7 +357,7 @@ describeInChromium("everyday work in the portal", () => {
       await press(link(page, "No heating at all"));
 
       expect(await link(page, "Hand to a provider").getAttribute("href")).toBe(
-        `/app/quotes/new?ticketId=${id}`,
+        `/app/b/${buildingId}/quotes/new?ticketId=${id}`,
       );
       await page.getByLabel("Assigned to").selectOption("Carl");
       await sees(page, "Carl takes care of it.");

@@ -159,7 +159,7 @@ describeInChromium("a manager's first day", () => {
 
   it("somebody on the list takes the flat that is offered, and sees how to reach the management", async () => {
     const office = await logIn(manager, `/app${building}`, { viewport: DESK });
-    await office.waitForURL("**/app/buildings");
+    await office.waitForURL("**/buildings");
     await button(office, "Edit").click();
     await office.getByLabel("Management").fill("Rose & Co, +49 30 901820");
     await button(office, "Save").click();
