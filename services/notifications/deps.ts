@@ -1,9 +1,10 @@
 /** Dependencies of the service's parts, created once per broker. */
 
 import type { ServiceBroker } from "moleculer";
-import type { Backbone, PoolOptions } from "#backbone";
+import type { Backbone, Call, PoolOptions } from "#backbone";
 import { type Clock, tableOf } from "#backbone/basics";
-import { RateGate } from "#backbone/support";
+import { callOf, RateGate } from "#backbone/support";
+import type { Actor } from "#shared/actor";
 import { appUrl, homeUrl } from "#shared/settings/addresses";
 import { BROADCAST_LANES } from "./broadcast.ts";
 import { OUTSIDE, type OutsideChannel } from "./channels/schemas.ts";
@@ -19,6 +20,8 @@ export interface NotificationDeps {
   senders: Senders;
   gates: Readonly<Record<OutsideChannel, RateGate>>;
   read: Reads;
+  /** Calls other services with the rights of that person. */
+  callAs: (actor: Actor) => Call;
   clock: Clock;
   metrics: Backbone["metrics"];
   /** Secret for unsubscribe links, loaded on first use. */
@@ -62,7 +65,8 @@ export function poolsOf({ senders, gates }: NotificationDeps): PoolOptions[] {
   ];
 }
 
-export function createDeps({ backbone }: ServiceBroker): NotificationDeps {
+export function createDeps(broker: ServiceBroker): NotificationDeps {
+  const { backbone } = broker;
   const { env, clock, metrics } = backbone;
   const db = backbone.database("notifications");
   const adapters = sendersOf(backbone, db);
@@ -82,6 +86,11 @@ export function createDeps({ backbone }: ServiceBroker): NotificationDeps {
     senders,
     gates: tableOf(OUTSIDE, gateOf),
     read: readsOf(db),
+    callAs: (actor) => {
+      const call = (action: string, params: object) =>
+        broker.call(action, params, { meta: { actor } });
+      return callOf({ call } as never);
+    },
     clock,
     metrics,
     secret,

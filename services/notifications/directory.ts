@@ -32,6 +32,8 @@ export interface RoleDoc {
   buildingId: string;
   role: string;
   held: boolean;
+  /** The withdrawal of its notifications has been scheduled. */
+  isWithdrawn?: boolean;
   version: number;
 }
 export type Audience = {

@@ -39,7 +39,7 @@ export interface NotificationDoc {
   commentId?: string;
   /** The message it is about. */
   messageId?: string;
-  /** Its content was hidden or its author has deleted the account, so it is not shown. */
+  /** It is not shown: its content was hidden, its author has deleted the account, or its reader has lost a role. */
   blank?: true;
   causeEventId: string;
   status: NotificationStatus;

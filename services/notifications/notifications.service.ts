@@ -39,12 +39,16 @@ import { lowerRoleIds } from "./lower-role-ids.ts";
 import { sampleFailures } from "./metrics.ts";
 import { notifying } from "./notifying.ts";
 import { ensureIndexes, NOTIFICATIONS } from "./repository.ts";
+import { planMissedWithdrawals, withdrawUnreadable } from "./withdraw.ts";
 
 export default domain(notifications, {
   reads: NOTIFICATIONS,
   indexes: (db, { env }) => ensureIndexes(db, env.NOTIFICATION_RETENTION_DAYS),
   migrations: [lowerRoleIds],
-  prepare: sampleFailures,
+  async prepare(backbone) {
+    await sampleFailures(backbone);
+    await planMissedWithdrawals(backbone);
+  },
   deps: createDeps,
   close: closeDeps,
   jobs: [
@@ -59,6 +63,7 @@ export default domain(notifications, {
     mailNewAddress,
     forget,
     hideAgain,
+    withdrawUnreadable,
   ],
   pools: poolsOf,
   actions,

@@ -1,10 +1,12 @@
 import type { HandlersOf } from "#backbone";
 import { putRole } from "../directory.ts";
+import { planWithdrawal } from "../withdraw.ts";
 
 export const onRoleChanged = {
   /** Staff also receive announcements and emergencies. */
   "user.role_changed": async ({ payload }, tx) => {
     const { userId, role, buildingId, change, version } = payload;
+    if (change === "revoked") await tx.schedule(...planWithdrawal(userId, tx.now));
     if (buildingId === null) return;
     const _id = `${userId}/${buildingId}/${role}`;
     await putRole(tx, {
@@ -13,6 +15,7 @@ export const onRoleChanged = {
       buildingId,
       role,
       held: change === "granted",
+      isWithdrawn: change === "revoked",
       version,
     });
   },
