@@ -20,6 +20,7 @@ const SHOWN = {
   "contact_list.updated": ["added", "changed", "removed"],
   "invitation.created": ["unitId"],
   "staff_invitation.created": ["role"],
+  "manager_invitation.created": [],
   "user.role_changed": ["userId", "role", "change", "until"],
   "resident.verified": ["userId", "unitId", "relation", "method"],
   "resident.unverified": ["userId", "unitId", "reason"],

@@ -39,6 +39,7 @@ import {
   payoutStateMachines,
 } from "./payouts/contract.ts";
 import { periodActions, periodEvents, periodSchemas } from "./periods/contract.ts";
+import { unitFigureActions } from "./unit-figures/contract.ts";
 
 export const billing = defineContract({
   service: "billing",
@@ -105,6 +106,7 @@ export const billing = defineContract({
     ...periodActions,
     ...billActions,
     ...payerActions,
+    ...unitFigureActions,
     ...linkActions,
     ...payoutActions,
     ...connectActions,

@@ -62,7 +62,7 @@ const AskedAudience = Type.Object(
   {
     type: oneOf("building", "unit", "role", "floor"),
     unitIds: Type.Optional(
-      Type.Array(Id, { minItems: 1, maxItems: 100, uniqueItems: true }),
+      Type.Array(Id, { minItems: 1, maxItems: 1_000, uniqueItems: true }),
     ),
     ...audienceParts,
   },

@@ -6,6 +6,12 @@ import { deputyEvents } from "./contract-deputies.ts";
 import { StaffRole } from "./contract-staff.ts";
 import { RoleSchema } from "./schemas.ts";
 
+const invited = {
+  invitationId: Id,
+  buildingId: Id,
+  locale: nullable(Type.String()),
+  actorId: Type.String(),
+};
 const roleChange = {
   userId: Id,
   role: RoleSchema,
@@ -60,13 +66,8 @@ export const events = {
   ),
   "user.email_verified": event({ userId: Id, version: Type.Integer() }),
   // Address and token are requested when the e-mail is sent.
-  "staff_invitation.created": event({
-    invitationId: Id,
-    buildingId: Id,
-    role: StaffRole,
-    locale: nullable(Type.String()),
-    actorId: Type.String(),
-  }),
+  "staff_invitation.created": event({ ...invited, role: StaffRole }),
+  "manager_invitation.created": event(invited),
   // Somebody has registered with an address that already has an account. Only its owner is informed, by e-mail.
   "registration.repeated": event({
     registrationId: Id,

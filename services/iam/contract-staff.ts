@@ -6,6 +6,7 @@ import { Email, Id, nullable, oneOf, Time } from "#shared/fields";
 import { Locale } from "./schemas.ts";
 
 export const StaffRole = oneOf("staff", "provider");
+const InvitedRole = oneOf("staff", "provider", "manager");
 const StaffMember = Type.Object({
   userId: Id,
   displayName: Type.String(),
@@ -16,7 +17,7 @@ export const StaffInvitationSchema = Type.Object({
   id: Id,
   buildingId: Id,
   email: Type.String(),
-  role: StaffRole,
+  role: InvitedRole,
   sentAt: Time,
   expiresAt: Time,
 });
@@ -46,9 +47,9 @@ export const staffActions = {
   }),
   inviteStaff: action({
     summary:
-      "Invite somebody by e-mail to work for a building, at most once a day. The response does not reveal whether the address has an account",
+      "Invite somebody by e-mail to work for a building, at most once a day. Only administrators invite managers. The response does not reveal whether the address has an account",
     access: "manager",
-    params: { id: Id, email: Email, role: StaffRole, locale: Type.Optional(Locale) },
+    params: { id: Id, email: Email, role: InvitedRole, locale: Type.Optional(Locale) },
     result: StaffInvitationSchema,
     rest: {
       method: "POST",

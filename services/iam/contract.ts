@@ -2,7 +2,17 @@ import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { type ActionsOf, action, defineContract, type EventsOf } from "#shared/contract";
 import { orStored } from "#shared/domain/or-stored";
-import { byId, creation, Email, Id, nullable, Time, TimeZone } from "#shared/fields";
+import {
+  byId,
+  creation,
+  described,
+  Email,
+  Id,
+  line,
+  nullable,
+  Time,
+  TimeZone,
+} from "#shared/fields";
 import { accountActions, loginParams, SessionSchema } from "./contract-account.ts";
 import { avatarActions } from "./contract-avatar.ts";
 import { DeputySchema, deputyActions } from "./contract-deputies.ts";
@@ -201,7 +211,11 @@ export const iam = defineContract({
     listUsers: action({
       summary: "List accounts, newest first",
       access: "admin",
-      params: { ...pagingParams, email: Type.Optional(Type.String({ maxLength: 254 })) },
+      params: {
+        ...pagingParams,
+        email: Type.Optional(Type.String({ maxLength: 254 })),
+        q: Type.Optional(described(line(254), "Part of a name or an e-mail address.")),
+      },
       result: pageOf(UserSchema),
       rest: { method: "GET", path: "/users" },
     }),

@@ -2,6 +2,7 @@
 import type { Db } from "mongodb";
 import type { Call, Tx } from "#backbone";
 import { UnavailableError } from "#backbone/basics";
+import { keepRole } from "./deputies.ts";
 import { InvitationInvalidError, OwnRoleError } from "./errors.ts";
 import { roleGrant } from "./model.ts";
 import { changeRole } from "./roles.ts";
@@ -83,6 +84,7 @@ export async function takeWork(
   if (found.invitedBy === userId) throw new OwnRoleError();
   await invitations.deleteOne({ _id: id });
   const { buildingId, role, invitedBy } = found;
+  if (role === "manager") await keepRole(tx, userId, buildingId);
   await changeRole(tx, userId, {
     grant: roleGrant(role, buildingId),
     to: "granted",

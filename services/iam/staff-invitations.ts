@@ -1,7 +1,7 @@
 /** Invitations to work for a building. They are deleted when accepted or withdrawn; only the event remains. */
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
-import { DAY_MS, NotFoundError } from "#backbone/basics";
+import { DAY_MS, ForbiddenError, NotFoundError } from "#backbone/basics";
 import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
 import { viewOf } from "#shared/view";
 import { StaffInvitationSchema } from "./contract-staff.ts";
@@ -12,7 +12,7 @@ export interface StaffInvitationDoc {
   buildingId: string;
   /** In canonical form. */
   email: string;
-  role: "staff" | "provider";
+  role: "staff" | "provider" | "manager";
   invitedBy: string;
   sentAt: Date;
   /** Used by the TTL index. */
@@ -33,6 +33,19 @@ export function checkManages(actor: Actor, buildingId: string): void {
   if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
 }
 
+type Invited = Pick<StaffInvitationDoc, "role" | "buildingId">;
+
+const mayInvite = (
+  inviter: Pick<Actor, "roles">,
+  { role, buildingId }: Invited,
+): boolean => (role === "manager" ? isAdmin(inviter) : isManagerOf(inviter, buildingId));
+
+/** Also for replacing or withdrawing an invitation. @throws ForbiddenError */
+export function checkMayInvite(actor: Actor, invited: Invited): void {
+  if (!mayInvite(actor, invited))
+    throw new ForbiddenError("Only administrators decide who is invited as a manager.");
+}
+
 /** Restricted to people in the manager's buildings, so that managers can't look up others by id. @throws NotFoundError */
 export async function findKnown(
   tx: Tx<"iam">,
@@ -48,11 +61,11 @@ export async function findKnown(
   return user;
 }
 
-/** Call it after revoking a role. The person's invitations end in the buildings that they no longer manage. */
+/** Call it after revoking a role. It ends the invitations that the person could not send without that role. */
 export async function endInvitations(tx: Tx<"iam">, inviter: UserDoc): Promise<void> {
   const invitations = tx.collection<StaffInvitationDoc>(STAFF_INVITATIONS);
   const sent = await invitations.find({ invitedBy: inviter._id }).toArray();
-  const ended = sent.filter(({ buildingId }) => !isManagerOf(inviter, buildingId));
+  const ended = sent.filter((invitation) => !mayInvite(inviter, invitation));
   if (ended.length > 0)
     await invitations.deleteMany({ _id: { $in: ended.map(({ _id }) => _id) } });
 }

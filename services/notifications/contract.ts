@@ -247,6 +247,7 @@ export const notifications = defineContract({
       access: "manager",
       params: {
         id: Id,
+        postId: Type.Optional(Id),
         status: Type.Optional(oneOf("queued", "sent", "failed", "dropped")),
         ...pagingParams,
       },

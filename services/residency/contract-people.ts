@@ -1,8 +1,9 @@
 /** The manager's view of a building: its units with their people. */
 import Type from "typebox";
-import { pageOf, pagingParams } from "#backbone/contracts";
+import { DEFAULT_LIMIT, pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
 import { described, Id, line, nullable, oneOf, Time } from "#shared/fields";
+import { UnitFiguresSchema } from "#shared/unit-figures";
 import { FirstDay, LastDay, RelationSchema } from "./schemas.ts";
 
 const PersonSchema = Type.Object({
@@ -12,6 +13,7 @@ const PersonSchema = Type.Object({
   ),
   contactId: nullable(Id),
   residencyId: nullable(Id),
+  userId: nullable(Id),
   name: nullable(Type.String()),
   email: nullable(Type.String()),
   phone: nullable(Type.String()),
@@ -25,7 +27,9 @@ export const HouseholdSchema = Type.Object({
   unitId: Id,
   unitName: Type.String(),
   floor: nullable(Type.Integer()),
+  share: nullable(Type.Integer()),
   people: Type.Array(PersonSchema),
+  billing: Type.Optional(UnitFiguresSchema),
 });
 
 const count = (description: string) => Type.Integer({ description });
@@ -41,13 +45,23 @@ export const peopleActions = {
         described(line(80), "Part of a unit's name, or of a person's name or address."),
       ),
       unitId: Type.Optional(Id),
+      billing: Type.Optional(
+        Type.Boolean({
+          description:
+            "true: with each unit's balance and area, unless billing is unavailable. Not for API keys.",
+        }),
+      ),
       ...pagingParams,
+      limit: Type.Optional(
+        Type.Integer({ minimum: 1, maximum: 500, default: DEFAULT_LIMIT }),
+      ),
     },
     result: Type.Object({
       ...pageOf(HouseholdSchema).properties,
       totals: Type.Object(
         {
           units: Type.Integer(),
+          claims: count("Claims that wait for a decision."),
           joined: count("Residencies, also upcoming ones."),
           invited: count("People who were invited and have not joined."),
           toInvite: count("People with an address who were never invited."),

@@ -44,7 +44,14 @@ describe("the units of a building with their people", () => {
   });
 
   it("tell who has joined, and nobody who has moved out is invited", async () => {
-    const totals = { units: 5, joined: 1, invited: 0, toInvite: 1, withoutEmail: 1 };
+    const totals = {
+      units: 5,
+      claims: 0,
+      joined: 1,
+      invited: 0,
+      toInvite: 1,
+      withoutEmail: 1,
+    };
     expect((await read()).totals).toEqual(totals);
     const { body } = await rest.ok(200, manager.post(`${building}/invitations`, {}));
     expect(body).toEqual({ invited: 1, left: 0 });

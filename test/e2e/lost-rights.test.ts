@@ -3,7 +3,8 @@ import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { dropUnbackedInvitations } from "../../services/iam/staff-invitations.ts";
-import { openHouse } from "../support/fixtures/product.ts";
+import { planMissedWithdrawals } from "../../services/notifications/withdraw.ts";
+import { newStaff, openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { Receiver } from "../support/receiver.ts";
 
@@ -241,4 +242,94 @@ it("the migration deletes only the stored invitations whose author is no manager
     .updateOne({ email: emails[0] }, { $set: { invitedBy: dora.id } });
   await dropUnbackedInvitations(db("iam"));
   expect(await Promise.all(tokens.map(opens))).toEqual([false, true]);
+});
+
+describe("an invitation to manage a building", () => {
+  const path = `${house}/staff-invitations`;
+  const invite = (by: Person, email: string) =>
+    rest.as(by).post(path, { email, role: "manager" });
+
+  it("is sent and withdrawn by administrators only, and outlasts a time as deputy", async () => {
+    const mia = await newPerson("Mia");
+    const end = await deputise(mia);
+    await rest.ok(403, invite(manager, mia.email));
+    const { id } = (await rest.ok(201, invite(admin, mia.email))).body;
+    await rest.ok(403, rest.as(manager).delete(`${path}/${id}`));
+    await rest.ok(403, rest.as(manager).post(path, { email: mia.email, role: "staff" }));
+    await rest.ok(
+      200,
+      rest.post("/auth/accept-invitation", { token: await tokenOf(id) }),
+    );
+    await end();
+    await rest.ok(200, rest.as(mia).get(`${house}/people`));
+  });
+
+  it("ends when its sender is only a manager", async () => {
+    const ada = await newPerson("Ada");
+    for (const grant of [{ role: "admin" }, { role: "manager", buildingId }])
+      await rest.ok(200, rest.as(admin).post(`/users/${ada.id}/roles`, grant));
+    await rest.renew(ada);
+    const { id } = (await rest.ok(201, invite(ada, "next@example.com"))).body;
+    await rest.ok(204, rest.as(admin).delete(`/users/${ada.id}/roles/admin`));
+    expect(await opens(await tokenOf(id))).toBe(false);
+  });
+});
+
+describe("the notifications of somebody who loses a role", () => {
+  const report = (by: Person, title: string) =>
+    made(by, "/tickets", { unitId, category: "other", title, description: title });
+  async function readEverything(person: Person): Promise<string> {
+    await rest.settled();
+    await rest.renew(person);
+    const answers = ["/notifications", "/users/me/export"].map(
+      async (path) => (await rest.ok(200, rest.as(person).get(path))).body,
+    );
+    return JSON.stringify(await Promise.all(answers));
+  }
+
+  it("keep a dismissed caretaker's own tickets, and no others", async () => {
+    const carl = await newStaff(rest, admin, "Carl-dismissed", buildingId);
+    await rest.settled();
+    await report(manager, "The key is under the mat");
+    await report(carl, "My ladder is broken");
+    expect(await readEverything(carl)).toContain("under the mat");
+    await rest.ok(204, rest.as(manager).delete(`${house}/staff/${carl.id}`));
+    expect(await readEverything(carl)).not.toContain("under the mat");
+    const { body } = await rest.as(carl).get("/notifications");
+    expect(JSON.stringify(body)).toContain("My ladder");
+  });
+
+  it("say nothing of claims and managers' posts after a deputy's time, also one that ended under 1.0.0", async () => {
+    const [dan, claimant] = [await newPerson("Dan"), await newPerson("Zebulon")];
+    const end = await deputise(dan);
+    await rest.settled();
+    await made(claimant, "/residencies", { unitId });
+    const audience = { type: "role", roles: ["manager"] };
+    await made(manager, "/posts", {
+      buildingId,
+      audience,
+      kind: "announcement",
+      title: "Lawsuit",
+      body: "On Monday.",
+    });
+    const before = await readEverything(dan);
+    for (const word of ["Zebulon", "Lawsuit"]) expect(before).toContain(word);
+    const stored = db("notifications").collection("notifications");
+    const old = await stored.find({ userId: dan.id, channel: "in_app" }).toArray();
+    await end();
+    expect(await readEverything(dan)).not.toMatch(/Zebulon|Lawsuit/);
+
+    for (const doc of old) await stored.replaceOne({ _id: doc._id }, doc);
+    await db("notifications")
+      .collection("roles")
+      .updateMany({ userId: dan.id }, { $unset: { isWithdrawn: 1 } });
+    await planMissedWithdrawals(broker.backbone);
+    expect(await readEverything(dan)).not.toMatch(/Zebulon|Lawsuit/);
+  });
+});
+
+it("gives an API key no balances with the list of people", async () => {
+  const { key } = await newKey(manager, "premises:read");
+  await rest.ok(200, rest.as({ token: key }).get(`${house}/people`));
+  await rest.ok(403, rest.as({ token: key }).get(`${house}/people?billing=true`));
 });

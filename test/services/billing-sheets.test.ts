@@ -167,3 +167,27 @@ describe("units' own amounts", () => {
     ).rejects.toMatchObject({ code: "PLAN_BASIS" });
   });
 });
+
+it("gives each unit its own fees, and counts the rest of a payer's debt for one unit", async () => {
+  const { id, asManager, plan, occupancy, sendBalances } = await openHouse();
+  const unitIds = occupancy.units.map((unit) => unit.id);
+  const list = async () =>
+    (await billing.call("billing.listUnitFigures", { buildingId: id, unitIds })).units;
+  await asManager("billing.putFeeUnits", {
+    id,
+    units: [{ unitId: unitIds[1], area: 7250 }],
+  });
+  await sendBalances(
+    "Wohnung;Eigentümer;Rückstand;Guthaben\n1;Ann Müller;;30,00\n2;Bob Baker;5,00;",
+  );
+  expect(await list()).toMatchObject([
+    { area: null, balances: [{ currency: "EUR", balance: -3_000, overdue: 0 }] },
+    { area: 7250, balances: [{ balance: 500, overdue: 500 }] },
+    { balances: [] },
+  ]);
+  const run = await asManager("billing.createRun", { id: plan.id, period: "2026-03" });
+  await asManager("billing.issueRun", { id: run.id });
+  expect((await list()).map(({ balances }) => balances[0].balance)).toEqual([
+    7_000, 10_500, 10_000,
+  ]);
+});

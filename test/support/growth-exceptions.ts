@@ -69,13 +69,19 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "These are totals of the whole installation.",
   },
   {
+    asked: /^\/users\?q /,
+    reads: "iam.users",
+    growsWith: ["buildings", "years"],
+    why: "An administrator looks for a part of a name among all accounts.",
+  },
+  {
     asked: /^\/ops\/sagas\b/,
     reads: "analytics.sagas",
     growsWith: ["buildings"],
     why: "It sorts the sagas that are overdue, and reads no others.",
   },
   {
-    asked: /^\/buildings\/\{id\}\/debtors /,
+    asked: /^\/buildings\/\{id\}\/(debtors |people\?billing)/,
     reads: "billing.invoices",
     growsWith: ["years"],
     why: "It sums up the unpaid invoices, and every month of the history leaves one.",

@@ -11,4 +11,5 @@ export * from "../payouts/actions/index.ts";
 export * from "../periods/actions/index.ts";
 export * from "../sheets/actions/index.ts";
 export * from "../statements/actions/index.ts";
+export * from "../unit-figures/actions/index.ts";
 export * from "./export-person.ts";

@@ -1,11 +1,15 @@
 import { implement } from "#shared/domain/implement";
+import { having } from "#shared/flow/having";
 import { canonicalEmail } from "#shared/formats/email";
 import { findPage } from "#shared/mongo/find-page";
 import { viewUser } from "../model.ts";
 import { users } from "../repository.ts";
 
 export const listUsers = implement("iam.listUsers", ({ params, store }) => {
-  const filter =
-    params.email === undefined ? {} : { email: canonicalEmail(params.email) };
+  const { email, q } = params;
+  const filter = {
+    ...(email !== undefined && { email: canonicalEmail(email) }),
+    ...(q !== undefined && { $or: [{ displayName: having(q) }, { email: having(q) }] }),
+  };
   return findPage(users(store.db), filter, params, viewUser);
 });

@@ -6,6 +6,7 @@ import { findUser } from "../repository.ts";
 import {
   AGAIN_AFTER_MS,
   checkManages,
+  checkMayInvite,
   STAFF_INVITATION_LIFE_MS,
   STAFF_INVITATIONS,
   type StaffInvitationDoc,
@@ -18,6 +19,7 @@ export const inviteStaff = implement(
   async ({ params, actor, call, store }) => {
     const { id: buildingId, email, role, locale = null } = params;
     checkManages(actor, buildingId);
+    checkMayInvite(actor, { role, buildingId });
     if ((await findUser(store.db, actor.userId))?.email === email)
       throw new OwnRoleError();
     // Throws if an administrator names a building that does not exist.
@@ -25,6 +27,7 @@ export const inviteStaff = implement(
     return store.inTransaction(async (tx) => {
       const invitations = tx.collection<StaffInvitationDoc>(STAFF_INVITATIONS);
       const old = await invitations.findOne({ buildingId, email });
+      if (old) checkMayInvite(actor, old);
       const left = old ? old.sentAt.getTime() + AGAIN_AFTER_MS - tx.now.getTime() : 0;
       if (left > 0) throw new StaffInvitedError(Math.ceil(left / 1000));
       const next: StaffInvitationDoc = {
@@ -38,14 +41,10 @@ export const inviteStaff = implement(
       };
       const { _id, ...fields } = next;
       await invitations.updateOne({ _id }, { $set: fields }, { upsert: true });
-      const payload = {
-        invitationId: _id,
-        buildingId,
-        role,
-        locale,
-        actorId: actor.userId,
-      };
-      tx.publish("staff_invitation.created", payload, { aggregateId: _id });
+      const payload = { invitationId: _id, buildingId, locale, actorId: actor.userId };
+      const about = { aggregateId: _id };
+      if (role === "manager") tx.publish("manager_invitation.created", payload, about);
+      else tx.publish("staff_invitation.created", { ...payload, role }, about);
       return viewStaffInvitation(next);
     });
   },
@@ -71,10 +70,11 @@ export const withdrawStaffInvitation = implement(
     const { id: buildingId, invitationId: _id } = params;
     checkManages(actor, buildingId);
     await store.inTransaction(async (tx) => {
-      const gone = await tx
-        .collection<StaffInvitationDoc>(STAFF_INVITATIONS)
-        .deleteOne({ _id, buildingId });
-      if (gone.deletedCount === 0) throw new NotFoundError("The invitation");
+      const invitations = tx.collection<StaffInvitationDoc>(STAFF_INVITATIONS);
+      const found = await invitations.findOne({ _id, buildingId });
+      if (!found) throw new NotFoundError("The invitation");
+      checkMayInvite(actor, found);
+      await invitations.deleteOne({ _id });
     });
     return {};
   },

@@ -38,12 +38,13 @@ const OF_THE_HOUSE: readonly Template[] = [
 export const listBuildingDeliveries = implement(
   "notifications.listBuildingDeliveries",
   async ({ params, actor, store }) => {
-    const { id: buildingId, status, ...paging } = params;
+    const { id: buildingId, postId, status, ...paging } = params;
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
     const filter: Filter<NotificationDoc> = {
       template: { $in: [...OF_THE_HOUSE] },
       // The comparison is needed to use the partial index.
       $and: [{ buildingId }, { buildingId: { $gt: "" } }],
+      ...(postId !== undefined && { "subject.type": "post", "subject.id": postId }),
       ...(status !== undefined && { status }),
     };
     return findPage(notifications(store.db), filter, paging, view);

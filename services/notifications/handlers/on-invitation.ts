@@ -1,5 +1,5 @@
 /** Notifies people about invitations and offered flats. */
-import type { HandlersOf, Tx } from "#backbone";
+import type { Handle, HandlersOf, Tx } from "#backbone";
 import { later } from "#backbone/basics";
 import { findBuilding } from "../directory.ts";
 import { invitationJob } from "../invitation-mail.ts";
@@ -14,6 +14,24 @@ const localeFor = async (
   actorId: string,
 ): Promise<string> => locale ?? (await findPerson(tx, actorId))?.locale ?? "en";
 
+const inviteToWork: Handle<
+  "staff_invitation.created" | "manager_invitation.created",
+  "notifications"
+> = async (event, tx) => {
+  const { invitationId, buildingId, locale, actorId } = event.payload;
+  const known = await findBuilding(tx, buildingId);
+  const work = { building: known?.name ?? "", timeZone: known?.timeZone ?? "UTC" };
+  const { eventId } = event;
+  await tx.schedule(
+    invitationJob({
+      eventId,
+      invitationId,
+      locale: await localeFor(tx, locale, actorId),
+      work,
+    }),
+  );
+};
+
 export const onInvitation = {
   "invitation.created": async (event, tx) => {
     const { invitationId, locale, actorId } = event.payload;
@@ -26,20 +44,8 @@ export const onInvitation = {
       }),
     );
   },
-  "staff_invitation.created": async (event, tx) => {
-    const { invitationId, buildingId, locale, actorId } = event.payload;
-    const known = await findBuilding(tx, buildingId);
-    const work = { building: known?.name ?? "", timeZone: known?.timeZone ?? "UTC" };
-    const { eventId } = event;
-    await tx.schedule(
-      invitationJob({
-        eventId,
-        invitationId,
-        locale: await localeFor(tx, locale, actorId),
-        work,
-      }),
-    );
-  },
+  "staff_invitation.created": inviteToWork,
+  "manager_invitation.created": inviteToWork,
   "residency.offered": async (event, tx) => {
     const { userId, unitId, unitName: unit, buildingId } = event.payload;
     if (await hasClaimed(tx, userId, unitId)) return;

@@ -13,7 +13,11 @@ const STATUS = word({
   closed: "abgeschlossen",
   cancelled: "abgebrochen",
 });
-const ROLE = word({ staff: "Hausbetreuung", provider: "Dienstleister" });
+const ROLE = word({
+  manager: "Verwalter",
+  staff: "Hausbetreuung",
+  provider: "Dienstleister",
+});
 const FACTOR = word({
   enabled: "Ab jetzt braucht die Anmeldung einen Code Ihrer Authenticator-App.",
   disabled: "Für die Anmeldung genügt Ihr Passwort.",

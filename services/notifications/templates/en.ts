@@ -13,7 +13,11 @@ const STATUS = word({
   closed: "closed",
   cancelled: "cancelled",
 });
-const ROLE = word({ staff: "member of staff", provider: "service provider" });
+const ROLE = word({
+  manager: "manager",
+  staff: "member of staff",
+  provider: "service provider",
+});
 const FACTOR = word({
   enabled: "From now on a log-in needs a code of your authenticator app.",
   disabled: "A log-in needs your password only.",

@@ -13,7 +13,11 @@ const STATUS = word({
   closed: "закрита",
   cancelled: "скасована",
 });
-const ROLE = word({ staff: "працівник будинку", provider: "постачальник послуг" });
+const ROLE = word({
+  manager: "управитель",
+  staff: "працівник будинку",
+  provider: "постачальник послуг",
+});
 const FACTOR = word({
   enabled: "Відтепер для входу потрібен код із вашого застосунку-автентифікатора.",
   disabled: "Для входу достатньо пароля.",

@@ -1,10 +1,12 @@
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
-import { inPieces, NotFoundError, PIECE, UUID } from "#backbone/basics";
+import { ForbiddenError, inPieces, NotFoundError, PIECE, UUID } from "#backbone/basics";
 import { DEFAULT_LIMIT, decodeCursor, toPage } from "#backbone/contracts";
-import { isManagerOf } from "#shared/actor";
+import { isKey, isManagerOf } from "#shared/actor";
+import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
 import { nameKey, unitKey } from "#shared/text/name-key";
+import type { UnitFigures } from "#shared/unit-figures";
 import { accountsOf } from "../claimants.ts";
 import { idOfKey } from "../contacts.ts";
 import { type Occupant, peopleOf } from "../house-rows.ts";
@@ -13,7 +15,10 @@ import type { UnitDoc } from "../model.ts";
 import { contacts, findBuilding, residencies, units } from "../repository.ts";
 import { dayOf } from "../stay.ts";
 
-type Unit = Pick<UnitDoc, "_id" | "name" | "floor"> & { key: string; place: string };
+type Unit = Pick<UnitDoc, "_id" | "name" | "floor" | "share"> & {
+  key: string;
+  place: string;
+};
 
 const LIST = ".people";
 const PLACE = new RegExp(`^[^]{0,100} ${UUID}$`);
@@ -24,6 +29,9 @@ export const listHouseholds = implement(
   async ({ params, actor, call, now, store: { db } }) => {
     const { id: buildingId, q, unitId, cursor, limit = DEFAULT_LIMIT } = params;
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
+    // The scopes of this route do not cover money.
+    if (params.billing && isKey(actor))
+      throw new ForbiddenError("An API key reads balances from the payer accounts.");
     const today = dayOf(now, (await findBuilding(db, buildingId)).timeZone);
     const after = cursor === undefined ? "" : decodeCursor(cursor, PLACE, LIST);
     const all = await unitsInOrder(db, buildingId);
@@ -38,12 +46,14 @@ export const listHouseholds = implement(
       LIST,
     );
     const shown = { unitId: { $in: items.map(({ _id }) => _id) } };
-    const [listed, residents, totals] = await Promise.all([
+    const [listed, residents, totals, figures] = await Promise.all([
       contacts(db).find(shown).batchSize(PIECE).toArray(),
       residencies(db)
         .find({ ...shown, status: JOINED })
+        .batchSize(PIECE)
         .toArray(),
       totalsOf(db, buildingId, today),
+      params.billing ? loadFigures(call, buildingId, all) : undefined,
     ]);
     const accounts = await accountsOf(
       call,
@@ -52,10 +62,12 @@ export const listHouseholds = implement(
     const entriesOf = Map.groupBy(listed, (one) => one.unitId);
     const residentsOf = Map.groupBy(residents, (one) => one.unitId);
     return {
-      items: items.map(({ _id, name, floor }) => ({
+      items: items.map(({ _id, name, floor, share }) => ({
         unitId: _id,
         unitName: name,
         floor: floor ?? null,
+        share: share ?? null,
+        ...figures?.get(_id),
         people: peopleOf(
           entriesOf.get(_id) ?? [],
           residentsOf.get(_id) ?? [],
@@ -68,20 +80,37 @@ export const listHouseholds = implement(
   },
 );
 
+/** The people are listed without the figures while billing is unavailable. */
+async function loadFigures(
+  call: Call,
+  buildingId: string,
+  all: readonly Unit[],
+): Promise<Map<string | undefined, { billing: UnitFigures }>> {
+  const unitIds = all.map(({ _id }) => _id);
+  try {
+    const answer = await call("billing.listUnitFigures", { buildingId, unitIds });
+    return new Map(answer.units.map((billing, at) => [unitIds[at], { billing }]));
+  } catch (error) {
+    if (isAppError(error) && error.status === 503) return new Map();
+    throw error;
+  }
+}
+
 /** `2` comes before `10`. With a collation that does this, MongoDB could not use the index of the building. */
 async function unitsInOrder(db: Db, buildingId: string): Promise<Unit[]> {
   const found = units(db).find(
     { buildingId, retiredAt: null },
-    { projection: { name: 1, floor: 1 }, batchSize: PIECE },
+    { projection: { name: 1, floor: 1, share: 1 }, batchSize: PIECE },
   );
   const all: Unit[] = [];
-  for await (const { _id, name, floor } of found) {
+  for await (const { _id, name, floor, share = null } of found) {
     const key = unitKey(name);
     const padded = key.replace(/\d+/g, (digits) => digits.padStart(6, "0"));
     all.push({
       _id,
       name,
       floor,
+      share,
       key,
       place: `${padded.slice(0, 100).toWellFormed()} ${_id}`,
     });
@@ -126,13 +155,14 @@ async function matcher(
 async function totalsOf(db: Db, buildingId: string, today: string) {
   const awaited = (more: object) =>
     contacts(db).countDocuments({ ...awaitedIn(buildingId, today), ...more });
-  const [joined, invited, toInvite, withoutEmail] = await Promise.all([
+  const [claims, joined, invited, toInvite, withoutEmail] = await Promise.all([
+    residencies(db).countDocuments({ buildingId, status: "pending" }),
     residencies(db).countDocuments({ buildingId, status: JOINED }),
     awaited({ invitation: { $exists: true } }),
     awaited({ invitation: { $exists: false }, email: { $ne: null } }),
     awaited({ email: null }),
   ]);
-  return { joined, invited, toInvite, withoutEmail };
+  return { claims, joined, invited, toInvite, withoutEmail };
 }
 
 function statusOf({ entry, residency, row: { to } }: Occupant, today: string) {
@@ -147,6 +177,7 @@ function viewPerson(person: Occupant, today: string) {
     status: statusOf(person, today),
     contactId: entry ? (entry.id ?? idOfKey(entry._id)) : null,
     residencyId: residency?._id ?? null,
+    userId: residency?.userId ?? null,
     name: row.name ?? null,
     email: row.email ?? null,
     phone: row.phone ?? null,
