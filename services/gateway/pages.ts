@@ -10,6 +10,7 @@ import { NotFoundError } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
 import { checkHealth } from "#backbone/operations";
 import { amqpUrls, callOf } from "#backbone/support";
+import { LANGUAGE_CODES } from "#shared/languages";
 import { asyncApi } from "./asyncapi.ts";
 import { MethodNotAllowedError } from "./errors.ts";
 import { eventsPage } from "./events-page.ts";
@@ -72,15 +73,13 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
   ]);
 }
 
-const LANGUAGES = ["en", "de", "uk"] as const;
-
 /** Previews of all messages in the language of `?locale=`. */
 const mailsPage =
   (broker: ServiceBroker): Page =>
   async (req, res) => {
     const asked =
       new URL(req.url ?? "/", "http://gateway").searchParams.get("locale") ?? "en";
-    const locale = LANGUAGES.find((one) => one === asked);
+    const locale = LANGUAGE_CODES.find((one) => one === asked);
     if (!locale) throw new NotFoundError("A page in that language");
     const { html } = await callOf(broker)("notifications.showPreviews", { locale });
     res.setHeader("Content-Security-Policy", PAGE_CSP);

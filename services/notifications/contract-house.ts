@@ -4,6 +4,7 @@ import Type from "typebox";
 import { action } from "#shared/contract";
 import { byId, Id, line, nullable, oneOf } from "#shared/fields";
 import { Sha256 } from "#shared/files/file-links";
+import { LANGUAGE_CODES } from "#shared/languages";
 import { Page } from "./schemas.ts";
 
 const AppearanceSchema = Type.Object({
@@ -59,7 +60,7 @@ export const houseActions = {
   showPreviews: action({
     summary: "Show every message in one language, for the page /docs/mails",
     access: "internal",
-    params: { locale: oneOf("en", "de", "uk") },
+    params: { locale: oneOf(...LANGUAGE_CODES) },
     result: Page,
   }),
 };

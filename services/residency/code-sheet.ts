@@ -3,7 +3,8 @@ import { DateTime } from "luxon";
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
 import { drawQr } from "#shared/documents/qr";
 import { typedCode } from "#shared/formats/typed-code";
-import { SHEET_WORDS, type SheetLanguage } from "./sheet-words.ts";
+import type { Language } from "#shared/languages";
+import { messages } from "#shared/messages";
 
 export interface SheetPage {
   unitName: string;
@@ -14,7 +15,7 @@ export interface Sheet {
   buildingName: string;
   address: string;
   timeZone: string;
-  language: SheetLanguage;
+  language: Language;
   /** Beginning of the links. */
   home: string;
   pages: readonly SheetPage[];
@@ -31,7 +32,7 @@ export const linkOf = (home: string, code: string): string =>
 export const drawSheet = (sheet: Sheet): Promise<Buffer> =>
   drawPdf(
     {
-      title: `${sheet.buildingName}: ${SHEET_WORDS[sheet.language].title}`,
+      title: `${sheet.buildingName}: ${messages(sheet.language).codeSheet.title}`,
       language: sheet.language,
     },
     (pdf) => {
@@ -44,7 +45,7 @@ function drawPage(
   sheet: Sheet,
   { unitName, code, expiresAt }: SheetPage,
 ): void {
-  const words = SHEET_WORDS[sheet.language];
+  const words = messages(sheet.language).codeSheet;
   const until = DateTime.fromJSDate(expiresAt, { zone: sheet.timeZone }).setLocale(
     sheet.language,
   );
@@ -63,13 +64,13 @@ function drawPage(
   pdf.y = y + QR_SIZE + 24;
   pdf
     .fontSize(11)
-    .text(words.orType(`${sheet.home}/join`))
+    .text(words.orType({ address: `${sheet.home}/join` }))
     .moveDown(0.5);
   pdf.font("bold").fontSize(26).text(spaced(code), { characterSpacing: 2 }).moveDown(1);
   pdf
     .font("regular")
     .fontSize(11)
-    .text(words.until(until.toLocaleString(DateTime.DATE_FULL)))
+    .text(words.until({ day: until.toLocaleString(DateTime.DATE_FULL) }))
     .moveDown(0.5);
   pdf.text(words.keep);
 }

@@ -1,4 +1,5 @@
 /** How a manager moves people in: codes, contact list, invitations, and the import of units and people. */
+
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
@@ -14,6 +15,7 @@ import {
   patterned,
   Time,
 } from "#shared/fields";
+import { LANGUAGE_CODES } from "#shared/languages";
 import { tableBody, tableFile, tableOptions, tableResult } from "#shared/tables/schemas";
 import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import {
@@ -137,7 +139,7 @@ export const listActions = {
     params: {
       id: Id,
       unitIds: Type.Optional(Type.Array(Id, { minItems: 1, maxItems: 500 })),
-      language: Type.Optional(oneOf("en", "de", "uk")),
+      language: Type.Optional(oneOf(...LANGUAGE_CODES)),
       ...codeRules,
     },
     result: Type.Unknown(),

@@ -5,6 +5,7 @@ import {
   isLiteralElement,
   type MessageFormatElement,
   parse,
+  TYPE,
 } from "@formatjs/icu-messageformat-parser";
 
 /** By section and key. */
@@ -44,6 +45,28 @@ function toText(text: string): string {
   if (!elements.every(isLiteralElement))
     throw new Error("The English message has no placeholder.");
   return elements.map(({ value }) => value).join("");
+}
+
+const VALUE_TYPES: Partial<Record<TYPE, string>> = {
+  [TYPE.number]: "number",
+  [TYPE.plural]: "number",
+  [TYPE.select]: "string | boolean",
+};
+
+/** @returns the type of each placeholder, by name */
+export function findPlaceholders(
+  message: MessageFormatElement[],
+  found = new Map<string, string>(),
+): Map<string, string> {
+  for (const element of message) {
+    if (element.type === TYPE.literal || element.type === TYPE.pound) continue;
+    const { type, value } = element;
+    found.set(value, VALUE_TYPES[type] ?? found.get(value) ?? "string | number");
+    if ("options" in element)
+      for (const option of Object.values(element.options))
+        findPlaceholders(option.value, found);
+  }
+  return found;
 }
 
 export const mapValues = <T, U>(

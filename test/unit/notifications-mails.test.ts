@@ -1,8 +1,9 @@
 import { describe, expect, it } from "@jest/globals";
+import { LANGUAGE_CODES } from "#shared/languages";
 import { htmlOf } from "../../services/notifications/html.ts";
 import { sampleDetails } from "../../services/notifications/templates/mail/samples.ts";
 import { previewsOf } from "../../services/notifications/templates/preview.ts";
-import { LOCALES, render } from "../../services/notifications/templates/render.ts";
+import { render } from "../../services/notifications/templates/render.ts";
 import { SAMPLES } from "../../services/notifications/templates/samples.ts";
 import {
   TEMPLATE_NAMES,
@@ -38,7 +39,7 @@ const STORED: [Template, object][] = [
   ["ticket_status_changed", { number: 7, to: "resolved", reason: null }],
 ];
 
-describe.each(Object.keys(LOCALES))("e-mails in %s", (locale) => {
+describe.each(LANGUAGE_CODES)("e-mails in %s", (locale) => {
   it("greet once, at their beginning, and have no gaps", () => {
     const greeting = /^(Hello|Guten Tag|Вітаємо)[ ,!]/;
     for (const template of TEMPLATE_NAMES) {

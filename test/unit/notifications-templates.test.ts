@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
+import { LANGUAGE_CODES } from "#shared/languages";
 import { CHANNELS } from "../../services/notifications/channels/schemas.ts";
 import {
   PREVIEW_LOCALES,
@@ -7,7 +8,7 @@ import {
 } from "../../services/notifications/templates/preview.ts";
 import {
   catalogueOf,
-  LOCALES,
+  localeShown,
   render,
 } from "../../services/notifications/templates/render.ts";
 import { SAMPLES } from "../../services/notifications/templates/samples.ts";
@@ -18,9 +19,8 @@ import {
 } from "../../services/notifications/templates/templates.ts";
 import { isCritical, TOPIC_NAMES } from "../../services/notifications/topics.ts";
 
-const LANGUAGES = Object.keys(LOCALES);
 const every = TEMPLATE_NAMES.flatMap((template) =>
-  LANGUAGES.map((locale) => [template, locale] as const),
+  LANGUAGE_CODES.map((locale) => [template, locale] as const),
 );
 const shown = (
   template: Template,
@@ -44,7 +44,7 @@ describe("templates", () => {
     },
   );
 
-  it.each(LANGUAGES)("%s uses each variable that a template declares", (locale) => {
+  it.each(LANGUAGE_CODES)("%s uses each variable that a template declares", (locale) => {
     // Words of the events are translated, times shown on the local clock, a yes or no chooses the words: what they become
     // is in the previews.
     const translated = [
@@ -105,8 +105,8 @@ describe("templates", () => {
   it("no language is another one's copy", () => {
     for (const template of TEMPLATE_NAMES)
       expect(
-        new Set(LANGUAGES.map((locale) => shown(template, "email", locale))).size,
-      ).toBe(LANGUAGES.length);
+        new Set(LANGUAGE_CODES.map((locale) => shown(template, "email", locale))).size,
+      ).toBe(LANGUAGE_CODES.length);
   });
 
   it.each([
@@ -115,12 +115,10 @@ describe("templates", () => {
     ["en-GB", "en"],
     ["fr", "en"],
     ["", "en"],
-  ])("who reads %s reads %s", (asked, got) =>
-    expect(catalogueOf(asked)).toBe(LOCALES[got]),
-  );
+  ])("who reads %s reads %s", (asked, got) => expect(localeShown(asked)).toBe(got));
 
   it("without a name it is a former resident; without a building, one's own", () => {
-    for (const locale of LANGUAGES) {
+    for (const locale of LANGUAGE_CODES) {
       expect(
         shown("message_sent", "in_app", locale, { name: null, text: "Hello." }),
       ).not.toMatch(/null/);
@@ -189,7 +187,7 @@ describe("templates", () => {
   });
 
   it("every topic has a name on the page of the unsubscription", () => {
-    for (const locale of LANGUAGES)
+    for (const locale of LANGUAGE_CODES)
       expect(Object.keys(catalogueOf(locale).page.topics).sort()).toEqual(
         [...TOPIC_NAMES].sort(),
       );

@@ -2,8 +2,10 @@
  * Finds what the journal says about an entry. It copies only from issued invoices and bank transfers, which the law keeps
  * after a person's erasure too, and never from a draft. The caller may add the name of a payer account.
  */
+
 import type { ClientSession, Db, Document } from "mongodb";
 import { excerpt } from "#backbone/basics";
+import { messages } from "#shared/messages";
 import type { Line } from "../accounts.ts";
 import type { InvoiceDoc } from "../invoicing/model.ts";
 import { invoices, settingsOf } from "../invoicing/repository.ts";
@@ -112,7 +114,8 @@ export async function captionsOf(
     const charged = bySubject.get(entry.subject.id);
     const home = charged?.unitId ? charged : homes.get(payer);
     const provider = payer ? undefined : holderOf(entry, "provider_clearing");
-    const label = labelOf(entry.cause)?.[settings?.language ?? "en"];
+    const key = labelOf(entry.cause);
+    const label = key && messages(settings?.language).journal[key];
     const caption = {
       document: document?.number ?? "",
       name: document?.buyer.name ?? names.get(payer) ?? transfer?.name ?? provider ?? "",

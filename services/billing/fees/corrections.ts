@@ -3,7 +3,7 @@ import type { Tx } from "#backbone";
 import { issueAll } from "../invoicing/issue.ts";
 import { issueCredits } from "../invoicing/issue-credit.ts";
 import { discard, type InvoiceDoc } from "../invoicing/model.ts";
-import { WORDS } from "../invoicing/pdf/words.ts";
+import { invoiceWords } from "../invoicing/pdf/words.ts";
 import { INVOICES, saveInvoice } from "../invoicing/repository.ts";
 import { spanOf } from "./calendar.ts";
 import { type PlanDoc, windowOf } from "./plan.ts";
@@ -102,7 +102,9 @@ async function replaceInvoice(
   drafts: InvoiceDoc[],
   { settings }: Billing,
 ): Promise<InvoiceDoc[]> {
-  const reason = WORDS[wrong.language].otherDays(wrong.lines[0]?.text ?? "");
+  const reason = invoiceWords(wrong.language).otherDays({
+    fee: wrong.lines[0]?.text ?? "",
+  });
   const notes = await issueCredits(tx, [wrong], { reason });
   if (drafts.length === 0) return notes;
   return [...notes, ...(await issueAll(tx, { settings, kind: "invoice", drafts }))];

@@ -4,7 +4,7 @@ import pLimit from "p-limit";
 import type { Call, Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { type InvoiceDoc, newDraft } from "../invoicing/model.ts";
-import { WORDS } from "../invoicing/pdf/words.ts";
+import { invoiceWords } from "../invoicing/pdf/words.ts";
 import { INVOICES } from "../invoicing/repository.ts";
 import { residentOf, type SettingsDoc, sellerOf } from "../invoicing/settings.ts";
 import { WHOLE } from "../invoicing/tax.ts";
@@ -61,7 +61,8 @@ export function toBuyer(
 ): InvoiceDoc["buyer"] {
   const { payerId, address } = holder;
   const name =
-    holder.name ?? (names.get(payerId ?? "") || WORDS[settings.language].formerResident);
+    holder.name ??
+    (names.get(payerId ?? "") || invoiceWords(settings.language).formerResident);
   const buyer = residentOf(settings, name, unitName);
   return address === null ? buyer : { ...buyer, address };
 }

@@ -4,7 +4,7 @@ import { newId } from "#backbone/basics";
 import { upToDate } from "../payers/adopt.ts";
 import { issueAll, issuingGroup } from "./issue.ts";
 import { type InvoiceDoc, newDraft } from "./model.ts";
-import { WORDS } from "./pdf/words.ts";
+import { invoiceWords } from "./pdf/words.ts";
 import { FEE_KIND, type ReminderFee, sourceOfFee } from "./reminder-fee.ts";
 import { findSettings, INVOICES } from "./repository.ts";
 import { sellerOf } from "./settings.ts";
@@ -33,7 +33,7 @@ async function charge(
   const [{ accountId } = late] = await upToDate(tx, [late]);
   const { payerId, account, currency, buyer, number } = late;
   const { language, paymentDays } = settings;
-  const text = WORDS[language].reminderFee(level, number ?? "");
+  const text = invoiceWords(language).reminderFee({ level, invoice: number ?? "" });
   const draft = newDraft(
     newId(),
     {

@@ -2,7 +2,7 @@
 import type { Tx } from "#backbone";
 import { FEE_UNITS, type FeeUnitDoc } from "../fees/repository.ts";
 import type { InvoiceDoc } from "./model.ts";
-import { WORDS } from "./pdf/words.ts";
+import { invoiceWords } from "./pdf/words.ts";
 import { findSettings, INVOICES } from "./repository.ts";
 import { residentOf } from "./settings.ts";
 
@@ -43,7 +43,7 @@ async function forgetInDrafts(tx: Tx<"billing">, userId: string): Promise<void> 
   const drafts = await invoices.find({ payerId: userId, number: null }).toArray();
   for (const { _id, buildingId, language } of drafts) {
     const settings = await findSettings(tx, buildingId);
-    const buyer = residentOf(settings, WORDS[language].formerResident);
+    const buyer = residentOf(settings, invoiceWords(language).formerResident);
     await invoices.updateOne({ _id }, { $set: { buyer, note: null, updatedAt: tx.now } });
   }
 }

@@ -8,7 +8,7 @@ import { PAYMENTS, REFUNDS } from "../payments/repository.ts";
 import { knownSettings } from "./house.ts";
 import { issueAll, issuingGroup } from "./issue.ts";
 import { type InvoiceDoc, newDraft, receive } from "./model.ts";
-import { WORDS } from "./pdf/words.ts";
+import { invoiceWords } from "./pdf/words.ts";
 import { INVOICES } from "./repository.ts";
 import { linesOf, type Sale, saleOfBooking, saleOfJob } from "./sale.ts";
 import type { SettingsDoc } from "./settings.ts";
@@ -34,7 +34,7 @@ async function saleOf(
 ): Promise<Sale> {
   const payer =
     payerId === null ? undefined : await call("iam.userExists", { userId: payerId });
-  const name = payer?.displayName || WORDS[settings.language].formerResident;
+  const name = payer?.displayName || invoiceWords(settings.language).formerResident;
   const { id } = subject;
   return subject.type === "quote"
     ? saleOfJob(await call("marketplace.receipt", { id }), name, settings)

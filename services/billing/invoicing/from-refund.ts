@@ -13,7 +13,7 @@ import { InvoiceComingError } from "./errors.ts";
 import { invoiceJob, sourceOfPayment } from "./from-payment.ts";
 import { issueAll } from "./issue.ts";
 import { type InvoiceDoc, receive, restOf } from "./model.ts";
-import { WORDS } from "./pdf/words.ts";
+import { invoiceWords } from "./pdf/words.ts";
 import { findSettings, INVOICES } from "./repository.ts";
 
 const KIND = "credit-refund";
@@ -93,7 +93,7 @@ async function creditOnce(tx: Tx<"billing">, job: RefundJob): Promise<void> {
   await closeBook(tx, book);
   if (back === 0) return;
   const settings = await findSettings(tx, invoice.buildingId);
-  const text = WORDS[invoice.language].refund;
+  const text = invoiceWords(invoice.language).refund;
   const note = newCreditNote(
     invoice,
     { id: newId(), amount: back, text, source },

@@ -3,7 +3,7 @@ import { DateTime } from "luxon";
 import type { ResultOf } from "#shared/contract";
 import { split } from "../money.ts";
 import type { Content, Line } from "./model.ts";
-import { WORDS } from "./pdf/words.ts";
+import { invoiceWords } from "./pdf/words.ts";
 import { residentOf, type SettingsDoc, sellerOf } from "./settings.ts";
 import { type TaxCategory, WHOLE } from "./tax.ts";
 
@@ -28,7 +28,9 @@ export function saleOfBooking(
 ): Sale {
   const { taxRate, taxCategory, language, house } = settings;
   const [start, end] = [from, to].map((time) =>
-    DateTime.fromISO(time, { zone: house.timeZone }).setLocale(WORDS[language].locale),
+    DateTime.fromISO(time, { zone: house.timeZone }).setLocale(
+      invoiceWords(language).locale,
+    ),
   ) as [DateTime, DateTime];
   const last = end.hasSame(start, "day") ? DateTime.TIME_SIMPLE : DateTime.DATETIME_MED;
   const hours = `${start.toLocaleString(DateTime.DATETIME_MED)} – ${end.toLocaleString(last)}`;
@@ -45,7 +47,7 @@ export function saleOfJob(
   payer: string,
   settings: SettingsDoc,
 ): Sale {
-  const words = WORDS[settings.language];
+  const words = invoiceWords(settings.language);
   const { providerId, userId, ...party } = seller;
   const name = party.name || words.formerProvider;
   const { iban: _, ...house } = sellerOf(settings);
@@ -59,10 +61,10 @@ export function saleOfJob(
     buyer: isForHouse ? house : residentOf(settings, payer),
     soldBy: { providerId, userId },
     period: { from: day(from), to: day(to) },
-    note: words.onBehalf(house.name, name),
+    note: words.onBehalf({ house: house.name, provider: name }),
     lines: lines.map((line) => ({
       ...line,
-      text: isCancelled ? words.cancellationFee(line.text) : line.text,
+      text: isCancelled ? words.cancellationFee({ work: line.text }) : line.text,
       taxCategory: line.taxRate > 0 ? "S" : untaxed,
     })),
   };

@@ -1,4 +1,5 @@
 /** API schemas for invoices. */
+
 import Type from "typebox";
 import {
   Country,
@@ -14,10 +15,11 @@ import {
   Time,
   text,
 } from "#shared/fields";
+import { LANGUAGE_CODES } from "#shared/languages";
 import { MAX_AMOUNT } from "../money.ts";
 import { Amount, Currency, PayerId, SubjectSchema } from "../payments/schemas.ts";
 
-export const LanguageSchema = oneOf("en", "de", "uk");
+export const LanguageSchema = oneOf(...LANGUAGE_CODES);
 export const KindSchema = oneOf("invoice", "credit_note");
 export const InvoiceStatusSchema = oneOf(
   "draft",

@@ -11,7 +11,7 @@ import {
   type PricedLine,
   restOf,
 } from "./model.ts";
-import { WORDS } from "./pdf/words.ts";
+import { invoiceWords } from "./pdf/words.ts";
 import type { TaxCategory, TaxSum } from "./tax.ts";
 
 /** An XML element's content. Undefined children are omitted. */
@@ -128,7 +128,9 @@ function subtotal(
   amount: AmountNode,
 ): Node {
   const reason =
-    category === "S" || category === "Z" ? undefined : WORDS[language].untaxed[category];
+    category === "S" || category === "Z"
+      ? undefined
+      : invoiceWords(language).untaxed[category];
   return {
     "cbc:TaxableAmount": amount(net),
     "cbc:TaxAmount": amount(tax),

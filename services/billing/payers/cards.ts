@@ -4,7 +4,7 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { dayIn } from "../invoicing/days.ts";
 import type { InvoiceDoc } from "../invoicing/model.ts";
-import { WORDS } from "../invoicing/pdf/words.ts";
+import { invoiceWords } from "../invoicing/pdf/words.ts";
 import { INVOICES, SETTINGS } from "../invoicing/repository.ts";
 import type { SettingsDoc } from "../invoicing/settings.ts";
 import type { PaymentDoc } from "../payments/model.ts";
@@ -83,7 +83,7 @@ export async function addReturn(
   if (amount <= 0) return;
   const { _id: paymentId, payerId, account: ledger, buildingId, currency } = payment;
   const settings = await settingsOf(tx, payment);
-  const placeholder = WORDS[settings?.language ?? "en"].formerResident;
+  const placeholder = invoiceWords(settings?.language ?? "en").formerResident;
   const { name = placeholder, address = "" } =
     (await invoiceOf(tx, payment))?.buyer ?? {};
   const payer = { payerId, ledger, name, address, email: null, unitId: null };

@@ -1,7 +1,7 @@
 /** The hooks of payer accounts. */
 import type { Tx } from "#backbone";
 import type { InvoiceDoc } from "../invoicing/model.ts";
-import { WORDS } from "../invoicing/pdf/words.ts";
+import { invoiceWords } from "../invoicing/pdf/words.ts";
 import { findSettings, INVOICES } from "../invoicing/repository.ts";
 import type { MoneyHooks } from "../money-hooks.ts";
 import { type AccountDoc, changed } from "./account.ts";
@@ -19,7 +19,7 @@ async function forgotten(tx: Tx<"billing">, userId: string): Promise<void> {
       .collection<InvoiceDoc>(INVOICES)
       .findOne({ accountId, number: { $type: "string" } }, { sort: { issuedAt: -1 } });
     const { name, address } = newest?.buyer ?? {
-      name: WORDS[(await findSettings(tx, buildingId)).language].formerResident,
+      name: invoiceWords((await findSettings(tx, buildingId)).language).formerResident,
       address: "",
     };
     const nobody = { payerId: null, email: null, ibans: [], names: [], marks: [] };

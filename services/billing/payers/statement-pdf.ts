@@ -4,7 +4,7 @@ import { drawPdf } from "#shared/documents/pdf";
 import { sumText } from "#shared/money";
 import type { Language, Seller } from "../invoicing/model.ts";
 import type { AccountStatement } from "./statement.ts";
-import { WORDS } from "./statement-words.ts";
+import { statementWords } from "./statement-words.ts";
 
 export interface Printed {
   statement: AccountStatement;
@@ -19,7 +19,7 @@ const RULE = "#bbbbbb";
 export function renderAccount(printed: Printed): Promise<Buffer> {
   const { statement, seller, language, today } = printed;
   const { name, address, currency, from, to, opening, lines, closing } = statement;
-  const words = WORDS[language];
+  const words = statementWords(language);
   const day = (text: string): string =>
     DateTime.fromISO(text).setLocale(words.locale).toLocaleString(DateTime.DATE_MED);
   const sum = (amount: number): string =>
@@ -33,7 +33,10 @@ export function renderAccount(printed: Printed): Promise<Buffer> {
     pdf.moveDown(2).text(name).text(address).moveDown(2);
     pdf.font("bold").fontSize(15).text(words.title);
     pdf.font("regular").fontSize(9.5);
-    pdf.text(words.span(from && day(from), day(to ?? today))).moveDown(1);
+    const end = { to: day(to ?? today) };
+    pdf
+      .text(from ? words.span({ from: day(from), ...end }) : words.until(end))
+      .moveDown(1);
     pdf.fontSize(8).table({
       columnStyles: WIDTHS.map((width, column) => ({
         width,
@@ -45,7 +48,7 @@ export function renderAccount(printed: Printed): Promise<Buffer> {
         padding: 4,
       },
       data: [
-        bold(words.columns),
+        bold([words.day, words.text, words.amount, words.balance]),
         ...(from === null ? [] : [[day(from), words.broughtForward, "", sum(opening)]]),
         ...lines.map((line) => [
           day(line.day),

@@ -1,8 +1,10 @@
 /** Payouts' part of billing's contract: what providers of services are owed and paid. */
+
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { byId, creation, Id, nullable, oneOf, Time } from "#shared/fields";
+import { LANGUAGE_CODES } from "#shared/languages";
 import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import { Amount, Currency } from "../payments/schemas.ts";
 import {
@@ -80,7 +82,7 @@ export const payoutActions = {
     params: {
       from: Type.Optional(Time),
       to: Type.Optional(Time),
-      language: Type.Optional(oneOf("en", "de", "uk")),
+      language: Type.Optional(oneOf(...LANGUAGE_CODES)),
     },
     result: Type.Unknown(),
     rest: { method: "GET", path: "/earnings.pdf", download: true },

@@ -1,9 +1,11 @@
 /** Renders a provider's earnings for a period as an A4 PDF: each job, and the totals. */
+
 import { DateTime } from "luxon";
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
+import type { Language } from "#shared/languages";
 import { sumText } from "#shared/money";
 import { type EarningDoc, netOf } from "./model.ts";
-import { type Language, WORDS, type Words } from "./statement-words.ts";
+import { earningsWords, type Words } from "./statement-words.ts";
 
 export interface Statement {
   earnings: readonly EarningDoc[];
@@ -43,7 +45,7 @@ export function renderStatement({
   to,
   language,
 }: Statement): Promise<Buffer> {
-  const words = WORDS[language];
+  const words = earningsWords(language);
   const day = (at: Date): string =>
     DateTime.fromJSDate(at, { zone: "utc" })
       .setLocale(words.locale)
@@ -54,7 +56,11 @@ export function renderStatement({
     pdf
       .font("regular")
       .fontSize(9.5)
-      .text(words.span(from && day(from), day(to)))
+      .text(
+        from
+          ? words.span({ from: day(from), to: day(to) })
+          : words.until({ to: day(to) }),
+      )
       .moveDown(1);
     if (earnings.length === 0) pdf.text(words.none);
     else drawTable(pdf, earnings, words, day);

@@ -1,11 +1,12 @@
 /** Every template in a language: for /docs/mails, and as a snapshot that shows a change of wording in a review. Pure. */
+import { LANGUAGE_CODES } from "#shared/languages";
 import { framed } from "./mail/compose.ts";
 import { sampleDetails } from "./mail/samples.ts";
-import { catalogueOf, LOCALES, render } from "./render.ts";
+import { catalogueOf, render } from "./render.ts";
 import { SAMPLES } from "./samples.ts";
 import { TEMPLATE_NAMES, TEMPLATES, type Template } from "./templates.ts";
 
-export const PREVIEW_LOCALES = Object.keys(LOCALES);
+export const PREVIEW_LOCALES = LANGUAGE_CODES;
 
 const fenced = (text: string): string => `\`\`\`text\n${text}\n\`\`\``;
 

@@ -1,12 +1,11 @@
 /** Renders a template for a channel and language. The result is plain text, so variables can't contain markup. Pure. */
 import { excerpt } from "#backbone/basics";
+import { findLanguage, type Language } from "#shared/languages";
 import type { Channel } from "../channels/schemas.ts";
-import { de } from "./de.ts";
-import { en } from "./en.ts";
+import { createCatalogue } from "./catalogue.ts";
 import { compose } from "./mail/compose.ts";
 import type { Details } from "./mail/details.ts";
 import type { Catalogue, Template, TemplateVariables, Text } from "./templates.ts";
-import { uk } from "./uk.ts";
 import { sentence } from "./words.ts";
 
 export interface Rendered {
@@ -14,13 +13,10 @@ export interface Rendered {
   body: string;
 }
 
-export const LOCALES: Readonly<Record<string, Catalogue>> = { en, de, uk };
-
 /** The person's language (`de` for `de-AT`) if it is supported, otherwise English. */
-export const localeShown = (locale: string): string =>
-  [locale, locale.split("-")[0] ?? ""].find((one) => Object.hasOwn(LOCALES, one)) ?? "en";
+export const localeShown = (locale: string): Language => findLanguage(locale) ?? "en";
 export const catalogueOf = (locale: string): Catalogue =>
-  LOCALES[localeShown(locale)] ?? en;
+  createCatalogue(localeShown(locale));
 
 /** Text messages are charged per part. This is two parts, or five in scripts that need more bytes. */
 const SMS_LENGTH = 320;
@@ -48,7 +44,7 @@ export function render<T extends Template>(
 ): Rendered {
   const catalogue = catalogueOf(locale);
   const timed = onTheirClock(variables, readerZone);
-  const text = catalogue.texts[template](timed);
+  const text = catalogue.write(template, timed);
   if (channel === "email")
     return compose(template, timed, text, catalogue, details, readerZone);
   return { title: text.title, body: BODIES[channel](text) };

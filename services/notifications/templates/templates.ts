@@ -9,6 +9,7 @@ import type { MailWords } from "./mail/words.ts";
 import { MARKET_TEMPLATES, type MarketVariables } from "./market/market.ts";
 import type { TemplateDef, Text } from "./template.ts";
 import { VISIT_TEMPLATES, type VisitVariables } from "./visits.ts";
+import type { Span } from "./words.ts";
 
 export type { Text } from "./template.ts";
 
@@ -175,14 +176,9 @@ interface PaidFor {
   type: string;
   id: string;
 }
-/** A booking in ISO 8601, shown in the building's time zone. */
-export interface Slot {
+/** A booking. */
+export interface Slot extends Span {
   resource: string;
-  startsAt: string;
-  endsAt: string;
-  timeZone: string;
-  /** The reader's time zone, set when the text is rendered. */
-  readerZone?: string;
 }
 export type Template = keyof TemplateVariables;
 
@@ -256,7 +252,10 @@ export const isEmergency = (template: Template): boolean =>
 export const TEMPLATE_NAMES = namesOf(TEMPLATES);
 
 export interface Catalogue {
-  readonly texts: { [T in Template]: (variables: TemplateVariables[T]) => Text };
+  readonly write: <T extends Template>(
+    template: T,
+    variables: TemplateVariables[T],
+  ) => Text;
   readonly mail: MailWords;
   /** The text of the link in an e-mail. */
   readonly open: string;

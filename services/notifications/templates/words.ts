@@ -1,13 +1,6 @@
 /** Formats words, times and amounts in a language. Pure. */
 import { DateTime } from "luxon";
 import { type Money, sumText } from "#shared/money";
-import type { Slot } from "./templates.ts";
-
-/** Translates a word from an event. Unknown words from newer contracts remain unchanged. */
-export const word =
-  (words: Readonly<Record<string, string>>) =>
-  (key: string): string =>
-    words[key] ?? key;
 
 /** Joins paragraphs, omitting empty ones. */
 export const lines = (...parts: (string | false | null | undefined)[]): string =>
@@ -32,7 +25,14 @@ export const date =
     return at.isValid ? at.toFormat(day) : time;
   };
 
-type Span = Omit<Slot, "resource">;
+/** In ISO 8601, shown in the building's time zone. */
+export interface Span {
+  startsAt: string;
+  endsAt: string;
+  timeZone: string;
+  /** The reader's time zone, set when the text is rendered. */
+  readerZone?: string;
+}
 
 /**
  * Formats a period in the building's time zone, and in the reader's if it differs there. The second date appears only

@@ -2,11 +2,13 @@
  * Provides the names for a view, for a whole page at once, from the service's own copy. Missing names (data older than
  * the copy, or a delayed event) are requested from their owner once and stored.
  */
+
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { matching } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { byId } from "#shared/mongo/by-id";
+import { messages } from "../messages.ts";
 import { NAMES, type NameDoc, putNewest } from "./name.ts";
 
 type Ids = readonly (string | null | undefined)[];
@@ -37,13 +39,8 @@ export interface Names {
   place(id: string | null): string;
 }
 
-const FORMER: Readonly<Record<string, string>> = {
-  en: "Former resident",
-  de: "Früherer Bewohner",
-  uk: "Колишній мешканець",
-};
 export const formerResident = (locale = "en"): string =>
-  FORMER[locale.split("-")[0] ?? ""] ?? "Former resident";
+  messages(locale).names.formerResident;
 
 /** @example const names = await namesOf(context, { people: [ticket.reporterId], units: [ticket.unitId] }) */
 export async function namesOf(

@@ -8,7 +8,7 @@ import { type InvoiceDoc, restOf } from "../model.ts";
 import { groupedReference } from "../reference.ts";
 import { epcOf } from "./epc.ts";
 import { numberText, percentText } from "./figures.ts";
-import { WORDS, type Words } from "./words.ts";
+import { invoiceWords, type Words } from "./words.ts";
 
 const MARGIN = 56;
 const SMALL = 8;
@@ -49,7 +49,7 @@ export async function renderPdf(letter: Letter): Promise<Buffer> {
   const doc = await newPaper({
     margin: MARGIN,
     bufferPages: true,
-    lang: WORDS[invoice.language].locale,
+    lang: invoiceWords(invoice.language).locale,
     displayTitle: true,
     info,
   });
@@ -66,7 +66,7 @@ export async function renderLetters(
   title: string,
 ): Promise<Buffer> {
   const invoices = await unpack(packed);
-  const { locale: language } = WORDS[invoices[0]?.language ?? "en"];
+  const { locale: language } = invoiceWords(invoices[0]?.language ?? "en");
   return drawPdf({ title, language, margin: MARGIN, bufferPages: true }, (doc) => {
     for (const invoice of invoices) {
       doc.addPage();
@@ -77,12 +77,12 @@ export async function renderLetters(
 }
 
 const titleOf = ({ kind, language, number }: InvoiceDoc): string =>
-  `${WORDS[language][kind === "invoice" ? "invoice" : "creditNote"]} ${number}`;
+  `${invoiceWords(language)[kind === "invoice" ? "invoice" : "creditNote"]} ${number}`;
 
 /** Begins on the current page, which must be the only buffered one. */
 function draw(doc: Pdf, letter: Letter): void {
   const { invoice, timeZone } = letter;
-  const words = WORDS[invoice.language];
+  const words = invoiceWords(invoice.language);
   const { locale } = words;
   const day = (time: Date | string): string =>
     (typeof time === "string"
@@ -171,7 +171,7 @@ function totals({ doc, invoice, words, sum }: Sheet): void {
     [words.net, sum(invoice.net)],
     ...invoice.taxes
       .filter(({ category }) => category === "S")
-      .map(({ rate, tax }) => [words.tax(percentText(locale, rate)), sum(tax)]),
+      .map(({ rate, tax }) => [words.tax({ rate: percentText(locale, rate) }), sum(tax)]),
   ];
   const total = [words.total, sum(invoice.total)].map((text) => ({
     text,
@@ -196,11 +196,11 @@ function closing({ doc, invoice, words, sum, day }: Sheet): void {
   const rest = restOf(invoice);
   doc.moveDown(0.6);
   if (rest <= 0) {
-    doc.text(words.paid(sum(paid)));
+    doc.text(words.paid({ amount: sum(paid) }));
     return;
   }
-  if (paid > 0) doc.text(words.settled(sum(paid)));
-  if (dueAt) doc.text(words.transfer(sum(rest), day(dueAt)));
+  if (paid > 0) doc.text(words.settled({ amount: sum(paid) }));
+  if (dueAt) doc.text(words.transfer({ amount: sum(rest), due: day(dueAt) }));
   if (seller.iban) doc.text(`${words.iban}: ${groupedReference(seller.iban)}`);
   if (reference) doc.text(`${words.reference}: ${groupedReference(reference)}`);
 }
@@ -210,10 +210,10 @@ function previousBalance({ doc, invoice, words, sum }: Sheet): void {
   const { previousBalance: balance, kind } = invoice;
   if (typeof balance !== "number" || kind !== "invoice") return;
   doc.moveDown(0.6);
-  if (balance < 0) doc.text(words.previousCredit(sum(-balance)));
+  if (balance < 0) doc.text(words.previousCredit({ amount: sum(-balance) }));
   else
     doc.text(
-      `${words.previousBalance(sum(balance))}${balance > 0 ? ` ${words.notIncluded}` : ""}`,
+      `${words.previousBalance({ amount: sum(balance) })}${balance > 0 ? ` ${words.notIncluded}` : ""}`,
     );
 }
 
@@ -233,8 +233,10 @@ function pageNumbers({ doc, words }: Sheet): void {
     doc.switchToPage(start + page);
     // Below the margin, where a text would begin a new page.
     doc.page.margins.bottom = 0;
-    doc.fontSize(SMALL).text(words.page(page + 1, count), MARGIN, doc.page.height - 36, {
-      align: "center",
-    });
+    doc
+      .fontSize(SMALL)
+      .text(words.page({ page: page + 1, pages: count }), MARGIN, doc.page.height - 36, {
+        align: "center",
+      });
   }
 }

@@ -11,7 +11,7 @@ export function compose(
   template: Template,
   variables: object,
   text: Text,
-  { mail: words, texts }: Catalogue,
+  { mail: words, write }: Catalogue,
   details: Details,
   readerZone: string,
 ): { title: string; body: string } {
@@ -21,7 +21,7 @@ export function compose(
   const { house, ticket } = details;
   const own = "timeZone" in variables ? String(variables.timeZone) : "UTC";
   const zone = readerZone === "UTC" ? (house?.timeZone ?? own) : readerZone;
-  const writing = { ...words, ...details, text, texts, zone };
+  const writing = { ...words, ...details, text, write, zone };
   const parts: Parts = PARTS[template]?.(variables as never, writing) ?? {};
   const facts: Facts = {
     ticket: ticket?.title,

@@ -19,12 +19,13 @@ export interface Parts {
 
 export interface Writing extends MailWords, Details {
   text: Text;
-  texts: Catalogue["texts"];
+  write: Catalogue["write"];
   /** The reader's time zone, or else the building's. */
   zone: string;
 }
 
 const sentences = (...parts: Maybe[]): string => parts.filter(Boolean).join(" ");
+const named = (name: string | null) => ({ name: name ?? "", hasName: Boolean(name) });
 const inFours = (code: string): string => code.replace(/(.{4})(?=.)/g, "$1 ");
 const quoted = (text: Maybe): Maybe => text && `> ${text.replaceAll("\n", "\n> ")}`;
 
@@ -34,7 +35,7 @@ const forStaff = ({ ticket, priority, at, zone }: Writing): Facts => ({
 });
 
 const refundOf = (refund: Money | null | undefined, { say, sum }: Writing): Maybe =>
-  refund && sentences(say.refund(sum(refund)), say.creditNoteFollows);
+  refund && sentences(say.refund({ sum: sum(refund) }), say.creditNoteFollows);
 
 function afterBooking(status: string, { say }: Writing): Maybe {
   if (status === "confirmed") return say.cancelIfAway;
@@ -82,7 +83,7 @@ function paidInvoice(
   const { resourceName: resource, from: startsAt, to: endsAt, status } = booking;
   const timeZone = w.house?.timeZone ?? w.zone;
   const slot: Slot = { resource, startsAt, endsAt, timeZone, readerZone: w.zone };
-  const { title } = w.texts.booking_created({ ...slot, status });
+  const { title } = w.write("booking_created", { ...slot, status });
   return {
     subject: `${title} (${w.labels.invoice} ${number})`,
     lead: `${title}. ${say.invoiceIsPaid}`,
@@ -100,7 +101,7 @@ export const PARTS: {
     rest: [quoted(ticket?.quote)],
   }),
   ticket_reported: ({ name, title, priority }, w) => ({
-    lead: w.say.reported(name),
+    lead: w.say.reported(named(name)),
     facts: {
       ticket: title,
       ...forStaff(w),
@@ -116,7 +117,7 @@ export const PARTS: {
   ticket_unassigned: (_, w) => ({ facts: forStaff(w) }),
   ticket_overdue: (_, { text, say }) => ({ rest: [text.body, say.catchUp] }),
   ticket_commented: ({ name }, { say, ticket }) => ({
-    lead: say.commented(name),
+    lead: say.commented(named(name)),
     rest: [quoted(ticket?.quote), say.answerInTicket],
   }),
   ticket_status_changed: (
@@ -129,7 +130,9 @@ export const PARTS: {
     },
     rest: [
       (reason || resolution) && text.body,
-      to === "resolved" && ticket?.closesAt && say.reopenBy(at(ticket.closesAt, zone)),
+      to === "resolved" &&
+        ticket?.closesAt &&
+        say.reopenBy({ time: at(ticket.closesAt, zone) }),
     ],
   }),
   moderation_case_created: (_, { text, say }) => ({
@@ -141,13 +144,13 @@ export const PARTS: {
     facts: { time: w.when(slot), price: price && w.sum(price) },
     rest: [
       status === "pending_payment" && price && payBy
-        ? w.say.payBooking(w.sum(price), w.at(payBy, w.zone))
+        ? w.say.payBooking({ sum: w.sum(price), time: w.at(payBy, w.zone) })
         : afterBooking(status, w),
     ],
   }),
   booking_to_approve: (slot, { when, say, at, zone }) => ({
     facts: { time: when(slot) },
-    rest: [say.approveBefore(at(slot.startsAt, zone))],
+    rest: [say.approveBefore({ time: at(slot.startsAt, zone) })],
   }),
   booking_series_created: ({ status }, w) => ({
     rest: [w.text.body, afterBooking(status, w)],
@@ -173,11 +176,11 @@ export const PARTS: {
     return {
       lead: sentences(
         w.say.invoiceIsDue,
-        settled.amount > 0 && w.say.partlySettled(w.sum(settled)),
+        settled.amount > 0 && w.say.partlySettled({ sum: w.sum(settled) }),
       ),
       facts: { ...invoiceFacts(w), amount: w.sum({ ...total, amount }), ...bank },
       rest: [
-        bank && dueAt ? w.say.transfer(w.on(dueAt, timeZone)) : w.text.body,
+        bank && dueAt ? w.say.transfer({ date: w.on(dueAt, timeZone) }) : w.text.body,
         pdfOf(w),
       ],
     };
@@ -209,14 +212,14 @@ export const PARTS: {
   quote_requested: ({ text }, { say }) => ({ rest: [quoted(text), say.makeOffer] }),
   quote_offered: ({ work, until }, { text, say, when, at, zone }) => ({
     facts: { time: work && when({ ...work, readerZone: zone }) },
-    rest: [sentences(text.body, until && say.offerEnds(at(until, zone)))],
+    rest: [sentences(text.body, until && say.offerEnds({ time: at(until, zone) }))],
   }),
   quote_accepted: ({ work, price, payBy }, { text, say, when, sum, at, zone }) => ({
     facts: {
       time: work && when({ ...work, readerZone: zone }),
       price: price && sum(price),
     },
-    rest: [sentences(text.body, payBy && say.customerPaysBy(at(payBy, zone)))],
+    rest: [sentences(text.body, payBy && say.customerPaysBy({ time: at(payBy, zone) }))],
   }),
   job_booked: ({ price, onAccount, ...work }, { say, when, sum }) => ({
     facts: { time: when(work), price: price && sum(price) },
@@ -225,6 +228,9 @@ export const PARTS: {
   job_moved: (work, { when }) => ({ facts: { time: when(work) }, rest: [] }),
   job_status_changed: ({ reason, refund, acceptBy, ...work }, w) => ({
     facts: { time: w.when(work), reason },
-    rest: [acceptBy && w.say.acceptBy(w.at(acceptBy, w.zone)), refundOf(refund, w)],
+    rest: [
+      acceptBy && w.say.acceptBy({ time: w.at(acceptBy, w.zone) }),
+      refundOf(refund, w),
+    ],
   }),
 };

@@ -1,70 +1,34 @@
-/** What a language needs for e-mails, in addition to the short texts of the templates. */
-import type { Money } from "#shared/money";
+/** What e-mails need of a language, in addition to the short texts of the templates. */
+import type { Language } from "#shared/languages";
+import { type Messages, messages } from "#shared/messages";
+import { date, moment, money, slot } from "../words.ts";
 
-export type Label =
-  | "building"
-  | "ticket"
-  | "place"
-  | "priority"
-  | "solveBy"
-  | "deferredUntil"
-  | "time"
-  | "price"
-  | "amount"
-  | "purpose"
-  | "period"
-  | "invoice"
-  | "payee"
-  | "iban"
-  | "reference"
-  | "reason";
+export type Label = keyof Messages["mail/labels"];
 
 export interface MailWords {
   /** @param name empty: unknown */
   readonly greeting: (name: string) => string;
-  readonly labels: Readonly<Record<Label, string>>;
+  readonly labels: Messages["mail/labels"];
   readonly priority: (priority: string) => string;
-  readonly when: (span: {
-    startsAt: string;
-    endsAt: string;
-    timeZone: string;
-    readerZone?: string;
-  }) => string;
-  readonly at: (time: string, timeZone: string) => string;
-  readonly on: (time: string, timeZone: string) => string;
-  readonly sum: (money: Money) => string;
-  /** Sentences. Their parameters are formatted already. */
-  readonly say: {
-    readonly thanksForReport: string;
-    readonly reported: (name: string | null) => string;
-    readonly assignIt: string;
-    readonly answerReporter: string;
-    readonly commented: (name: string | null) => string;
-    readonly answerInTicket: string;
-    readonly reopenBy: (time: string) => string;
-    readonly catchUp: string;
-    readonly payBooking: (sum: string, time: string) => string;
-    readonly awaitApproval: string;
-    readonly cancelIfAway: string;
-    readonly bookAgain: string;
-    readonly approveBefore: (time: string) => string;
-    readonly refund: (sum: string) => string;
-    readonly creditNoteFollows: string;
-    readonly invoiceIsPaid: string;
-    readonly invoiceIsDue: string;
-    readonly transfer: (date: string) => string;
-    readonly partlySettled: (sum: string) => string;
-    readonly transferNow: string;
-    readonly jobInvoiced: string;
-    readonly jobCancelledWithFee: string;
-    readonly pdf: string;
-    readonly payAgain: string;
-    readonly makeOffer: string;
-    readonly offerEnds: (time: string) => string;
-    readonly customerPaysBy: (time: string) => string;
-    readonly jobIsPaid: string;
-    readonly jobOnAccount: string;
-    readonly acceptBy: (time: string) => string;
-    readonly decideCase: string;
+  readonly when: ReturnType<typeof slot>;
+  readonly at: ReturnType<typeof moment>;
+  readonly on: ReturnType<typeof date>;
+  readonly sum: ReturnType<typeof money>;
+  /** Their values are formatted already. */
+  readonly say: Messages["mail/sentences"];
+}
+
+export function mailWords(language: Language): MailWords {
+  const all = messages(language);
+  const { day, yourTime } = all.formats;
+  return {
+    greeting: (name) => all.mail.greeting({ name, hasName: Boolean(name) }),
+    labels: all["mail/labels"],
+    priority: (priority) => all.mail.priority({ priority }),
+    when: slot(language, day, yourTime),
+    at: moment(language, day),
+    on: date(language, day),
+    sum: money(language),
+    say: all["mail/sentences"],
   };
 }

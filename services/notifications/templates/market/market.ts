@@ -2,7 +2,7 @@
 
 import type { Money } from "#shared/money";
 import { CHANNELS } from "../../channels/schemas.ts";
-import type { TemplateDef, Text } from "../template.ts";
+import type { TemplateDef } from "../template.ts";
 
 /** `title` is that of the listing. */
 export interface MarketVariables {
@@ -39,9 +39,6 @@ export interface WorkTime {
   timeZone: string;
 }
 export type MarketTemplate = keyof MarketVariables;
-export type MarketTexts = {
-  [T in MarketTemplate]: (variables: MarketVariables[T]) => Text;
-};
 
 const told: TemplateDef = { topic: "marketplace", channels: CHANNELS };
 
