@@ -15,6 +15,7 @@ const COMMANDS = {
   backup: ["./backup.ts", "--to FOLDER [--keep N]", "saves all databases as of one moment"],
   restore: ["./restore.ts", "--from FOLDER [--at TIME] [--service a,b] [--replace] [--check]", "restores a backup"],
   bindings: ["./bindings.ts", "[--remove]", "lists what earlier versions left in RabbitMQ"],
+  model: ["./model.ts", "[--from FOLDER] [--force]", "installs the language model that helps to find abuse, dangers and answers"],
   team: ["./team.ts", "NAME [--consumes PATTERNS] [--publishes KEYS] [--new-password] [--remove]", "gives another team's service its queues and a login"],
 };
 const NODE = 24;

@@ -13,6 +13,7 @@ import { demoAccounts, demoPassword, seedDemo } from "./lib/demo.ts";
 import { BIN_DIR, ROOT, WORK_DIR } from "./lib/folders.ts";
 import { addressOf, portOf, refuseForeignAddresses } from "./lib/listen.ts";
 import { loadSettings } from "./lib/load-settings.ts";
+import { sayIfModelIsMissing } from "./lib/model/folder.ts";
 import {
   compileCacheOf,
   knownServices,
@@ -95,6 +96,7 @@ run(async () => {
   say(
     `${specs.length === 1 ? "node" : `${specs.length} nodes`}: starting, logs in ${join(env.DATA_DIR, "logs")}`,
   );
+  sayIfModelIsMissing(env);
   servers.keep();
   let stopWatching = async (): Promise<void> => {};
   try {

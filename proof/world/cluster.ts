@@ -57,6 +57,7 @@ export async function createWorld(
     DB_PREFIX: prefix,
     PORT: "0",
     SEED_DEMO: "false",
+    AI_MODEL_DIR: "off",
   });
   const env: Env = {
     ...base,

@@ -3,6 +3,11 @@ import type { DomainSettings, ValuesOf } from "#shared/settings/env";
 import { integer, text, url } from "#shared/settings/setting-readers";
 
 const table = {
+  AI_MODEL_DIR: {
+    read: text(""),
+    help: "Folder of the language model that `residents model` installs. Empty: `model` in DATA_DIR. `off`: use no such model.",
+    example: "/var/lib/residents/model",
+  },
   AI_BASE_URL: {
     read: url("", ["http:", "https:"]),
     help: [

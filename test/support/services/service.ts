@@ -80,6 +80,7 @@ export const setUpService = (
         MONGO_URL: mongoUrl,
         AMQP_URL: amqpUrl,
         SEED_DEMO: "false",
+        AI_MODEL_DIR: "off",
       }),
       ...options.env,
     };

@@ -1,0 +1,22 @@
+import { hash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import type { Embed } from "../../../services/ai/encoder/embedding.ts";
+import { loadModel } from "../../../services/ai/encoder/runtime.ts";
+
+/** Keeps each embedding in a file below `parent`, because computing them is nearly all the work of a training. */
+export function createCachedEmbed(modelFolder: string, parent: string): Embed {
+  const folder = join(parent, "embeddings", basename(modelFolder));
+  mkdirSync(folder, { recursive: true });
+  let model: Embed | undefined;
+  return async (text) => {
+    const path = join(folder, hash("sha256", text));
+    if (existsSync(path))
+      return new Float32Array(new Uint8Array(readFileSync(path)).buffer);
+    model ??= await loadModel(modelFolder);
+    const embedding = await model(text);
+    writeFileSync(`${path}.partial`, embedding);
+    renameSync(`${path}.partial`, path);
+    return embedding;
+  };
+}
