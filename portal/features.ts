@@ -1,4 +1,5 @@
 /** All features, in the order of the menu. */
+import { admin } from "./admin/index.ts";
 import { desk } from "./desk/index.ts";
 import { documents } from "./documents/index.ts";
 import { invoices } from "./invoices/index.ts";
@@ -13,6 +14,7 @@ import { posts } from "./posts/index.ts";
 import { rooms } from "./rooms/index.ts";
 import { search } from "./search/index.ts";
 import { settings } from "./settings/index.ts";
+import { setup } from "./setup/index.ts";
 import type { Feature } from "./shell/feature.ts";
 import { start } from "./start/index.ts";
 import { tickets } from "./tickets/index.ts";
@@ -30,6 +32,8 @@ export const features: readonly Feature[] = [
   invoices,
   payments,
   money,
+  setup,
+  admin,
   documents,
   search,
   notifications,

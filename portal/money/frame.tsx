@@ -55,9 +55,4 @@ export const WithCurrency = (props: {
   </Loaded>
 );
 
-export const Heading = (props: { text: string; children?: ComponentChildren }): VNode => (
-  <div class="d-flex flex-wrap align-items-center justify-content-between gap-2 mt-4 mb-2">
-    <h2 class="h5 mb-0">{props.text}</h2>
-    <div class="d-flex flex-wrap gap-2">{props.children}</div>
-  </div>
-);
+export { Heading } from "../ui/page.tsx";

@@ -6,11 +6,13 @@ import { useApi } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Check, Field } from "../ui/fields.tsx";
+import { Check } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Card, Facts, Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
+import { BuildingFields } from "./building-fields.tsx";
+import { CommonAreas } from "./common-areas.tsx";
 import { OwnFlats } from "./own-flats.tsx";
 import { t } from "./words.ts";
 
@@ -44,6 +46,7 @@ export default function OneBuilding({ id }: { id?: string }): VNode {
           </Card>
         )}
       </Loaded>
+      {mayChange && <CommonAreas id={one.id} />}
       <OwnFlats />
       {isResident && <a href="/app/join">{t.anotherFlat}</a>}
     </Page>
@@ -65,16 +68,7 @@ function Change({ of }: { of: Building }): VNode {
     });
   return (
     <DialogButton title={common.edit} submit={common.save} isEditing onSubmit={save}>
-      <Field name="name" label={t.buildingName} initial={of.name} maxLength={120} />
-      <Field name="address" label={t.address} initial={of.address} maxLength={300} />
-      <Field
-        name="contact"
-        label={t.contact}
-        help={t.contactHelp}
-        initial={of.contact ?? ""}
-        maxLength={200}
-        optional
-      />
+      <BuildingFields of={of} />
       <Check name="findable" label={t.searchable} initial={of.findable} />
     </DialogButton>
   );

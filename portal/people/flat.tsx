@@ -1,75 +1,120 @@
+/** Everything about one flat. A removed flat keeps its page, for its history. */
 import type { VNode } from "preact";
-import type { Household } from "../api/api.ts";
-import { useApi } from "../api/hooks.ts";
-import { patchChanges } from "../api/patch-changes.ts";
-import { DialogButton } from "../ui/dialog.tsx";
-import type { Values } from "../ui/form.tsx";
+import { api, type Household } from "../api/api.ts";
+import { useAll, useApi } from "../api/hooks.ts";
+import { standing } from "../invoices/parts.tsx";
+import { t as invoices } from "../invoices/words.ts";
+import { locale } from "../language/language.ts";
+import { ActionButton } from "../ui/button.tsx";
 import { Empty, Loaded } from "../ui/loaded.tsx";
-import { Page, Row, Rows } from "../ui/page.tsx";
-import { common, refusals } from "../ui/words.ts";
+import { Card, Heading, Page, Row, Rows } from "../ui/page.tsx";
+import { refusals } from "../ui/words.ts";
 import { explain } from "./explain.ts";
+import { EditFlat, fromHundredths, RemoveFlat } from "./flat-forms.tsx";
+import { FlatRecords, type Place } from "./flat-records.tsx";
 import { PrintCodes } from "./joining.tsx";
-import { FlatFields, floorOf, StatusBadge, stayOf } from "./parts.tsx";
+import { StatusBadge, stayOf } from "./parts.tsx";
 import { AddPerson, PersonRow } from "./person.tsx";
 import { t } from "./words.ts";
 
-interface Place {
-  buildingId: string;
-  unitId: string;
-}
-
 export default function Flat({ buildingId, unitId }: Place): VNode {
+  const [place, path] = [{ buildingId, unitId }, { id: buildingId }];
   const found = useApi("/buildings/{id}/people", {
-    path: { id: buildingId },
-    query: { unitId },
+    path,
+    query: { unitId, billing: true },
   });
   const flat = found.data?.items[0];
+  const isMissing = found.data?.items.length === 0;
+  const removed = useAll(
+    "/buildings/{id}/units",
+    { path, query: { retired: true } },
+    { enabled: isMissing },
+  );
+  const name = flat?.unitName ?? removed.data?.find(({ id }) => id === unitId)?.name;
   const actions = flat && (
     <>
       <AddPerson unitId={unitId} />
-      <PrintCodes buildingId={buildingId} unitId={unitId} help={t.codeHelp} />
-      <Rename of={flat} />
+      <PrintCodes buildingId={buildingId} unitIds={[unitId]} help={t.codeHelp} />
+      <EditFlat of={flat} buildingId={buildingId} />
+      <RemoveFlat id={unitId} />
     </>
   );
   return (
-    <Page title={flat?.unitName ?? t.flat} back="/app/people" actions={actions}>
-      <Loaded from={found}>
+    <Page title={name ?? t.flat} back="/app/people" actions={actions} wide>
+      <Loaded<unknown> from={isMissing ? removed : found}>
         {() =>
-          flat?.people.length ? (
-            <Rows>
-              {flat.people.map((one) => (
-                <PersonRow key={one.residencyId ?? one.contactId} of={one} />
-              ))}
-            </Rows>
+          name === undefined ? (
+            <Empty>{refusals[404]}</Empty>
           ) : (
-            <Empty>{flat ? t.nobody : refusals[404]}</Empty>
+            <>
+              {flat ? <Figures of={flat} /> : <Restore id={unitId} />}
+              <div class="row row-cols-1 row-cols-xl-2 gx-4">
+                <div>
+                  <Heading text={t.people} />
+                  {flat?.people.length ? (
+                    <Rows>
+                      {flat.people.map((one) => (
+                        <PersonRow key={one.residencyId ?? one.contactId} of={one} />
+                      ))}
+                    </Rows>
+                  ) : (
+                    <Empty>{t.nobody}</Empty>
+                  )}
+                  <Others {...place} />
+                </div>
+                <div>
+                  <FlatRecords {...place} />
+                </div>
+              </div>
+            </>
           )
         }
       </Loaded>
-      <Others buildingId={buildingId} unitId={unitId} />
     </Page>
   );
 }
 
-function Rename({ of }: { of: Household }): VNode {
-  const save = (values: Values): Promise<unknown> =>
-    patchChanges("/units/{id}", {
-      stored: { name: of.unitName, floor: of.floor },
-      path: { id: of.unitId },
-      body: { name: values.text("name"), floor: floorOf(values) ?? null },
-    });
+function Figures({ of: { floor, share, billing } }: { of: Household }): VNode {
+  const balances = billing?.balances.map(({ balance, currency }) =>
+    standing(balance, currency),
+  );
+  const feeShare = fromHundredths(billing?.feeShare);
+  const figures: [string, string | number | null | undefined][] = [
+    [t.balance, balances && (balances.join(", ") || invoices.settled)],
+    [t.share, share],
+    [t.area, fromHundredths(billing?.area)],
+    [t.floor, floor],
+  ];
+  if (feeShare !== undefined) figures.push([t.feeShare, feeShare]);
   return (
-    <DialogButton
-      title={t.editFlat}
-      submit={common.save}
-      isEditing
-      onSubmit={save}
-      explain={explain}
-    >
-      <FlatFields of={of} />
-    </DialogButton>
+    <Card>
+      <dl class="d-flex flex-wrap column-gap-5 row-gap-2 mb-0">
+        {figures.map(([name, value]) => (
+          <div key={name}>
+            <dt class="small fw-normal text-body-secondary">{name}</dt>
+            <dd class="fs-5 fw-semibold mb-0">
+              {typeof value === "number"
+                ? value.toLocaleString(locale())
+                : (value ?? "–")}
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </Card>
   );
 }
+
+const Restore = ({ id }: { id: string }): VNode => (
+  <div class="alert alert-warning">
+    <p>{t.isRemoved}</p>
+    <ActionButton
+      explain={explain}
+      onClick={() => api.post("/units/{id}/restore", { path: { id } })}
+    >
+      {t.restore}
+    </ActionButton>
+  </div>
+);
 
 /** Claims, and those who have left: their last day can still be corrected. */
 function Others(query: Place): VNode | null {

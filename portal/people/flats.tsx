@@ -1,134 +1,195 @@
+/** The table of flats. */
 import type { VNode } from "preact";
-import { useEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { api, type Household } from "../api/api.ts";
-import { useApi, useList } from "../api/hooks.ts";
+import type { Household } from "../api/api.ts";
+import { type Column, DataTable } from "../data-table/data-table.tsx";
+import { withQuery } from "../shell/address.ts";
 import { useBuilding } from "../shell/person.ts";
-import { DialogButton } from "../ui/dialog.tsx";
-import type { Values } from "../ui/form.tsx";
-import { Empty, Listed, Loaded } from "../ui/loaded.tsx";
-import { Row, Rows } from "../ui/page.tsx";
-import { explain } from "./explain.ts";
-import { Joining } from "./joining.tsx";
-import {
-  FlatFields,
-  flatHref,
-  floorOf,
-  nameOf,
-  PeoplePage,
-  StatusBadge,
-} from "./parts.tsx";
+import { Empty, Loaded } from "../ui/loaded.tsx";
+import { AddFlat, fromHundredths } from "./flat-forms.tsx";
+import { type Households, useHouseholds } from "./households.ts";
+import { InviteAll, PrintCodes } from "./joining.tsx";
+import { flatHref, nameOf, type Occupant, PeoplePage, StatusBadge } from "./parts.tsx";
 import { t } from "./words.ts";
 
-/** A search is sent after this pause in typing. */
-const TYPING_MS = 300;
+/** The pages of one sheet of codes. */
+const MOST_CODES = 500;
+
+const FILTERS = {
+  allFlats: () => true,
+  owing: ({ billing }) => !!billing?.balances.some(({ balance }) => balance > 0),
+  notJoined: ({ people }) => !people.some(({ residencyId }) => residencyId),
+  withoutShare: ({ share }) => share === null,
+  withoutArea: ({ billing }) => !billing?.area,
+} satisfies Record<string, (flat: Household) => boolean>;
+const FILTER_NAMES = Object.keys(FILTERS) as (keyof typeof FILTERS)[];
 
 export default function Flats(): VNode {
-  const { route } = useLocation();
   const { id } = useBuilding();
-  async function add(values: Values): Promise<void> {
-    const body = { name: values.text("name"), floor: floorOf(values) };
-    const unit = await api.post("/buildings/{id}/units", { path: { id }, body });
-    route(flatHref(id, unit.id));
-  }
+  const found = useHouseholds(id, { billing: true });
+  const totals = found.data?.totals;
   const actions = (
     <>
-      <a class="btn btn-secondary" href="/app/people/import">
+      {totals && totals.invited + totals.toInvite > 0 && (
+        <InviteAll buildingId={id} totals={totals} />
+      )}
+      {totals && totals.units > 0 && (
+        <PrintCodes
+          buildingId={id}
+          help={totals.units > MOST_CODES ? `${t.codesHelp} ${t.mostCodes}` : t.codesHelp}
+        />
+      )}
+      <a
+        class={`btn btn-${totals?.units === 0 ? "primary" : "secondary"}`}
+        href="/app/people/import"
+      >
         {t.import}
       </a>
-      <DialogButton title={t.addFlat} draft="flat" onSubmit={add} explain={explain}>
-        <FlatFields />
-      </DialogButton>
+      <AddFlat />
     </>
   );
   return (
     <PeoplePage actions={actions}>
-      <Waiting buildingId={id} />
-      <Overview id={id} />
+      <Loaded from={found}>
+        {(all) =>
+          all.items.length === 0 ? <Empty>{t.noFlats}</Empty> : <Table of={all} />
+        }
+      </Loaded>
+      <a href="/app/people/removed">{t.removedFlats}</a>
     </PeoplePage>
   );
 }
 
-function Waiting({ buildingId }: { buildingId: string }): VNode | null {
-  const { data } = useApi("/residencies", { query: { buildingId, status: "pending" } });
-  if (!data?.items.length) return null;
+function Table({ of: { items, totals } }: { of: Households }): VNode {
+  const { id } = useBuilding();
+  const { path, query, route } = useLocation();
+  const show = FILTER_NAMES.find((name) => name === query.show) ?? "allFlats";
+  const { claims, joined, invited, toInvite, withoutEmail } = totals;
+  const toolbar = (
+    <>
+      <select
+        class="form-select form-select-sm w-auto"
+        aria-label={t.show}
+        value={show}
+        onChange={({ currentTarget }) =>
+          route(withQuery(path, { ...query, show: currentTarget.value }), true)
+        }
+      >
+        {FILTER_NAMES.map((name) => (
+          <option key={name} value={name}>
+            {t[name]}
+          </option>
+        ))}
+      </select>
+      {claims > 0 && (
+        <a class="small fw-semibold" href="/app/people/claims">
+          {t.waiting({ count: String(claims) })}
+        </a>
+      )}
+    </>
+  );
   return (
-    <a class="alert alert-warning d-block" href="/app/people/claims">
-      {t.waiting({ count: `${data.items.length}${data.nextCursor ? "+" : ""}` })}
-    </a>
+    <>
+      {!items[0]?.billing && <p class="alert alert-warning">{t.noBalances}</p>}
+      <DataTable
+        label={t.flats}
+        rows={items.filter(FILTERS[show])}
+        rowId={({ unitId }) => unitId}
+        columns={listColumns(id, items)}
+        toolbar={toolbar}
+        actions={(selected) => (
+          <PrintCodes
+            buildingId={id}
+            unitIds={selected.map(({ unitId }) => unitId)}
+            help={t.codesHelp}
+          />
+        )}
+      />
+      <p class="small text-body-secondary mb-2">
+        {t.joined({ count: joined, all: joined + invited + toInvite + withoutEmail })} ·{" "}
+        {t.invited}: {invited} · {t.toInvite}: {toInvite} · {t.withoutEmail}:{" "}
+        {withoutEmail}
+      </p>
+    </>
   );
 }
 
-function Overview({ id }: { id: string }): VNode {
-  const q = useLocation().query.q || undefined;
-  // Apart from the list, so that it stays while a search is loading.
-  const whole = useApi("/buildings/{id}/people", { path: { id }, query: { limit: 1 } });
-  const flats = useList("/buildings/{id}/people", {
-    path: { id },
-    query: { q, limit: 50 },
-  });
-  return (
-    <Loaded from={whole}>
-      {({ totals }) =>
-        totals.units === 0 ? (
-          <Empty>{t.noFlats}</Empty>
-        ) : (
-          <>
-            <Joining buildingId={id} totals={totals} />
-            <Search initial={q} />
-            <Listed from={flats} empty={t.nothingFound}>
-              {(some) => (
-                <Rows>
-                  {some.map((flat) => (
-                    <FlatRow key={flat.unitId} of={flat} buildingId={id} />
-                  ))}
-                </Rows>
-              )}
-            </Listed>
-          </>
-        )
-      }
-    </Loaded>
+const listPresent = ({ people }: Household): Occupant[] =>
+  people.filter(({ status }) => status !== "left");
+
+function listColumns(
+  buildingId: string,
+  flats: readonly Household[],
+): Column<Household>[] {
+  const href = ({ unitId }: Household): string => flatHref(buildingId, unitId);
+  const currencies = new Set(
+    flats.flatMap(({ billing }) => billing?.balances.map((one) => one.currency) ?? []),
   );
+  return [
+    {
+      id: "flat",
+      header: t.flat,
+      value: (flat) => flat.unitName,
+      cell: (flat) => <a href={href(flat)}>{flat.unitName}</a>,
+    },
+    {
+      id: "people",
+      header: t.people,
+      value: (flat) => listPresent(flat).map(nameOf).join(", "),
+      cell: (flat) => <People of={listPresent(flat)} href={href(flat)} />,
+    },
+    {
+      id: "floor",
+      header: t.floor,
+      value: (flat) => flat.floor,
+      numeric: true,
+      wideOnly: true,
+    },
+    {
+      id: "share",
+      header: t.share,
+      value: (flat) => flat.share,
+      numeric: true,
+      wideOnly: true,
+    },
+    {
+      id: "area",
+      header: t.area,
+      value: (flat) => fromHundredths(flat.billing?.area),
+      numeric: true,
+      wideOnly: true,
+    },
+    ...(currencies.size > 0 ? [...currencies] : [undefined]).flatMap(listMoneyColumns),
+  ];
 }
 
-function Search({ initial }: { initial: string | undefined }): VNode {
-  const { route } = useLocation();
-  const timer = useRef<number>(undefined);
-  const field = useRef<HTMLInputElement>(null);
-  useEffect(() => () => clearTimeout(timer.current), []);
-  // The address also changes without typing, by the menu or the browser's history.
-  useEffect(() => {
-    if (field.current && field.current !== document.activeElement)
-      field.current.value = initial ?? "";
-  }, [initial]);
-  function seek(q: string): void {
-    clearTimeout(timer.current);
-    const href = `/app/people${q ? `?${new URLSearchParams({ q })}` : ""}`;
-    timer.current = setTimeout(() => route(href, true), TYPING_MS);
-  }
-  return (
-    <input
-      ref={field}
-      class="form-control mb-3"
-      type="search"
-      aria-label={t.search}
-      placeholder={t.search}
-      maxLength={80}
-      onInput={({ currentTarget }) => seek(currentTarget.value.trim())}
-    />
-  );
-}
+/** The currency is unknown while nothing is open. */
+const listMoneyColumns = (
+  currency: string | undefined,
+  at: number,
+): Column<Household>[] =>
+  (["overdue", "balance"] as const).map((name) => ({
+    id: at === 0 ? name : name + currency,
+    header: at === 0 ? t[name] : `${t[name]} (${currency})`,
+    value: ({ billing }) =>
+      billing && (billing.balances.find((one) => one.currency === currency)?.[name] ?? 0),
+    currency,
+    numeric: true,
+    ...(name === "overdue" && { wideOnly: true }),
+  }));
 
-const FlatRow = ({ of, buildingId }: { of: Household; buildingId: string }): VNode => (
-  <Row title={of.unitName} href={flatHref(buildingId, of.unitId)}>
-    {of.people.length === 0 && t.nobody}
-    <div class="d-flex flex-wrap column-gap-4 row-gap-1">
-      {of.people.map((person) => (
-        <span key={person.residencyId ?? person.contactId}>
-          {nameOf(person)} <StatusBadge of={person.status} />
+const People = ({ of, href }: { of: Occupant[]; href: string }): VNode => (
+  <div class="d-flex flex-wrap column-gap-3">
+    {of.length === 0 && <span class="text-body-secondary">{t.nobody}</span>}
+    {of.map((one) => (
+      <span key={one.residencyId ?? one.contactId}>
+        <a href={one.residencyId ? `/app/residencies/${one.residencyId}` : href}>
+          {nameOf(one)}
+        </a>{" "}
+        <span class="d-none d-md-inline">
+          <StatusBadge of={one.status} />
         </span>
-      ))}
-    </div>
-  </Row>
+      </span>
+    ))}
+  </div>
 );

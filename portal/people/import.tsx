@@ -12,19 +12,20 @@ import { t } from "./words.ts";
 type Result = Answer<"post", "/buildings/{id}/import">;
 
 export default function Import(): VNode {
-  const { route } = useLocation();
+  const { route, query } = useLocation();
+  const back = query.from === "setup" ? "/app/setup" : "/app/people";
   const { id, name } = useBuilding();
   const path = { id };
   function done({ units, people }: Result): void {
     tell(importing.done({ flats: units.added, people: people.added }));
-    route("/app/people");
+    route(back);
   }
   const save = (): Promise<void> =>
     download(`${name}.csv`, "get", "/buildings/{id}/people.csv", { path });
   return (
     <Page
       title={t.import}
-      back="/app/people"
+      back={back}
       actions={<ActionButton onClick={save}>{importing.export}</ActionButton>}
     >
       <p>{importing.intro({ building: name })}</p>

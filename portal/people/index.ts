@@ -9,6 +9,11 @@ export const people: Feature = {
     { path: "/people", load: () => import("./flats.tsx"), inBuilding: true },
     { path: "/people/claims", load: () => import("./claims.tsx"), inBuilding: true },
     { path: "/people/staff", load: () => import("./staff.tsx"), inBuilding: true },
+    {
+      path: "/people/removed",
+      load: () => import("./removed-flats.tsx"),
+      inBuilding: true,
+    },
     { path: "/people/import", load: () => import("./import.tsx"), inBuilding: true },
     { path: "/people/:buildingId/:unitId", load: () => import("./flat.tsx") },
     {

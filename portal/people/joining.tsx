@@ -1,4 +1,4 @@
-/** How far a building has got with joining, and the two ways to bring everybody in. */
+/** The two ways to bring everybody in. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { type Answer, api, download } from "../api/api.ts";
@@ -7,7 +7,6 @@ import type { Language } from "../language/language.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Check } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
-import { Card } from "../ui/page.tsx";
 import { tell } from "../ui/toast.tsx";
 import { LanguageField } from "./parts.tsx";
 import { t } from "./words.ts";
@@ -17,40 +16,6 @@ interface Props {
   totals: Answer<"get", "/buildings/{id}/people">["totals"];
 }
 
-/** The pages of one sheet of codes. */
-const MOST_CODES = 500;
-
-export function Joining({ buildingId, totals }: Props): VNode {
-  const { units, joined, invited, toInvite, withoutEmail } = totals;
-  const all = joined + invited + toInvite + withoutEmail;
-  const numbers = [
-    [t.flats, units],
-    [t.invited, invited],
-    [t.toInvite, toInvite],
-    [t.withoutEmail, withoutEmail],
-  ] as const;
-  return (
-    <Card>
-      {all > 0 && (
-        <Progress text={t.joined({ count: joined, all })} done={joined} of={all} />
-      )}
-      <p class="small text-body-secondary">
-        {numbers
-          .filter(([, number]) => number > 0)
-          .map(([text, number]) => `${text}: ${number}`)
-          .join(" · ")}
-      </p>
-      <div class="d-flex flex-wrap gap-2">
-        {invited + toInvite > 0 && <InviteAll buildingId={buildingId} totals={totals} />}
-        <PrintCodes
-          buildingId={buildingId}
-          help={units > MOST_CODES ? `${t.codesHelp} ${t.mostCodes}` : t.codesHelp}
-        />
-      </div>
-    </Card>
-  );
-}
-
 const Progress = (props: { text: string; done: number; of: number }): VNode => (
   <label class="d-block fw-semibold mb-2">
     {props.text}
@@ -58,7 +23,10 @@ const Progress = (props: { text: string; done: number; of: number }): VNode => (
   </label>
 );
 
-function InviteAll({ buildingId: id, totals: { invited, toInvite } }: Props): VNode {
+export function InviteAll({
+  buildingId: id,
+  totals: { invited, toInvite },
+}: Props): VNode {
   const [sent, setSent] = useState<{ done: number; of: number }>();
   async function invite({ text, has }: Values): Promise<void> {
     const body = { locale: text("language"), again: toInvite === 0 || has("again") };
@@ -92,21 +60,21 @@ function InviteAll({ buildingId: id, totals: { invited, toInvite } }: Props): VN
 
 export function PrintCodes(props: {
   buildingId: string;
-  unitId?: string;
+  unitIds?: string[];
   help: string;
 }): VNode {
-  const { buildingId: id, unitId } = props;
+  const { buildingId: id, unitIds } = props;
   const print = ({ text }: Values): Promise<void> =>
     download(t.codesFile, "post", "/buildings/{id}/code-sheet", {
       path: { id },
       body: {
         language: text("language") as Language,
-        unitIds: unitId ? [unitId] : undefined,
+        unitIds,
       },
     });
   return (
     <DialogButton
-      title={unitId ? t.printCode : t.printCodes}
+      title={unitIds?.length === 1 ? t.printCode : t.printCodes}
       submit={t.savePdf}
       onSubmit={print}
     >

@@ -6,7 +6,6 @@ import { usePerson } from "../shell/person.ts";
 import { Field, Select } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { Empty } from "../ui/loaded.tsx";
-import { NumberField } from "../ui/number-field.tsx";
 import { Badge, Page, Tabs, type Tone } from "../ui/page.tsx";
 import { refusals } from "../ui/words.ts";
 import { relations, statuses, t } from "./words.ts";
@@ -53,7 +52,7 @@ export function PeoplePage(props: {
       </Page>
     );
   return (
-    <Page title={t.people} actions={props.actions}>
+    <Page title={t.people} actions={props.actions} wide>
       <Tabs
         label={t.people}
         of={[
@@ -105,20 +104,3 @@ export const LastDayField = ({ initial }: { initial: string | null }): VNode => 
     initial={initial ?? ""}
   />
 );
-
-export const FlatFields = ({ of }: { of?: Household }): VNode => (
-  <>
-    <Field name="name" label={t.flatName} initial={of?.unitName} maxLength={120} />
-    <NumberField
-      name="floor"
-      label={t.floor}
-      initial={of?.floor}
-      min={-20}
-      max={300}
-      optional
-    />
-  </>
-);
-
-export const floorOf = ({ optional }: Values): number | undefined =>
-  optional("floor") === undefined ? undefined : Number(optional("floor"));

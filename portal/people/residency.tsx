@@ -37,7 +37,7 @@ export default function OneResidency({ id }: { id: string }): VNode {
               </p>
               <Facts
                 of={[
-                  [t.flat, `${of.unitName}, ${of.buildingName}`],
+                  [t.flat, <Place key="flat" of={of} isLink={decides} />],
                   [t.relation, relations[of.relation]],
                   [t.email, of.claimant?.email],
                   [t.phone, of.claimant?.phone],
@@ -56,6 +56,15 @@ export default function OneResidency({ id }: { id: string }): VNode {
         )}
       </Loaded>
     </Page>
+  );
+}
+
+function Place({ of, isLink }: { of: Residency; isLink: boolean }): VNode {
+  const name = `${of.unitName}, ${of.buildingName}`;
+  return isLink ? (
+    <a href={flatHref(of.buildingId, of.unitId)}>{name}</a>
+  ) : (
+    <span>{name}</span>
   );
 }
 

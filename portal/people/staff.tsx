@@ -1,79 +1,90 @@
 import type { VNode } from "preact";
-import { api } from "../api/api.ts";
+import { type Answer, api } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { day } from "../language/format.ts";
-import { useBuilding } from "../shell/person.ts";
+import { isAdmin, useBuilding, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Field } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
 import { Listed } from "../ui/loaded.tsx";
 import { Row, Rows } from "../ui/page.tsx";
-import { explain } from "./explain.ts";
-import { LanguageField, PeoplePage } from "./parts.tsx";
+import { Deputies, useDeputies } from "./deputies.tsx";
+import { InviteStaff } from "./invite-staff.tsx";
+import { PeoplePage } from "./parts.tsx";
+import { RevokeRole } from "./revoke-role.tsx";
 import { roles, t } from "./words.ts";
+
+type Member = Answer<"get", "/buildings/{id}/staff">["items"][number];
 
 export default function Staff(): VNode {
   const { id } = useBuilding();
-  const invite = ({ text }: Values): Promise<unknown> =>
-    api.post("/buildings/{id}/staff-invitations", {
-      path: { id },
-      body: { email: text("email"), role: "staff", locale: text("language") },
-    });
-  const inviting = (
-    <DialogButton
-      title={t.inviteStaff}
-      submit={t.invite}
-      opener="primary"
-      draft="caretaker"
-      explain={explain}
-      onSubmit={invite}
-    >
-      <Field name="email" label={t.email} help={t.staffHelp} type="email" />
-      <LanguageField />
-    </DialogButton>
+  const appoints = isAdmin(usePerson().me);
+  const members = useList("/buildings/{id}/staff", { path: { id } });
+  const actions = (
+    <>
+      <InviteStaff as="staff" opener="primary" />
+      {appoints && <InviteStaff as="manager" opener="secondary" />}
+    </>
   );
   return (
-    <PeoplePage actions={inviting}>
-      <Members id={id} />
+    <PeoplePage actions={actions}>
+      <Listed from={members} empty={t.nobody}>
+        {(all) => (
+          <Rows>
+            {all.map((one) => (
+              <MemberRow key={one.userId} of={one} />
+            ))}
+          </Rows>
+        )}
+      </Listed>
+      <p class="text-body-secondary">
+        {appoints ? <a href="/app/admin/users">{t.appoint}</a> : t.appointHelp}
+      </p>
       <Invitations id={id} />
+      <Deputies />
     </PeoplePage>
   );
 }
 
-const Members = ({ id }: { id: string }): VNode => (
-  <Listed from={useList("/buildings/{id}/staff", { path: { id } })} empty={t.nobody}>
-    {(all) => (
-      <Rows>
-        {all.map(({ userId, displayName, email, roles: theirs }) => (
-          <Row
-            key={userId}
-            title={displayName}
-            aside={
-              theirs.includes("staff") &&
-              !theirs.includes("manager") && (
-                <DialogButton
-                  class="btn-sm"
-                  title={t.dismiss}
-                  kind="danger"
-                  onSubmit={() =>
-                    api.delete("/buildings/{id}/staff/{userId}", { path: { id, userId } })
-                  }
-                >
-                  <p>{t.dismissHelp({ name: displayName })}</p>
-                </DialogButton>
-              )
-            }
-          >
-            {[...theirs.map((role) => roles[role]), email].filter(Boolean).join(" · ")}
-          </Row>
-        ))}
-      </Rows>
-    )}
-  </Listed>
-);
+function MemberRow({
+  of: { userId, displayName: name, email, roles: theirs },
+}: {
+  of: Member;
+}): VNode {
+  const { id } = useBuilding();
+  const appoints = isAdmin(usePerson().me);
+  const isDeputy = useDeputies().data?.some(
+    (one) => one.userId === userId && one.status === "active",
+  );
+  const names = theirs.map((role) =>
+    role === "manager" && isDeputy ? t.deputy : roles[role],
+  );
+  const dismiss = (): Promise<unknown> =>
+    api.delete("/buildings/{id}/staff/{userId}", { path: { id, userId } });
+  const remove = theirs.includes("manager")
+    ? appoints && (
+        <RevokeRole
+          userId={userId}
+          name={name}
+          grant={{ role: "manager", buildingId: id }}
+        />
+      )
+    : theirs.includes("staff") && (
+        <DialogButton class="btn-sm" title={t.dismiss} kind="danger" onSubmit={dismiss}>
+          <p>{t.dismissHelp({ name })}</p>
+        </DialogButton>
+      );
+  return (
+    <Row
+      title={appoints ? <a href={`/app/admin/users/${userId}`}>{name}</a> : name}
+      aside={remove}
+    >
+      {[...names, email].filter(Boolean).join(" · ")}
+    </Row>
+  );
+}
 
 function Invitations({ id }: { id: string }): VNode | null {
+  const { me } = usePerson();
   const sent = useList("/buildings/{id}/staff-invitations", { path: { id } });
   const withdraw = (invitationId: string): Promise<unknown> =>
     api.delete("/buildings/{id}/staff-invitations/{invitationId}", {
@@ -91,9 +102,11 @@ function Invitations({ id }: { id: string }): VNode | null {
                 key={one.id}
                 title={one.email}
                 aside={
-                  <ActionButton class="btn-sm" onClick={() => withdraw(one.id)}>
-                    {t.withdrawInvitation}
-                  </ActionButton>
+                  (one.role !== "manager" || isAdmin(me)) && (
+                    <ActionButton class="btn-sm" onClick={() => withdraw(one.id)}>
+                      {t.withdrawInvitation}
+                    </ActionButton>
+                  )
                 }
               >
                 {roles[one.role]} · {t.invitedOn({ day: day(one.sentAt) })}

@@ -10,6 +10,11 @@ export const posts: Feature = {
     { path: "/posts/new", load: () => import("./write.tsx"), inBuilding: true },
     { path: "/posts/announce", load: () => import("./announce.tsx"), inBuilding: true },
     { path: "/posts/:id", record: "/posts/{id}", load: () => import("./post.tsx") },
+    {
+      path: "/posts/:id/reach",
+      load: () => import("./reach.tsx"),
+      record: "/posts/{id}",
+    },
   ],
   menu: [
     {

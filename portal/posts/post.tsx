@@ -38,6 +38,9 @@ function Whole({ post }: { post: Post }): VNode {
     authorName,
     moment(publishedAt, building?.timeZone),
     editedAt && t.edited,
+    post.audience.type === "unit" &&
+      post.audience.unitIds.length > 0 &&
+      t.forFlats({ count: post.audience.unitIds.length }),
     readCount && t.readBy({ people: readCount }),
   ];
   return (
@@ -88,6 +91,11 @@ function Actions({ post }: { post: Post }): VNode {
         <ActionButton class={QUIET} onClick={pin} explain={explain}>
           {pinned ? t.unpin : t.pin}
         </ActionButton>
+      )}
+      {isManager && post.kind !== "post" && post.audience.type !== "role" && (
+        <a class={`btn btn-secondary ${QUIET}`} href={`/app/posts/${id}/reach`}>
+          {t.reach}
+        </a>
       )}
       {(isOwn || isManager) && (
         <Remove kind="posts" id={id} onDone={() => route("/app/posts", true)} />

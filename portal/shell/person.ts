@@ -23,6 +23,9 @@ const CHOSEN = "residents.building";
 export const rememberedBuilding = (): string | null => localStorage.getItem(CHOSEN);
 export const rememberBuilding = (id: string): void => localStorage.setItem(CHOSEN, id);
 
+export const isAdmin = ({ roles }: User): boolean =>
+  roles.some(({ role }) => role === "admin");
+
 export const manages = ({ roles }: User, buildingId: string | undefined): boolean =>
   roles.some(
     (one) =>

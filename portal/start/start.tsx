@@ -5,6 +5,7 @@ import type { Start } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { ago } from "../language/format.ts";
 import { Marks } from "../posts/marks.tsx";
+import { SetupPrompt } from "../setup/prompt.tsx";
 import { usePerson } from "../shell/person.ts";
 import { TicketRows } from "../tickets/rows.tsx";
 import { terms } from "../tickets/terms.tsx";
@@ -24,6 +25,7 @@ export default function StartView(): VNode {
       title={t.hello({ name: me.displayName })}
       actions={<Unread count={start.data?.unread?.notifications ?? 0} />}
     >
+      <SetupPrompt />
       {isResident && (
         <a class="btn btn-primary btn-lg w-100 py-3" href="/app/tickets/new">
           <Wrench aria-hidden="true" /> {terms.report}

@@ -38,7 +38,13 @@ const changeableIn = ({ text }: Values) => ({
     text("automatic") === "none" ? null : (text("automatic") as ChargePlan["automatic"]),
 });
 
-export function NewPlan({ currency }: { currency: string }): VNode {
+export function NewPlan({
+  currency,
+  staysHere,
+}: {
+  currency: string;
+  staysHere?: true;
+}): VNode {
   const { id, timeZone } = useBuilding();
   const { route } = useLocation();
 
@@ -58,7 +64,7 @@ export function NewPlan({ currency }: { currency: string }): VNode {
         ...(taxRate > 0 && { taxRate, taxCategory: "S" }),
       },
     });
-    route(`/app/money/plans/${plan.id}`);
+    if (!staysHere) route(`/app/money/plans/${plan.id}`);
   }
 
   return (

@@ -10,7 +10,7 @@ const building = `/buildings/${buildingId}`;
 
 const button = (page, name) => page.getByRole("button", { name, exact: true }).last();
 const link = (page, name) => page.getByRole("main").getByRole("link", { name });
-const row = (page, hasText) => page.getByRole("listitem").filter({ hasText });
+const row = (page, hasText) => page.locator("li, tr").filter({ hasText });
 const upload = (page, name, buffer) =>
   page.locator("[name=file]").setInputFiles({ name, mimeType: "text/csv", buffer });
 const flatsOf = async (q) =>
@@ -196,7 +196,7 @@ describeInChromium("a manager's first day", () => {
     await button(row(office, "Caretaker · carl@"), "Remove").waitFor();
   });
 
-  it("the questions of a workbook are answered in German, and 500 flats come page by page", async () => {
+  it("the questions of a workbook are answered in German, and 500 flats are filtered", async () => {
     const oak = await rest.newBuilding(admin, "Oak");
     await rest.ok(200, rest.as(oak.manager).patch("/users/me", { locale: "de" }));
     const flats = Array.from({ length: 500 }, (_, n) => [
@@ -216,7 +216,7 @@ describeInChromium("a manager's first day", () => {
     await look(office, "import-de");
     await button(office, "Importieren").click();
     await button(office, "Mehr anzeigen").waitFor();
-    expect(await office.getByRole("main").getByRole("listitem").count()).toBe(50);
+    expect(await office.locator("tbody tr").count()).toBe(100);
     await office.getByRole("searchbox").fill("Person 499");
     await link(office, "W 499").waitFor();
     await look(office, "people-de");

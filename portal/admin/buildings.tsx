@@ -1,0 +1,56 @@
+import type { VNode } from "preact";
+import type { Building } from "../api/api.ts";
+import { type Column, DataTable } from "../data-table/data-table.tsx";
+import { texts } from "../language/texts.ts";
+import { t as people } from "../people/words.ts";
+import { inBuilding } from "../shell/address.ts";
+import { isAdmin, usePerson } from "../shell/person.ts";
+import { Empty } from "../ui/loaded.tsx";
+import { Page } from "../ui/page.tsx";
+
+const t = texts("admin");
+
+export default function Buildings(): VNode {
+  const { me, buildings } = usePerson();
+  const columns: Column<Building>[] = [
+    {
+      id: "name",
+      header: people.buildingName,
+      value: ({ name }) => name,
+      cell: ({ id, name }) => <a href={inBuilding(id, "/app/buildings")}>{name}</a>,
+    },
+    { id: "address", header: people.address, value: ({ address }) => address },
+    {
+      id: "contact",
+      header: people.contact,
+      value: ({ contact }) => contact,
+      wideOnly: true,
+    },
+    {
+      id: "zone",
+      header: people.timeZone,
+      value: ({ timeZone }) => timeZone,
+      wideOnly: true,
+    },
+  ];
+  const add = isAdmin(me) && (
+    <a class="btn btn-primary" href="/app/admin/buildings/new">
+      {t.addBuilding}
+    </a>
+  );
+  return (
+    <Page title={t.buildings} actions={add} wide>
+      {buildings.length === 0 ? (
+        <Empty>{t.noBuildings}</Empty>
+      ) : (
+        <DataTable
+          label={t.buildings}
+          rows={buildings}
+          rowId={({ id }) => id}
+          columns={columns}
+          initialSort="name"
+        />
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,57 @@
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { api } from "../api/api.ts";
+import { readAgain } from "../api/hooks.ts";
+import { arriveIn } from "../entrance/arrive.ts";
+import { texts } from "../language/texts.ts";
+import { BuildingFields } from "../people/building-fields.tsx";
+import { addAreas, UsualAreas } from "../people/common-areas.tsx";
+import { t as people } from "../people/words.ts";
+import { inBuilding } from "../shell/address.ts";
+import { usePerson } from "../shell/person.ts";
+import { Select } from "../ui/fields.tsx";
+import { Form, type Values } from "../ui/form.tsx";
+import { Card, Page } from "../ui/page.tsx";
+
+const t = texts("admin");
+
+export default function NewBuilding(): VNode {
+  const { route } = useLocation();
+  const { building } = usePerson();
+  const zone = building?.timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const zones = [...new Set([...Intl.supportedValuesOf("timeZone"), zone])];
+
+  async function create({ text, optional, all }: Values): Promise<void> {
+    const { id } = await api.post("/buildings", {
+      body: {
+        name: text("name"),
+        address: text("address"),
+        contact: optional("contact"),
+        timeZone: text("timeZone"),
+      },
+    });
+    await addAreas(id, all("area"));
+    await arriveIn(id);
+    // The frame must know the building before an address names it.
+    await readAgain();
+    route(inBuilding(id, "/app/setup"), true);
+  }
+
+  return (
+    <Page title={building ? t.addBuilding : t.firstBuilding}>
+      <p>{t.newBuildingHelp}</p>
+      <Card>
+        <Form draft="building" submit={t.createBuilding} onSubmit={create}>
+          <BuildingFields />
+          <Select
+            name="timeZone"
+            label={people.timeZone}
+            initial={zone}
+            choices={zones.map((one) => [one, one.replaceAll("_", " ")])}
+          />
+          <UsualAreas />
+        </Form>
+      </Card>
+    </Page>
+  );
+}

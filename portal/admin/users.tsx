@@ -1,0 +1,61 @@
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { useList } from "../api/hooks.ts";
+import { texts } from "../language/texts.ts";
+import { roles } from "../people/words.ts";
+import { withQuery } from "../shell/address.ts";
+import { Field } from "../ui/fields.tsx";
+import { Form } from "../ui/form.tsx";
+import { Listed } from "../ui/loaded.tsx";
+import { Badge, Page, Row, Rows } from "../ui/page.tsx";
+
+const t = texts("admin");
+
+export default function Users(): VNode {
+  const { path, query, route } = useLocation();
+  const q = query.q || undefined;
+  const users = useList("/users", { query: { q } });
+  return (
+    <Page
+      title={t.users}
+      actions={
+        <a class="btn btn-secondary" href="/app/people/staff">
+          {t.inviteColleague}
+        </a>
+      }
+    >
+      <Form
+        class="mb-3"
+        submit={t.find}
+        onSubmit={({ text }) => route(withQuery(path, { q: text("q") }), true)}
+      >
+        <Field
+          name="q"
+          type="search"
+          label={t.nameOrEmail}
+          initial={q}
+          maxLength={254}
+          optional
+        />
+      </Form>
+      <Listed from={users} empty={t.noUsers}>
+        {(all) => (
+          <Rows>
+            {all.map((user) => (
+              <Row
+                key={user.id}
+                title={user.displayName}
+                href={`/app/admin/users/${user.id}`}
+                aside={[...new Set(user.roles.map(({ role }) => role))].map((role) => (
+                  <Badge key={role}>{roles[role]}</Badge>
+                ))}
+              >
+                {user.email}
+              </Row>
+            ))}
+          </Rows>
+        )}
+      </Listed>
+    </Page>
+  );
+}

@@ -1,0 +1,19 @@
+import type { VNode } from "preact";
+import type { Building } from "../api/api.ts";
+import { Field } from "../ui/fields.tsx";
+import { t } from "./words.ts";
+
+export const BuildingFields = ({ of }: { of?: Building }): VNode => (
+  <>
+    <Field name="name" label={t.buildingName} initial={of?.name} maxLength={120} />
+    <Field name="address" label={t.address} initial={of?.address} maxLength={300} />
+    <Field
+      name="contact"
+      label={t.contact}
+      help={t.contactHelp}
+      initial={of?.contact ?? ""}
+      maxLength={200}
+      optional
+    />
+  </>
+);

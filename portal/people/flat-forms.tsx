@@ -1,0 +1,175 @@
+/** Adds, changes and removes a flat. Its area belongs to billing, and is saved with a request of its own. */
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { api, type Household } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
+import { patchChanges } from "../api/patch-changes.ts";
+import { useBuilding } from "../shell/person.ts";
+import { DialogButton } from "../ui/dialog.tsx";
+import { Field } from "../ui/fields.tsx";
+import type { Values } from "../ui/form.tsx";
+import { Loaded } from "../ui/loaded.tsx";
+import { NumberField } from "../ui/number-field.tsx";
+import { Facts } from "../ui/page.tsx";
+import { common } from "../ui/words.ts";
+import { explain } from "./explain.ts";
+import { flatHref } from "./parts.tsx";
+import { t } from "./words.ts";
+
+/** The API counts areas and fee shares in hundredths. */
+export const fromHundredths = (value: number | null | undefined): number | undefined =>
+  typeof value === "number" ? value / 100 : undefined;
+
+const readNumber = ({ optional }: Values, name: string, scale = 1): number | undefined =>
+  optional(name) === undefined ? undefined : Math.round(Number(optional(name)) * scale);
+
+function Fields({ of }: { of?: Household }): VNode {
+  const feeShare = fromHundredths(of?.billing?.feeShare);
+  return (
+    <>
+      <Field name="name" label={t.flatName} initial={of?.unitName} maxLength={120} />
+      <NumberField
+        name="floor"
+        label={t.floor}
+        initial={of?.floor}
+        min={-20}
+        max={300}
+        optional
+      />
+      <NumberField
+        name="share"
+        label={t.share}
+        help={t.shareHelp}
+        initial={of?.share}
+        min={1}
+        max={100_000_000}
+        optional
+      />
+      {feeShare !== undefined && (
+        <NumberField
+          name="feeShare"
+          label={t.feeShare}
+          initial={feeShare}
+          places={2}
+          max={100}
+          optional
+        />
+      )}
+      <NumberField
+        name="area"
+        label={t.area}
+        initial={fromHundredths(of?.billing?.area)}
+        places={2}
+        min={0.01}
+        max={1_000_000}
+        optional
+      />
+    </>
+  );
+}
+
+async function saveMeasures(
+  id: string,
+  { unitId, billing }: Pick<Household, "unitId" | "billing">,
+  values: Values,
+): Promise<void> {
+  const area = readNumber(values, "area", 100) ?? null;
+  const share = readNumber(values, "feeShare", 100) ?? null;
+  const changes = {
+    ...(area !== (billing?.area ?? null) && { area }),
+    ...(share !== (billing?.feeShare ?? null) && { share }),
+  };
+  if (Object.keys(changes).length > 0)
+    await api.put("/buildings/{id}/fee-units", {
+      path: { id },
+      body: { units: [{ unitId, ...changes }] },
+    });
+}
+
+export function AddFlat(): VNode {
+  const { route } = useLocation();
+  const { id } = useBuilding();
+  async function add(values: Values): Promise<void> {
+    const { id: unitId } = await api.post("/buildings/{id}/units", {
+      path: { id },
+      body: {
+        name: values.text("name"),
+        floor: readNumber(values, "floor"),
+        share: readNumber(values, "share"),
+      },
+    });
+    await saveMeasures(id, { unitId }, values);
+    route(flatHref(id, unitId));
+  }
+  return (
+    <DialogButton title={t.addFlat} draft={`flat/${id}`} onSubmit={add} explain={explain}>
+      <Fields />
+    </DialogButton>
+  );
+}
+
+export function EditFlat({
+  of,
+  buildingId,
+}: {
+  of: Household;
+  buildingId: string;
+}): VNode {
+  async function save(values: Values): Promise<void> {
+    await patchChanges("/units/{id}", {
+      stored: { ...of, name: of.unitName },
+      path: { id: of.unitId },
+      body: {
+        name: values.text("name"),
+        floor: readNumber(values, "floor") ?? null,
+        share: readNumber(values, "share") ?? null,
+      },
+    });
+    await saveMeasures(buildingId, of, values);
+  }
+  return (
+    <DialogButton
+      title={t.editFlat}
+      submit={common.save}
+      isEditing
+      onSubmit={save}
+      explain={explain}
+    >
+      <Fields of={of} />
+    </DialogButton>
+  );
+}
+
+export function RemoveFlat({ id }: { id: string }): VNode {
+  const remove = ({ text }: Values): Promise<unknown> =>
+    api.post("/units/{id}/retire", {
+      path: { id },
+      body: { affected: JSON.parse(text("affected") || "{}") },
+    });
+  return (
+    <DialogButton title={t.removeFlat} kind="danger" explain={explain} onSubmit={remove}>
+      <p>{t.removeFlatHelp}</p>
+      <Affected id={id} />
+    </DialogButton>
+  );
+}
+
+/** The form sends the numbers that it has shown, and the API refuses if they have changed. */
+const Affected = ({ id }: { id: string }): VNode => (
+  <Loaded from={useApi("/units/{id}/retirement-preview", { path: { id } })}>
+    {({ affected, openTickets }) => (
+      <div class="mb-3">
+        <input type="hidden" name="affected" value={JSON.stringify(affected)} />
+        <Facts
+          of={[
+            [t.losingAccess, affected.residents || undefined],
+            [t.losingEntry, affected.contacts || undefined],
+            [t.losingClaim, affected.claims || undefined],
+            [t.losingCode, affected.codes || undefined],
+            [t.openTickets, openTickets || undefined],
+          ]}
+        />
+      </div>
+    )}
+  </Loaded>
+);

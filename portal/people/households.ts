@@ -1,0 +1,29 @@
+import { useQuery } from "@tanstack/preact-query";
+import { type Answer, api } from "../api/api.ts";
+import type { Loadable } from "../api/hooks.ts";
+
+export type Households = Answer<"get", "/buildings/{id}/people">;
+
+async function loadHouseholds(
+  id: string,
+  billing: boolean,
+  cursor?: string,
+): Promise<Households> {
+  const page = await api.get("/buildings/{id}/people", {
+    path: { id },
+    query: { limit: 500, billing, cursor },
+  });
+  if (!page.nextCursor) return page;
+  const rest = await loadHouseholds(id, billing, page.nextCursor);
+  return { ...rest, items: [...page.items, ...rest.items] };
+}
+
+/** All flats of a building with their people, with one request for every 500. */
+export const useHouseholds = (
+  id: string,
+  { billing = false } = {},
+): Loadable<Households> =>
+  useQuery({
+    queryKey: ["households", id, billing],
+    queryFn: () => loadHouseholds(id, billing),
+  });

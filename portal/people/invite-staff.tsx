@@ -1,0 +1,40 @@
+import type { VNode } from "preact";
+import { api } from "../api/api.ts";
+import { useBuilding } from "../shell/person.ts";
+import type { Kind } from "../ui/button.tsx";
+import { DialogButton } from "../ui/dialog.tsx";
+import { Field } from "../ui/fields.tsx";
+import type { Values } from "../ui/form.tsx";
+import { explain } from "./explain.ts";
+import { LanguageField } from "./parts.tsx";
+import { t } from "./words.ts";
+
+export function InviteStaff({
+  as: role,
+  opener,
+}: {
+  as: "staff" | "manager";
+  opener: Kind;
+}): VNode {
+  const { id } = useBuilding();
+  const invite = ({ text }: Values): Promise<unknown> =>
+    api.post("/buildings/{id}/staff-invitations", {
+      path: { id },
+      body: { email: text("email"), role, locale: text("language") },
+    });
+  const [title, help] =
+    role === "staff" ? [t.inviteStaff, t.staffHelp] : [t.inviteManager, t.managerHelp];
+  return (
+    <DialogButton
+      title={title}
+      submit={t.invite}
+      opener={opener}
+      draft={`invite/${id}/${role}`}
+      explain={explain}
+      onSubmit={invite}
+    >
+      <Field name="email" label={t.email} help={help} type="email" />
+      <LanguageField />
+    </DialogButton>
+  );
+}

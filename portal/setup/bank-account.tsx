@@ -1,0 +1,71 @@
+/** The billing settings that a first invoice needs. */
+import type { VNode } from "preact";
+import type { BillingSettings } from "../api/api.ts";
+import { patchChanges } from "../api/patch-changes.ts";
+import { grouped } from "../invoices/parts.tsx";
+import { LANGUAGES, type Language, language } from "../language/language.ts";
+import { texts } from "../language/texts.ts";
+import { countries, currencies } from "../money/settings/choices.ts";
+import { explain, t as labels } from "../money/settings/words.ts";
+import { t as money } from "../money/words.ts";
+import { useBuilding } from "../shell/person.ts";
+import { DialogButton } from "../ui/dialog.tsx";
+import { Field, Select } from "../ui/fields.tsx";
+import type { Values } from "../ui/form.tsx";
+import { common } from "../ui/words.ts";
+
+const t = texts("setup");
+
+export function BankAccount({ of }: { of: BillingSettings }): VNode {
+  const { id, name } = useBuilding();
+  const save = ({ text }: Values): Promise<void> =>
+    patchChanges("/buildings/{id}/billing", {
+      stored: of,
+      path: { id },
+      version: of.version,
+      body: {
+        ownerName: text("ownerName"),
+        iban: text("iban").replaceAll(" ", ""),
+        country: text("country"),
+        currency: text("currency"),
+        language: text("language") as Language,
+      },
+    });
+  return (
+    <DialogButton
+      title={t.enterBank}
+      submit={common.save}
+      opener="primary"
+      isEditing
+      explain={explain}
+      onSubmit={save}
+    >
+      <Field name="ownerName" label={labels.ownerName} initial={of.ownerName ?? name} />
+      <Field
+        name="iban"
+        label={labels.iban}
+        initial={grouped(of.iban ?? "")}
+        autocomplete="off"
+      />
+      <Select
+        name="country"
+        label={labels.country}
+        choices={[["", money.choose], ...countries()]}
+        initial={of.country ?? ""}
+      />
+      <Select
+        name="currency"
+        label={labels.currency}
+        help={labels.currencyHelp}
+        choices={[["", money.choose], ...currencies()]}
+        initial={of.currency ?? ""}
+      />
+      <Select
+        name="language"
+        label={labels.language}
+        choices={Object.entries(LANGUAGES)}
+        initial={of.currency ? of.language : language()}
+      />
+    </DialogButton>
+  );
+}

@@ -1,0 +1,144 @@
+import { useQuery } from "@tanstack/preact-query";
+import type { ComponentChildren } from "preact";
+import { useLocation } from "preact-iso/router";
+import { api } from "../api/api.ts";
+import type { Loadable } from "../api/hooks.ts";
+import { grouped } from "../invoices/parts.tsx";
+import { texts } from "../language/texts.ts";
+import { NewPlan } from "../money/fees/plan-forms.tsx";
+import { AddFlat } from "../people/flat-forms.tsx";
+import { InviteStaff } from "../people/invite-staff.tsx";
+import { InviteAll, PrintCodes } from "../people/joining.tsx";
+import { t as people } from "../people/words.ts";
+import { isAdmin, useBuilding, usePerson } from "../shell/person.ts";
+import { BankAccount } from "./bank-account.tsx";
+
+const t = texts("setup");
+
+export interface Step {
+  name: "building" | "manager" | "flats" | "bank" | "fees" | "invitations";
+  /** What has been set up. Empty or false while the step is open. */
+  result: string | false;
+  /** The view in which it is changed later. */
+  href: string;
+  help?: string;
+  actions?: ComponentChildren;
+}
+
+async function loadProgress(id: string) {
+  const [path, query] = [{ id }, { limit: 100 }];
+  const [staff, invited, { totals }, settings, plans] = await Promise.all([
+    api.get("/buildings/{id}/staff", { path, query }),
+    api.get("/buildings/{id}/staff-invitations", { path, query }),
+    api.get("/buildings/{id}/people", { path, query: { limit: 1 } }),
+    api.get("/buildings/{id}/billing", { path }),
+    api.get("/buildings/{id}/charge-plans", { path }),
+  ]);
+  return {
+    managers: staff.items.filter(({ roles }) => roles.includes("manager")),
+    invited: invited.items.filter(({ role }) => role === "manager"),
+    totals,
+    settings,
+    plans: plans.items,
+  };
+}
+type Progress = Awaited<ReturnType<typeof loadProgress>>;
+
+export function useSteps(): Loadable<Step[]> {
+  const { id, address } = useBuilding();
+  const { me } = usePerson();
+  const { step } = useLocation().query;
+  const { data, error, refetch } = useQuery({
+    queryKey: ["setup", id],
+    queryFn: () => loadProgress(id),
+  });
+  const steps: Step[] | undefined = data && [
+    { name: "building", result: address, href: "/app/buildings" },
+    describeManager(data, step !== undefined || !isAdmin(me)),
+    describeFlats(data),
+    describeBank(data),
+    describeFees(data),
+    describeInvitations(data, id),
+  ];
+  return { data: steps, error, refetch };
+}
+
+/** Whoever creates a building manages it, so going on without a colleague completes this step too. */
+const describeManager = (
+  { managers, invited, totals }: Progress,
+  hasGoneOn: boolean,
+): Step => ({
+  name: "manager",
+  result:
+    (managers.length + invited.length > 1 || totals.units > 0 || hasGoneOn) &&
+    [
+      ...managers.map(({ displayName }) => displayName),
+      ...invited.map(({ email }) => t.isInvited({ email })),
+    ].join(", "),
+  href: "/app/people/staff",
+  help: t.managerHelp,
+  actions: <InviteStaff as="manager" opener="primary" />,
+});
+
+const describeFlats = ({ totals: { units } }: Progress): Step => ({
+  name: "flats",
+  result: units > 0 && t.flatCount({ count: units }),
+  href: "/app/people",
+  help: t.flatsHelp,
+  actions: (
+    <>
+      <a class="btn btn-primary" href="/app/people/import?from=setup">
+        {people.import}
+      </a>
+      <AddFlat />
+    </>
+  ),
+});
+
+const describeBank = ({ settings }: Progress): Step => ({
+  name: "bank",
+  result:
+    !!settings.ownerName &&
+    !!settings.country &&
+    !!settings.currency &&
+    grouped(settings.iban ?? ""),
+  href: "/app/money/settings",
+  help: t.bankHelp,
+  actions: <BankAccount of={settings} />,
+});
+
+const describeFees = ({ plans, settings: { currency } }: Progress): Step => ({
+  name: "fees",
+  result: plans.map(({ name }) => name).join(", "),
+  href: "/app/money/fees",
+  help: currency ? t.feesHelp : t.bankFirst,
+  actions: currency ? (
+    <NewPlan currency={currency} staysHere />
+  ) : (
+    <a class="btn btn-primary" href="/app/setup?step=bank">
+      {t.enterBank}
+    </a>
+  ),
+});
+
+function describeInvitations({ totals }: Progress, buildingId: string): Step {
+  const { invited, joined, toInvite, units } = totals;
+  return {
+    name: "invitations",
+    result: toInvite === 0 && invited + joined > 0 && t.invitedCount({ invited, joined }),
+    href: "/app/people",
+    help: toInvite > 0 ? t.invitationsHelp : t.noAddresses,
+    actions: (
+      <>
+        {toInvite > 0 ? (
+          <InviteAll buildingId={buildingId} totals={totals} />
+        ) : (
+          <a class="btn btn-primary" href="/app/people">
+            {t.toFlats}
+          </a>
+        )}
+        {units > 0 && <PrintCodes buildingId={buildingId} help={people.codesHelp} />}
+      </>
+    ),
+  };
+}

@@ -1,0 +1,229 @@
+/** The office's jobs around buildings, flats and people. */
+import { expect, it } from "@jest/globals";
+import { DateTime } from "luxon";
+import { generate } from "otplib";
+import type { Body, Person } from "../../../proof/world/product.ts";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
+import { look, setUpPortal } from "../../support/fixtures/portal.ts";
+import {
+  button,
+  download,
+  fill,
+  inDialog,
+  link,
+  openMenuEntry,
+  row,
+  sees,
+  submitDialog,
+} from "../../support/fixtures/portal-steps.ts";
+import { newStaff } from "../../support/fixtures/product.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const { rest, clock, admin, manager, buildingId, unitId, logIn } = await setUpPortal();
+const building = `/buildings/${buildingId}`;
+const get = async (path: string, as = admin): Promise<Body> =>
+  (await rest.ok(200, rest.as(as).get(path))).body;
+const post = async (path: string, body: object, status = 201): Promise<Body> =>
+  (await rest.ok(status, rest.as(manager).post(path, body))).body;
+const open = (person: Person, path: string) =>
+  logIn(person, `/app${path}`, { viewport: { width: 1440, height: 900 } });
+
+/** Staircase A has 3 flats, and B has 21. Each is charged ten times its share. */
+const { olga, carl } = await setUp(async () => {
+  const rows = Array.from({ length: 24 }, (_, at) => ({
+    unit: at < 3 ? `A${at + 1}` : `B${at - 2}`,
+    floor: at % 5,
+    share: at + 1,
+    name: `Owner ${at + 1}`,
+    relation: "owner",
+  }));
+  await post(`${building}/import`, { rows }, 200);
+  await rest.ok(200, rest.as(manager).patch(`${building}/billing`, { currency: "EUR" }));
+  const month = DateTime.now().toFormat("yyyy-MM");
+  const plan = await post(`${building}/charge-plans`, {
+    name: "House fee",
+    basis: "share",
+    amount: 300_000,
+    interval: "month",
+    from: `${month}-01`,
+  });
+  const run = await post(`/charge-plans/${plan.id}/runs`, { period: month });
+  await rest.settled();
+  await post(`/charge-runs/${run.id}/issue`, {}, 200);
+  await post("/tickets", {
+    unitId,
+    category: "heating",
+    title: "Cold radiator",
+    description: "In the hall.",
+  });
+  const olga = await rest.newPerson(admin, "Olga");
+  await rest.moveIn(olga, manager, unitId);
+  const carl = await newStaff(rest, admin, "Carl", buildingId);
+  await rest.settled();
+  return { olga, carl };
+});
+
+describeInChromium("a manager", () => {
+  it("sees 18 flats at once, sorts, selects and exports them, and opens one", async () => {
+    const page = await open(manager, "/people");
+    const eighteenth = await page.locator("tbody tr").nth(17).boundingBox();
+    await look(page, "office-flats");
+    expect(eighteenth.y + eighteenth.height).toBeLessThan(900);
+    await page.locator("tfoot").getByText("€3,000.00").last().waitFor();
+    await button(page, "Balance").click();
+    await button(page, "Balance").click();
+    await page.locator("tbody tr").first().getByText("B21").waitFor();
+    await row(page, "B21").getByRole("checkbox").check();
+    const [, ...exported] = (await download(page, "Export")).trim().split("\n");
+    expect(exported).toEqual([expect.stringMatching(/B21.*Owner 24.*240/)]);
+    await page.getByLabel("Show").selectOption("Nobody has joined");
+    await row(page, "Olga").waitFor({ state: "detached" });
+    await page.getByLabel("Show").selectOption("All flats");
+
+    await link(page, /^A1$/).click();
+    await inDialog(page, "Edit the flat", { Share: "55", Area: "72.5" });
+    for (const text of ["72.5", /^55$/, "€10.00 to pay", "Cold radiator", "House fee"])
+      await sees(page, text);
+    await look(page, "office-flat");
+    expect((await get(`${building}/fee-units`)).items).toMatchObject([
+      { unitId, area: 7250, share: null },
+    ]);
+  });
+
+  it("removes a flat after seeing who is affected, and restores it", async () => {
+    const page = await open(manager, "/people");
+    await link(page, /^B2$/).click();
+    await button(page, "Remove the flat").click();
+    await sees(page, "People taken off the list");
+    await look(page, "office-remove-flat");
+    await submitDialog(page);
+    await link(page, "Back").click();
+    await link(page, "Removed flats").click();
+    await sees(page, "Removed on");
+    await look(page, "office-removed");
+    await link(page, /^B2$/).click();
+    await button(page, "Restore").click();
+    await sees(page, "Edit the flat");
+  });
+
+  it("keeps the common areas", async () => {
+    const page = await open(manager, "/buildings");
+    await inDialog(page, "Add the usual areas");
+    await inDialog(page, "Add an area", { Name: "Sauna" });
+    await inDialog(row(page, "Basement"), "Rename", { Name: "Cellar" });
+    await button(row(page, "Lift"), "Remove").click();
+    await sees(page, "Restore");
+    await look(page, "office-areas");
+    const { items } = await get(`${building}/common-areas`, olga);
+    expect(
+      items.flatMap(({ name, retired }: Body) => (retired ? [] : name)).sort(),
+    ).toEqual([
+      "Cellar",
+      "Entrance",
+      "Roof and facade",
+      "Sauna",
+      "Staircase",
+      "Yard and bins",
+    ]);
+  });
+
+  it("announces to one staircase, and sees whom that misses and reaches", async () => {
+    const page = await open(manager, "/posts/announce");
+    await sees(page, "Not reached: 24");
+    await fill(page.getByRole("main"), {
+      Title: "Wet paint",
+      Text: "Mind the banister.",
+    });
+    await page.getByLabel("Only for one staircase").check();
+    await button(page, "Publish").click();
+    await sees(page, "Choose at least one flat.");
+    await button(page, "All in A").click();
+    await sees(page, "reaches 1 resident. Not reached: 3");
+    await look(page, "office-announce");
+    await button(page, "Publish").click();
+    await sees(page, "For 3 flats");
+    await clock.advance(20_000);
+    await rest.settled();
+    await link(page, "Whom it has reached").click();
+    await row(page, "Olga").getByText("Portal: sent").waitFor();
+    await row(page, "Owner 2").getByText("Not reached").waitFor();
+    await look(page, "office-reach");
+    expect((await get("/posts", carl)).items).toEqual([]);
+  });
+
+  it("names a holiday deputy, and ends that time early", async () => {
+    const page = await open(manager, "/people/staff");
+    const inDays = (days: number) => DateTime.now().plus({ days }).toFormat("yyyy-MM-dd");
+    await button(page, "Name a deputy").click();
+    await fill(page.getByRole("dialog"), { Deputy: carl.id, "Last day": inDays(200) });
+    await button(page, "Save").click();
+    await sees(page, "at most 100 days");
+    await look(page, "office-deputy");
+    await submitDialog(page, { "Last day": inDays(14) });
+    await sees(page, "Caretaker · Deputy");
+    await inDialog(page, "End");
+    expect((await get(`/users/${carl.id}`)).roles).toEqual([
+      { role: "staff", buildingId },
+    ]);
+  });
+});
+
+describeInChromium("an administrator", () => {
+  it("finds a user, and resets their second factor", async () => {
+    const { email, password } = olga;
+    const factor = "/users/me/second-factor";
+    const { secret } = (await rest.as(olga).post(factor, { currentPassword: password }))
+      .body;
+    const code = await generate({ secret, epoch: Math.floor(clock().getTime() / 1000) });
+    await rest.ok(200, rest.as(olga).post(`${factor}/confirm`, { code }));
+    await rest.ok(401, rest.post("/auth/login", { email, password }));
+    const page = await open(admin, "/");
+    await openMenuEntry(page, "Users");
+    await link(page, "Carl").waitFor();
+    await look(page, "office-users");
+    await page.getByLabel("Name or e-mail").fill("OLG");
+    await button(page, "Find").click();
+    await link(page, "Carl").waitFor({ state: "detached" });
+    await link(page, "Olga").click();
+    await inDialog(page, "Reset the second factor");
+    await rest.ok(200, rest.post("/auth/login", { email, password }));
+  });
+
+  it("appoints managers, and removes them", async () => {
+    const page = await open(admin, "/admin/users");
+    for (const name of ["Olga", "Carl"]) {
+      await openMenuEntry(page, "Users");
+      await link(page, name).click();
+      await inDialog(page, "Give a role");
+    }
+    await look(page, "office-user");
+    await link(page, "Lime").click();
+    await inDialog(row(page, olga.email), "Remove");
+    await button(row(page, manager.email), "Remove").click();
+    await look(page, "office-hand-over");
+    await submitDialog(page, { "Who takes over": "Carl" });
+    await row(page, manager.email).waitFor({ state: "detached" });
+    expect((await get(`${building}/staff`)).items).toMatchObject([{ userId: carl.id }]);
+    expect(await get(building)).toMatchObject({ managerId: carl.id });
+  });
+
+  it("has views that fit in German", async () => {
+    await rest.ok(200, rest.as(admin).patch("/users/me", { locale: "de" }));
+    const page = await open(admin, "/");
+    for (const [name, path, text] of [
+      ["buildings", "/admin/buildings", "Gebäude hinzufügen"],
+      ["new", "/admin/buildings/new", "Treppenhaus"],
+      ["user", `/admin/users/${carl.id}`, "Rollen"],
+      ["setup", "/setup", "Bankkonto eintragen"],
+      ["flats", "/people", "Saldo"],
+      ["flat", `/people/${buildingId}/${unitId}`, "Zahler"],
+      ["staff", "/people/staff", "Vertretungen"],
+      ["areas", "/buildings", "Gemeinschaftsbereiche"],
+      ["reach", `/posts/${(await get("/posts")).items[0].id}/reach`, "Zustellung"],
+    ]) {
+      await page.goto(`${rest.url}/app${path}`);
+      await sees(page, text);
+      await look(page, `office-de-${name}`);
+    }
+  }, 120_000);
+});
