@@ -89,6 +89,8 @@ export interface Subscriber {
   readonly consumes: readonly string[];
   /** The patterns that its handlers take. Absent: this node does not run its consumer. */
   readonly handles?: readonly string[];
+  /** The keys of its handlers. With contracts, `handles` has the declared types in place of a wildcard. */
+  readonly handlerKeys?: readonly string[];
   /** Its handlers need retry queues for these delays too, in seconds. */
   readonly extraDelays?: readonly number[];
 }

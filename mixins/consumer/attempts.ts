@@ -103,7 +103,11 @@ export class Attempts {
   async #notDone(works: readonly Work[]): Promise<readonly Work[]> {
     const { db, service } = this.#options.context;
     const eventIds = works.map(({ event }) => event.eventId);
-    const done = await bookkeeping("Reading the inbox", doneOf(db, service, eventIds));
+    const wanted = works.flatMap(({ event, handler }) => (handler ? event.eventId : []));
+    const done = await bookkeeping(
+      "Reading the inbox",
+      doneOf(db, service, eventIds, wanted),
+    );
     return works.filter(({ event }) => !done.has(event.eventId));
   }
 

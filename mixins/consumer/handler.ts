@@ -148,15 +148,33 @@ export function matches(pattern: string, key: string): boolean {
   return walk(pattern.split("."), key.split("."));
 }
 
-/** Selects the most specific handler: exact name, then most literal words, then `*` before `#`. */
+export const isWildcard = (pattern: string): boolean => /[*#]/.test(pattern);
+
+export const matchesAny = (
+  patterns: readonly string[] | undefined,
+  key: string,
+): boolean =>
+  patterns?.some((pattern) =>
+    isWildcard(pattern) ? matches(pattern, key) : pattern === key,
+  ) ?? false;
+
+/** Higher is more specific: exact name, then most literal words, then `*` before `#`. */
+const rank = (pattern: string): number =>
+  isWildcard(pattern)
+    ? pattern
+        .split(".")
+        .reduce((sum, word) => sum + (word === "#" ? 0 : word === "*" ? 1 : 100), 0)
+    : Number.MAX_SAFE_INTEGER;
+
+/** The rank of the most specific pattern that matches; -1 if none does. */
+export const rankBestMatch = (patterns: readonly string[], key: string): number =>
+  Math.max(-1, ...patterns.filter((pattern) => matches(pattern, key)).map(rank));
+
+/** Selects the most specific handler. */
 export function handlerFor(
   handlers: Handlers,
   eventType: string,
 ): EventHandler | undefined {
-  const rank = (pattern: string): number =>
-    pattern
-      .split(".")
-      .reduce((sum, word) => sum + (word === "#" ? 0 : word === "*" ? 1 : 100), 0);
   const [best] = Object.keys(handlers)
     .filter((pattern) => matches(pattern, eventType))
     .sort((a, b) => rank(b) - rank(a));

@@ -1,9 +1,11 @@
 /**
- * Events for which this node has no handler. If a running release of the service has one, the event waits for it.
- * Otherwise it is skipped: it gets an inbox entry that yields to any later delivery which finds a handler.
+ * Events for which this node has no handler, or only a wildcard. If a running release of the service has a more specific
+ * one, the event waits for it. An event without any is skipped: it gets an inbox entry that yields to any later delivery
+ * which finds a handler.
  */
 import type { Db } from "mongodb";
 import type { IncomingEvent } from "../amqp/envelope.ts";
+import type { Subscriber } from "../amqp/topology.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { UnavailableError } from "../errors/errors.ts";
@@ -16,7 +18,13 @@ import {
   SKIPPED,
 } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { type EventHandler, type Handlers, matches } from "./handler.ts";
+import {
+  type EventHandler,
+  type Handlers,
+  matches,
+  matchesAny,
+  rankBestMatch,
+} from "./handler.ts";
 
 interface Consuming {
   readonly service: string;
@@ -43,24 +51,25 @@ export function listHandled(handlers: Handlers, registry: Registry): string[] {
   return [...new Set(patterns)].sort();
 }
 
-const covers = (patterns: readonly string[] | undefined, eventType: string): boolean =>
-  patterns?.some((pattern) =>
-    /[*#]/.test(pattern) ? matches(pattern, eventType) : pattern === eventType,
-  ) ?? false;
-
 const findOwn = ({ backbone, service }: Consuming) =>
   backbone.services().find((one) => one.service === service);
 
 export const hasHandler = (context: Consuming, one: Received): boolean =>
-  one.handler !== undefined || covers(findOwn(context)?.handles, one.event.eventType);
+  one.handler !== undefined || matchesAny(findOwn(context)?.handles, one.event.eventType);
 
-/** By the record as it was last read. */
-export const isForOtherRelease = (context: Consuming, eventType: string): boolean =>
-  !covers(findOwn(context)?.handles, eventType) &&
-  context.backbone.record.releases.some(
-    ({ service, isRunning, handles }) =>
-      service === context.service && isRunning && covers(handles, eventType),
+/** Whether a running release has a more specific handler than this node, by the record as it was last read. */
+export function isForOtherRelease(context: Consuming, eventType: string): boolean {
+  const own = findOwn(context);
+  const rank = ({
+    handles,
+    handlerKeys = handles ?? [],
+  }: Partial<Subscriber> = {}): number =>
+    matchesAny(handles, eventType) ? rankBestMatch(handlerKeys, eventType) : -1;
+  return context.backbone.record.releases.some(
+    (other) =>
+      other.service === context.service && other.isRunning && rank(other) > rank(own),
   );
+}
 
 /**
  * Runs the transaction of some deliveries by the rules above.
@@ -73,7 +82,8 @@ export async function withSkipping(
 ): Promise<void> {
   const { backbone, service: consumer, db } = context;
   const unhandled = received.filter((one) => !hasHandler(context, one));
-  for (const one of unhandled) await leaveToOtherRelease(context, one);
+  const lastByType = new Map(received.map((one) => [one.event.eventType, one]));
+  for (const one of lastByType.values()) await leaveToOtherRelease(context, one);
   try {
     await transact();
   } catch (error) {
@@ -88,15 +98,25 @@ export async function withSkipping(
 
 async function leaveToOtherRelease(context: Consuming, one: Received): Promise<void> {
   const { backbone, service } = context;
-  const { record } = backbone;
+  const { record, settings } = backbone;
+  const { eventType } = one.event;
+  const own = findOwn(context);
+  if (own?.handlerKeys?.includes(eventType)) return;
   // A release is recorded before it binds, so a read after the arrival shows who has asked for this event. What our own
-  // wildcards bring is too frequent for a read; the relay recovers what is skipped before the next heartbeat.
-  if (!covers(findOwn(context)?.consumes, one.event.eventType))
-    await bookkeeping("Reading the record", record.refresh(one.since));
-  if (isForOtherRelease(context, one.event.eventType))
-    throw new UnavailableError(
-      `Only another release of ${service} handles ${one.event.eventType}.`,
-    );
+  // wildcards bring is too frequent for a read each.
+  await bookkeeping(
+    "Reading the record",
+    matchesAny(own?.consumes, eventType)
+      ? record.refreshIfStale()
+      : record.refresh(one.since),
+  );
+  if (!isForOtherRelease(context, eventType)) return;
+  const remedy = settings.ordered.includes(service)
+    ? ` ${service} is ordered, so only this node consumes. Remedy: finish the rollout; versions that stay side by side need the same handlers, or names of their own.`
+    : "";
+  throw new UnavailableError(
+    `Only another release of ${service} handles ${eventType}.${remedy}`,
+  );
 }
 
 /** Needs no transaction: the messages are not acked yet, so they return if the process dies. @returns whether there were any */

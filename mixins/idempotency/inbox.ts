@@ -52,15 +52,20 @@ export function claim(db: Db, attempt: TransactionAttempt, entries: InboxEntry[]
 /**
  * Returns the events that were already handled, as a majority knows it. The duplicate-key error alone does not say that:
  * if the primary dies, it may take the other transaction with it, and nobody would handle the event again.
+ * @param wanted those that the caller has a handler for. They are not done if another node has skipped them meanwhile
  */
 export async function doneOf(
   db: Db,
   consumer: string,
   eventIds: readonly string[],
+  wanted: readonly string[] = [],
 ): Promise<Set<string>> {
   const keys = eventIds.map((eventId) => inboxKey(consumer, eventId));
   const entries = await ownCollection<InboxEntry>(db, INBOX)
-    .find({ _id: { $in: keys } }, { projection: { eventId: 1 } })
+    .find(
+      { _id: { $in: keys }, $nor: [{ ...SKIPPED, eventId: { $in: wanted } }] },
+      { projection: { eventId: 1 } },
+    )
     .toArray();
   return new Set(entries.map(({ eventId }) => eventId));
 }

@@ -62,7 +62,10 @@ export class Declarations {
 
   /** The names of the queues of the whole installation. */
   get queues(): string[] {
-    const { queues } = this.#toTopology([...this.#services, ...this.#record.subscribers]);
+    const { queues } = this.#toTopology([
+      ...this.#withoutLeft(this.#services),
+      ...this.#record.subscribers,
+    ]);
     return [...new Set(queues.map(({ name }) => name))];
   }
 
@@ -81,7 +84,7 @@ export class Declarations {
     this.#services = at < 0 ? [...this.#services, added] : this.#services.with(at, added);
   }
 
-  /** Its release stops running here. Its queues are still declared. */
+  /** Its release stops running here. Its queues are declared by the record, until it is retired. */
   leave(service: string): void {
     this.#left.add(service);
     this.#record.leave(service);
@@ -100,11 +103,11 @@ export class Declarations {
     this.#failure = undefined;
     try {
       if (services === this.#declared) {
-        // A reconnect must not depend on MongoDB.
+        // A reconnect must not depend on MongoDB. If a binding is missed for that, the relay's delivery check notices.
         await this.#record.refresh().catch(() => {});
         await this.#claim(model, services, false);
       } else await this.#join(model, services);
-      const own = this.#toTopology(services);
+      const own = this.#toTopology(this.#withoutLeft(services));
       const older = await assertTopology(model, own);
       if (older.length > 0) this.#warnOnce(earlierRemedy(older));
       await completeTopology(model, this.#toTopology(this.#record.subscribers), own);
@@ -135,8 +138,8 @@ export class Declarations {
     await this.#claim(model, services, this.#settings.takeOverQueues);
     // Without a contract, a node that only publishes for a service can't tell whether it consumes elsewhere.
     await this.#record.join(
-      services.filter((one) =>
-        one.handles ? !this.#left.has(one.service) : this.#contracts.includes(one),
+      this.#withoutLeft(services).filter(
+        (one) => one.handles || this.#contracts.includes(one),
       ),
     );
   }
@@ -146,12 +149,18 @@ export class Declarations {
     services: readonly Subscriber[],
     takeOver: boolean,
   ): Promise<void> {
-    const local = services.flatMap(({ service, handles }) => (handles ? service : []));
+    const local = this.#withoutLeft(services).flatMap(({ service, handles }) =>
+      handles ? service : [],
+    );
     const queues = [...new Set([...local, ...this.#record.consumers])].map(
       this.#settings.queues.main,
     );
     if (!(await claimQueues(model, { owner: this.#owner, queues, takeOver })))
       this.#warnOnce(UNMARKED);
+  }
+
+  #withoutLeft(services: readonly Subscriber[]): Subscriber[] {
+    return services.filter(({ service }) => !this.#left.has(service));
   }
 
   #toTopology(contracts: readonly Subscriber[]): Topology {

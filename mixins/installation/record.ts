@@ -1,5 +1,6 @@
 /** The record of the installation in the relay's database: the releases that run, or ran last, of every service. */
 import { createHash } from "node:crypto";
+import { setTimeout as delay } from "node:timers/promises";
 import type { Collection, Db } from "mongodb";
 import type { Subscriber } from "../amqp/topology.ts";
 import { InvalidInputError } from "../errors/errors.ts";
@@ -8,12 +9,19 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import type { Settings } from "../options.ts";
 import { type Clock, DAY_MS } from "../time/clock.ts";
 import { canonicalJson } from "../values/canonical.ts";
-import { mergeReleases, RELEASES, type Release } from "./releases.ts";
+import {
+  mayOverrideWildcard,
+  mergeReleases,
+  RELEASES,
+  type Release,
+} from "./releases.ts";
 
 /** A release counts as running for this many heartbeats after its last one, so that it keeps its events over a restart. */
 const GRACE_BEATS = 4;
 /** A release that returns after this time is a new one, and does not get what was skipped meanwhile. */
 const FORGET_MS = DAY_MS;
+/** Whoever needs the record for every event reads it again after this many milliseconds. */
+const STALE_MS = 1_000;
 const DEADLINE = { timeoutMS: 5_000 };
 const IS_RUNNING = { $gt: ["$runsUntil", "$$NOW"] };
 
@@ -83,6 +91,10 @@ export class InstallationRecord {
     this.#readAt = begun;
   }
 
+  refreshIfStale(): Promise<void> {
+    return this.refresh(performance.now() - STALE_MS);
+  }
+
   /** One relay publishes for all nodes, so they must agree on the names. @throws SetupError */
   refuseOtherLayout(): void {
     const { home } = this.#layout;
@@ -107,6 +119,9 @@ export class InstallationRecord {
       DEADLINE,
     );
     await this.#beat();
+    // After the start, no other node may still give an event of ours to its wildcard.
+    if (services.some((one) => mayOverrideWildcard(one, this.releases)))
+      await delay(STALE_MS);
   }
 
   leave(service: string): void {
@@ -148,12 +163,14 @@ export class InstallationRecord {
     consumes,
     extraDelays = [],
     handles,
+    handlerKeys,
   }: Subscriber): Subscriber & { _id: string } {
     const release = {
       service,
       consumes,
       extraDelays,
       ...(handles && { handles }),
+      ...(handlerKeys && { handlerKeys }),
       ...this.#layout,
     };
     const hash = createHash("sha256").update(canonicalJson(release)).digest("hex");

@@ -1,5 +1,6 @@
 /** What the releases of the services bind and handle, and what follows from that. */
 import type { Subscriber } from "../amqp/topology.ts";
+import { isWildcard } from "../consumer/handler.ts";
 import { groupBy } from "../values/tables.ts";
 
 export const RELEASES = "service_releases";
@@ -38,6 +39,19 @@ export function mergeReleases(
     };
   });
 }
+
+/** Whether it has a handler that a running release with a wildcard lacks. */
+export const mayOverrideWildcard = (
+  own: Subscriber,
+  releases: readonly Release[],
+): boolean =>
+  releases.some(
+    ({ service, isRunning, handlerKeys = [] }) =>
+      service === own.service &&
+      isRunning &&
+      handlerKeys.some(isWildcard) &&
+      own.handlerKeys?.some((key) => !handlerKeys.includes(key)),
+  );
 
 /**
  * The patterns that running releases of a service handle, each with the time since which its events are wanted. That may

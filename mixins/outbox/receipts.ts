@@ -7,6 +7,12 @@ import { ownCollection } from "../mongo/own-collection.ts";
 
 export const RECEIPTS = "outbox_receipts";
 
+/** The events of a receipt for which a service was bound. */
+export interface Expected {
+  service: string;
+  eventIds: string[];
+}
+
 export interface Receipt {
   _id: string;
   /** When the relay wrote it (server time). */
@@ -17,6 +23,8 @@ export interface Receipt {
   rows: string[];
   /** Latest arrival among them. */
   upTo: Timestamp;
+  /** A service is removed when the relay has checked that it got them. */
+  expected?: Expected[];
 }
 
 /** @returns row id -> when it was last published; rows without a receipt are missing */

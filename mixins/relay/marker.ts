@@ -4,9 +4,9 @@
  */
 import type { MongoClient } from "mongodb";
 import { crashPoint } from "../process/crash-point.ts";
-import { type Mark, MarksOfDatabase } from "./marks-of-database.ts";
+import { type Mark, MarksOfDatabase, type MarksOptions } from "./marks-of-database.ts";
 
-export interface MarkerOptions {
+export interface MarkerOptions extends Pick<MarksOptions, "listExpected"> {
   client: MongoClient;
   epoch: () => number;
   /** Whether marks may still be written. Checked before each batch. */
@@ -54,6 +54,7 @@ export class Marker {
       epoch,
       mayWrite,
       mayLinger,
+      listExpected: this.#options.listExpected,
       onError: (error) => onError(error, database),
       beforeWrite: () => crashPoint("relay.before-mark"),
       afterWrite: () => crashPoint("relay.after-mark"),

@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Db, Timestamp } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { RECEIPTS, type Receipt } from "../outbox/receipts.ts";
+import { type Expected, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { ON_ARRIVAL, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { Seldom } from "../process/repeats.ts";
 import { backOff } from "../time/back-off.ts";
@@ -31,13 +31,17 @@ export interface Mark {
 }
 
 /** The part of a row that is needed. */
-export type MarkedRow = Pick<OutboxRow, "_id" | "arrived" | "waits">;
+export type MarkedRow = Pick<
+  OutboxRow,
+  "_id" | "arrived" | "waits" | "eventType" | "target"
+>;
 
 export interface MarksOptions {
   db: Db;
   epoch: () => number;
   mayWrite: () => boolean;
   mayLinger: () => boolean;
+  listExpected?: ((rows: readonly MarkedRow[]) => Promise<Expected[]>) | undefined;
   /** Called when writes start to fail, and then once a minute. */
   onError: (error: unknown) => void;
   beforeWrite: () => void;
@@ -129,10 +133,12 @@ export class MarksOfDatabase {
   }
 
   async #writeReceipt(rows: readonly MarkedRow[]): Promise<void> {
+    const expected = (await this.#options.listExpected?.(rows)) ?? [];
     const fields = {
       epoch: this.#options.epoch(),
       rows: rows.map(({ _id }) => _id),
       upTo: latestArrival(rows),
+      ...(expected.length > 0 && { expected }),
     };
     // An upsert, because only updates can use the server's clock.
     await ownCollection<Receipt>(this.#options.db, RECEIPTS).updateOne(

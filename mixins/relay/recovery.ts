@@ -1,33 +1,24 @@
 /**
  * Sends a service the events again that it has skipped although one of its releases handles them. Nodes of 1.0.0 skip
  * whatever they have no handler for; later ones do so while the release with the handler is down. The inbox is the list of
- * what remains, so a copy that reaches the wrong node is sent again in the next run.
+ * what remains, so a copy that reaches the wrong node is sent again in the next run. Each run also checks for events
+ * that have not reached the service at all.
  */
-import type { Collection, Filter } from "mongodb";
-import { messageOf } from "../amqp/message.ts";
+import type { Collection, Db, Filter } from "mongodb";
 import { onOwnChannel } from "../amqp/own-channel.ts";
-import type { ConfirmedPublisher } from "../amqp/publisher.ts";
-import type { Backbone } from "../backbone.ts";
 import { matches } from "../consumer/handler.ts";
-import type { Logger } from "../contracts/tools.ts";
 import { messageOfError } from "../errors/failure.ts";
 import { INBOX, type InboxEntry, RECOVERABLE } from "../idempotency/inbox.ts";
 import { readDatabases } from "../installation/databases.ts";
 import { findHandled } from "../installation/releases.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { groupBy } from "../values/tables.ts";
+import { DeliveryCheck } from "./delivery-check.ts";
+import { type Resending, resend } from "./resend.ts";
 
 const PAGE = 100;
 /** The node that has skipped an event may have a clock that is behind by this much. */
 const CLOCKS_DIFFER_MS = 60_000;
-
-export interface RecoveryOptions {
-  backbone: Backbone;
-  publisher: ConfirmedPublisher;
-  logger: Logger;
-  mayGoOn: () => boolean;
-}
 
 /** For the index: the type itself, or what a pattern's types begin with. */
 function toTypeFilter(pattern: string): string | RegExp {
@@ -62,11 +53,13 @@ async function* readSkipped(
 }
 
 export class Recovery {
-  readonly #options: RecoveryOptions;
+  readonly #options: Resending;
+  readonly #deliveries: DeliveryCheck;
   #isRunning = false;
 
-  constructor(options: RecoveryOptions) {
+  constructor(options: Resending) {
     this.#options = options;
+    this.#deliveries = new DeliveryCheck(options);
   }
 
   /** Never rejects. A service that fails does not hold up the others. */
@@ -77,18 +70,27 @@ export class Recovery {
     const warn = (error: unknown): undefined => {
       if (mayGoOn())
         logger.warn(
-          `Relay: skipped events are recovered later (${messageOfError(error)}).`,
+          `Relay: skipped and missing events are recovered later (${messageOfError(error)}).`,
         );
     };
-    for (const [service, database] of (await readDatabases(backbone).catch(warn)) ?? [])
-      if (mayGoOn()) await this.#recover(service, database).catch(warn);
+    const byService =
+      (await readDatabases(backbone).catch(warn)) ?? new Map<string, string>();
+    // A service may have started after the tenure, and what is in none of these outboxes is given up.
+    const outboxes = [...new Set(byService.values())];
+    const unchecked = await this.#deliveries.findOpen(warn);
+    for (const [service, database] of byService) {
+      if (!mayGoOn()) break;
+      const db = backbone.client.db(database);
+      await this.#deliveries.check(service, db, unchecked).catch(warn);
+      await this.#recover(service, db, outboxes).catch(warn);
+    }
     this.#isRunning = false;
   }
 
-  async #recover(service: string, database: string): Promise<void> {
+  async #recover(service: string, db: Db, databases: string[]): Promise<void> {
     const { backbone, logger, mayGoOn } = this.#options;
-    const { client, record, settings } = backbone;
-    const inbox = ownCollection<InboxEntry>(client.db(database), INBOX);
+    const { record, settings } = backbone;
+    const inbox = ownCollection<InboxEntry>(db, INBOX);
     const queue = settings.queues.main(service);
     let sent = 0;
     for await (const page of readSkipped(
@@ -97,7 +99,8 @@ export class Recovery {
       findHandled(record.releases, service),
     )) {
       if (!mayGoOn() || (sent === 0 && (await this.#hasBacklog(queue)))) break;
-      const found = await this.#send(page, queue);
+      const eventIds = page.map(({ eventId }) => eventId);
+      const found = await resend({ ...this.#options, databases }, eventIds, queue);
       sent += found.size;
       await this.#giveUp(
         inbox,
@@ -115,25 +118,6 @@ export class Recovery {
       (channel) => channel.checkQueue(queue),
     );
     return consumerCount === 0 || messageCount > PAGE;
-  }
-
-  /** @returns the ids of the events that an outbox has */
-  async #send(entries: readonly InboxEntry[], queue: string): Promise<Set<string>> {
-    const { backbone, publisher, mayGoOn } = this.#options;
-    const these = { _id: { $in: entries.map(({ eventId }) => eventId) } };
-    const databases = new Set((await readDatabases(backbone)).values());
-    const found = await Promise.all(
-      [...databases].map((name) =>
-        ownCollection<OutboxRow>(backbone.client.db(name), OUTBOX).find(these).toArray(),
-      ),
-    );
-    const rows = found.flat();
-    const target = { queue, headers: {} };
-    if (mayGoOn())
-      await Promise.all(
-        rows.map((row) => publisher.published(messageOf({ ...row, target }))),
-      );
-    return new Set(rows.map(({ _id }) => _id));
   }
 
   async #giveUp(

@@ -14,6 +14,7 @@ import { DAY_MS } from "../time/clock.ts";
 import { traceSend } from "../tracing/messages.ts";
 import { type Deferred, deferred } from "../values/deferred.ts";
 import { BacklogMonitor } from "./backlog-monitor.ts";
+import { listExpected } from "./delivery-check.ts";
 import { EXPIRY_MS, Expiry } from "./expiry.ts";
 import { Fences, STALLED_MS } from "./fences.ts";
 import type { Lease } from "./lease.ts";
@@ -126,6 +127,10 @@ export class Tenure {
         performance.now() - since > SAVE_MS * 4 &&
         this.#marker.pending < settings.relay.window / 8 &&
         !backbone.activity.rows,
+      listExpected: async (rows) => {
+        await backbone.record.refreshIfStale();
+        return listExpected(backbone.record.subscribers, rows);
+      },
       onError: (error, database) => {
         logger.warn(
           `Relay: marks of ${database} are tried again (${messageOfError(error)}).`,
@@ -154,6 +159,7 @@ export class Tenure {
     this.#expiry = new Expiry({ backbone, databases, logger, mayGoOn });
     this.#recovery = new Recovery({
       backbone,
+      databases,
       publisher: this.#publisher,
       logger,
       mayGoOn,
@@ -315,7 +321,13 @@ export class Tenure {
   #publish(database: string, row: OutboxRow): void {
     // Keeps only these fields, because thousands of rows may be in progress, and the message already contains the body.
     const { _id: id, eventType, eventId, arrived, waits, optional, unroutable } = row;
-    const marked = { _id: id, arrived, ...(waits && { waits }) };
+    const marked = {
+      _id: id,
+      eventType,
+      arrived,
+      ...(waits && { waits }),
+      ...(row.target && { target: row.target }),
+    };
     const { settings } = this.#options.backbone;
     const dropsAll = settings.relay.unrouted === "drop" && !row.target;
     const onSettled = (answer: Outcome): void => {

@@ -43,7 +43,8 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       const consumes = contract?.consumes ?? Object.keys(handlers);
       const extraDelays = listExtraDelays(handlers, backbone.settings.retryDelaysSeconds);
       const handles = listHandled(handlers, backbone.registry);
-      backbone.declarations.add({ service, consumes, extraDelays, handles });
+      const handlerKeys = Object.keys(handlers).sort();
+      backbone.declarations.add({ service, consumes, extraDelays, handles, handlerKeys });
       this.consumer = new Consumer({ service, backbone, handlers, tools: toolsOf(this) });
       this.archiver = new DeadLetterArchiver({ service, backbone, logger: this.logger });
     },
@@ -70,7 +71,7 @@ function refuseRival(service: Service): void {
   if (rival)
     throw new SetupError(
       `${rival.fullName} and ${service.fullName} would share the queue ${nameOf(service)}.q`,
-      "give consumerMixin() to one of them",
+      "give consumerMixin() and all handlers to one of them, or run them in separate brokers",
     );
 }
 

@@ -71,6 +71,10 @@ export async function ensureBackboneIndexes(
     makeIndexes(ownCollection(db, RECEIPTS), [
       { key: { rows: 1 } },
       { key: { upTo: 1 } },
+      {
+        key: { "expected.service": 1, at: 1 },
+        partialFilterExpression: { "expected.service": { $exists: true } },
+      },
       { key: { at: 1 } },
     ]),
     makeIndexes(ownCollection(db, ERASED), [

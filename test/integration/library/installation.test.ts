@@ -51,7 +51,8 @@ describe("a deleted exchange and queue", () => {
     const mail = await ground.start([consumer("mail")], { relay: false });
     const retire = () => relay.call("relay.retire", { service: "mail" });
     await expect(retire()).rejects.toThrow("still runs mail");
-    await mail.stop();
+    defer(() => mail.stop());
+    await mail.destroyService("mail");
     await db("relay")
       .collection("service_releases")
       .updateMany({ service: "mail" }, { $set: { runsUntil: new Date(0) } });
@@ -68,7 +69,7 @@ describe("a deleted exchange and queue", () => {
 
     expect(await retire()).toEqual({ retired: true });
     await channel.deleteQueue("mail.q");
-    await relay.backbone.connection.repair();
+    for (const node of [relay, mail]) await node.backbone.connection.repair();
     channel.on("error", () => {});
     await expect(channel.checkQueue("mail.q")).rejects.toThrow("404");
   });

@@ -1,9 +1,10 @@
 /** Releases of one service that differ in their handlers. */
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect, it, jest } from "@jest/globals";
 import { consumerMixin, outboxMixin } from "#backbone";
 import { HOUR_MS, newId } from "#backbone/basics";
 import { event } from "#backbone/contracts";
 import type { InboxEntry } from "#backbone/operations";
+import { doneOf } from "../../../mixins/idempotency/inbox.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
@@ -97,6 +98,66 @@ describe("an event that only one release handles", () => {
     });
     await entry(eventId, { result: "handled" });
     expect(await ground.all("shipping", "effects")).toHaveLength(15);
+  });
+});
+
+describe("a handler that is more specific than an older release's wildcard", () => {
+  const by = (key) => (_, tx) => tx.collection("effects").insertOne({ key });
+  const start = (name, keys, more) =>
+    ground.start(
+      [
+        {
+          name,
+          mixins: [consumerMixin()],
+          consumes: Object.fromEntries(keys.map((key) => [key, by(key)])),
+        },
+      ],
+      { relay: false, relayOptions: {}, ...more },
+    );
+  const publish = (node, name) =>
+    node
+      .getLocalService(name)
+      .transaction(null, async (tx) =>
+        Array.from({ length: 8 }, () => tx.publish(`${name}.paid`, {})),
+      );
+  const usedKeys = async (name) => {
+    const effects = db(name).collection("effects");
+    await waitFor(async () => (await effects.countDocuments()) === 8, {
+      message: "all effects",
+    });
+    return effects.distinct("key");
+  };
+  const contracts = [
+    { service: "fees", events: { "fees.paid": event({}) }, consumes: ["fees.*"] },
+  ];
+
+  it.each([
+    ["rents", {}],
+    ["fees", { contracts }],
+  ])("gets all its events: %s", async (name, more) => {
+    await start(name, [`${name}.*`], more);
+    await publish(await start(name, [`${name}.*`, `${name}.paid`], more), name);
+    expect(await usedKeys(name)).toEqual([`${name}.paid`]);
+  });
+
+  it("gets them after the rollout if the service is ordered, and the log says so", async () => {
+    const more = { ordered: ["dues"] };
+    const older = await start("dues", ["dues.*"], more);
+    const warn = jest.spyOn(older.getLocalService("dues").logger, "warn");
+    await publish(await start("dues", ["dues.paid"], more), "dues");
+    await waitFor(() => warn.mock.calls.join().includes("Remedy: finish the rollout"), {
+      message: "the remedy",
+    });
+    await older.stop();
+    expect(await usedKeys("dues")).toEqual(["dues.paid"]);
+  });
+});
+
+describe("an event that another node skips just after this one has reopened it", () => {
+  it("is done only for a node without a handler", async () => {
+    const { eventId } = await entry({ $exists: true }, { reason: "in no outbox" });
+    const done = (wanted) => doneOf(db("shipping"), "shipping", [eventId], wanted);
+    expect([(await done([])).size, (await done([eventId])).size]).toEqual([1, 0]);
   });
 });
 

@@ -1,0 +1,72 @@
+/** Events that RabbitMQ has confirmed, but that a service never gets. */
+import { expect, it } from "@jest/globals";
+import amqp from "amqplib";
+import { consumerMixin, outboxMixin } from "#backbone";
+import { DAY_MS } from "#backbone/basics";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
+import { deadLetter, libraryGround } from "./ground.ts";
+
+const ground = await setUp(libraryGround);
+const defer = deferPerTest();
+const note = ({ payload }, tx) => tx.collection("effects").insertOne(payload);
+const consumer = (name, handler: unknown = note) => ({
+  name,
+  mixins: [consumerMixin()],
+  consumes: { "order.*": handler },
+});
+const refusing = { handle: () => Promise.reject(new Error("no")), isFinal: () => true };
+
+it("sends each service what a deleted binding or queue has lost, and nothing else", async () => {
+  const shop = await ground.start(
+    [
+      { name: "orders", mixins: [outboxMixin()] },
+      consumer("intact"),
+      consumer("unbound"),
+      consumer("failing", refusing),
+    ],
+    { relayOptions: { leaseMs: 1_000, sweepMs: 500 } },
+  );
+  const startLater = () => ground.start([consumer("stopped")], { relay: false });
+  await (await startLater()).stop();
+  await shop.backbone.record.refresh();
+  const receipts = ground.client
+    .db(ground.options.database("orders"))
+    .collection("outbox_receipts");
+  const place = async (n): Promise<string> => {
+    const eventId = await shop
+      .getLocalService("orders")
+      .transaction(null, async (tx) => tx.publish("order.placed", { n }));
+    await waitFor(() => receipts.findOne({ rows: eventId }), { message: "the receipt" });
+    return eventId;
+  };
+  const effects = async (service) =>
+    (await ground.all(service, "effects")).map(({ n }) => n).sort();
+  const connection = await amqp.connect(ground.options.amqpUrl);
+  defer(() => connection.close());
+  const channel = await connection.createChannel();
+
+  // An inbox would have forgotten this one, so nobody can tell whether it was handled.
+  await receipts.updateMany(
+    { rows: await place(0) },
+    { $set: { at: new Date(Date.now() - 31 * DAY_MS) } },
+  );
+  await place(1);
+  await channel.deleteQueue("stopped.q");
+  await channel.unbindQueue("unbound.q", "app.events", "order.*");
+  await place(2);
+  await deadLetter(shop, "failing");
+  await waitFor(
+    async () => !(await receipts.findOne({ "expected.service": { $exists: true } })),
+    { message: "the check of all receipts", deadlineMs: 90_000 },
+  );
+
+  await startLater();
+  await ground.settled();
+  expect(await Promise.all(["intact", "unbound", "stopped"].map(effects))).toEqual([
+    [0, 1, 2],
+    [0, 1, 2],
+    [1, 2],
+  ]);
+  expect(await ground.all("failing", "dead_letters")).toHaveLength(3);
+});
