@@ -110,6 +110,8 @@ export interface MongodSpec {
   log: string;
   cacheGb: number;
   forTests: boolean;
+  /** Default: `rs0`. */
+  setName?: string;
   /** Additional arguments. */
   extra?: readonly string[];
 }
@@ -130,7 +132,7 @@ const FOR_TESTS = [
   "diagnosticDataCollectionEnabled=false",
 ];
 
-/** A member of the replica set `rs0` on loopback. */
+/** A member of a replica set on loopback. */
 export function spawnMongod({
   binary,
   dbPath,
@@ -138,11 +140,12 @@ export function spawnMongod({
   log,
   cacheGb,
   forTests,
+  setName = "rs0",
   extra = [],
 }: MongodSpec): ChildProcess {
   const args = [
     "--replSet",
-    "rs0",
+    setName,
     "--bind_ip",
     "127.0.0.1",
     "--port",

@@ -5,7 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient } from "mongodb";
 import { type MongodSpec, spawnMongod } from "../../../scripts/lib/mongod.ts";
 import { findMongod } from "../../../scripts/lib/mongod-binary.ts";
-import { freePort } from "../../../scripts/lib/ports.ts";
+import { claimPort } from "../../../scripts/lib/ports.ts";
 import { isAlive, pidOf, stopProcess } from "../../../scripts/lib/processes.ts";
 import { waitFor } from "../../world/waits.ts";
 import { signal } from "./signals.ts";
@@ -15,7 +15,11 @@ export interface MongoSetOptions {
   dataDir: string;
   /** Where downloaded programs are kept. */
   binDir: string;
+  /** Default: `rs0`. */
+  name?: string;
   members?: number;
+  /** Default: true. */
+  forTests?: boolean;
   /** Further arguments of each mongod. */
   extra?: readonly string[];
 }
@@ -85,7 +89,9 @@ export class MongoMember {
 
 export class MongoSet {
   readonly members: readonly MongoMember[];
-  private constructor(members: readonly MongoMember[]) {
+  readonly #name: string;
+  private constructor(name: string, members: readonly MongoMember[]) {
+    this.#name = name;
     this.members = members;
   }
 
@@ -93,13 +99,16 @@ export class MongoSet {
   static async start({
     dataDir,
     binDir,
+    name = "rs0",
     members: count = 3,
+    forTests = true,
     extra = [],
   }: MongoSetOptions): Promise<MongoSet> {
     const binary = await findMongod(binDir);
     const taken: number[] = [];
-    for (let at = 0; at < count; at++) taken.push(await freePort(27_300, taken));
+    for (let at = 0; at < count; at++) taken.push(await claimPort(27_300, taken));
     const set = new MongoSet(
+      name,
       taken.map((port, at) => {
         const dbPath = join(dataDir, `mongo-${at}`);
         mkdirSync(dbPath, { recursive: true });
@@ -110,7 +119,8 @@ export class MongoSet {
           port,
           log,
           cacheGb: 0.25,
-          forTests: true,
+          forTests,
+          setName: name,
           extra,
         });
       }),
@@ -127,7 +137,11 @@ export class MongoSet {
   }
 
   get url(): string {
-    return `mongodb://${this.members.map(({ host }) => host).join(",")}/?replicaSet=rs0`;
+    return `mongodb://${this.members.map(({ host }) => host).join(",")}/?replicaSet=${this.#name}`;
+  }
+  /** How a router names it. */
+  get seeds(): string {
+    return `${this.#name}/${this.members.map(({ host }) => host).join(",")}`;
   }
 
   primary(deadlineMs = READY_MS): Promise<MongoMember> {
@@ -171,7 +185,7 @@ export class MongoSet {
 
   async #initiate(): Promise<void> {
     const members = this.members.map(({ host }, _id) => ({ _id, host }));
-    const config = { _id: "rs0", members, settings: SETTINGS };
+    const config = { _id: this.#name, members, settings: SETTINGS };
     const deadline = performance.now() + READY_MS;
     const [first] = this.members;
     for (;;) {
