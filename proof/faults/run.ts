@@ -10,8 +10,8 @@
  *   npm run faults -- --no-report   leaves results.json and docs/faults.md as they are
  *   npm run faults -- --page        runs nothing, and writes docs/faults.md from results.json
  *
- * A run of all scenarios drops the results of other commits. A run of some is kept only at the commit of the kept results,
- * so it can complete an interrupted run. With --short or --alone, nothing is kept.
+ * A run of all scenarios drops the results of other commits. A run of some replaces only their rows, each of which
+ * names its commit. With --short or --alone, nothing is kept.
  */
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";

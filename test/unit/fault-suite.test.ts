@@ -145,8 +145,11 @@ describe("the kept results", () => {
     expect(asPage(report)).toContain("1 of 1 were caught at commit two");
   });
 
-  it("a partial run counts only at the commit of the table", () => {
-    expect(keptAt("two", false)).toEqual(old);
+  it("a partial run replaces only its rows, which name their commit", () => {
+    expect(keptAt("two", false).mutants.map(({ commit }) => commit)).toEqual([
+      "two",
+      "one",
+    ]);
     expect(keptAt("one", false).mutants.map(({ how }) => how)).toEqual(["new", "old"]);
   });
 

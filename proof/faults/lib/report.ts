@@ -67,15 +67,15 @@ export function keepReport(measured: Measured, run: Run): void {
   writePage();
 }
 
-/** Each table is of one commit: a whole run drops the results of others, and a partial one counts only at the table's commit. Pure. */
+/** A whole run drops the results of other commits, and a partial one replaces only what it has measured. Pure. */
 export function withRun(old: FaultReport, measured: Measured, run: Run): FaultReport {
   function merged<T>(
     kept: Dated<T>[],
     added: readonly T[] | undefined,
     keyOf: (one: T) => string | number,
   ): Dated<T>[] {
-    const current = kept.filter(({ commit }) => commit === run.commit);
-    if (!added || (!run.isWhole && current.length === 0)) return [...kept];
+    if (!added) return [...kept];
+    const current = kept.filter(({ commit }) => !run.isWhole || commit === run.commit);
     const dated = added.map((one) => ({ ...one, commit: run.commit }));
     return [...new Map([...current, ...dated].map((one) => [keyOf(one), one])).values()];
   }
@@ -134,13 +134,14 @@ function scenarios(results: readonly Dated<Result>[]): string[] {
     `${passed} of ${results.length} passed ${commitOf(results)}, with ${total("accepted")} accepted writes and ${total("events")} events: ` +
       `${total("lost")} lost, ${total("doubled")} doubled, ${total("phantom")} effects without an event, ${total("pending")} left pending.`,
     table(
-      ["Row", "Scenario", "Fault", "Healed after", "Result"],
-      results.map(({ row, name, fault, healedMs, passed, error }) => [
+      ["Row", "Scenario", "Fault", "Healed after", "Result", "Commit"],
+      results.map(({ row, name, fault, healedMs, passed, error, commit }) => [
         String(row),
         name,
         fault,
         seconds(healedMs),
         passed ? "passed" : `**FAILED**: ${error ?? ""}`,
+        commit ?? "unknown",
       ]),
     ),
   ];
