@@ -14,9 +14,12 @@ import { metricsOf } from "./metrics/of-broker.ts";
 import { samplePool } from "./metrics/pool.ts";
 import { borrowed, createMongoClient } from "./mongo/client.ts";
 import { withCollectionPrefix } from "./mongo/own-collection.ts";
+import { refuseSharded } from "./mongo/refuse-sharded.ts";
+import { isSharded } from "./mongo/sharding.ts";
 import { withTimedReads } from "./mongo/timed-reads.ts";
 import type { BackboneOptions, Settings } from "./options.ts";
 import { BlindCommits } from "./outbox/blind-commits.ts";
+import { createHintSender } from "./outbox/commit-hints.ts";
 import { GroupCommit } from "./outbox/group-commit.ts";
 import type { BackgroundStore, GroupOptions } from "./outbox/store.ts";
 import {
@@ -61,6 +64,8 @@ export interface Backbone extends BackboneExtras {
   services(): readonly Subscriber[];
   /** The service's database, which only it may read. All reads have a deadline. */
   database(service: string): Db;
+  /** @param collections default: all of its database @throws SetupError */
+  refuseSharded(service: string, collections?: readonly string[]): Promise<void>;
   /** Options for a transaction of the service, with the current time and its cause. */
   transactionOptions(service: string, cause: EventMeta): TransactionOptions;
   /** Registers the service's job runner, which is woken when jobs are due. */
@@ -125,6 +130,7 @@ export function createBackbone(
     blindCommits.set(service, known);
     return known;
   };
+  const sendHint = createHintSender(broker);
   const wakers = new Map<string, WakerOf[]>();
   const transactionOptions = (service: string, cause: EventMeta): TransactionOptions => ({
     client,
@@ -134,7 +140,11 @@ export function createBackbone(
     now: clock(),
     cause,
     blindCommits: blindCommitsOf(service),
-    onCommitted: (row) => activity.committed(database(service).databaseName, row),
+    onCommitted: (row) => {
+      const { databaseName } = database(service);
+      activity.committed(databaseName, row);
+      if (isSharded(client)) sendHint(databaseName, row._id);
+    },
     wakerOf: (lane) => {
       const runners = wakers.get(service) ?? [];
       const wakes = runners.flatMap((wakerOf) => wakerOf(lane) ?? []);
@@ -165,6 +175,7 @@ export function createBackbone(
     slots,
     activity,
     database,
+    refuseSharded: (service, names) => refuseSharded(client, database(service), names),
     transactionOptions,
     addWaker: (service, wakerOf) =>
       void wakers.set(service, [...(wakers.get(service) ?? []), wakerOf]),

@@ -2,6 +2,8 @@
 
 /** Topic exchange for all events. The routing key is the event type. */
 export const EVENTS_EXCHANGE = "app.events";
+/** Whether a binding pattern stands for more than one event type. */
+export const isWildcard = (pattern: string): boolean => /[*#]/.test(pattern);
 export const queueOf = (service: string): string => `${service}.q`;
 export const deadLetterQueueOf = (service: string): string => `${service}.dlq`;
 /** Delays of the second to fifth retry, in seconds. The first retry is immediate. */

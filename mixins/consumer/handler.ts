@@ -1,5 +1,6 @@
 /** Event handlers. Each has its own file: `handlers/on-<event>.ts`. */
 import type { IncomingEvent } from "../amqp/envelope.ts";
+import { isWildcard } from "../amqp/names.ts";
 import type { EventName, PayloadOf } from "../contracts/contract.ts";
 import type { Tools } from "../contracts/tools.ts";
 import type { Tx } from "../outbox/transaction.ts";
@@ -147,8 +148,6 @@ export function matches(pattern: string, key: string): boolean {
   };
   return walk(pattern.split("."), key.split("."));
 }
-
-export const isWildcard = (pattern: string): boolean => /[*#]/.test(pattern);
 
 export const matchesAny = (
   patterns: readonly string[] | undefined,

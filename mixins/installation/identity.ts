@@ -5,6 +5,7 @@
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
+import { readMembers } from "../mongo/sharding.ts";
 
 const IDENTITY = "installation_identity";
 
@@ -12,15 +13,14 @@ export interface Identity {
   /** The relay's database. */
   _id: string;
   name: string;
-  /** The members of the replica set at the last start. */
+  /** The members of the replica set, or of all shards, at the last start. */
   hosts: string[];
 }
 
 /** Writes nothing. @param db the relay's */
 export async function readIdentity(db: Db): Promise<Identity> {
   const _id = db.databaseName;
-  const { setName, hosts = [] }: { setName?: string; hosts?: string[] } =
-    await db.command({ hello: 1 });
+  const { setName, hosts } = await readMembers(db);
   const stored = await ownCollection<Identity>(db, IDENTITY).findOne({
     _id,
     hosts: { $in: hosts },

@@ -1,6 +1,7 @@
 /** What the releases of the services bind and handle, and what follows from that. */
+
+import { isWildcard } from "../amqp/names.ts";
 import type { Subscriber } from "../amqp/topology.ts";
-import { isWildcard } from "../consumer/handler.ts";
 import { groupBy } from "../values/tables.ts";
 
 export const RELEASES = "service_releases";

@@ -19,6 +19,7 @@ import { BookkeepingError, concernsAll, isDuplicateKey } from "../errors/failure
 import { isTransient } from "./commit.ts";
 import { Operation } from "./operation.ts";
 import { sendWrites, type Write, type WritesOf } from "./send-writes.ts";
+import { noteNamespaces } from "./sharding.ts";
 import { isCopyable, snapshot } from "./snapshot.ts";
 import { StrayWork, settlePromises } from "./stray-work.ts";
 
@@ -183,6 +184,7 @@ export class TransactionAttempt {
       return refused;
     }
     this.#isBlind = false;
+    if (namespaces !== "all") noteNamespaces(this.#client, this.#session, namespaces);
     if (namespaces === "all" || namespaces.some((name) => this.#collected.has(name)))
       this.#flush();
     return this.#enqueue(command);

@@ -47,7 +47,15 @@ export async function endOrphans(client: MongoClient): Promise<number> {
   try {
     const admin = client.db("admin");
     const pipeline = [
-      { $currentOp: { allUsers: false, idleConnections: true, idleSessions: true } },
+      // A router must list its own connections: those of the shards outlive a client.
+      {
+        $currentOp: {
+          allUsers: false,
+          localOps: true,
+          idleConnections: true,
+          idleSessions: true,
+        },
+      },
     ];
     // This command does not support majority reads.
     const options = { maxTimeMS: 2_000, readConcern: { level: "local" as const } };

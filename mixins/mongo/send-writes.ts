@@ -14,6 +14,7 @@ import {
 } from "mongodb";
 import { isDuplicateKey } from "../errors/failure.ts";
 import { inPieces } from "../time/turns.ts";
+import { noteNamespaces } from "./sharding.ts";
 
 export type Write =
   | { name: "insertOne"; document: Document }
@@ -43,6 +44,11 @@ export async function sendWrites(
   session: ClientSession,
   all: readonly WritesOf[],
 ): Promise<void> {
+  noteNamespaces(
+    client,
+    session,
+    all.map(({ collection }) => collection.namespace),
+  );
   if (needsSeveralCommands(all) && (hasBulkWrite.get(client) ?? (await ask(client))))
     return together(client, session, all);
   for (const some of all) await toCollection(session, some);

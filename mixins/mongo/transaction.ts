@@ -14,6 +14,7 @@ import { TRANSACTION } from "./client.ts";
 import { commit, isTransient } from "./commit.ts";
 import { endOrphans } from "./orphans.ts";
 import type { WritesOf } from "./send-writes.ts";
+import { createMissingCollections } from "./sharding.ts";
 
 const DEADLINE_MS = 5_000;
 /** Competing transactions of live processes have committed by then. Milliseconds. */
@@ -45,11 +46,10 @@ export async function withTransaction<R>(
   const since = performance.now();
   let seen: Timestamp | undefined;
   let mayDefer = true;
+  let mayCreate = true;
   for (let tries = 1; ; tries++) {
     signal?.throwIfAborted();
-    const session = client.startSession();
-    // The snapshot must include what the last attempt has conflicted with.
-    if (seen) session.advanceOperationTime(seen);
+    const session = startSession(client, seen);
     const attempt = new TransactionAttempt(client, session, mayDefer);
     try {
       const run = () =>
@@ -58,6 +58,10 @@ export async function withTransaction<R>(
     } catch (error) {
       if (error instanceof DeferralFailed && mayDefer) {
         mayDefer = false;
+        continue;
+      }
+      if (mayCreate && (await createMissingCollections(client, session, error))) {
+        mayCreate = false;
         continue;
       }
       const spent = performance.now() - since;
@@ -73,6 +77,13 @@ const explain = (error: unknown, attempt: TransactionAttempt): unknown =>
   isWriteConflict(error) && attempt.hasCalleeCommit
     ? Object.assign(new SelfConflictError(), { cause: error })
     : error;
+
+/** @param seen the snapshot must include what the last attempt has conflicted with */
+function startSession(client: MongoClient, seen: Timestamp | undefined): ClientSession {
+  const session = client.startSession();
+  if (seen) session.advanceOperationTime(seen);
+  return session;
+}
 
 async function prepareRetry(
   client: MongoClient,

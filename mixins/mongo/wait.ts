@@ -7,6 +7,7 @@ import {
 } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
 import { MONGO_TLS, tlsFault } from "../servers/tls-fault.ts";
+import { isRouter, noteSharded } from "./sharding.ts";
 
 const RETRY_MS = 2_000;
 /** Authentication failed, not authorised: waiting does not help. */
@@ -17,7 +18,7 @@ export const isRefusedLogin = (error: unknown): error is MongoServerError =>
 
 /**
  * Connects, and waits until a primary answers. Throws immediately after a refused login, for an invalid certificate and
- * for a server that is no replica set, and when the signal ends the wait.
+ * for a standalone server, and when the signal ends the wait.
  */
 export async function waitForMongo(
   client: MongoClient,
@@ -27,7 +28,7 @@ export async function waitForMongo(
   // With `replicaSet` in the URL, the driver forgets such a server and only reports that it found no primary.
   let foreign: Error | undefined;
   const look = ({ reply }: ServerHeartbeatSucceededEvent): void => {
-    foreign = refusalOf(reply) ?? foreign;
+    foreign = refusalOf(reply, client) ?? foreign;
   };
   client.on("serverHeartbeatSucceeded", look);
   try {
@@ -48,7 +49,10 @@ async function untilPrimary(
       await client.connect();
       const hello = await client.db("admin").command({ hello: 1 });
       if (hello.setName) return;
-      throw refusalOf(hello) ?? new Error("its replica set waits for rs.initiate()");
+      if (isRouter(hello)) return noteSharded(client);
+      throw (
+        refusalOf(hello, client) ?? new Error("its replica set waits for rs.initiate()")
+      );
     } catch (error) {
       signal?.throwIfAborted();
       const final = foreign() ?? finalErrorOf(error);
@@ -62,8 +66,12 @@ async function untilPrimary(
 }
 
 /** `isreplicaset`: the server waits for rs.initiate(). */
-const refusalOf = ({ setName, isreplicaset, msg }: Document): Error | undefined =>
-  setName || isreplicaset ? undefined : new MongoNotReplicaSetError(msg === "isdbgrid");
+function refusalOf(hello: Document, { options }: MongoClient): Error | undefined {
+  const isUsable = isRouter(hello)
+    ? !options.replicaSet
+    : hello.setName || hello.isreplicaset;
+  return isUsable ? undefined : new MongoNotReplicaSetError(isRouter(hello));
+}
 
 /** The error to throw if waiting can't help. */
 function finalErrorOf(error: unknown): Error | undefined {
@@ -79,7 +87,7 @@ class MongoNotReplicaSetError extends Error {
   constructor(isMongos: boolean) {
     super(
       isMongos
-        ? "MongoDB at MONGO_URL is the router of a sharded cluster (mongos), which is not supported. Remedy: use a replica set."
+        ? "MongoDB at MONGO_URL is the router of a sharded cluster (mongos), but the URL names a replica set. Remedy: remove replicaSet from it."
         : "MongoDB at MONGO_URL is a standalone server, but transactions and change streams require a replica set. " +
             "Remedy: start it with --replSet rs0 and run rs.initiate() once.",
     );

@@ -6,6 +6,7 @@ import { AbstractCursor, type Db, type Document, type MongoClient } from "mongod
 import { SetupError } from "../errors/setup-error.ts";
 import { type Ambient, findAmbient } from "../mongo/ambient.ts";
 import { guard, METHODS } from "../mongo/guarded-collection.ts";
+import { readMembers } from "../mongo/sharding.ts";
 import { partOf } from "../values/part-of.ts";
 import { exportValue, importValue } from "./bson.ts";
 import type { Connection, ModelCollection, Mongoose } from "./types.ts";
@@ -66,17 +67,24 @@ function checkConnection({ client, attempt }: Ambient, connection: Connection): 
   const theirs = connection.getClient();
   if (verified.get(theirs) !== client) {
     attempt.assertOpen();
-    void attempt.run([], () => verify(theirs, client));
+    void attempt.run([], () => verify(theirs, client, db.databaseName));
   }
   return db;
 }
 
-async function verify(theirs: MongoClient, ours: MongoClient): Promise<void> {
+async function verify(
+  theirs: MongoClient,
+  ours: MongoClient,
+  database: string,
+): Promise<void> {
   if (verified.get(theirs) === ours) return;
-  const hello = (client: MongoClient) => client.db("admin").command({ hello: 1 });
   // Ours first, so that an outage is recognised as one.
-  const [own, other] = [await hello(ours), await hello(theirs)];
-  const isSame = own.setName === other.setName && other.hosts.includes(own.me);
+  const [own, other] = [
+    await readMembers(ours.db(database)),
+    await readMembers(theirs.db(database)),
+  ];
+  const isSame =
+    own.setName === other.setName && other.hosts.some((host) => own.hosts.includes(host));
   if (!isSame || theirs.options.autoEncryption)
     throw new SetupError(
       `A model can't join the transaction, because its connection ${isSame ? "encrypts fields" : "leads to another MongoDB than that of backbone()"}`,

@@ -92,12 +92,16 @@ export class Pipeline<T> {
     this.#watermark.done(this.#watermark.add(token));
   }
 
+  isInProgress(id: string): boolean {
+    return this.#onTheWay.has(id);
+  }
+
   /** The sweep can ignore the row: it is in progress, or was marked since the sweep read it. */
   isKnown(id: string): boolean {
     return this.#onTheWay.has(id) || this.#markedMeanwhile.has(id);
   }
 
-  /** The sweep has found a row. */
+  /** The sweep has found a row, or a hint has named it. */
   swept(id: string): readonly Command[] {
     if (this.isKnown(id)) return NOTHING;
     this.#onTheWay.set(id, []);

@@ -6,6 +6,7 @@ import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
 import { messageOfError } from "../errors/failure.ts";
 import { readDatabases } from "../installation/databases.ts";
+import type { Hint } from "../outbox/commit-hints.ts";
 import { Pause } from "../time/pause.ts";
 import { newId } from "../values/ids.ts";
 import { Lease } from "./lease.ts";
@@ -69,6 +70,10 @@ export class Relay {
   sweepNow(): boolean {
     this.#tenure?.sweepNow();
     return this.#tenure !== undefined;
+  }
+
+  hint(hint: Hint): void {
+    this.#tenure?.hints?.add(hint);
   }
 
   async status(): Promise<RelayStatus> {

@@ -19,6 +19,7 @@ interface PlaceDoc {
 
 type Id = Pick<OutboxRow, "_id" | "arrived">;
 
+/** A shard may be behind a router's time, but the next command carries that time to it, so later rows arrive after it. */
 export async function clusterTime(client: MongoClient): Promise<bigint> {
   const { operationTime } = await client.db("admin").command({ ping: 1 });
   return (operationTime as Timestamp).toBigInt();

@@ -7,6 +7,7 @@ import { ConfirmedPublisher, type Outcome } from "../amqp/publisher.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
 import { messageOfError } from "../errors/failure.ts";
+import { isSharded } from "../mongo/sharding.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import { crashPoint } from "../process/crash-point.ts";
 import { Seldom } from "../process/repeats.ts";
@@ -17,6 +18,7 @@ import { BacklogMonitor } from "./backlog-monitor.ts";
 import { listExpected } from "./delivery-check.ts";
 import { EXPIRY_MS, Expiry } from "./expiry.ts";
 import { Fences, STALLED_MS } from "./fences.ts";
+import { HintPath } from "./hint-path.ts";
 import type { Lease } from "./lease.ts";
 import { type Insert, isFromBackup, LivePath } from "./live-path.ts";
 import { Marker } from "./marker.ts";
@@ -26,6 +28,7 @@ import { Recovery } from "./recovery.ts";
 import { isRefusedTooLong, Refusals } from "./refusals.ts";
 import { SweepRun } from "./sweep-run.ts";
 import { UnheardTypes } from "./unheard.ts";
+import { reportSharded } from "./unsharded.ts";
 import { Horizon, Progress } from "./verified.ts";
 
 export interface TenureOptions {
@@ -69,6 +72,8 @@ const WAITING_MS = 5_000;
 const REFUSED_MS = 500;
 /** Interval for declaring the topology again. RabbitMQ tells nobody that a binding, or a queue without a consumer, was deleted. */
 const DECLARE_MS = 60_000;
+/** Interval for checking that nobody has sharded our collections. */
+const SHARDED_MS = 60_000;
 /** Maximum wait for confirms and marks at the end of a tenure. Shorter than the lease. */
 const FINISH_MS = 3_000;
 
@@ -76,6 +81,8 @@ const REFUSED_TOO_LONG =
   "A queue has refused it for so long that consumers which have handled it may not recognise another copy.";
 
 export class Tenure {
+  /** Only on a sharded cluster. */
+  readonly hints: HintPath | undefined;
   readonly #options: TenureOptions;
   readonly #publisher: ConfirmedPublisher;
   readonly #marker: Marker;
@@ -150,6 +157,15 @@ export class Tenure {
       onInsert: (change) => this.#onInsert(change),
       onLost: () => this.#onLost(),
     });
+    if (isSharded(client))
+      this.hints = new HintPath({
+        backbone,
+        databases,
+        room: (database) =>
+          this.#room().then(() => mayGoOn() && !this.#isHeldBack(database)),
+        publish: (database, row) =>
+          this.#carryOut(this.#pipeline.swept(row._id), database, row),
+      });
     this.#progress = new Progress(
       new Horizon(),
       () => performance.now(),
@@ -179,7 +195,7 @@ export class Tenure {
 
   /** Runs until `end` is called or the lease is lost. */
   async run(): Promise<void> {
-    const { backbone, lease } = this.#options;
+    const { backbone, databases, lease, logger } = this.#options;
     this.#publisher.start();
     const timers = [
       setInterval(() => void this.#renew(), lease.ms / 3),
@@ -191,6 +207,10 @@ export class Tenure {
       setInterval(() => void this.#expiry.run(), EXPIRY_MS),
       setInterval(() => void this.#recovery.run(), backbone.settings.relay.sweepMs),
       setInterval(() => void backbone.connection.repair(), DECLARE_MS),
+      setInterval(
+        () => void reportSharded(backbone.client, databases, logger),
+        SHARDED_MS,
+      ),
     ];
     if (this.#options.token === undefined) this.#pipeline.beginAnew();
     try {
@@ -290,6 +310,9 @@ export class Tenure {
   #onRow(token: ResumeToken, database: string, row: OutboxRow): void {
     this.#backlog.noticed(database);
     if (this.#isHeldBack(database)) return this.#pipeline.leaveToSweep();
+    const wasHinted = this.hints?.claim(row._id) === false;
+    if (wasHinted && !this.#pipeline.isInProgress(row._id))
+      return this.#pipeline.passed(token);
     this.#carryOut(this.#pipeline.read(token, row._id), database, row);
   }
 

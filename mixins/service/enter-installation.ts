@@ -10,6 +10,7 @@ import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.
 import { ownCollection } from "../mongo/own-collection.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
+import { UNSHARDED } from "../relay/unsharded.ts";
 import { nameOf } from "../schema/checked-action.ts";
 import { partOf } from "../values/part-of.ts";
 import { checkCollectionNames } from "./indexes.ts";
@@ -27,9 +28,13 @@ const FOREIGN = {
  * @throws SetupError
  */
 export async function checkCollections(service: Service): Promise<void> {
-  const db = backboneOf(service).database(nameOf(service));
+  const { database, refuseSharded } = backboneOf(service);
+  const db = database(nameOf(service));
   await checkCollectionNames(db);
-  if (partOf(service, "jobs") instanceof JobRunner) await checkJobsName(db);
+  await refuseSharded(nameOf(service), UNSHARDED.service);
+  if (!(partOf(service, "jobs") instanceof JobRunner)) return;
+  await checkJobsName(db);
+  await refuseSharded(nameOf(service), UNSHARDED.jobs);
 }
 
 /** @throws SetupError */
@@ -39,6 +44,7 @@ export async function enterInstallation(backbone: Backbone): Promise<void> {
   const hasLease = async (): Promise<boolean> =>
     (await ownCollection<LeaseDoc>(db, "leases").findOne({ _id: LEASE_ID })) !== null;
   await refuseForeignCollections(db, FOREIGN, hasLease);
+  await backbone.refuseSharded("relay", UNSHARDED.relay);
   if (!backbone.settings.hasAmqp) return;
   const identity = await readIdentity(db);
   await saveIdentity(db, identity);

@@ -1,10 +1,11 @@
 /** `relayMixin()`: the relay as a service, with its state for operators. */
-import type { Service, ServiceSchema } from "moleculer";
+import type { Context, Service, ServiceSchema } from "moleculer";
 import Type from "typebox";
 import { allQueues } from "../cluster/queues.ts";
 import { readDatabases } from "../installation/databases.ts";
 import { retireService } from "../installation/record.ts";
 import type { Metrics } from "../metrics/metrics.ts";
+import { HINT_EVENT, HINT_GROUP, type Hint } from "../outbox/commit-hints.ts";
 import { mixinOf } from "../process/moleculer.ts";
 import { Relay, type RelayStatus } from "../relay/relay.ts";
 import { checkedAction } from "../schema/checked-action.ts";
@@ -71,6 +72,16 @@ export const relayMixin = (): Partial<ServiceSchema> =>
         visibility: "public",
         handler(this: RelayService) {
           return { started: this.relay.sweepNow() };
+        },
+      },
+    },
+    events: {
+      [HINT_EVENT]: {
+        group: HINT_GROUP,
+        context: true,
+        tracing: false,
+        handler(this: RelayService, ctx: Context<Hint>) {
+          this.relay.hint(ctx.params);
         },
       },
     },

@@ -28,6 +28,7 @@ import { nodes } from "./nodes.ts";
 import { orders } from "./orders.ts";
 import { burst, commands, idle, memory, reads, ticket } from "./product/benches.ts";
 import { codeOf } from "./product/checkout.ts";
+import { shards } from "./shards.ts";
 import { streams } from "./streams.ts";
 import { tracing } from "./tracing.ts";
 
@@ -35,6 +36,7 @@ const LIBRARY: readonly Bench[] = [
   { ...b1, id: "relay" },
   { ...b2, id: "latency" },
   orders,
+  shards,
 ];
 /** They share installations that run until the end, so nothing follows them. */
 const PRODUCT: readonly Bench[] = [reads, ticket, commands, burst, memory, idle];

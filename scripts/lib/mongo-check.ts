@@ -15,7 +15,7 @@ export type Verdict =
   | { ok: false; reason: string; remedy: string };
 
 /**
- * Requires a replica set (for transactions and change streams) of MongoDB 6.0 or later; production requires 7.0.32 or
+ * Requires a replica set or a sharded cluster (for transactions and change streams) of MongoDB 6.0 or later; production requires 7.0.32 or
  * 8.0.21.
  */
 export function mongoVerdict({ version, setName, isMongos }: MongoFacts): Verdict {
@@ -26,14 +26,7 @@ export function mongoVerdict({ version, setName, isMongos }: MongoFacts): Verdic
       reason: `MongoDB ${version} is too old`,
       remedy: "use MongoDB 7.0.32, 8.0.21 or later",
     };
-  if (isMongos)
-    return {
-      ok: false,
-      reason:
-        "MongoDB is the router of a sharded cluster (mongos), which is not supported",
-      remedy: "put a replica set into MONGO_URL",
-    };
-  if (!setName) {
+  if (!setName && !isMongos) {
     return {
       ok: false,
       reason: "MongoDB is a standalone server, without transactions and change streams",
@@ -63,7 +56,7 @@ export async function checkMongo(url: string, name = "MONGO_URL"): Promise<Mongo
     const client = new MongoClient(url, {
       serverSelectionTimeoutMS: 2_000,
       connectTimeoutMS: 2_000,
-      directConnection: !url.includes("replicaSet=") && !url.startsWith("mongodb+srv"),
+      directConnection: !/replicaSet=|,/.test(url) && !url.startsWith("mongodb+srv"),
     });
     try {
       const facts = await ask(client);
@@ -120,6 +113,11 @@ async function refuseStandalone(url: string, name: string): Promise<void> {
     const facts = await ask(client);
     const verdict = mongoVerdict(facts);
     if (!verdict.ok) throw new StartError(`${verdict.reason} (${name})`, verdict.remedy);
+    if (facts.isMongos && direct !== url)
+      throw new StartError(
+        `MongoDB is the router of a sharded cluster, but ${name} names a replica set`,
+        `remove replicaSet from ${name}`,
+      );
   } catch (error) {
     if (error instanceof StartError) throw error;
     // The server is unreachable, not standalone.

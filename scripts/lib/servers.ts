@@ -105,7 +105,7 @@ async function mongoOf({
     return { url: server.url, server };
   }
   const { version, setName } = await checkMongo(mongoUrl);
-  say(`MongoDB: ${version}, set ${setName}, from MONGO_URL`);
+  say(`MongoDB: ${version}, ${setName ? `set ${setName}` : "sharded"}, from MONGO_URL`);
   return { url: mongoUrl };
 }
 

@@ -6,8 +6,8 @@ import { compileCacheOf } from "../../../scripts/lib/nodes.ts";
 import { randomPort } from "../../../scripts/lib/ports.ts";
 import { READY_MS } from "../../world/node-process.ts";
 import { ROOT } from "../../world/root.ts";
+import { signal } from "../../world/signals.ts";
 import { HOW_MUCH, type MemoryAnswer } from "../probe/live-memory.ts";
-import { signal } from "./signals.ts";
 
 export interface NodeOptions {
   services: readonly string[];

@@ -14,9 +14,9 @@ import {
   spawnRabbit,
   writeRabbitFiles,
 } from "../../../scripts/lib/rabbitmq-node.ts";
+import { signal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { OwnServers } from "./scenario.ts";
-import { signal } from "./signals.ts";
 
 export interface RabbitClusterOptions {
   dataDir: string;

@@ -12,8 +12,8 @@ import {
 } from "../../../scripts/lib/rabbitmq-node.ts";
 import { ROOT } from "../../world/root.ts";
 import { useServers } from "../../world/servers.ts";
+import { signal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
-import { signal } from "./signals.ts";
 
 /** A server that can be killed, hung and started again with the same port and data. */
 export interface Breakable {

@@ -1,6 +1,7 @@
 /** Three mongods, and the primary hangs: nobody gets an error at first, everybody waits. */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { MongoSet } from "../../world/mongo-set.ts";
 import { ALL } from "../lib/lab.ts";
 import {
   effectTimes,
@@ -10,7 +11,6 @@ import {
   retryAfterOn503,
   statusText,
 } from "../lib/measure.ts";
-import { MongoSet } from "../lib/mongo-set.ts";
 import { scenario } from "../lib/scenario.ts";
 import { BIN_DIR } from "../lib/servers.ts";
 

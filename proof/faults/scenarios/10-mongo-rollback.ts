@@ -2,10 +2,10 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { INBOX, OUTBOX } from "#backbone/operations";
+import { type MongoMember, MongoSet } from "../../world/mongo-set.ts";
 import { waitFor } from "../../world/waits.ts";
 import { ALL, type Lab } from "../lib/lab.ts";
 import { healedAfter, noDeadLetters, onlyStatuses, statusText } from "../lib/measure.ts";
-import { type MongoMember, MongoSet } from "../lib/mongo-set.ts";
 import { scenario } from "../lib/scenario.ts";
 import { BIN_DIR } from "../lib/servers.ts";
 

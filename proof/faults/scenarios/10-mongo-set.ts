@@ -1,6 +1,7 @@
 /** Three mongods: the primary steps down, then it is killed, both under load. */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { MongoSet } from "../../world/mongo-set.ts";
 import { ALL, type Lab } from "../lib/lab.ts";
 import {
   effectTimes,
@@ -10,7 +11,6 @@ import {
   retryAfterOn503,
   statusText,
 } from "../lib/measure.ts";
-import { MongoSet } from "../lib/mongo-set.ts";
 import { scenario } from "../lib/scenario.ts";
 import { BIN_DIR } from "../lib/servers.ts";
 

@@ -2,12 +2,12 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ROOT } from "../../world/root.ts";
+import { signal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
 import { ALL, type Lab } from "../lib/lab.ts";
 import { allPublished } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
-import { signal } from "../lib/signals.ts";
 
 const HOUR_MS = 3_600_000;
 const LEASE_MS = 1_000;

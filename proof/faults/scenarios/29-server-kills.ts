@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { npmStart, type Started } from "../../world/npm-start.ts";
 import { Rest } from "../../world/product.ts";
+import { signal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
 import { settle } from "../lib/house.ts";
 import { ADMIN_PASSWORD, type Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
-import { signal } from "../lib/signals.ts";
 
 const KILLS = 12;
 const WITHIN_MS = 30_000;

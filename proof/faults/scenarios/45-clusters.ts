@@ -5,6 +5,7 @@
 import { join } from "node:path";
 import { inspect } from "node:util";
 import { newId } from "#backbone/basics";
+import { MongoSet } from "../../world/mongo-set.ts";
 import { paidAt } from "../../world/paying.ts";
 import { type Answer, allServices, Rest } from "../../world/product.ts";
 import { TcpProxy } from "../../world/proxy.ts";
@@ -14,7 +15,6 @@ import type { FaultNode } from "../lib/fault-node.ts";
 import { settle } from "../lib/house.ts";
 import { isSettled } from "../lib/inhabitant.ts";
 import type { Lab } from "../lib/lab.ts";
-import { MongoSet } from "../lib/mongo-set.ts";
 import { RabbitCluster } from "../lib/rabbit-cluster.ts";
 import { scenario } from "../lib/scenario.ts";
 import { BIN_DIR } from "../lib/servers.ts";

@@ -32,7 +32,7 @@ export class HistoryWindow {
       window.#timer = setInterval(() => void window.#raise().catch(() => {}), STEP_MS);
     else
       say(
-        `MongoDB's user may not set ${PARAMETER}, so the backup must finish within ${window.#before} s`,
+        `MongoDB's user may not set ${PARAMETER} (nor can a mongos), so the backup must finish within ${window.#before} s`,
       );
     return window;
   }

@@ -84,7 +84,7 @@ function told(error: unknown, to: string, { limit }: HistoryWindow): unknown {
   if (error instanceof MongoServerError && error.code === SNAPSHOT_TOO_OLD)
     return new StartError(
       `MongoDB no longer has the snapshot for this backup (it keeps ${limit ?? "too few"} s)`,
-      "give the user the role hostManager, or increase minSnapshotHistoryWindowInSeconds",
+      "give the user the role hostManager, or increase minSnapshotHistoryWindowInSeconds (in a sharded cluster, on every shard)",
     );
   return diskFault(error, to) ?? error;
 }

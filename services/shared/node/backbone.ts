@@ -76,6 +76,9 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
     created({ backbone }: ServiceBroker) {
       backbone.env = env;
       backbone.startChecks.push(() => refuseHalfRestored(backbone.client, env.DB_PREFIX));
+      // The domains keep numbers, claims and payments unique by their ids.
+      for (const { service } of options.registry.contracts)
+        backbone.startChecks.push(() => backbone.refuseSharded(service));
       minutes = new MinuteKeeper(
         metrics,
         backbone.database("ops"),

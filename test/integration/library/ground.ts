@@ -7,8 +7,7 @@ import { newGround } from "../../../proof/world/ground.ts";
 import { testServers } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 
-export async function libraryGround(defer) {
-  const servers = testServers();
+export async function libraryGround(defer, servers = testServers()) {
   const client = new MongoClient(servers.mongoUrl, { readConcernLevel: "majority" });
   defer(() => client.close());
   const { prefix, amqpUrl, release } = await newGround(client, servers);

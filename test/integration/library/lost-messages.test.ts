@@ -1,5 +1,5 @@
 /** Events that RabbitMQ has confirmed, but that a service never gets. */
-import { expect, it } from "@jest/globals";
+import { expect, it, jest } from "@jest/globals";
 import amqp from "amqplib";
 import { consumerMixin, outboxMixin } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
@@ -27,6 +27,7 @@ it("sends each service what a deleted binding or queue has lost, and nothing els
     ],
     { relayOptions: { leaseMs: 1_000, sweepMs: 500 } },
   );
+  const warn = jest.spyOn(shop.getLocalService("relay").logger, "warn");
   const startLater = () => ground.start([consumer("stopped")], { relay: false });
   await (await startLater()).stop();
   await shop.backbone.record.refresh();
@@ -61,6 +62,8 @@ it("sends each service what a deleted binding or queue has lost, and nothing els
     { message: "the check of all receipts", deadlineMs: 90_000 },
   );
 
+  expect(warn.mock.calls.join()).toMatch(/sent unbound 1 events again/);
+  expect(warn.mock.calls.join()).not.toMatch(/sent (intact|failing)/);
   await startLater();
   await ground.settled();
   expect(await Promise.all(["intact", "unbound", "stopped"].map(effects))).toEqual([

@@ -170,7 +170,6 @@ describe("the decisions behind a start", () => {
     ["5.0.30", "rs0", false, "is too old"],
     ["4.4.1", "rs0", false, "is too old"],
     ["8.0.21", undefined, false, "standalone"],
-    ["8.0.21", undefined, true, "sharded cluster"],
   ])("refuses MongoDB %s (set %s)", (version, setName, isMongos, reason) => {
     const verdict = mongoVerdict({ version, setName, isMongos });
     expect(verdict).toMatchObject({ ok: false, reason: expect.stringContaining(reason) });

@@ -3,12 +3,12 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient } from "mongodb";
-import { type MongodSpec, spawnMongod } from "../../../scripts/lib/mongod.ts";
-import { findMongod } from "../../../scripts/lib/mongod-binary.ts";
-import { claimPort } from "../../../scripts/lib/ports.ts";
-import { isAlive, pidOf, stopProcess } from "../../../scripts/lib/processes.ts";
-import { waitFor } from "../../world/waits.ts";
+import { type MongodSpec, spawnMongod } from "../../scripts/lib/mongod.ts";
+import { findMongod } from "../../scripts/lib/mongod-binary.ts";
+import { claimPort } from "../../scripts/lib/ports.ts";
+import { isAlive, pidOf, stopProcess } from "../../scripts/lib/processes.ts";
 import { signal } from "./signals.ts";
+import { waitFor } from "./waits.ts";
 
 export interface MongoSetOptions {
   /** Its members' data and logs. */

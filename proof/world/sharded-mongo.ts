@@ -2,11 +2,11 @@
 import { realpathSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type Document, MongoClient } from "mongodb";
-import { findMongod } from "../../../scripts/lib/mongod-binary.ts";
-import { randomPort } from "../../../scripts/lib/ports.ts";
-import { pidOf, startServer, stopProcess } from "../../../scripts/lib/processes.ts";
+import { BIN_DIR } from "../../scripts/lib/folders.ts";
+import { findMongod } from "../../scripts/lib/mongod-binary.ts";
+import { randomPort } from "../../scripts/lib/ports.ts";
+import { pidOf, startServer, stopProcess } from "../../scripts/lib/processes.ts";
 import { MongoSet } from "./mongo-set.ts";
-import { BIN_DIR } from "./servers.ts";
 
 export interface ShardedMongo {
   readonly url: string;

@@ -1,0 +1,83 @@
+/**
+ * Publishes the rows that a node has named in a hint, ahead of the change stream of a sharded cluster. A hint proves
+ * nothing, so its rows are read from the outbox. Whatever goes wrong here leaves them to the stream.
+ */
+import type { Backbone } from "../backbone.ts";
+import { matchesAny } from "../consumer/handler.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
+import type { Hint } from "../outbox/commit-hints.ts";
+import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
+
+/** Rows read at once; with the largest events this is 25 MB. */
+const PAGE = 100;
+/** With more ids waiting for one outbox, the relay is behind anyway. */
+const MAX_WAITING = 20_000;
+/** At least so many ids are remembered. A row that was forgotten is published twice. */
+const REMEMBERED = 100_000;
+
+export interface HintPathOptions {
+  backbone: Backbone;
+  databases: readonly string[];
+  /** Waits for room. @returns whether a row of this database may be published */
+  room: (database: string) => Promise<boolean>;
+  publish: (database: string, row: OutboxRow) => void;
+}
+
+export class HintPath {
+  readonly #options: HintPathOptions;
+  /** By database, while it is being read. A shard that is down does not hold up the others. */
+  readonly #waiting = new Map<string, string[]>();
+  #recent = new Set<string>();
+  #earlier = new Set<string>();
+
+  constructor(options: HintPathOptions) {
+    this.#options = options;
+  }
+
+  add({ database, ids }: Hint): void {
+    if (!this.#options.databases.includes(database)) return;
+    const waiting = this.#waiting.get(database);
+    if (waiting) waiting.push(...ids.slice(0, MAX_WAITING - waiting.length));
+    else void this.#drain(database, ids.slice(0, MAX_WAITING));
+  }
+
+  /** A row comes by its hint and by the stream, in either order. @returns true for the first, which must publish it */
+  claim(id: string): boolean {
+    if (this.#recent.delete(id) || this.#earlier.delete(id)) return false;
+    if (this.#recent.size >= REMEMBERED)
+      [this.#earlier, this.#recent] = [this.#recent, new Set()];
+    this.#recent.add(id);
+    return true;
+  }
+
+  async #drain(database: string, ids: string[]): Promise<void> {
+    const { room, publish } = this.#options;
+    this.#waiting.set(database, ids);
+    try {
+      while (ids.length > 0)
+        for (const row of await this.#read(database, ids.splice(0, PAGE))) {
+          if (!(await room(database))) return;
+          if (this.claim(row._id)) publish(database, row);
+        }
+    } catch {
+      // The stream and the sweep report an outage.
+    } finally {
+      this.#waiting.delete(database);
+    }
+  }
+
+  async #read(database: string, ids: string[]): Promise<OutboxRow[]> {
+    const { client, record, settings } = this.#options.backbone;
+    const rows = await ownCollection<OutboxRow>(client.db(database), OUTBOX)
+      .find({ _id: { $in: ids }, ...NEW })
+      .toArray();
+    rows.sort((a, b) => a.arrived.compare(b.arrived));
+    if (settings.ordered.length === 0) return rows;
+    // Only the stream knows the order of all commits: an event would overtake one whose hint is late or lost.
+    await record.refreshIfStale();
+    const inOrder = record.subscribers.flatMap(({ service, consumes }) =>
+      settings.ordered.includes(service) ? consumes : [],
+    );
+    return rows.filter(({ eventType }) => !matchesAny(inOrder, eventType));
+  }
+}

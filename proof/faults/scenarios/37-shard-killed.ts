@@ -1,0 +1,56 @@
+/** Two shards, with publishers and consumers on both. The primary of one is killed under load. */
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import type { MongoSet } from "../../world/mongo-set.ts";
+import { uniquePrefix } from "../../world/servers.ts";
+import { type ShardedMongo, startShardedMongo } from "../../world/sharded-mongo.ts";
+import { ALL } from "../lib/lab.ts";
+import {
+  effectTimes,
+  longestGap,
+  noDeadLetters,
+  onlyStatuses,
+  statusText,
+} from "../lib/measure.ts";
+import { scenario } from "../lib/scenario.ts";
+
+const WATCH_MS = 25_000;
+/** MongoDB places the other databases. */
+const SERVICES_BY_SHARD = [
+  ["probe", "beta", "tickets", "billing"],
+  ["relay", "alpha", "notifications", "booking"],
+];
+let cluster: ShardedMongo;
+
+export default scenario({
+  row: 37,
+  name: "shard-killed",
+  fault: "two shards behind a mongos: SIGKILL of the primary of one, under load",
+  deadlineMs: 180_000,
+  async own(dataDir) {
+    cluster = await startShardedMongo(join(dataDir, "shards"), [3, 1]);
+    const DB_PREFIX = uniquePrefix();
+    for (const [shard, services] of SERVICES_BY_SHARD.entries())
+      for (const service of services)
+        await cluster.place(`${DB_PREFIX}_${service}`, shard);
+    return { mongoUrl: cluster.url, env: { DB_PREFIX }, stop: cluster.stop };
+  },
+  async run(lab) {
+    const shard = cluster.shards[0] as MongoSet;
+    const node = await lab.start("all", { services: ALL });
+    const load = lab.load(10, () => lab.rest.write(node.url));
+    await delay(5_000);
+    const primary = await shard.primary();
+    const since = Date.now();
+    await primary.kill();
+    await delay(WATCH_MS);
+    const gap = longestGap(await effectTimes(lab, "beta"), since, Date.now());
+    await load.stop();
+    primary.start();
+    onlyStatuses(lab.rest.answers, [201, 503]);
+    lab.promise("gap after the SIGKILL", gap / 1_000, "s", { atMost: 20 });
+    await shard.healthy();
+    await noDeadLetters(lab);
+    return { happened: statusText(lab.rest.answers), healedMs: gap };
+  },
+});
