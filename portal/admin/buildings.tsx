@@ -1,12 +1,14 @@
 import type { VNode } from "preact";
-import type { Building } from "../api/api.ts";
+import { api, type Building } from "../api/api.ts";
+import { useAll } from "../api/hooks.ts";
 import { type Column, DataTable } from "../data-table/data-table.tsx";
 import { texts } from "../language/texts.ts";
 import { t as people } from "../people/words.ts";
 import { inBuilding } from "../shell/address.ts";
 import { isAdmin, usePerson } from "../shell/person.ts";
+import { ActionButton } from "../ui/button.tsx";
 import { Empty } from "../ui/loaded.tsx";
-import { Page } from "../ui/page.tsx";
+import { Heading, Page, Row, Rows } from "../ui/page.tsx";
 
 const t = texts("admin");
 
@@ -51,6 +53,34 @@ export default function Buildings(): VNode {
           initialSort="name"
         />
       )}
+      {isAdmin(me) && <Removed />}
     </Page>
+  );
+}
+
+function Removed(): VNode | null {
+  const removed = useAll("/buildings", { query: { retired: true } }).data;
+  if (!removed?.length) return null;
+  const restore = (id: string): Promise<unknown> =>
+    api.post("/buildings/{id}/restore", { path: { id } });
+  return (
+    <>
+      <Heading text={people.removed} />
+      <Rows>
+        {removed.map(({ id, name, address }) => (
+          <Row
+            key={id}
+            title={name}
+            aside={
+              <ActionButton class="btn-sm" onClick={() => restore(id)}>
+                {people.restore}
+              </ActionButton>
+            }
+          >
+            {address}
+          </Row>
+        ))}
+      </Rows>
+    </>
   );
 }

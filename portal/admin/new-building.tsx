@@ -6,6 +6,7 @@ import { arriveIn } from "../entrance/arrive.ts";
 import { texts } from "../language/texts.ts";
 import { BuildingFields } from "../people/building-fields.tsx";
 import { addAreas, UsualAreas } from "../people/common-areas.tsx";
+import { listZones } from "../people/time-zone.tsx";
 import { t as people } from "../people/words.ts";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
@@ -19,7 +20,6 @@ export default function NewBuilding(): VNode {
   const { route } = useLocation();
   const { building } = usePerson();
   const zone = building?.timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
-  const zones = [...new Set([...Intl.supportedValuesOf("timeZone"), zone])];
 
   async function create({ text, optional, all }: Values): Promise<void> {
     const { id } = await api.post("/buildings", {
@@ -47,7 +47,7 @@ export default function NewBuilding(): VNode {
             name="timeZone"
             label={people.timeZone}
             initial={zone}
-            choices={zones.map((one) => [one, one.replaceAll("_", " ")])}
+            choices={listZones(zone)}
           />
           <UsualAreas />
         </Form>

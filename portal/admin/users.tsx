@@ -1,15 +1,22 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
+import type { User } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { texts } from "../language/texts.ts";
 import { roles } from "../people/words.ts";
 import { withQuery } from "../shell/address.ts";
-import { Field } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
 import { Listed } from "../ui/loaded.tsx";
 import { Badge, Page, Row, Rows } from "../ui/page.tsx";
 
 const t = texts("admin");
+
+const listRoles = (user: User): string[] => [
+  ...new Set([
+    ...user.roles.map(({ role }) => role),
+    ...user.memberships.map(() => "resident"),
+  ]),
+];
 
 export default function Users(): VNode {
   const { path, query, route } = useLocation();
@@ -25,17 +32,18 @@ export default function Users(): VNode {
       }
     >
       <Form
-        class="mb-3"
+        class="d-flex gap-2 mb-3"
         submit={t.find}
         onSubmit={({ text }) => route(withQuery(path, { q: text("q") }), true)}
       >
-        <Field
+        <input
+          class="form-control"
           name="q"
           type="search"
-          label={t.nameOrEmail}
-          initial={q}
+          aria-label={t.nameOrEmail}
+          placeholder={t.nameOrEmail}
+          defaultValue={q}
           maxLength={254}
-          optional
         />
       </Form>
       <Listed from={users} empty={t.noUsers}>
@@ -46,7 +54,7 @@ export default function Users(): VNode {
                 key={user.id}
                 title={user.displayName}
                 href={`/app/admin/users/${user.id}`}
-                aside={[...new Set(user.roles.map(({ role }) => role))].map((role) => (
+                aside={listRoles(user).map((role) => (
                   <Badge key={role}>{roles[role]}</Badge>
                 ))}
               >

@@ -4,7 +4,7 @@ import { useLocation } from "preact-iso/router";
 import type { Building } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
-import { manages, usePerson } from "../shell/person.ts";
+import { isAdmin, manages, usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Check } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
@@ -14,6 +14,8 @@ import { common } from "../ui/words.ts";
 import { BuildingFields } from "./building-fields.tsx";
 import { CommonAreas } from "./common-areas.tsx";
 import { OwnFlats } from "./own-flats.tsx";
+import { RemoveBuilding } from "./removal.tsx";
+import { CorrectTimeZone } from "./time-zone.tsx";
 import { t } from "./words.ts";
 
 /** Without `id`, the chosen building. */
@@ -47,6 +49,12 @@ export default function OneBuilding({ id }: { id?: string }): VNode {
         )}
       </Loaded>
       {mayChange && <CommonAreas id={one.id} />}
+      {mayChange && (
+        <div class="d-flex flex-wrap gap-2 my-4">
+          <CorrectTimeZone of={one} />
+          {isAdmin(me) && <RemoveBuilding id={one.id} />}
+        </div>
+      )}
       <OwnFlats />
       {isResident && <a href="/app/join">{t.anotherFlat}</a>}
     </Page>

@@ -1,16 +1,13 @@
-/** Adds, changes and removes a flat. Its area belongs to billing, and is saved with a request of its own. */
+/** Adds and changes flats. An area belongs to billing, and is saved with a request of its own. */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type Household } from "../api/api.ts";
-import { useApi } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { useBuilding } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
-import { Loaded } from "../ui/loaded.tsx";
 import { NumberField } from "../ui/number-field.tsx";
-import { Facts } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
 import { flatHref } from "./parts.tsx";
@@ -22,6 +19,24 @@ export const fromHundredths = (value: number | null | undefined): number | undef
 
 const readNumber = ({ optional }: Values, name: string, scale = 1): number | undefined =>
   optional(name) === undefined ? undefined : Math.round(Number(optional(name)) * scale);
+
+const AreaField = ({
+  of,
+  ...field
+}: {
+  name: string;
+  label: string;
+  of: Household | undefined;
+}): VNode => (
+  <NumberField
+    {...field}
+    initial={fromHundredths(of?.billing?.area)}
+    places={2}
+    min={0.01}
+    max={1_000_000}
+    optional
+  />
+);
 
 function Fields({ of }: { of?: Household }): VNode {
   const feeShare = fromHundredths(of?.billing?.feeShare);
@@ -55,15 +70,7 @@ function Fields({ of }: { of?: Household }): VNode {
           optional
         />
       )}
-      <NumberField
-        name="area"
-        label={t.area}
-        initial={fromHundredths(of?.billing?.area)}
-        places={2}
-        min={0.01}
-        max={1_000_000}
-        optional
-      />
+      <AreaField name="area" label={t.area} of={of} />
     </>
   );
 }
@@ -140,36 +147,34 @@ export function EditFlat({
   );
 }
 
-export function RemoveFlat({ id }: { id: string }): VNode {
-  const remove = ({ text }: Values): Promise<unknown> =>
-    api.post("/units/{id}/retire", {
-      path: { id },
-      body: { affected: JSON.parse(text("affected") || "{}") },
+export function EnterAreas({ of: flats }: { of: readonly Household[] }): VNode {
+  const { id } = useBuilding();
+  async function save(values: Values): Promise<void> {
+    const units = flats.flatMap(({ unitId, billing }) => {
+      const area = readNumber(values, unitId, 100) ?? null;
+      return area === (billing?.area ?? null) ? [] : { unitId, area };
     });
+    if (units.length > 0)
+      await api.put("/buildings/{id}/fee-units", { path: { id }, body: { units } });
+  }
   return (
-    <DialogButton title={t.removeFlat} kind="danger" explain={explain} onSubmit={remove}>
-      <p>{t.removeFlatHelp}</p>
-      <Affected id={id} />
+    <DialogButton
+      title={t.enterAreas}
+      submit={common.save}
+      isEditing
+      draft={`areas/${id}`}
+      onSubmit={save}
+    >
+      <div class="row row-cols-2 gx-3">
+        {flats.map((flat) => (
+          <AreaField
+            key={flat.unitId}
+            name={flat.unitId}
+            label={flat.unitName}
+            of={flat}
+          />
+        ))}
+      </div>
     </DialogButton>
   );
 }
-
-/** The form sends the numbers that it has shown, and the API refuses if they have changed. */
-const Affected = ({ id }: { id: string }): VNode => (
-  <Loaded from={useApi("/units/{id}/retirement-preview", { path: { id } })}>
-    {({ affected, openTickets }) => (
-      <div class="mb-3">
-        <input type="hidden" name="affected" value={JSON.stringify(affected)} />
-        <Facts
-          of={[
-            [t.losingAccess, affected.residents || undefined],
-            [t.losingEntry, affected.contacts || undefined],
-            [t.losingClaim, affected.claims || undefined],
-            [t.losingCode, affected.codes || undefined],
-            [t.openTickets, openTickets || undefined],
-          ]}
-        />
-      </div>
-    )}
-  </Loaded>
-);

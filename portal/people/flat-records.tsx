@@ -26,7 +26,7 @@ export function FlatRecords(place: Place): VNode {
       <Payers {...place} />
       <Heading text={t.invoices} />
       <Listed from={invoices} empty={noInvoices}>
-        {(all) => <InvoiceRows of={all} byPayer />}
+        {(all) => <InvoiceRows of={all} />}
       </Listed>
       <Heading text={t.tickets} />
       <Listed from={tickets} empty={t.noTickets}>

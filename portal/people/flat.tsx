@@ -10,11 +10,12 @@ import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Card, Heading, Page, Row, Rows } from "../ui/page.tsx";
 import { refusals } from "../ui/words.ts";
 import { explain } from "./explain.ts";
-import { EditFlat, fromHundredths, RemoveFlat } from "./flat-forms.tsx";
+import { EditFlat, fromHundredths } from "./flat-forms.tsx";
 import { FlatRecords, type Place } from "./flat-records.tsx";
 import { PrintCodes } from "./joining.tsx";
 import { StatusBadge, stayOf } from "./parts.tsx";
 import { AddPerson, PersonRow } from "./person.tsx";
+import { RemoveFlat } from "./removal.tsx";
 import { t } from "./words.ts";
 
 export default function Flat({ buildingId, unitId }: Place): VNode {

@@ -6,7 +6,7 @@ import { type Column, DataTable } from "../data-table/data-table.tsx";
 import { withQuery } from "../shell/address.ts";
 import { useBuilding } from "../shell/person.ts";
 import { Empty, Loaded } from "../ui/loaded.tsx";
-import { AddFlat, fromHundredths } from "./flat-forms.tsx";
+import { AddFlat, EnterAreas, fromHundredths } from "./flat-forms.tsx";
 import { type Households, useHouseholds } from "./households.ts";
 import { InviteAll, PrintCodes } from "./joining.tsx";
 import { flatHref, nameOf, type Occupant, PeoplePage, StatusBadge } from "./parts.tsx";
@@ -98,11 +98,14 @@ function Table({ of: { items, totals } }: { of: Households }): VNode {
         columns={listColumns(id, items)}
         toolbar={toolbar}
         actions={(selected) => (
-          <PrintCodes
-            buildingId={id}
-            unitIds={selected.map(({ unitId }) => unitId)}
-            help={t.codesHelp}
-          />
+          <>
+            <EnterAreas of={selected} />
+            <PrintCodes
+              buildingId={id}
+              unitIds={selected.map(({ unitId }) => unitId)}
+              help={t.codesHelp}
+            />
+          </>
         )}
       />
       <p class="small text-body-secondary mb-2">

@@ -7,7 +7,8 @@ import { flatHref } from "../people/parts.tsx";
 import { inBuilding } from "../shell/address.ts";
 import { Check } from "../ui/fields.tsx";
 import { Loaded } from "../ui/loaded.tsx";
-import { findSections, isReachable, listAddressees } from "./recipients.ts";
+import { isReachable, listAddressees } from "./recipients.ts";
+import { findSections } from "./sections.ts";
 
 const t = texts("audience");
 

@@ -74,7 +74,7 @@ function StepRow({
         aria-hidden="true"
       />
       <div class="row-text">
-        <h2 class="h6 mb-0">
+        <h2 class={`h6 mb-0 ${isCurrent ? "fw-bold" : ""}`}>
           {isCurrent ? (
             t[name]
           ) : (

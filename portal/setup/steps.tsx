@@ -122,10 +122,13 @@ const describeFees = ({ plans, settings: { currency } }: Progress): Step => ({
 });
 
 function describeInvitations({ totals }: Progress, buildingId: string): Step {
-  const { invited, joined, toInvite, units } = totals;
+  const { invited, joined, toInvite, units, withoutEmail } = totals;
   return {
     name: "invitations",
-    result: toInvite === 0 && invited + joined > 0 && t.invitedCount({ invited, joined }),
+    result:
+      toInvite === 0 &&
+      invited + joined > 0 &&
+      t.invitedCount({ invited, joined, withoutEmail }),
     href: "/app/people",
     help: toInvite > 0 ? t.invitationsHelp : t.noAddresses,
     actions: (

@@ -9,6 +9,7 @@ import { followChanges } from "../api/live.ts";
 import { features } from "../features.ts";
 import { setLocale } from "../language/texts.ts";
 import { renewPush } from "../settings/push.ts";
+import { SetupPrompt } from "../setup/prompt.tsx";
 import { draftsBelongTo } from "../ui/drafts.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
@@ -130,6 +131,7 @@ function CurrentView(): VNode {
 
 const NoBuilding = (): VNode => (
   <Page title={t.welcome}>
+    <SetupPrompt />
     <p>{t.noBuilding}</p>
     <a class="btn btn-primary" href="/app/join">
       {t.join}

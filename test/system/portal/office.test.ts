@@ -76,6 +76,10 @@ describeInChromium("a manager", () => {
     await row(page, "B21").getByRole("checkbox").check();
     const [, ...exported] = (await download(page, "Export")).trim().split("\n");
     expect(exported).toEqual([expect.stringMatching(/B21.*Owner 24.*240/)]);
+    await button(page, "Enter areas (m²)").click();
+    await look(page, "office-enter-areas");
+    await submitDialog(page, { B21: "48,25" });
+    await row(page, "B21").getByText("48.25").waitFor();
     await page.getByLabel("Show").selectOption("Nobody has joined");
     await row(page, "Olga").waitFor({ state: "detached" });
     await page.getByLabel("Show").selectOption("All flats");
@@ -85,9 +89,9 @@ describeInChromium("a manager", () => {
     for (const text of ["72.5", /^55$/, "€10.00 to pay", "Cold radiator", "House fee"])
       await sees(page, text);
     await look(page, "office-flat");
-    expect((await get(`${building}/fee-units`)).items).toMatchObject([
-      { unitId, area: 7250, share: null },
-    ]);
+    expect((await get(`${building}/fee-units`)).items).toContainEqual(
+      expect.objectContaining({ unitId, area: 7250, share: null }),
+    );
   });
 
   it("removes a flat after seeing who is affected, and restores it", async () => {
@@ -207,6 +211,27 @@ describeInChromium("an administrator", () => {
     expect(await get(building)).toMatchObject({ managerId: carl.id });
   });
 
+  it("adds a second building, corrects its time zone, removes and restores it", async () => {
+    const page = await open(admin, "/admin/buildings");
+    await link(page, "Add a building").click();
+    await sees(page, "Create the building");
+    await fill(page.getByRole("main"), { Name: "Oak", Address: "2 Oak Street" });
+    await button(page, "Create the building").click();
+    await link(page, "I manage it myself").click();
+    await sees(page, "2 of 6 steps");
+    await link(page, "Building").click();
+    await button(page, "Correct the time zone").click();
+    await page.locator("[name=timeZone]").selectOption("Europe/Lisbon");
+    await sees(page, "keep their time");
+    await look(page, "office-zone");
+    await submitDialog(page);
+    await inDialog(page, "Remove the building");
+    await sees(page, "Restore");
+    await look(page, "office-buildings");
+    await button(row(page, "Oak"), "Restore").click();
+    await row(page, "Oak").getByText("Europe/Lisbon").waitFor();
+  });
+
   it("has views that fit in German", async () => {
     await rest.ok(200, rest.as(admin).patch("/users/me", { locale: "de" }));
     const page = await open(admin, "/");
@@ -219,9 +244,11 @@ describeInChromium("an administrator", () => {
       ["flat", `/people/${buildingId}/${unitId}`, "Zahler"],
       ["staff", "/people/staff", "Vertretungen"],
       ["areas", "/buildings", "Gemeinschaftsbereiche"],
+      ["announce", "/posts/announce", "Nicht erreicht"],
+      ["users", "/admin/users", "Bewohner"],
       ["reach", `/posts/${(await get("/posts")).items[0].id}/reach`, "Zustellung"],
     ]) {
-      await page.goto(`${rest.url}/app${path}`);
+      await page.goto(`${rest.url}/app/b/${buildingId}${path}`);
       await sees(page, text);
       await look(page, `office-de-${name}`);
     }

@@ -1,0 +1,72 @@
+/** Removes a flat or a building. The form sends the numbers that it has shown, and the API refuses if they have changed. */
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { api } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
+import { inBuilding } from "../shell/address.ts";
+import { usePerson } from "../shell/person.ts";
+import { DialogButton } from "../ui/dialog.tsx";
+import type { Values } from "../ui/form.tsx";
+import { Loaded } from "../ui/loaded.tsx";
+import { Facts } from "../ui/page.tsx";
+import { explain } from "./explain.ts";
+import { t } from "./words.ts";
+
+export const readAffected = ({ text }: Values): Record<string, number> =>
+  JSON.parse(text("affected") || "{}");
+
+export function RemoveFlat({ id }: { id: string }): VNode {
+  const remove = (values: Values): Promise<unknown> =>
+    api.post("/units/{id}/retire", {
+      path: { id },
+      body: { affected: readAffected(values) },
+    });
+  return (
+    <DialogButton title={t.removeFlat} kind="danger" explain={explain} onSubmit={remove}>
+      <p>{t.removeFlatHelp}</p>
+      <Affected among="units" id={id} />
+    </DialogButton>
+  );
+}
+
+export function RemoveBuilding({ id }: { id: string }): VNode {
+  const { route } = useLocation();
+  const other = usePerson().buildings.find((one) => one.id !== id);
+  async function remove(values: Values): Promise<void> {
+    await api.post("/buildings/{id}/retire", {
+      path: { id },
+      body: { affected: readAffected(values) },
+    });
+    route(inBuilding(other?.id, "/app/admin/buildings"));
+  }
+  return (
+    <DialogButton
+      title={t.removeBuilding}
+      kind="danger"
+      explain={explain}
+      onSubmit={remove}
+    >
+      <p>{t.removeBuildingHelp}</p>
+      <Affected among="buildings" id={id} />
+    </DialogButton>
+  );
+}
+
+const Affected = ({ among, id }: { among: "units" | "buildings"; id: string }): VNode => (
+  <Loaded from={useApi(`/${among}/{id}/retirement-preview`, { path: { id } })}>
+    {({ affected, openTickets }) => (
+      <div class="mb-3">
+        <input type="hidden" name="affected" value={JSON.stringify(affected)} />
+        <Facts
+          of={[
+            [t.losingAccess, affected.residents || undefined],
+            [t.losingEntry, affected.contacts || undefined],
+            [t.losingClaim, affected.claims || undefined],
+            [t.losingCode, affected.codes || undefined],
+            [t.openTickets, openTickets || undefined],
+          ]}
+        />
+      </div>
+    )}
+  </Loaded>
+);

@@ -1,0 +1,12 @@
+import { expect, it } from "@jest/globals";
+import { findSections } from "../../portal/posts/sections.ts";
+
+it.each([
+  ["A1, A 2, B1, B2a, Shop", ["A", "B"]],
+  ["Stiege 1/1, Stiege 1/2, Stiege 10/1, Stiege 10/2", ["Stiege 1", "Stiege 10"]],
+  ["W 1, W 2", []],
+  ["1, 2, 3", []],
+])("finds the staircases among the flats %s", (names, sections) => {
+  const flats = names.split(", ").map((unitName) => ({ unitName }));
+  expect(findSections(flats).map(([name]) => name)).toEqual(sections);
+});
