@@ -5,6 +5,7 @@ import type { Db, MongoClient } from "mongodb";
 import { EventConnection } from "./amqp/connection.ts";
 import type { EventMeta } from "./amqp/envelope.ts";
 import { type HeldMessages, heldMessages } from "./amqp/held-messages.ts";
+import { type ManagementApi, openManagement } from "./amqp/management.ts";
 import type { Subscriber } from "./amqp/topology.ts";
 import { createRegistry, type Registry } from "./contracts/registry.ts";
 import { Declarations, isContradiction } from "./installation/declarations.ts";
@@ -49,6 +50,8 @@ export interface Backbone extends BackboneExtras {
    */
   readonly consuming: EventConnection;
   readonly heldMessages: HeldMessages;
+  /** @throws SetupError without the option `managementUrl` */
+  management(): ManagementApi;
   readonly clock: Clock;
   readonly metrics: Metrics;
   /** Shared by all background work of the node. */
@@ -155,6 +158,7 @@ export function createBackbone(
       };
     },
   });
+  const urls = { managementUrl: options.managementUrl ?? "", amqpUrl: amqp.url };
   return {
     settings,
     declarations,
@@ -165,11 +169,8 @@ export function createBackbone(
     client,
     connection,
     consuming,
-    heldMessages: heldMessages({
-      managementUrl: options.managementUrl ?? "",
-      amqpUrl: amqp.url,
-      logger: amqp.logger,
-    }),
+    heldMessages: heldMessages({ ...urls, logger: amqp.logger }),
+    management: () => openManagement(urls),
     clock,
     metrics,
     slots,

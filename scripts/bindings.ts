@@ -10,8 +10,8 @@
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type Db, MongoClient } from "mongodb";
+import { readBindings } from "#backbone/internal";
 import {
-  type BindingSpec,
   EVENTS_EXCHANGE,
   type FoundQueue,
   readReleases,
@@ -28,13 +28,6 @@ import { intoEnvironment } from "./lib/load-settings.ts";
 import { readRunFile } from "./lib/run-file.ts";
 import { run, StartError, say, warn } from "./lib/say.ts";
 import { type Management, managementOf } from "./lib/teams/management.ts";
-
-interface Binding {
-  destination: string;
-  destination_type: string;
-  routing_key: string;
-  properties_key: string;
-}
 
 run(async () => {
   const { values } = parseArgs({
@@ -54,32 +47,27 @@ async function listStale(
   remove: boolean,
 ): Promise<void> {
   const { vhost } = api;
-  const source = ["exchanges", vhost, EVENTS_EXCHANGE, "bindings", "source"];
-  const found = await api.get<Binding[]>(source);
+  const found = await readBindings(api, EVENTS_EXCHANGE);
   const queues = await api.get<FoundQueue[]>(["queues", vhost]);
   if (!found || !queues)
     throw new StartError(
       `the vhost ${vhost} has no exchange ${EVENTS_EXCHANGE}`,
       "set EVENTS_VHOST to the vhost of AMQP_URL",
     );
-  const bindings = found.filter(({ destination_type }) => destination_type === "queue");
   const releases = record ? await readReleases(record) : [];
   const wanted = [...contracts, ...releases.filter(({ isRunning }) => isRunning)];
   if (remove && record) await retireOthers(record, releases, wanted);
   const stale = staleIn(
-    { queues, bindings: bindings.map(specOf) },
+    { queues, bindings: found.bindings },
     topologyOf({ contracts: wanted }),
   );
   for (const queue of stale.queues)
     say(
       `${queue}: this version's services do not consume it; delete it with its .dlq and .retry.* once it is empty`,
     );
-  for (const { queue, pattern } of stale.bindings) {
-    const { properties_key: key } = bindings.find(
-      (one) => one.destination === queue && one.routing_key === pattern,
-    ) as Binding;
-    if (remove)
-      await api.delete(["bindings", vhost, "e", EVENTS_EXCHANGE, "q", queue, key]);
+  for (const binding of stale.bindings) {
+    const { queue, pattern } = binding;
+    if (remove) await found.remove(binding);
     say(
       `${queue} <- ${pattern}: ${remove ? "removed" : "not in the contracts of this version"}`,
     );
@@ -100,11 +88,6 @@ async function retireOthers(record: Db, recorded: Named, wanted: Named): Promise
     if (!wanted.some((one) => one.service === service))
       await retireService(record, service);
 }
-
-const specOf = ({ destination, routing_key }: Binding): BindingSpec => ({
-  queue: destination,
-  pattern: routing_key,
-});
 
 function reach(): { api: Management; record: Db | undefined } {
   intoEnvironment(WORK_DIR, [

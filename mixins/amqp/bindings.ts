@@ -1,5 +1,6 @@
 /** Finds bindings that were declared by an earlier version and are no longer in any contract. */
 import { isDeepStrictEqual } from "node:util";
+import type { ManagementApi } from "./management.ts";
 import { type BindingSpec, queuesOf, type Topology } from "./topology.ts";
 
 export interface FoundQueue {
@@ -21,6 +22,54 @@ export interface Stale {
   readonly bindings: readonly BindingSpec[];
   /** Queues of services that no longer consume anything. Their messages are never delivered. */
   readonly queues: readonly string[];
+}
+
+interface ListedBinding {
+  destination: string;
+  destination_type: string;
+  routing_key: string;
+  properties_key: string;
+}
+
+/**
+ * Call it before reading the record: a release is recorded before it binds, so none of its bindings looks stale.
+ * @returns undefined if the exchange does not exist
+ */
+export async function readBindings(
+  api: ManagementApi,
+  exchange: string,
+): Promise<
+  { bindings: BindingSpec[]; remove(binding: BindingSpec): Promise<void> } | undefined
+> {
+  const listed = await api.get<ListedBinding[]>([
+    "exchanges",
+    api.vhost,
+    exchange,
+    "bindings",
+    "source",
+  ]);
+  if (!listed) return undefined;
+  const keys = new Map<BindingSpec, string>(
+    listed
+      .filter((one) => one.destination_type === "queue")
+      .map((one) => [
+        { queue: one.destination, pattern: one.routing_key },
+        one.properties_key,
+      ]),
+  );
+  return {
+    bindings: [...keys.keys()],
+    remove: (binding) =>
+      api.delete([
+        "bindings",
+        api.vhost,
+        "e",
+        exchange,
+        "q",
+        binding.queue,
+        keys.get(binding) as string,
+      ]),
+  };
 }
 
 /** Ignores queues that somebody else has created and bound. */

@@ -4,7 +4,7 @@
  */
 
 import type { Logger } from "../contracts/tools.ts";
-import { amqpUrls } from "../servers/server-urls.ts";
+import { readVhost, request } from "./management.ts";
 
 /** Their number by queue. Never rejects: what can't be found out is missing. */
 export type HeldMessages = () => Promise<ReadonlyMap<string, number>>;
@@ -36,29 +36,10 @@ export function heldMessages(options: HeldMessagesOptions): HeldMessages {
   };
 }
 
-async function ask({
-  managementUrl,
-  amqpUrl,
-}: HeldMessagesOptions): Promise<Map<string, number>> {
-  const api = URL.parse(managementUrl);
-  if (!api) throw new Error("is not a URL");
-  const amqp = new URL(amqpUrls(amqpUrl)[0] as string);
-  if (amqp.protocol === "amqps:" && api.protocol !== "https:")
-    throw new Error("must use https, because AMQP_URL uses TLS");
-  const { username, password } = api.username ? api : amqp;
-  const login = decodeURIComponent(`${username}:${password}`);
-  const base = `${api.origin}${api.pathname.replace(/\/$/, "")}`;
-  const response = await fetch(
-    `${base}/api/queues/${amqp.pathname.slice(1) || "%2F"}?columns=name,messages_dlx`,
-    {
-      headers: { authorization: `Basic ${Buffer.from(login).toString("base64")}` },
-      signal: AbortSignal.timeout(PATIENCE_MS),
-    },
-  ).catch(() => {
-    throw new Error("does not respond");
-  });
-  const text = await response.text();
-  if (!response.ok) throw new Error(`responds with ${response.status}`);
-  const queues: { name: string; messages_dlx?: number }[] = JSON.parse(text);
+async function ask(options: HeldMessagesOptions): Promise<Map<string, number>> {
+  const path = `queues/${encodeURIComponent(readVhost(options))}?columns=name,messages_dlx`;
+  const queues: { name: string; messages_dlx?: number }[] = JSON.parse(
+    await request(options, "GET", path, PATIENCE_MS),
+  );
   return new Map(queues.map(({ name, messages_dlx = 0 }) => [name, messages_dlx]));
 }

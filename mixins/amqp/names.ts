@@ -20,7 +20,7 @@ export const DEAD_LETTER_LIMIT = 1_000;
 /** Receives dead letters that exceed the limit. It has no consumer; an alert informs the operators. */
 export const PARKED_QUEUE = "parked.dlq";
 /**
- * In the other queues, messages wait for a delay or for a person. `console/views/overview.js` contains the same rule.
+ * In the other queues, messages wait for a delay or for a person. `console/pages/sections.js` contains the same rule.
  */
 export const wantsConsumer = (queue: string): boolean =>
   !isParkedQueue(queue) && !queue.includes(".retry.");

@@ -10,7 +10,8 @@ type Answers = { [Q in QuestionName]: Answer<Q> };
 
 /** `A`: the answers, if letters have the field of a tenant. */
 export class ClusterLetters<A extends Answers = Answers> {
-  readonly #owners: readonly string[];
+  /** The services with dead letters. */
+  readonly names: readonly string[];
   readonly #ask: (service: string, question: QuestionName, params: object) => unknown;
 
   /** @param ask calls the action `deadLetters.{question}` of an owner */
@@ -18,7 +19,7 @@ export class ClusterLetters<A extends Answers = Answers> {
     owners: readonly string[],
     ask: (service: string, question: QuestionName, params: object) => Promise<unknown>,
   ) {
-    this.#owners = owners;
+    this.names = owners;
     this.#ask = ask;
   }
 
@@ -36,7 +37,7 @@ export class ClusterLetters<A extends Answers = Answers> {
     params: Asked<Q> & { id: string },
   ): Promise<A[Q]> {
     const service = consumerOf(params.id);
-    if (!service || !this.#owners.includes(service))
+    if (!service || !this.names.includes(service))
       throw new DeadLetterNotFoundError(params.id);
     return this.ask(service, question, params);
   }
@@ -46,9 +47,9 @@ export class ClusterLetters<A extends Answers = Answers> {
     only: string | undefined,
     askOne: (service: string) => Promise<T>,
   ): Promise<Gathered<T>> {
-    if (only !== undefined && !this.#owners.includes(only))
+    if (only !== undefined && !this.names.includes(only))
       throw new NotFoundError(`A consumer named ${only}`);
-    return gatherFrom(only === undefined ? [...this.#owners] : [only], askOne);
+    return gatherFrom(only === undefined ? [...this.names] : [only], askOne);
   }
 
   async list(params: Asked<"list">) {

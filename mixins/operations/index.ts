@@ -29,6 +29,7 @@ export { checkHealth, type Health } from "../cluster/health.ts";
 export { ClusterLetters } from "../cluster/letters.ts";
 export { ClusterOutboxes } from "../cluster/outboxes.ts";
 export { type QueueDepth, queueDepths } from "../cluster/queue-depths.ts";
+export { type ConsoleOptions, consoleRoute } from "../console/route.ts";
 export { deadLetterActions } from "../dead-letters/actions.ts";
 export { DeadLetterArchiver } from "../dead-letters/archiver.ts";
 export {
@@ -80,6 +81,7 @@ export { OUTBOX } from "../outbox/row.ts";
 export { inTransaction } from "../outbox/transaction.ts";
 export { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 export { jobActions } from "../service/jobs-mixin.ts";
+export { operationsService } from "../service/operations-service.ts";
 export {
   type EventTrace,
   outboxActions,

@@ -1,4 +1,5 @@
-import { askCluster } from "./cluster.ts";
+import { askCluster } from "../cluster/ask.ts";
+import { bulkCommands } from "./bulk.ts";
 import { commandOf, operatorId, type ReplCommand } from "./command.ts";
 import { dlqWith } from "./dlq.ts";
 import { outbox } from "./outbox.ts";
@@ -17,7 +18,7 @@ export interface ReplOptions {
  * @example new ServiceBroker({ replOptions: { customCommands: replCommands() } })
  */
 export const replCommands = ({ meta, print }: ReplOptions = {}): ReplCommand[] =>
-  [outbox, relay, queues, dlqWith()].map((def) =>
+  [outbox, relay, queues, dlqWith(bulkCommands)].map((def) =>
     commandOf(
       def,
       (broker) => askCluster(broker, meta ?? { user: { id: operatorId() } }),

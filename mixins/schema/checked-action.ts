@@ -2,6 +2,7 @@
 import type { ActionSchema, Context, Service } from "moleculer";
 import type { Static, TSchema } from "typebox";
 import { UnauthenticatedError } from "../errors/errors.ts";
+import { partOf } from "../values/part-of.ts";
 import { compileDoor, invalidInput } from "./schema.ts";
 
 export type Actions = Record<string, ActionSchema>;
@@ -36,8 +37,13 @@ export function checkedAction<S extends TSchema>(
   } as ActionSchema;
 }
 
+/** The `meta` of calls for an operator who is already authorized, whatever `actorOf` reads. Nodes of 1.0.0 read `user`. */
+export const actAs = (id: string): object => ({ $operator: id, user: { id } });
+
 /** Who takes a step that is recorded. @throws UnauthenticatedError with the refusal */
 export function operatorOf(ctx: Context, refusal: string): string {
+  const named = partOf(ctx.meta, "$operator");
+  if (typeof named === "string") return named;
   const actorId = ctx.broker.backbone.settings.actorOf(ctx);
   if (actorId === undefined) throw new UnauthenticatedError(refusal);
   return actorId;

@@ -3,7 +3,7 @@
  * process never has two copies. TypeBox and uuid are bundled, because they are ES modules only, which jest can't require.
  */
 import { execFileSync } from "node:child_process";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
 
@@ -16,6 +16,7 @@ interface Manifest {
 const LICENCES = {
   "@residents/backbone": "LICENSE",
   typebox: "node_modules/typebox/license",
+  "lit-html": "node_modules/lit-html/LICENSE",
   uuid: "node_modules/uuid/LICENSE.md",
 };
 
@@ -44,6 +45,11 @@ export async function buildLibrary(root: string, to: string): Promise<void> {
   });
   await bundle.close();
   writeFileSync(join(to, "package.json"), '{ "type": "commonjs" }\n');
+  cpSync(join(from, "console/pages"), join(to, "pages"), {
+    recursive: true,
+    filter: (file) => !file.endsWith(".ts"),
+  });
+  cpSync(join(root, "node_modules/lit-html/lit-html.js"), join(to, "pages/lit-html.js"));
   const licences = Object.entries(LICENCES).map(
     ([name, file]) => `${name}\n\n${readFileSync(join(root, file), "utf8")}`,
   );

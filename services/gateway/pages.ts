@@ -1,13 +1,13 @@
 /** Pages without authentication: health checks, API documents and web pages. */
 
-import { readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { findPackageJSON } from "node:module";
-import { dirname, extname, join } from "node:path";
+import { dirname, join } from "node:path";
 import type { ServiceBroker } from "moleculer";
 import { NotFoundError } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
+import { listConsoleFiles } from "#backbone/internal";
 import { checkHealth } from "#backbone/operations";
 import { amqpUrls, callOf } from "#backbone/support";
 import { LANGUAGE_CODES } from "#shared/languages";
@@ -119,24 +119,13 @@ function fixed(
 
 /** Static files of the console. It gets its data from the API with an administrator's or observer's token. */
 function consolePages(): [string, Page][] {
-  const folder = new URL("./console/", import.meta.url);
-  const types: Readonly<Record<string, string>> = { ".js": SCRIPT, ".css": CSS };
-  const files = readdirSync(folder, { recursive: true }).flatMap(
-    (name): [string, Page][] => {
-      const type = types[extname(String(name))];
-      return type
-        ? [
-            [
-              `/console/${name}`,
-              fixed(type, () => readFile(new URL(String(name), folder))),
-            ],
-          ]
-        : [];
-    },
+  const files = [...listConsoleFiles(new URL("./console/", import.meta.url))].map(
+    ([name, { type, path }]): [string, Page] => [
+      name === "index.html" ? "/console" : `/console/${name}`,
+      fixed(type, () => readFile(path)),
+    ],
   );
   return [
-    ["/console", fixed(HTML, () => readFile(new URL("index.html", folder)))],
-    ["/console/lit-html.js", packaged(SCRIPT, "lit-html", "lit-html.js")],
     ["/console/uplot.js", packaged(SCRIPT, "uplot", "dist/uPlot.esm.js")],
     ["/console/uplot.css", packaged(CSS, "uplot", "dist/uPlot.min.css")],
     ...files,

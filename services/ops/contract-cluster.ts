@@ -1,8 +1,10 @@
 /** State of the cluster: recent metrics, nodes, background jobs, and the names behind ids in logs. */
 import Type from "typebox";
+import { bulkSchemas } from "#backbone/internal";
 import { action } from "#shared/contract";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
-import { unavailable } from "./schemas.ts";
+
+const { unavailable } = bulkSchemas;
 
 const count = Type.Integer({ minimum: 0 });
 const perSecond = Type.Number({ minimum: 0 });

@@ -1,13 +1,15 @@
 /** E-mails, text messages, pushes and webhooks that have failed for good. They are jobs, so they have no dead letter. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
+import { bulkSchemas } from "#backbone/internal";
 import { action } from "#shared/contract";
 import { Id } from "#shared/fields";
 import {
   DeliveryChannel,
   FailedDeliverySchema,
 } from "#shared/operations/failed-deliveries";
-import { unavailable } from "./schemas.ts";
+
+const { unavailable } = bulkSchemas;
 
 export const deliveryActions = {
   listFailedDeliveries: action({

@@ -3,6 +3,7 @@
 import type { TObject, TSchema } from "typebox";
 import Type from "typebox";
 import { pageOf } from "#backbone/contracts";
+import { BULK_STATES, bulkSchemas as bulk } from "#backbone/internal";
 import {
   discardFields,
   FailedRowSchema,
@@ -26,8 +27,6 @@ import { RelayStatusSchema } from "../relay/contract.ts";
 import { clusterActions } from "./contract-cluster.ts";
 import { deliveryActions } from "./contract-deliveries.ts";
 import { settings } from "./contract-settings.ts";
-import * as bulk from "./schemas.ts";
-import { BULK_STATES } from "./states.ts";
 
 export { OVERVIEW_PARTS, type OverviewPart } from "./contract-cluster.ts";
 

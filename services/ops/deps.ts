@@ -1,8 +1,8 @@
 import type { ServiceBroker } from "moleculer";
 import type { Call } from "#backbone";
 import type { Clock } from "#backbone/basics";
+import type { BulkDoc } from "#backbone/internal";
 import { callOf } from "#backbone/support";
-import type { BulkDoc } from "./bulk/repository.ts";
 import type { NodeView } from "./nodes.ts";
 import type { Teams } from "./teams/teams.ts";
 

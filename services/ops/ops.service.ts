@@ -1,21 +1,26 @@
 import type { Service, ServiceSchema } from "moleculer";
+import { createBulkJob, ensureBulkIndexes } from "#backbone/internal";
 import { queueDepths } from "#backbone/operations";
 import { mixinOf } from "#backbone/support";
 import type { DepsOf } from "#shared/contract";
 import { domain } from "#shared/domain/domain";
 import { ensureMinuteIndexes } from "#shared/metrics/minute-keeper";
 import * as actions from "./actions/index.ts";
-import { ensureBulkIndexes } from "./bulk/repository.ts";
-import { bulkStepJob } from "./bulk/step.ts";
 import { ops } from "./contract.ts";
 import { callForStarter } from "./deps.ts";
 import { nodesOf } from "./nodes.ts";
+import { lettersIn } from "./owners.ts";
 import { teamLetterActions } from "./teams/archive.ts";
 import { Teams } from "./teams/teams.ts";
 
 interface OpsService extends Service {
   deps: DepsOf<"ops">;
 }
+
+const bulkStepJob = createBulkJob<"ops">((tools, operation) => ({
+  owners: lettersIn({ ...tools, call: tools.deps.callFor(operation) }),
+  clock: tools.deps.clock,
+}));
 
 const service = domain(ops, {
   indexes: async (db, { env }) => {

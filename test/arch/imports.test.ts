@@ -109,7 +109,8 @@ describe("imports", () => {
       readFileSync(join(ROOT, "mixins/package.json"), "utf8"),
     );
     const isEntry = (specifier: string) =>
-      specifier.replace(/^#backbone/, ".") in exports && specifier.startsWith("#");
+      specifier === "#backbone/internal" ||
+      (specifier.replace(/^#backbone/, ".") in exports && specifier.startsWith("#"));
     const isDeep = ({ from, to, specifier }: Import): boolean =>
       to.startsWith("mixins/")
         ? !isLibrary(from) && !isEntry(specifier)
@@ -153,7 +154,7 @@ describe("imports", () => {
   it("a contract, and what it is made of, imports shared schemas and other contracts, nothing that runs", () => {
     const isData = ({ from, to }: Import): boolean =>
       isContract(to) ||
-      /^mixins\/(contracts|basics|operations|support)\/index\.ts$/.test(to) ||
+      /^mixins\/(contracts|basics|operations|support|internal)\/index\.ts$/.test(to) ||
       (isShared(to) &&
         !/^services\/shared\/(domain|node|mongo|documents|tracing|workers)\//.test(
           to.replace(/domain\/(or-stored|refusal)/, ""),

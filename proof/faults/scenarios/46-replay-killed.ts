@@ -2,14 +2,14 @@
 import type { Db } from "mongodb";
 import { newId } from "#backbone/basics";
 import { DEAD_LETTERS, type DeadLetter, OUTBOX } from "#backbone/operations";
+import { findBulk } from "../../../mixins/bulk/repository.ts";
+import type { BulkView } from "../../../mixins/bulk/schemas.ts";
+import { bulkView } from "../../../mixins/bulk/views.ts";
 import {
   type AuditEntry,
   DEAD_LETTER_AUDIT,
 } from "../../../mixins/dead-letters/dead-letter.ts";
 import { askOf } from "../../../repl/command.ts";
-import { findBulk } from "../../../services/ops/bulk/repository.ts";
-import { bulkView } from "../../../services/ops/bulk/views.ts";
-import type { BulkView } from "../../../services/ops/schemas.ts";
 import { openLetter } from "../../world/dead-letters.ts";
 import { memoryOf } from "../../world/deployed.ts";
 import { waitFor } from "../../world/waits.ts";

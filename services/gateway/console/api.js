@@ -1,22 +1,10 @@
 /** The console's client for the REST API. It renews expired access tokens. */
+
+import { ApiError, queryOf } from "./client.js";
 import { connection } from "./connection.js";
 import { session } from "./session.js";
 
-export class ApiError extends Error {
-  /** @param {number} status @param {{ detail?: string, title?: string, code?: string, errors?: { path: string, message: string }[] }} problem */
-  constructor(status, problem) {
-    const fields = (problem.errors ?? [])
-      .filter(({ message }) => message !== problem.detail)
-      .map(({ path, message }) => `${path || "/"} ${message}`);
-    super(
-      [problem.detail ?? problem.title ?? `The response was ${status}.`, ...fields].join(
-        " · ",
-      ),
-    );
-    this.status = status;
-    this.code = problem.code ?? "";
-  }
-}
+export { ApiError, queryOf };
 
 export const isLoggedIn = () => session.tokens !== undefined;
 /** Buttons are hidden from people who may not use them. The API also refuses the request. */
@@ -123,13 +111,4 @@ async function request(path, options) {
 async function bodyOf(response) {
   const text = await response.text();
   return text === "" ? undefined : JSON.parse(text);
-}
-
-/** `{ a: "1", b: "" }` -> `?a=1`. @param {Record<string, string | undefined | null>} fields */
-export function queryOf(fields) {
-  const given = Object.entries(fields).filter(
-    /** @returns {entry is [string, string]} */ (entry) =>
-      entry[1] !== undefined && entry[1] !== null && entry[1] !== "",
-  );
-  return given.length === 0 ? "" : `?${new URLSearchParams(given)}`;
 }

@@ -14,7 +14,7 @@ const RETRY_MS = 3_000;
 
 /**
  * Keeps the stream open while the view is visible.
- * @param {import("./app.js").Visit} visit @param {string} path @param {Hearer} hearer
+ * @param {import("./shell.js").Visit} visit @param {string} path @param {Hearer} hearer
  */
 export async function follow(visit, path, hearer) {
   let inMs = 0;

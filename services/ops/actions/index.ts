@@ -1,9 +1,7 @@
-export * from "./count-dead-letters.ts";
+export * from "./bulk.ts";
 export * from "./dead-letters.ts";
 export * from "./failed-deliveries.ts";
 export * from "./jobs.ts";
-export * from "./list-bulk.ts";
-export * from "./list-bulk-letters.ts";
 export * from "./metrics.ts";
 export * from "./names.ts";
 export * from "./nodes.ts";
@@ -12,6 +10,3 @@ export * from "./overview.ts";
 export * from "./queues.ts";
 export * from "./replay-selection.ts";
 export * from "./retention.ts";
-export * from "./show-bulk.ts";
-export * from "./start-bulk.ts";
-export * from "./steer-bulk.ts";

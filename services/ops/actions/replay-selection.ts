@@ -1,10 +1,9 @@
+import { checkSelection, sharesOfIds } from "#backbone/internal";
 import type { Asked } from "#backbone/operations";
 import { gatherFrom } from "#backbone/operations";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
 import type { Answer } from "#shared/operations/dead-letters";
-import { checkSelection } from "../bulk/model.ts";
-import { sharesOfIds } from "../bulk/start.ts";
 import { type Asking, ask, gather, ownersIn } from "../owners.ts";
 
 interface Chosen {

@@ -125,8 +125,9 @@ describe("the REPL of a cluster with only the library", () => {
   });
 
   it.each([
-    ["dlq replay", {}, "dlq replay needs the id of a dead letter"],
-    ["dlq pause", {}, "dlq has no verb pause"],
+    ["dlq show", {}, "dlq show needs the id of a dead letter"],
+    ["dlq replay", { consumer: "shipping" }, "operationsService()"],
+    ["dlq burn", {}, "dlq has no verb burn"],
     ["dlq list", { consumer: "orders" }, "A consumer named orders was not found."],
     ["dlq list", { status: "lost" }, "/status"],
     [

@@ -158,7 +158,7 @@ const drawWebhooks = ({ items }) =>
     "No webhooks have arrived.",
   );
 
-/** @param {import("../app.js").Visit} visit */
+/** @param {import("../shell.js").Visit} visit */
 export function billing(visit) {
   const { reload, fail } = visit;
   /** @type {Ask} */

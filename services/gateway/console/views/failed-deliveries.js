@@ -6,7 +6,7 @@ import { filter, gaps, older, table, when } from "../ui.js";
 
 const ROUTE = "/failed-deliveries";
 
-/** @param {import("../app.js").Visit} visit */
+/** @param {import("../shell.js").Visit} visit */
 export async function failedDeliveries({ query, reload, fail }) {
   const { items, nextCursor, unavailable } = await api(
     "GET",

@@ -22,7 +22,7 @@ const drawRebuild = ({
     ["So far", `${events} events read, ${documents} documents written`],
   ]);
 
-/** @param {import("../app.js").Visit} visit */
+/** @param {import("../shell.js").Visit} visit */
 export function maintenance(visit) {
   const { reload, fail } = visit;
   const act =

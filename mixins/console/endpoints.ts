@@ -1,0 +1,47 @@
+/** The requests of the console's pages, and the question to the cluster that answers each. */
+import { unescape as decode } from "node:querystring";
+
+/** Fixed paths come before those with a parameter in their place. */
+const ENDPOINTS = Object.entries({
+  "GET /health": "health",
+  "GET /queues": "queues",
+  "GET /relays": "relays",
+  "GET /stale-bindings": "listStaleBindings",
+  "POST /stale-bindings/remove": "removeStaleBindings",
+  "GET /outbox/failed": "listFailedRows",
+  "POST /outbox/republish": "republish",
+  "POST /outbox/:service/:id/retry": "retryFailedRow",
+  "POST /outbox/:service/:id/discard": "discardFailedRow",
+  "GET /dead-letters": "listDeadLetters",
+  "GET /dead-letters/groups": "groupDeadLetters",
+  "GET /dead-letters/count": "countDeadLetters",
+  "GET /dead-letters/:id": "showDeadLetter",
+  "PATCH /dead-letters/:id": "editDeadLetter",
+  "POST /dead-letters/:id/replay": "replayDeadLetter",
+  "POST /dead-letters/:id/discard": "discardDeadLetter",
+  "POST /dead-letters/:id/restore": "restoreDeadLetter",
+  "GET /audit": "audit",
+  "POST /replays": "startReplay",
+  "POST /discards": "startDiscard",
+  "POST /restores": "startRestore",
+  "GET /replays": "listBulk",
+  "GET /replays/:id": "showBulk",
+  "GET /replays/:id/letters": "listBulkLetters",
+  "POST /replays/:id/pause": "pauseBulk",
+  "POST /replays/:id/resume": "resumeBulk",
+  "POST /replays/:id/stop": "stopBulk",
+}).map(([line, question]) => ({
+  pattern: new RegExp(`^${line.replace(/:(\w+)/g, "(?<$1>[^/]+)")}$`),
+  question,
+}));
+
+export function findEndpoint(
+  method: string | undefined,
+  path: string,
+): { question: string; params: object } | undefined {
+  for (const { pattern, question } of ENDPOINTS) {
+    const match = pattern.exec(`${method} ${decode(path)}`);
+    if (match) return { question, params: { ...match.groups } };
+  }
+  return undefined;
+}

@@ -1,0 +1,54 @@
+/** The console of `consoleRoute()`. */
+import { api, host } from "./client.js";
+import { html } from "./lit-html.js";
+import { LIST_MS, PAGES } from "./pages.js";
+import { inParts } from "./parts.js";
+import { drawGroups, drawHealth, drawOutbox, drawQueues } from "./sections.js";
+import { startConsole } from "./shell.js";
+import { bindings } from "./views/bindings.js";
+
+const PARTS = [
+  { title: "State", path: "/health", draw: drawHealth },
+  {
+    title: "Dead letters by cause",
+    path: "/dead-letters/groups?status=open",
+    draw: drawGroups,
+  },
+  { title: "Queues", path: "/queues", draw: drawQueues },
+  { title: "Outboxes", path: "/relays", draw: drawOutbox },
+].map((part) => ({ ...part, load: () => api("GET", part.path), everyMs: LIST_MS }));
+
+/** @type {import("./shell.js").View} */
+const overview = (visit) =>
+  inParts(visit, "overview", PARTS, (sections) => html`<h1>Overview</h1> ${sections}`);
+
+// If this fails, so do the requests of the page, which shows their error.
+const { readOnly } = await api("GET", "/operator").catch(() => ({ readOnly: true }));
+host.mayChange = () => !readOnly;
+
+startConsole({
+  menu: [
+    {
+      title: "State",
+      places: [
+        { path: "/", title: "Overview", view: overview },
+        PAGES.queues,
+        PAGES.outboxes,
+      ],
+    },
+    { title: "Failures", places: [PAGES.deadLetters, PAGES.bulks, PAGES.audit] },
+    ...(readOnly
+      ? []
+      : [
+          {
+            title: "Maintenance",
+            places: [
+              PAGES.republish,
+              { path: "/bindings", title: "Stale bindings", view: bindings },
+            ],
+          },
+        ]),
+  ],
+  inner: [PAGES.deadLetter, PAGES.bulk],
+  references: html`<nav aria-label="Notes"><p>All times are UTC.</p></nav>`,
+});

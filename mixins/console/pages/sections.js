@@ -1,0 +1,118 @@
+/** The sections that show the state of the backbone. */
+import { queryOf } from "./client.js";
+import { html, nothing } from "./lit-html.js";
+import {
+  agoOf,
+  badge,
+  count,
+  facts,
+  factsOf,
+  gaps,
+  otherColumns,
+  table,
+  when,
+} from "./ui.js";
+
+/**
+ * Retry queues normally contain messages, so they do not indicate a problem. @param {{ name: string, messages: number |
+ * null, consumers: number | null }} queue
+ */
+const isNoteworthy = ({ name, messages, consumers }) =>
+  messages === null || messages > 0 || (consumers === 0 && !isKept(name));
+
+/** Messages wait in this queue for a delay or a person. @param {string} name */
+const isKept = (name) => name.includes(".retry.") || `.${name}`.endsWith(".parked.dlq");
+
+/** @param {any} state */
+export function drawHealth({
+  status,
+  dependencies: { mongodb, rabbitmq, relay, services, ...others },
+}) {
+  const away = Object.entries(services).filter(([, { state }]) => state !== "up");
+  const all = Object.keys(services).length;
+  return html`<div class="tiles">
+    ${tile("Cluster", badge(status))} ${tile("MongoDB", badge(mongodb.state))}
+    ${tile("RabbitMQ", badge(rabbitmq.state))} ${tile("Relay", badge(relay.state))}
+    ${tile(
+      "Services",
+      away.length === 0
+        ? html`${badge("up")} <small>all ${all}</small>`
+        : away.map(
+            ([name, { state }]) =>
+              html`<span class="service">${name} ${badge(state)}</span>`,
+          ),
+    )}
+    ${factsOf(others).map(([name, value]) => tile(name, value))}
+  </div>
+  ${relay.streamFault ? html`<p class="trouble" role="alert">${relay.streamFault}</p>` : nothing}`;
+}
+
+/** @param {string} name @param {import("./ui.js").Content | import("./ui.js").Content[]} value */
+export const tile = (name, value) =>
+  html`<div class="tile"><span>${name}</span><div>${value}</div></div>`;
+
+/** @param {any} groups */
+export const drawGroups = ({ items, unavailable }) => html`${table(
+  items,
+  [
+    ["Consumer", (/** @type {any} */ group) => group.consumer],
+    ["Event", (group) => group.eventType],
+    [
+      "Cause",
+      (group) =>
+        html`<a href="#/dead-letters${queryOf({ fingerprint: group.fingerprint, status: "open" })}">${group.code}</a>`,
+    ],
+    ["Message", (group) => group.sample.message],
+    ["Count", (group) => group.count, "number"],
+    ["Last", (group) => agoOf(group.lastSeen), "name"],
+  ],
+  "There are no open dead letters.",
+)}
+${gaps(unavailable)}`;
+
+const OUTBOX = [
+  "service",
+  "pending",
+  "oldestPendingAt",
+  "unroutable",
+  "failed",
+  "lastPublishedAt",
+];
+
+/** @param {{ pending: number, unroutable: number, failed: number }} outbox */
+const isWaiting = ({ pending, unroutable, failed }) => pending + unroutable + failed > 0;
+
+/** @param {any} relays */
+export const drawOutbox = ({ items, unavailable }, showsAll = false) => html`${table(
+  showsAll ? items : items.filter(isWaiting),
+  [
+    ["Service", (/** @type {any} */ outbox) => outbox.service],
+    ["Pending", (outbox) => outbox.pending, "number"],
+    ["Oldest", (outbox) => when(outbox.oldestPendingAt)],
+    ["Unroutable", (outbox) => outbox.unroutable, "number"],
+    ["Failed", (outbox) => outbox.failed, "number"],
+    ["Last published", (outbox) => when(outbox.lastPublishedAt)],
+    ...otherColumns(items, OUTBOX),
+  ],
+  `All events of ${count(items.length, "service")} are published.`,
+)}
+${gaps(unavailable)}`;
+
+/** @param {any} relays */
+export function drawRelay({ relay }) {
+  if (!relay) return html`<p class="notice">No relay responds.</p>`;
+  const { state, ...fields } = relay;
+  return facts([["State", badge(state)], ...factsOf(fields)]);
+}
+
+/** @param {{ items: any[] }} queues */
+export const drawQueues = ({ items }, showsAll = false) =>
+  table(
+    showsAll ? items : items.filter(isNoteworthy),
+    [
+      ["Queue", (queue) => queue.name],
+      ["Messages", (queue) => queue.messages ?? "missing", "number"],
+      ["Consumers", (queue) => queue.consumers, "number"],
+    ],
+    `All ${items.length} queues are empty and have consumers.`,
+  );

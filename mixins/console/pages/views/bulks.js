@@ -1,0 +1,50 @@
+/** List of bulk operations. */
+
+import { filterWords, VERBS } from "../bulk-words.js";
+import { api, queryOf } from "../client.js";
+import { named } from "../id.js";
+import { html } from "../lit-html.js";
+import { badge, count, filter, older, table, when } from "../ui.js";
+
+const ROUTE = "/bulk";
+
+/** @param {any} operation */
+export const nameOf = ({ verb, dryRun }) =>
+  `${VERBS[/** @type {import("../bulk-words.js").Verb} */ (verb)].title}${dryRun ? ", dry run" : ""}`;
+/** @param {any} operation */
+export const selectionOf = ({ filter: chosen, named }) =>
+  chosen ? filterWords(chosen) : count(named, "named letter");
+
+/** @param {{ query: Record<string, string> }} visit */
+export async function bulks({ query }) {
+  const { items, nextCursor } = await api("GET", `/replays${queryOf(query)}`);
+  return html`<h1>Bulk operations</h1>
+    <p class="hint">Start one from a list of dead letters filtered by consumer, event or cause.</p>
+    ${filter(ROUTE, query, [
+      ["verb", "What", Object.keys(VERBS)],
+      [
+        "status",
+        "Status",
+        ["selecting", "running", "paused", "stopping", "stopped", "done"],
+      ],
+    ])}
+    ${table(
+      items,
+      [
+        ["Begun", (/** @type {any} */ operation) => when(operation.createdAt)],
+        [
+          "What",
+          (operation) =>
+            html`<a href="#${ROUTE}/${operation.id}">${nameOf(operation)}</a>`,
+        ],
+        ["Status", (operation) => badge(operation.status)],
+        ["Of", selectionOf],
+        ["Selected", (operation) => operation.selected, "number"],
+        ["Done", (operation) => operation.done, "number"],
+        ["Refused", (operation) => operation.refused, "number"],
+        ["By", (operation) => named(operation.startedBy)],
+      ],
+      "None matches.",
+    )}
+    ${older(ROUTE, query, nextCursor)}`;
+}

@@ -1,2 +1,0 @@
-/** The gateway serves the file of the npm package under this name. */
-export * from "lit-html";
