@@ -14,6 +14,7 @@ import {
   ObjectId,
   type Sort,
 } from "mongodb";
+import { warnOnce } from "../process/warnings.ts";
 import { nameOf } from "../schema/checked-action.ts";
 import { backboneOf } from "../service/member.ts";
 import { scopeOf } from "../service/scope.ts";
@@ -43,8 +44,13 @@ interface Official {
 }
 const Official = MongoDbAdapter as unknown as new (uri: string) => Official;
 
-/** As with the official adapter, setting a field to `undefined` makes it null. */
-const UPDATE = { ignoreUndefined: false } as const;
+interface AdapterOptions {
+  /**
+   * true: as with moleculer-db-adapter-mongo, `undefined` in an update stores null, and `updateMany` counts and publishes
+   * the entities that have changed. Otherwise `undefined` leaves a field as it is, and all that match count.
+   */
+  dropIn?: boolean;
+}
 
 /**
  * Inside `this.transaction` or a handler of `consumes` it joins that transaction.
@@ -53,11 +59,13 @@ const UPDATE = { ignoreUndefined: false } as const;
 export class OutboxAdapter extends Official {
   /** Tells the mixins that it needs the running call and transaction. */
   readonly writesEvents = true;
+  readonly dropIn: boolean | undefined;
   declare client: MongoClient;
   declare db: Db;
 
-  constructor() {
+  constructor(options?: AdapterOptions) {
     super("");
+    this.dropIn = options?.dropIn;
   }
 
   override init(broker: ServiceBroker, service: Service): void {
@@ -118,7 +126,7 @@ export class OutboxAdapter extends Official {
   updateById(id: unknown, update: Document): Promise<Document | null> {
     return changeEntity(this.service, "updated", id, (session) =>
       this.collection.findOneAndUpdate(byId(this, id), update, {
-        ...UPDATE,
+        ignoreUndefined: ignoresUndefined(this, update),
         session,
         returnDocument: "after",
       }),
@@ -129,20 +137,21 @@ export class OutboxAdapter extends Official {
       this.collection.findOneAndDelete(byId(this, id), { session }),
     );
   }
-  /** One event for each entity that has changed. */
+  /** One event for each entity that it counts. */
   async updateMany(query: Document, update: Document): Promise<number> {
     const docs = await changeEntities(this.service, "updated", async (session) => {
       const before = await this.collection.find(query, { session }).toArray();
       const found = { _id: { $in: before.map(({ _id }) => _id) } };
       // The positional `$` needs the query.
       await this.collection.updateMany({ $and: [query, found] }, update, {
-        ...UPDATE,
+        ignoreUndefined: ignoresUndefined(this, update),
         session,
       });
-      return pickChanged(
-        before,
-        await this.collection.find(found, { session }).toArray(),
-      );
+      const after = await this.collection.find(found, { session }).toArray();
+      const changed = pickChanged(before, after);
+      if (changed.length < after.length)
+        warnOfDifference(this, "updateMany counts and publishes unchanged entities too");
+      return this.dropIn ? changed : after;
     });
     return docs.length;
   }
@@ -161,6 +170,21 @@ export class OutboxAdapter extends Official {
   clear(): Promise<number> {
     return this.removeMany({});
   }
+}
+
+function ignoresUndefined(adapter: OutboxAdapter, update: Document): boolean {
+  if (Object.values(update.$set ?? {}).includes(undefined))
+    warnOfDifference(adapter, "$set to undefined leaves the field as it is");
+  return !adapter.dropIn;
+}
+
+/** Programs rely on either behaviour, so one that has not chosen is told when it matters. */
+function warnOfDifference({ dropIn, service }: OutboxAdapter, difference: string): void {
+  if (dropIn === undefined)
+    warnOnce(
+      "BACKBONE_ADAPTER_DIFFERS",
+      `${service.name}: unlike with moleculer-db-adapter-mongo, ${difference}; remedy: use new OutboxAdapter({ dropIn: true }), or dropIn: false to keep this.`,
+    );
 }
 
 /** `$eq`, because moleculer-db lets callers send an object as the id. */

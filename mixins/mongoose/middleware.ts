@@ -5,15 +5,21 @@ import { enableAmbient, leaveAmbient } from "../mongo/ambient.ts";
 import { middlewareOf } from "../process/moleculer.ts";
 import { partOf } from "../values/part-of.ts";
 import { redirectCollections } from "./collections.ts";
+import { warnOfDriverWrites } from "./driver-writes.ts";
 import { trackModels } from "./models.ts";
 import { CONNECTING, type Mongoose } from "./types.ts";
 
 type Handler = (ctx: Context) => unknown;
 
-const instances = new Set<unknown>();
+const instances = new Set<Mongoose>();
 const wrapped = new WeakSet<object>();
 
-export const takesPart = (mongoose: unknown): boolean => instances.has(mongoose);
+export const takesPart = (mongoose: unknown): boolean =>
+  instances.has(mongoose as Mongoose);
+const isTheirs = (client: unknown): boolean =>
+  [...instances].some(({ connections }) =>
+    connections.some((one) => one.getClient() === client),
+  );
 
 /** An action or a listener must do the same whether its caller is on this node or on another. */
 const detach =
@@ -38,6 +44,7 @@ export function mongooseTransactions(instance: { version: string }): Middleware 
     wrapped.add(mongoose.Model);
     redirectCollections(mongoose, takesPart);
     trackModels(mongoose, takesPart);
+    warnOfDriverWrites(mongoose, isTheirs);
   }
   return middlewareOf({
     name: "MongooseTransactions",

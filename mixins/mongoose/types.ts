@@ -3,7 +3,11 @@ import type { BSON, Collection, Db, Document, MongoClient } from "mongodb";
 
 export interface Mongoose {
   readonly version: string;
-  readonly mongo: { BSON: typeof BSON };
+  readonly mongo: {
+    BSON: typeof BSON;
+    Collection: typeof Collection;
+    MongoClient: typeof MongoClient;
+  };
   readonly connections: readonly Connection[];
   readonly Collection: { prototype: ModelCollection };
   readonly Model: { prototype: Entity };

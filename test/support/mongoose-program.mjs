@@ -86,6 +86,29 @@ const failOnce = (data) =>
     data: { appName: broker.nodeID, ...data },
   });
 
+test("a write through connection.db warns in a transaction, and the remedy joins it", async ({
+  mock,
+}) => {
+  const warn = mock.method(process, "emitWarning", () => {});
+  const { connection } = mongoose;
+  await connection.db.collection("notes").insertOne({ _id: "before" });
+  assert.equal(warn.mock.callCount(), 0);
+  await assert.rejects(
+    transact(async () => {
+      await connection.collection("notes").insertOne({ _id: "joined" });
+      assert.equal(warn.mock.callCount(), 0);
+      await connection.db.collection("notes").insertOne({ _id: "past" });
+      throw new Error("Undone.");
+    }),
+    /Undone/,
+  );
+  assert.match(warn.mock.calls[0].arguments[0], /"notes".*does not join.*remedy/);
+  assert.deepEqual(await connection.collection("notes").distinct("_id"), [
+    "before",
+    "past",
+  ]);
+});
+
 test("every way to write is committed or rolled back with its event", async () => {
   const write = async (tx) => {
     await Promise.all([

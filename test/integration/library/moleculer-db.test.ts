@@ -1,3 +1,4 @@
+import { mock } from "node:test";
 import { expect, it } from "@jest/globals";
 import DbService from "moleculer-db";
 import Type from "typebox";
@@ -12,7 +13,7 @@ import { libraryGround } from "./ground.ts";
 
 const defer = deferPerTest();
 
-async function products(options = {}) {
+async function products(options = {}, adapterOptions = undefined) {
   const schema = {
     name: "products",
     mixins: [
@@ -21,7 +22,7 @@ async function products(options = {}) {
       consumerMixin(),
       idempotencyMixin(),
     ],
-    adapter: new OutboxAdapter(),
+    adapter: new OutboxAdapter(adapterOptions),
     collection: "products",
     settings: { fields: ["_id", "name", "price"] },
     actions: {
@@ -159,8 +160,27 @@ it("the event of a large entity names the fields that it leaves out", async () =
   expect(await count()).toBe(0);
 });
 
-it("updates mean what they mean with the official adapter", async () => {
+it("an update leaves out what is undefined, counts every match, and warns of both", async () => {
   const { adapter, events } = await products();
+  const warn = mock.method(process, "emitWarning", () => {});
+  defer(() => warn.mock.restore());
+  await adapter.collection.insertOne({ _id: "a", price: 5 });
+  const update = { $set: { name: "Lamp", price: undefined } };
+  expect(await adapter.updateById("a", update)).toEqual({
+    _id: "a",
+    name: "Lamp",
+    price: 5,
+  });
+  expect(await adapter.updateMany({}, update)).toBe(1);
+  expect(await events()).toHaveLength(2);
+  expect(warn.mock.calls.map((call) => call.arguments[0])).toEqual([
+    expect.stringMatching(/undefined.*dropIn: true/),
+    expect.stringMatching(/updateMany.*dropIn: true/),
+  ]);
+});
+
+it("with dropIn, updates mean what they mean with the official adapter", async () => {
+  const { adapter, events } = await products({}, { dropIn: true });
   await adapter.db.collection("products").insertMany([
     { _id: "a", sizes: [1, 2], price: 5 },
     { _id: "b", price: 6 },
