@@ -9,7 +9,7 @@ import { ContractViolatedError } from "./errors.ts";
 
 export interface FactOptions {
   /** A number or an ObjectId arrives as a text. */
-  aggregateId?: string;
+  aggregateId?: string | number | { toHexString(): string };
   /** Version of the aggregate after the change. */
   aggregateVersion?: number;
   /** When it happened. Default: the transaction's clock, or a later `dueAt`. */

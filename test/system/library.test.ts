@@ -19,11 +19,13 @@ import { ROOT } from "../../proof/world/root.ts";
 import { createVhost, testServers } from "../../proof/world/servers.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { buildLibrary } from "../../scripts/lib/build-library.ts";
+import { chromiumPath } from "../../scripts/lib/chromium.ts";
 import { startMongod } from "../../scripts/lib/mongod.ts";
 import { findMongod } from "../../scripts/lib/mongod-binary.ts";
 import { freePort } from "../../scripts/lib/ports.ts";
 import { findExample, joinExamples } from "../../scripts/lib/released/readme-programs.ts";
 import { compile } from "../support/compiler.ts";
+import { openChromium } from "../support/fixtures/chromium.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 
 const BIN_DIR = join(ROOT, ".data/bin");
@@ -44,6 +46,7 @@ const SET_UPS = [
     peers: [
       "moleculer@0.14",
       "moleculer-repl@0.7",
+      "moleculer-web@0.10",
       "mongodb@7.0",
       "amqplib@0.10",
       "mongoose@8",
@@ -52,7 +55,14 @@ const SET_UPS = [
   },
   {
     name: "newest",
-    peers: ["moleculer", "moleculer-repl", "mongodb", "amqplib", "mongoose@9"],
+    peers: [
+      "moleculer",
+      "moleculer-repl",
+      "moleculer-web",
+      "mongodb",
+      "amqplib",
+      "mongoose@9",
+    ],
     PATH: `${dirname(process.execPath)}:${systemPath}`,
   },
 ];
@@ -95,6 +105,7 @@ const { apps, tarball, mongoUrl, client } = await setUp(async (defer) => {
 });
 const [, newest] = apps;
 const defer = deferPerTest();
+const openPage = await setUp(openChromium);
 
 const readme = readFileSync(join(ROOT, "mixins/README.md"), "utf8");
 const exampleWith = (text) => findExample(readme, text);
@@ -116,7 +127,7 @@ const collection = (service, name) => client.db(`app_${service}`).collection(nam
 
 /** Empty servers. @returns a function that starts a program on them */
 async function emptyServers({ folder, PATH } = newest) {
-  for (const service of ["orders", "shipping", "relay", "products", "mail"])
+  for (const service of ["orders", "shipping", "relay", "products", "mail", "stock"])
     await client.db(`app_${service}`).dropDatabase();
   const vhost = await createVhost();
   defer(vhost.dispose);
@@ -325,6 +336,98 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
       expect(await started.ended).toBe(1);
     },
   );
+});
+
+describe.each(apps)("the example applications with the $name peers", (app) => {
+  /** Starts it with moleculer-runner. @param stored the collections that it had before the library */
+  async function startExample(name, stored = {}) {
+    const folder = join(app.folder, name);
+    cpSync(join(ROOT, "examples", name), folder, { recursive: true });
+    const isTyped = name === "typescript";
+    if (isTyped)
+      await run({ ...newest, folder }, join(ROOT, "node_modules/.bin/tsc")).catch(
+        ({ stdout }) => Promise.reject(new Error(stdout)),
+      );
+    await client.db(name).dropDatabase();
+    for (const [collection, document] of Object.entries(stored))
+      await client.db(name).collection(collection).insertOne(document);
+    const start = await emptyServers({
+      ...app,
+      folder: join(folder, isTyped ? "dist" : ""),
+    });
+    const started = start(
+      [join(app.folder, "node_modules/.bin/moleculer-runner"), "services"],
+      { PORT: "0", CONSOLE_PASSWORD: "tea", MANAGEMENT_URL: testServers().managementUrl },
+    );
+    await started.until(() => /started successfully|Error/.test(started.output()));
+    expect(started.output()).not.toMatch(/WARN|Error/);
+    const [url] = /http:\/\/127\.0\.0\.1:\d+/.exec(started.output());
+    const api = (path, body) =>
+      fetch(
+        `${url}/api/${path}`,
+        body && {
+          method: "POST",
+          headers: { "content-type": "application/json" },
+          body: JSON.stringify(body),
+        },
+      ).then((answer) => answer.json());
+    return { ...started, url, api };
+  }
+
+  it("the forum counts a reply to a stored topic, and its console replays dead letters", async () => {
+    const { api, until, url } = await startExample("forum", {
+      topics: { _id: "tea", replies: 4 },
+      inbox: { text: "Hello" },
+    });
+    for (const topicId of ["tea", "milk", "milk"]) await api("replies", { topicId });
+    await until(async () => (await api("topics/tea")).replies === 5);
+    expect((await fetch(`${url}/console`)).status).toBe(401);
+    if (!chromiumPath()) return;
+
+    await until(
+      async () =>
+        (await client
+          .db("forum")
+          .collection("backbone_dead_letters")
+          .countDocuments()) === 2,
+    );
+    const page = await openPage({
+      httpCredentials: { username: "admin", password: "tea" },
+    });
+    page.on("dialog", (dialog) => dialog.accept());
+    await page.goto(`${url}/console`);
+    for (const [name, text] of [
+      ["Queues", "topics.retry.1s"],
+      ["Outboxes", "replies"],
+      ["Stale bindings", "Remove the bindings"],
+      ["Dead letters", "There is no topic milk."],
+      ["reply.created", "Save the change"],
+      ["Overview", "RangeError"],
+      ["RangeError", "Replay all open ones"],
+    ]) {
+      await page.getByRole("link", { name, exact: true }).first().click();
+      await page.getByText(text).first().waitFor();
+    }
+    await api("topics", { _id: "milk" });
+    await page.getByRole("button", { name: "Replay all open ones" }).click();
+    await until(async () => (await api("topics/milk")).replies === 2);
+  });
+
+  it("the blog counts simultaneous likes of a stored post", async () => {
+    const posts = { title: "Tea", likes: 2 };
+    const { api, until } = await startExample("blog", { posts });
+    await Promise.all([1, 2, 3].map(() => api("likes", { post: posts._id })));
+    await until(async () => (await api(`posts/${posts._id}`)).likes === 5);
+  });
+
+  it("the TypeScript one compiles, and gives a new product a shelf", async () => {
+    const { api, until } = await startExample("typescript");
+    await api("products", { name: "Tea" });
+    expect(await until(async () => (await api("stock"))[0])).toMatchObject({
+      name: "Tea",
+      count: 0,
+    });
+  });
 });
 
 describe("the shop", () => {

@@ -5,7 +5,9 @@ import * as otel from "@opentelemetry/api";
 import { W3CTraceContextPropagator } from "@opentelemetry/core";
 import { TracerProvider } from "@opentelemetry/sdk-trace";
 import { ObjectId } from "mongodb";
+import Type from "typebox";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { defineContract, event } from "#backbone/contracts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { deadLetter, libraryGround } from "./ground.ts";
@@ -149,6 +151,34 @@ it("a delayed event stays out of the outbox until it is due, outlasts its node, 
   ).toMatchObject({ eventId, timestamp: dueAt, meta: { headers: { a: 1 } } });
   expect(await ground.all("orders", "outbox")).toHaveLength(3);
   expect(await ground.all("orders", "outbox_delayed")).toEqual([]);
+});
+
+it("erasing a person reaches the events that wait for their time", async () => {
+  const userId = Type.String();
+  const personal = { of: "userId", blank: { email: "" } };
+  const events = {
+    "user.reminded": event({ userId, email: Type.String() }, { personal }),
+    "user.left": event({ userId }, { erases: "userId" }),
+  };
+  const contracts = [
+    defineContract({ service: "users", events, consumes: ["user.left"] }),
+  ];
+  const ground = await libraryGround(defer);
+  const broker = await ground.start(
+    [{ name: "users", mixins: [consumerMixin()], consumes: { "user.left": () => {} } }],
+    { contracts },
+  );
+  await broker.getLocalService("users").transaction(null, async (tx) => {
+    tx.publish(
+      "user.reminded",
+      { userId: "ida", email: "ida@example.com" },
+      { dueAt: new Date("2999-01-01") },
+    );
+    tx.publish("user.left", { userId: "ida" });
+  });
+  await ground.settled();
+  const [{ row }] = await ground.all("users", "outbox_delayed");
+  expect(JSON.parse(row.body).payload).toEqual({ userId: "ida", email: "" });
 });
 
 it("refuses options that could not arrive as they are meant", async () => {
