@@ -5,7 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient } from "mongodb";
 import { type MongodSpec, spawnMongod } from "../../scripts/lib/mongod.ts";
 import { findMongod } from "../../scripts/lib/mongod-binary.ts";
-import { claimPort } from "../../scripts/lib/ports.ts";
+import { randomPort } from "../../scripts/lib/ports.ts";
 import { isAlive, pidOf, stopProcess } from "../../scripts/lib/processes.ts";
 import { signal } from "./signals.ts";
 import { waitFor } from "./waits.ts";
@@ -106,7 +106,7 @@ export class MongoSet {
   }: MongoSetOptions): Promise<MongoSet> {
     const binary = await findMongod(binDir);
     const taken: number[] = [];
-    for (let at = 0; at < count; at++) taken.push(await claimPort(27_300, taken));
+    for (let at = 0; at < count; at++) taken.push(await randomPort());
     const set = new MongoSet(
       name,
       taken.map((port, at) => {
