@@ -49,7 +49,10 @@ export const billing = defineContract({
   processing: {
     purpose:
       "What costs money is paid, invoiced and kept in the books, as the law wants it.",
-    data: ["who has sent money to a building's bank account"],
+    data: [
+      "who has sent money to a building's bank account",
+      "managers' notes on payments and their reasons for corrections",
+    ],
     afterDeletion:
       "Sums in the books, with the name, flat and text of their invoice, bank transfer or payer account. Issued invoices, payouts and bank transfers with name, address and bank account, which nothing leads to from the account any more, and the payer account with its balance. Drafts and the days of fees, without the person.",
     sentTo: [
@@ -115,6 +118,7 @@ export const billing = defineContract({
       refunds: Type.Array(RefundSchema),
       invoices: Type.Array(Type.Unknown()),
       accounts: Type.Array(Type.Unknown()),
+      rejectedLinks: Type.Array(Type.Unknown()),
       payouts: Type.Array(Type.Unknown()),
     }),
   },

@@ -23,7 +23,9 @@ const FEE = {
 const refused = (call: Promise<unknown>, code: string) =>
   expect(call).rejects.toMatchObject({ code });
 const readAudit = async (buildingId: string): Promise<string[]> =>
-  (await billing.published("books.corrected", { buildingId })).map(({ step }) => step);
+  (await billing.published("books.corrected", { buildingId }))
+    .map(({ step }) => step)
+    .filter((step) => step !== "invoice_issued");
 
 async function openWithDebt() {
   const house = await billing.openHouse();

@@ -221,13 +221,13 @@ describe("an MT940 file", () => {
 });
 
 describe("transfers", () => {
-  const keys = (entries: Parameters<typeof camt>[0]) =>
-    entriesOnce(parseCamt(camt(entries))).map(({ key }) => key);
+  const keys = async (entries: Parameters<typeof camt>[0]) =>
+    (await entriesOnce(parseCamt(camt(entries)))).map(({ key }) => key);
 
-  it("have the same key in every file that tells of them, and two equal ones of a day have two", () => {
+  it("have the same key in every file that tells of them, and two equal ones of a day have two", async () => {
     const rent = { amount: "5.00", text: "Rent" };
-    const [one, two] = keys([rent, rent]);
+    const [one, two] = await keys([rent, rent]);
     expect(one).not.toBe(two);
-    expect(keys([{ amount: "1.00" }, rent])[1]).toBe(one);
+    expect((await keys([{ amount: "1.00" }, rent]))[1]).toBe(one);
   });
 });

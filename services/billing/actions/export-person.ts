@@ -27,11 +27,16 @@ export const exportPerson = implement(
     );
     const atProvider = await connected(db).find({ _id: userId }).toArray();
     const kept = await payerAccounts(db).find({ payerId: userId }, options).toArray();
+    const rejected = await payerAccounts(db).find({ rejectedIds: userId }).toArray();
     return {
       payments: own.map(viewPayment),
       refunds: back.map(viewRefund),
       invoices: issued.map(viewInvoice),
       accounts: await viewAccounts({ db }, kept),
+      rejectedLinks: rejected.map(({ _id, buildingId }) => ({
+        buildingId,
+        accountId: _id,
+      })),
       payouts: [
         ...(account ? [account] : []),
         ...atProvider.map(viewConnected),

@@ -96,9 +96,7 @@ export const entryOfSettling = (bill: BillDoc, debitedOn?: string): Entry => ({
   ...(debitedOn && { movedOn: debitedOn > bill.costOn ? debitedOn : bill.costOn }),
 });
 
-export const entryOfReopening = (bill: BillDoc, debitedOn?: string): Entry => ({
-  ...entryOfSettling(bill, debitedOn),
-  ...entry(bill, `job.reopened/${bill._id}/${bill.version}`, bill.amount),
-});
+export const entryOfReopening = (bill: BillDoc): Entry =>
+  entry(bill, `job.reopened/${bill._id}/${bill.version}`, bill.amount);
 
 export const viewBill = viewOf(BillSchema);

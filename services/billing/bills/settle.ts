@@ -20,6 +20,14 @@ const spentSince = ({ buildingId, currency, orderedOn }: BillDoc) => ({
   cause: { $not: /^job\.cost\// },
 });
 
+const sumSpent = async (tx: Tx<"billing">, bill: BillDoc): Promise<number> =>
+  sumOf(
+    await tx
+      .collection<PostingDoc>(POSTINGS)
+      .find(spentSince(bill), { projection: { amount: 1 } })
+      .toArray(),
+  );
+
 async function settle(
   tx: Tx<"billing">,
   bill: BillDoc,
@@ -40,31 +48,54 @@ async function settle(
 /** For a payment in parts, with others, or without a clue. @throws BillNotOpenError, BillNotDebitedError */
 export async function settleByHand(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
   if (bill.status !== "open") throw new BillNotOpenError(bill.status);
-  const spent = await tx
-    .collection<PostingDoc>(POSTINGS)
-    .find(spentSince(bill), { projection: { amount: 1 } })
-    .toArray();
-  if (sumOf(spent) < bill.amount) throw new BillNotDebitedError();
+  if ((await sumSpent(tx, bill)) < bill.amount) throw new BillNotDebitedError();
   return settle(tx, bill);
 }
 
-/** Opens the bills that these transfers have settled. */
+/** A bill that was settled by hand names no debit. It has lost its payment if one had its amount, or too little is left. */
+async function hasLostPayment(
+  tx: Tx<"billing">,
+  bill: BillDoc,
+  withdrawn: readonly PostingDoc[],
+): Promise<boolean> {
+  const possible = withdrawn.filter(
+    ({ day = "", at }) => day >= bill.orderedOn && at <= bill.updatedAt,
+  );
+  return (
+    possible.some(({ amount }) => amount === bill.amount) ||
+    (possible.length > 0 && (await sumSpent(tx, bill)) < 0)
+  );
+}
+
+/** Opens the bills that these transfers have settled. Call it after their entries are reversed. */
 export async function reopenBills(
   tx: Tx<"billing">,
   buildingId: string,
   transferIds: string[],
 ): Promise<void> {
-  const debits = await tx
-    .collection<PostingDoc>(POSTINGS)
-    .find({ "subject.id": { $in: transferIds }, account: outgoing(buildingId) })
+  const postings = tx.collection<PostingDoc>(POSTINGS);
+  const debits = await postings
+    .find({
+      "subject.id": { $in: transferIds },
+      account: outgoing(buildingId),
+      amount: { $gt: 0 },
+    })
     .toArray();
-  const days = new Map(debits.map(({ entryId, day }) => [entryId, day]));
+  if (debits.length === 0) return;
   const bills = tx.collection<BillDoc>(BILLS);
+  const $or = [
+    { paidBy: { $in: debits.map(({ entryId }) => entryId) } },
+    { paidBy: { $exists: false } },
+  ];
   const paid = await bills
-    .find({ buildingId, paidBy: { $in: [...days.keys()] } })
+    .find({ buildingId, status: "paid", $or }, { sort: { paidBy: -1, updatedAt: -1 } })
     .toArray();
+  const unpaired = debits.filter(
+    ({ entryId }) => !paid.some(({ paidBy }) => paidBy === entryId),
+  );
   for (const bill of paid) {
-    const { _id, paidBy = "" } = bill;
+    const { _id, paidBy, version } = bill;
+    if (!paidBy && !(await hasLostPayment(tx, bill, unpaired))) continue;
     await bills.updateOne(
       { _id },
       {
@@ -73,8 +104,15 @@ export async function reopenBills(
         $inc: { version: 1 },
       },
     );
-    await postEntry(tx, entryOfReopening(bill, days.get(paidBy)));
-    await tx.schedule(pairJob(buildingId, paidBy));
+    const settled = await postings.findOne(
+      { "subject.id": bill.quoteId, cause: /^job\.settled\// },
+      { sort: { _id: -1 } },
+    );
+    await postEntry(tx, {
+      ...entryOfReopening(bill),
+      ...(settled && { undoes: settled.cause }),
+    });
+    await tx.schedule(pairJob(buildingId, `${_id}/reopened/${version}`));
   }
 }
 

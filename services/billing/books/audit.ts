@@ -1,4 +1,4 @@
-/** Tells the building's audit log of a manager's correction. The reason stays in billing, because it may name people. */
+/** Tells the building's audit log of a manager's correction or other step. The reason stays in billing, because it may name people. */
 import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 
@@ -9,6 +9,13 @@ export type CorrectionStep =
   | "plan_amount_changed"
   | "unit_amounts_imported"
   | "opening_balances_imported"
+  | "unit_amounts_set"
+  | "invoice_issued"
+  | "payer_address_changed"
+  | "payer_reminded"
+  | "payment_refunded"
+  | "bill_settled"
+  | "providers_paid"
   | "run_redrafted"
   | "run_discarded"
   | "run_credited";

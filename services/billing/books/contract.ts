@@ -20,7 +20,7 @@ export const bookStateMachines = { "a receipt": receiptStates };
 export const bookSchemas = { Receipt: ReceiptSchema, Debtor: DebtorSchema };
 
 export const bookEvents = {
-  /** A manager has corrected the books. */
+  /** A manager has corrected the books, or taken another step by hand. */
   "books.corrected": event({
     step: Type.String({
       description: "What was done, such as `item_reversed` or `run_credited`.",

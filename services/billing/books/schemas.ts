@@ -16,7 +16,7 @@ export const ReceiptSchema = Type.Object({
   currency: Currency,
   way: WaySchema,
   day: Day,
-  note: nullable(Type.String()),
+  note: nullable(described(Type.String(), "Only managers get it.")),
   recordedBy: nullable(
     described(Id, "The user who recorded it; null if they have deleted their account."),
   ),

@@ -17,6 +17,7 @@ import {
   PlanSchema,
   PreviewSchema,
   RunSchema,
+  UnitAmountInputSchema,
 } from "./schemas.ts";
 import { runStates } from "./states.ts";
 
@@ -105,6 +106,17 @@ export const feeActions = {
     params: { id: Id, ...PlanChangeSchema.properties },
     result: PlanSchema,
     rest: { method: "PATCH", path: "/charge-plans/{id}" },
+  }),
+  putUnitAmounts: action({
+    summary:
+      "Give units their own amounts in a plan from a period on. What the other units pay stays as it is",
+    access: "manager",
+    params: {
+      ...forPeriod,
+      units: Type.Array(UnitAmountInputSchema, { minItems: 1, maxItems: 1_000 }),
+    },
+    result: PlanSchema,
+    rest: { method: "PUT", path: "/charge-plans/{id}/unit-amounts" },
   }),
   previewPlan: action({
     summary: "Who would owe what for a period; nothing is written",

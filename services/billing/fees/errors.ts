@@ -20,23 +20,32 @@ export const PlanNotDueError = invalid(
 );
 export const PlanWithoutUnitsError = conflict(
   "PLAN_WITHOUT_UNITS",
-  "The building has no units that could be charged. Add them with POST /buildings/{id}/units.",
+  "The building has no units that could be charged. Add them first.",
 );
 /** `sum` in basis points. */
 export const SharesNotWholeError = conflict(
   "SHARES_NOT_WHOLE",
   (sum: number) =>
-    `The shares of all units add up to ${pointed(sum, 2)} %, not to 100 %. Correct them with PUT /buildings/{id}/fee-units.`,
+    `The shares of all units add up to ${pointed(sum, 2)} %, not to 100 %. Correct the shares of the fee units.`,
 );
+type Units = readonly { unitId: string; name: string }[];
+const MAX_NAMED = 100;
+const nameUnits = (_first: string, units: Units) => ({
+  conflicts: units
+    .slice(0, MAX_NAMED)
+    .map(({ unitId, name }) => ({ unitId, unitName: name })),
+});
 export const ShareMissingError = conflict(
   "SHARE_MISSING",
-  (unit: string) =>
-    `The plan is charged by shares, and ${unit} has none. Give every unit its share, in the list of residents or with PATCH /units/{id}.`,
+  (unit: string, _all: Units) =>
+    `The plan is charged by shares, and ${unit} has none. Give every unit its share, or its own amount.`,
+  nameUnits,
 );
 export const AreaMissingError = conflict(
   "AREA_MISSING",
-  (unit: string) =>
-    `The plan is charged by the square metre, and the area of ${unit} is not set. PUT /buildings/{id}/fee-units.`,
+  (unit: string, _all: Units) =>
+    `The plan is charged by the square metre, and the area of ${unit} is not set. Give every unit its area, or its own amount.`,
+  nameUnits,
 );
 export const HoldersOverlapError = invalid(
   "HOLDERS_OVERLAP",

@@ -12,11 +12,15 @@ import type { Occupancy } from "./units.ts";
 
 const KIND = "issue-run";
 
-/** @throws RunOutdatedError unless the drafts are what a preview shows, and whatever `chargesOf` throws */
+/**
+ * @param draftId default: all of the run
+ * @throws RunOutdatedError unless the drafts are what a preview shows, and whatever `chargesOf` throws
+ */
 export async function checkDrafts(
   tx: Tx<"billing">,
   run: RunDoc,
   { unitsFor, knownAs }: Occupancy,
+  draftId?: string,
 ): Promise<void> {
   const { planId, period, status } = run;
   if (status !== "draft") return;
@@ -26,7 +30,8 @@ export async function checkDrafts(
     ? compareRun({ plan, period, units: unitsFor(plan.payer), knownAs }, standing)
         .outdated
     : standing.filter(({ number }) => number === null);
-  if (outdated.length > 0) throw new RunOutdatedError(outdated.length);
+  if (outdated.some(({ _id }) => _id === (draftId ?? _id)))
+    throw new RunOutdatedError(outdated.length);
 }
 
 /** Schedules the job that issues the run. Idempotent. */

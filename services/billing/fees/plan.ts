@@ -130,28 +130,32 @@ export function parsePeriod(
 const SQUARE_METRE = 100;
 
 /** Uses the shares set for fees, or each unit's `part` if none are set. @throws SharesNotWholeError, ShareMissingError */
-function sharesOf(units: readonly UnitFacts[]): number[] {
-  if (units.every(({ share }) => share === null))
-    return units.map(({ name, part }) => {
-      if (part === null) throw new ShareMissingError(name);
-      return part;
-    });
+function sharesOf(units: readonly UnitFacts[], byPlan: readonly UnitFacts[]): number[] {
+  if (units.every(({ share }) => share === null)) {
+    const lacking = byPlan.filter(({ part }) => part === null);
+    if (lacking[0]) throw new ShareMissingError(lacking[0].name, lacking);
+    return units.map(({ part }) => part ?? 0);
+  }
   const shares = units.map(({ share }) => share ?? 0);
   const sum = shares.reduce((all, share) => all + share, 0);
   if (sum !== BASIS_POINTS) throw new SharesNotWholeError(sum);
   return shares;
 }
 
-/** @throws SharesNotWholeError, ShareMissingError, AreaMissingError */
+/**
+ * @param byPlan the units without an own amount. Only they need a share or an area
+ * @throws SharesNotWholeError, ShareMissingError, AreaMissingError
+ */
 function fullAmounts(
   { basis }: PlanDoc,
   { amount }: Rate,
   units: readonly UnitFacts[],
+  byPlan: readonly UnitFacts[],
 ): number[] {
-  if (basis === "unit") return units.map(() => amount);
-  if (basis === "share") return split(amount, sharesOf(units));
-  const unmeasured = units.find(({ area }) => area === null);
-  if (unmeasured) throw new AreaMissingError(unmeasured.name);
+  if (basis === "unit" || byPlan.length === 0) return units.map(() => amount);
+  if (basis === "share") return split(amount, sharesOf(units, byPlan));
+  const lacking = byPlan.filter(({ area }) => area === null);
+  if (lacking[0]) throw new AreaMissingError(lacking[0].name, lacking);
   return units.map(({ area }) => shareOf(amount, area ?? 0, SQUARE_METRE));
 }
 
@@ -171,8 +175,9 @@ export function chargesOf(
   const window = windowOf(plan, span);
   if (!window) throw new PlanNotDueError(plan.from, plan.to);
   if (units.length === 0) throw new PlanWithoutUnitsError();
-  const full = fullAmounts(plan, findRate(plan, span.from), units);
   const own = findUnitAmounts(plan.unitAmounts ?? [], span.from);
+  const byPlan = units.filter(({ unitId }) => (own.get(unitId) ?? null) === null);
+  const full = fullAmounts(plan, findRate(plan, span.from), units, byPlan);
   const coveredIn = Map.groupBy(standing, ({ unitId }) => unitId);
   const prices = new Map(
     units.map(({ unitId }, index) => [unitId, own.get(unitId) ?? full[index] ?? 0]),
@@ -192,7 +197,8 @@ export function chargesOf(
         ...without(days, taken).flatMap((some) => chargeOf(holder, some)),
       );
     }
-    if (open > 0) result.open.push({ unitId, unitName, days: open });
+    if (open > 0 && own.get(unitId) !== 0)
+      result.open.push({ unitId, unitName, days: open });
   });
   return result;
 }

@@ -73,6 +73,20 @@ export const PlanChangeSchema = Type.Partial(
   closed,
 );
 
+export const UnitAmountInputSchema = Type.Object(
+  {
+    unitId: Id,
+    amount: nullable(
+      Type.Integer({
+        minimum: 0,
+        maximum: MAX_AMOUNT,
+        description: "Minor units per period. null: the plan's amount again.",
+      }),
+    ),
+  },
+  closed,
+);
+
 export const PlanSchema = Type.Object({
   ...resource,
   buildingId: Id,
@@ -170,7 +184,7 @@ export const FeeUnitSchema = Type.Object({
   ),
 });
 
-const OpenUnitSchema = Type.Object(
+export const OpenUnitSchema = Type.Object(
   { unitId: Id, unitName: Type.String(), days: Type.Integer() },
   { description: "A unit with days for which no payer is known." },
 );

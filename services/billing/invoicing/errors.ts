@@ -77,7 +77,7 @@ export const CurrencyFixedError = conflict(
 );
 export const CurrencyMissingError = conflict(
   "BILLING_CURRENCY_MISSING",
-  "The building has no currency yet. Set it with PATCH /buildings/{id}/billing.",
+  "The building has no currency yet. Set it in the billing settings.",
 );
 export const IbanInvalidError = invalid(
   "IBAN_INVALID",

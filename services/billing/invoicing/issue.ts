@@ -64,7 +64,7 @@ export async function issueAll(
   const unique = await withUniqueReferences(tx, settings, numbered);
   const files: NewFile[] = [];
   const done: InvoiceDoc[] = [];
-  for (const invoice of await chargeAccounts(tx, unique, timeZone)) {
+  for (const invoice of await chargeAccounts(tx, unique, settings.house)) {
     const documents = await documentsOf(invoice, timeZone);
     files.push(...documents.all);
     done.push({ ...invoice, files: documents.files });

@@ -86,11 +86,11 @@ async function plannedIn(
 }
 
 /** A debit can take days, during which the payer has done all they can. */
-async function withoutProcessing(
+export async function withoutProcessing<T extends { id: string }>(
   tx: Tx<"billing">,
-  due: readonly Planned[],
-): Promise<Planned[]> {
-  const holdFor = ({ id }: Planned): string => holdOf({ type: "invoice", id });
+  due: readonly T[],
+): Promise<T[]> {
+  const holdFor = ({ id }: T): string => holdOf({ type: "invoice", id });
   const processing = await tx
     .collection<PaymentDoc>(PAYMENTS)
     .find({ holds: { $in: due.map(holdFor) }, status: "processing" })

@@ -129,6 +129,8 @@ export const InvoiceSchema = Type.Object({
       "The payer account. A provider's sale has none, a draft may have none.",
     ),
   ),
+  unitId: Type.Optional(described(Id, "The flat for which it charges house fees.")),
+  runId: Type.Optional(described(Id, "The charge run that has drafted it.")),
   previousBalance: Type.Optional(
     described(Amount, "What the payer owed before it was issued; below 0 for credit."),
   ),
@@ -261,6 +263,7 @@ export const searchParams = {
   accountId: Type.Optional(described(Id, "The payer account.")),
   runId: Type.Optional(described(Id, "The charge run that drafted them.")),
   number: Type.Optional(described(line(60), "The whole number, such as ROSE-2026-17.")),
+  q: Type.Optional(described(line(100), "A part of the number, or of the buyer's name.")),
   issuedFrom: From,
   issuedTo: To,
   dueFrom: From,

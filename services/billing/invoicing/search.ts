@@ -9,6 +9,11 @@ const given = <T>(
   filter: (value: T) => Filter<InvoiceDoc>,
 ): Filter<InvoiceDoc>[] => (value === undefined ? [] : [filter(value)]);
 
+const containing = (text: string) => ({
+  $regex: text.trim().replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"),
+  $options: "i",
+});
+
 export const filtersOf = (
   asked: Static<TObject<typeof searchParams>>,
 ): Filter<InvoiceDoc>[] => [
@@ -20,6 +25,9 @@ export const filtersOf = (
   ...given(asked.accountId, (accountId) => ({ accountId })),
   ...given(asked.runId, (runId) => ({ runId })),
   ...given(asked.number, (number) => ({ number: number.trim().toUpperCase() })),
+  ...given(asked.q, (q) => ({
+    $or: [{ number: containing(q) }, { "buyer.name": containing(q) }],
+  })),
   ...given(asked.issuedFrom, (time) => ({ issuedAt: { $gte: new Date(time) } })),
   ...given(asked.issuedTo, (time) => ({ issuedAt: { $lt: new Date(time) } })),
   ...given(asked.dueFrom, (time) => ({ dueAt: { $gte: new Date(time) } })),

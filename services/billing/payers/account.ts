@@ -24,6 +24,8 @@ export interface AccountDoc extends ResourceDoc {
   ledgers: string[];
   /** Invoices that earlier releases posted to the account of a flat, which seller and buyer shared. */
   earlier: string[];
+  /** The ledgers of logins that were unlinked. What they pay or get back for `earlier` invoices is theirs. */
+  formerLedgers?: string[];
   /** After a link was undone: postings that are this payer's although `ledgers` does not say so. */
   addedPostings?: string[];
   /** And those that are somebody else's, unless they are among the added ones. */
@@ -34,6 +36,8 @@ export interface AccountDoc extends ResourceDoc {
   rejectedIds?: string[];
   /** A manager has set name or address, so they no longer follow the newest invoice. */
   isEdited: boolean;
+  /** A manager has set the address, so fees go there and not to the flat. */
+  hasPostalAddress?: boolean;
   /** What a search looks at. */
   search: string;
   /** Written with every change of its money, so that two transactions can't use the same credit. */
@@ -152,6 +156,13 @@ export const joined = (account: AccountDoc, other: AccountDoc): Partial<AccountD
   marks: union(account.marks, other.marks),
   ledgers: union(account.ledgers, other.ledgers),
   earlier: union(account.earlier, other.earlier),
+  formerLedgers: union(account.formerLedgers ?? [], other.formerLedgers ?? []),
+  ...(other.hasPostalAddress &&
+    !account.hasPostalAddress && {
+      address: other.address,
+      hasPostalAddress: true,
+      isEdited: true,
+    }),
   addedPostings: union(account.addedPostings ?? [], other.addedPostings ?? []),
   removedPostings: union(account.removedPostings ?? [], other.removedPostings ?? []),
   rejectedIds: union(account.rejectedIds ?? [], other.rejectedIds ?? []),

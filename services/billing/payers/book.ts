@@ -67,6 +67,8 @@ const debtOfItem = (item: ItemDoc): Debt => ({
   age: ageOf(item),
 });
 
+const AUTOMATIC = { isAutomatic: true };
+
 export class Book {
   readonly accounts = new Shelf<AccountDoc>();
   readonly invoices = new Shelf<InvoiceDoc>();
@@ -76,6 +78,8 @@ export class Book {
   readonly now: Date;
   /** The ids of the items that were added, taken back or restored. */
   readonly moved = new Set<string>();
+  /** The ids of the debts that cancelled receipts had paid. */
+  readonly reopened = new Set<string>();
   /** Items, invoices and debts that have become open, and that `settle` offers to each other. */
   readonly #fresh = new Set<string>();
 
@@ -116,7 +120,12 @@ export class Book {
   }
 
   /** Applies as much as both have open, within one account and currency. @returns the amount */
-  allocate(itemId: string, debtId: string, most = Number.POSITIVE_INFINITY): number {
+  allocate(
+    itemId: string,
+    debtId: string,
+    most = Number.POSITIVE_INFINITY,
+    how: Pick<AllocationDoc, "isAutomatic"> = {},
+  ): number {
     const { side, open, accountId, currency } = this.items.get(itemId);
     const debt = this.debt(debtId);
     const amount = Math.min(most, open, debt.open);
@@ -124,7 +133,10 @@ export class Book {
     if (side !== "credit" || !fits || amount <= 0) return 0;
     const stamp = { version: 1, createdAt: this.now, updatedAt: this.now };
     const about = { accountId, itemId, target: debt.target, amount, currency };
-    this.#move(this.allocations.put({ _id: newId(), ...about, ...stamp }), amount);
+    this.#move(
+      this.allocations.put({ _id: newId(), ...about, ...how, ...stamp }),
+      amount,
+    );
     return amount;
   }
 
@@ -152,6 +164,18 @@ export class Book {
         this.offer(one.itemId === itemId ? one.target.id : one.itemId);
     this.#shrink(itemId, amount);
     return amount;
+  }
+
+  /** Takes back all of an item that was a mistake. @returns the amount */
+  cancel(itemId: string): number {
+    for (const { target } of this.allocationsOf(itemId)) this.reopened.add(target.id);
+    return this.takeBack(itemId);
+  }
+
+  /** Moves as much of an automatic allocation as another debt has open. */
+  redirect(allocationId: string, debtId: string): void {
+    const amount = this.undo(allocationId, this.debt(debtId).open);
+    this.allocate(this.allocations.get(allocationId).itemId, debtId, amount, AUTOMATIC);
   }
 
   /** The opposite of `takeBack`. @returns how much was given back */
@@ -205,7 +229,7 @@ export class Book {
       for (const { target } of debts.get(accountId) ?? []) {
         if (this.items.get(_id).open === 0) break;
         if (this.#fresh.has(_id) || this.#fresh.has(target.id))
-          this.allocate(_id, target.id);
+          this.allocate(_id, target.id, Number.POSITIVE_INFINITY, AUTOMATIC);
       }
     this.#fresh.clear();
   }

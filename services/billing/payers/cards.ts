@@ -38,7 +38,7 @@ export async function receiveCard(tx: Tx<"billing">, payment: PaymentDoc): Promi
   const { accountId: charged, debtIds } = await debtsOf(tx, book, invoice);
   if (!charged) return;
   // The login may have lost the invoice's account while the payment was under way.
-  const [own] = book.accounts.get(charged).rejectedIds?.includes(payment.account)
+  const [own] = !book.accounts.get(charged).ledgers.includes(payment.account)
     ? await loadInto<AccountDoc>(tx, ACCOUNTS, book.accounts, {
         buildingId,
         ledgers: payment.account,

@@ -1,7 +1,9 @@
 /** Puts invoices that are being issued on their payers' accounts. */
+
 import type { Tx } from "#backbone";
 import { dayIn } from "../invoicing/days.ts";
 import { type InvoiceDoc, paymentIdOf } from "../invoicing/model.ts";
+import type { SettingsDoc } from "../invoicing/settings.ts";
 import { ledgerOf } from "./account.ts";
 import { Book } from "./book.ts";
 import { accountIdsOf } from "./find.ts";
@@ -28,7 +30,7 @@ function addPaid(
 export async function chargeAccounts(
   tx: Tx<"billing">,
   issued: readonly InvoiceDoc[],
-  timeZone: string,
+  { address, timeZone }: SettingsDoc["house"],
 ): Promise<InvoiceDoc[]> {
   const book = new Book(tx.now);
   const own = issued.filter(({ soldBy }) => !soldBy);
@@ -40,6 +42,8 @@ export async function chargeAccounts(
   const balances = new Map(
     standings.map((one) => [one.accountId + one.currency, one.open - one.credit]),
   );
+  const isToFlat = ({ unitId, buyer }: InvoiceDoc): boolean =>
+    unitId !== undefined && buyer.address.startsWith(address);
   for (const before of own) {
     const account = book.accounts.get(accountIds.get(before._id) ?? "");
     const { _id: accountId, payerId } = account;
@@ -50,6 +54,8 @@ export async function chargeAccounts(
       payerId,
       account: ledgerOf(account),
       allocated: 0,
+      ...(account.hasPostalAddress &&
+        isToFlat(before) && { buyer: { ...before.buyer, address: account.address } }),
     });
     const _id = paymentIdOf(invoice);
     if (_id) addPaid(book, invoice, { _id, accountId, day: dayIn(tx.now, timeZone) });

@@ -1,9 +1,11 @@
 /** Ends the work on a book. */
+
 import type { Tx } from "#backbone";
 import { saveSettled } from "../invoicing/save-settled.ts";
 import type { Book } from "./book.ts";
 import { offsetEarlierMoney } from "./earlier-money.ts";
 import { loadCredits, loadDebts, saveBook } from "./load.ts";
+import { reallocate } from "./reallocate.ts";
 import { followSales } from "./sales.ts";
 import { trimWriteOffs } from "./write-off.ts";
 
@@ -15,6 +17,7 @@ export async function closeBook(tx: Tx<"billing">, book: Book): Promise<void> {
   await loadDebts(tx, book, debts);
   await loadCredits(tx, book, credits);
   book.settle();
+  await reallocate(tx, book);
   await followSales(tx, book);
   await saveBook(tx, book);
   await saveSettled(tx, ...book.invoices.changed);

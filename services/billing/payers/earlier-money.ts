@@ -21,11 +21,8 @@ const listAccountIds = (items: readonly ItemDoc[]): string[] =>
   items.map(({ accountId }) => accountId);
 
 /** A payment that the bank took back only later was still in the balance. */
-const precedes = (item: ItemDoc, opening: ItemDoc | undefined): boolean =>
-  opening !== undefined &&
-  item.currency === opening.currency &&
-  item.day < opening.day &&
-  (netOf(item) > 0 || (item.returnedOn ?? "") >= opening.day);
+const precedes = (item: ItemDoc, opening: ItemDoc): boolean =>
+  item.day < opening.day && (netOf(item) > 0 || (item.returnedOn ?? "") >= opening.day);
 
 /** From the day of a payer's first invoice on, their money belongs to these books, and not to the earlier system's. */
 async function dropInvoiced(
@@ -68,19 +65,24 @@ function removeOffset(book: Book, offset: ItemDoc): Entry {
   return entryOfManual(offset, book.accounts.get(offset.accountId), "reversed");
 }
 
-/** Adds and removes offsets after the book's changes to opening balances and to money from statements. */
-export async function offsetEarlierMoney(tx: Tx<"billing">, book: Book): Promise<void> {
+/**
+ * Adds and removes offsets after the book's changes to opening balances and to money from statements.
+ * @param regrouped the ids of accounts that were merged or separated
+ */
+export async function offsetEarlierMoney(
+  tx: Tx<"billing">,
+  book: Book,
+  regrouped: readonly string[] = [],
+): Promise<void> {
   const moved = [...book.moved].map((id) => book.items.get(id));
-  const accountIds = listAccountIds(
-    moved.filter((one) => isOpening(one) || isFromStatement(one)),
-  );
+  const reopened = new Set([...regrouped, ...listAccountIds(moved.filter(isOpening))]);
+  const accountIds = [...reopened, ...listAccountIds(moved.filter(isFromStatement))];
   if (accountIds.length === 0) return;
   await loadItems(tx, book, {
     accountId: { $in: accountIds },
     kind: "opening",
     takenBack: 0,
   });
-  const reopened = new Set(listAccountIds(moved.filter(isOpening)));
   if (reopened.size > 0)
     await loadItems(tx, book, {
       accountId: { $in: [...reopened] },
@@ -88,18 +90,22 @@ export async function offsetEarlierMoney(tx: Tx<"billing">, book: Book): Promise
       isManual: false,
     });
   const standing = book.items.all.filter((one) => netOf(one) > 0);
-  const openings = new Map(standing.filter(isOpening).map((one) => [one.accountId, one]));
+  const openings = Map.groupBy(
+    standing.filter(isOpening),
+    (one) => one.accountId + one.currency,
+  );
   const offsets = new Map(standing.map((one) => [one.offsets, one]));
   const affected = book.items.all.filter(
     (one) =>
       isFromStatement(one) && (book.moved.has(one._id) || reopened.has(one.accountId)),
   );
-  const earlier = new Set(
-    await dropInvoiced(
-      tx,
-      affected.filter((one) => precedes(one, openings.get(one.accountId))),
-    ),
-  );
+  // Between the two opening balances of a merged account, money stays as it was.
+  const isInOpening = (item: ItemDoc): boolean => {
+    const all = openings.get(item.accountId + item.currency) ?? [];
+    const later = all.filter((opening) => precedes(item, opening));
+    return later.length > 0 && (later.length === all.length || offsets.has(item._id));
+  };
+  const earlier = new Set(await dropInvoiced(tx, affected.filter(isInOpening)));
   const lacking = [...earlier].filter(({ _id }) => !offsets.has(_id));
   const needless = affected.flatMap((one) =>
     earlier.has(one) ? [] : (offsets.get(one._id) ?? []),

@@ -56,5 +56,18 @@ export const NotMovableError = invalid(
 export const WriteOffAboveDebtError = conflict(
   "WRITE_OFF_ABOVE_DEBT",
   (open: Money, day: string) =>
-    `Of what was charged until ${day}, ${decimal(open)} ${open.currency} are open. Write off less, or choose a later day.`,
+    `At most ${decimal(open)} ${open.currency} can be written off on ${day}. Write off less, or choose a later day.`,
+  (open) => ({ conflicts: [open] }),
+);
+export const NothingToRemindError = conflict(
+  "NOTHING_TO_REMIND",
+  "The payer has no overdue invoice, or its payment is on the way.",
+);
+export const PayerUnreachableError = conflict(
+  "PAYER_UNREACHABLE",
+  "The payer has neither a login nor an e-mail address. Add an address, or print the statement of account.",
+);
+export const RemindedTodayError = conflict(
+  "REMINDED_TODAY",
+  "The payer was already reminded today.",
 );

@@ -1,5 +1,7 @@
 /** What an account holds beside invoices: receipts and other credit, debts that are no invoice, and allocations. Pure. */
+
 import type { Static } from "typebox";
+import { type Actor, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
 import { type Account, bank, cash, opening, writtenOff } from "../accounts.ts";
@@ -19,6 +21,8 @@ export interface ItemDoc extends Stored<Static<typeof ItemSchema>> {
   returnedOn?: string;
   /** The receipt or repayment that it offsets, because that is in the opening balance. */
   offsets?: string;
+  /** It came with this transfer, whose statement was withdrawn. */
+  withdrawn?: { transferId: string; statementId: string };
 }
 export type AllocationDoc = Stored<Static<typeof AllocationSchema>>;
 
@@ -82,6 +86,12 @@ export function entryOfManual(
     ...(step === "reversed" && { undoes: `${kind}.booked/${_id}` }),
   };
 }
+
+/** A note is for the building's managers, and not for the payer. */
+export const hideNote = <D extends Pick<ItemDoc, "buildingId" | "note">>(
+  doc: D,
+  actor: Actor,
+): D => (isManagerOf(actor, doc.buildingId) ? doc : { ...doc, note: null });
 
 export const viewItem = viewOf(ItemSchema);
 export const viewAllocation = viewOf(AllocationSchema);

@@ -97,7 +97,7 @@ export async function reverseManual(
   await loadItems(tx, book, { _id });
   await loadAccounts(tx, book, [accountId]);
   await loadAllocations(tx, book, [_id]);
-  const amount = book.takeBack(_id);
+  const amount = book.cancel(_id);
   const item = book.items.put({ ...book.items.get(_id), note });
   await closeBook(tx, book);
   await reverseReceipts(tx, [_id], { note });

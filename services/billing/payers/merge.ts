@@ -1,4 +1,4 @@
-/** Joins accounts with each other and with logins. Nothing is posted: an account lists its names in the ledger. */
+/** Joins accounts with each other and with logins. No posting moves: an account lists its names in the ledger. */
 
 import type { Tx } from "#backbone";
 import type { InvoiceDoc } from "../invoicing/model.ts";
@@ -8,6 +8,7 @@ import { TRANSFERS } from "../statements/repository.ts";
 import { type AccountDoc, changed, isUnconfirmed, joined, union } from "./account.ts";
 import { Book } from "./book.ts";
 import { closeBook } from "./close.ts";
+import { offsetEarlierMoney } from "./earlier-money.ts";
 import { OtherLoginError } from "./errors.ts";
 import type { AllocationDoc, ItemDoc } from "./item.ts";
 import { loadCredits, replacing } from "./load.ts";
@@ -70,6 +71,7 @@ export async function merge(
   const book = new Book(tx.now);
   await loadCredits(tx, book, [account._id]);
   for (const { _id } of book.credits()) book.offer(_id);
+  await offsetEarlierMoney(tx, book, [account._id]);
   await closeBook(tx, book);
   return after;
 }

@@ -75,7 +75,7 @@ export const ItemSchema = Type.Object({
   takenBack: described(Amount, "The part that was refunded, returned or reversed."),
   open: described(Amount, "The part that is neither taken back nor allocated."),
   isManual: Type.Boolean({ description: "A manager has recorded it." }),
-  note: nullable(Type.String()),
+  note: nullable(described(Type.String(), "Only managers get it.")),
   paymentId: nullable(Id),
   transferId: nullable(described(Id, "The entry of a bank statement that shows it.")),
 });
@@ -90,8 +90,12 @@ export const AllocationSchema = Type.Object({
   ),
   amount: Amount,
   currency: Currency,
+  isAutomatic: Type.Optional(
+    described(Type.Boolean(), "Nobody has chosen the debt: it was the oldest."),
+  ),
 });
 
+export const CorrectedKindSchema = oneOf("payment", "repayment", "opening", "write_off");
 export const LineKindSchema = oneOf(
   "invoice",
   "credit_note",
@@ -115,8 +119,17 @@ export const AccountStatementSchema = Type.Object({
   opening: described(Amount, "The balance before the first day. Above 0 the payer owes."),
   lines: Type.Array(
     Type.Object({
-      day: Day,
+      day: described(Day, "The day of the journal."),
+      movedOn: Type.Optional(
+        described(Day, "The day that it concerns, if that was closed by then."),
+      ),
       kind: LineKindSchema,
+      corrects: Type.Optional(
+        described(CorrectedKindSchema, "What a correction takes back."),
+      ),
+      note: Type.Optional(
+        described(Type.String(), "The reason for a correction. Only managers get it."),
+      ),
       invoiceId: nullable(Id),
       number: nullable(Type.String()),
       text: Type.String({ description: "What the invoice or credit note is for." }),

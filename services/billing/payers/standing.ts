@@ -88,12 +88,16 @@ export const postingsOf = ({
   buildingId,
   ledgers,
   earlier,
+  formerLedgers = [],
   addedPostings = [],
   removedPostings = [],
 }: AccountDoc): Filter<PostingDoc> => ({
   $or: [
     { account: { $in: ledgers.map(receivable) }, buildingId },
-    { "subject.id": { $in: earlier }, account: { $regex: "^receivable:" } },
+    {
+      "subject.id": { $in: earlier },
+      account: { $regex: "^receivable:", $nin: formerLedgers.map(receivable) },
+    },
     ...(addedPostings.length > 0 ? [{ _id: { $in: addedPostings } }] : []),
   ],
   ...(removedPostings.length > 0 && {

@@ -52,7 +52,14 @@ export function renderAccount(printed: Printed): Promise<Buffer> {
         ...(from === null ? [] : [[day(from), words.broughtForward, "", sum(opening)]]),
         ...lines.map((line) => [
           day(line.day),
-          [words.kinds[line.kind], line.number, line.text].filter(Boolean).join(" · "),
+          [
+            words.kinds[line.kind],
+            line.movedOn && day(line.movedOn),
+            line.number,
+            line.text,
+          ]
+            .filter(Boolean)
+            .join(" · "),
           sum(line.amount),
           sum(line.balance),
         ]),

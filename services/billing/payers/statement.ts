@@ -1,4 +1,5 @@
-/** A statement of account: the postings on a payer's `receivable`, by the day on which the money moved. */
+/** A statement of account: the postings on a payer's `receivable`, by their day in the journal. */
+
 import type { Db } from "mongodb";
 import type { Static } from "typebox";
 import { PIECE } from "#backbone/basics";
@@ -8,6 +9,7 @@ import { invoices } from "../invoicing/repository.ts";
 import type { SettingsDoc } from "../invoicing/settings.ts";
 import { POSTINGS, type PostingDoc } from "../ledger.ts";
 import type { AccountDoc } from "./account.ts";
+import { findCorrectedKind, loadReasons } from "./corrected-lines.ts";
 import { AccountStatementTooLongError } from "./errors.ts";
 import type { AccountStatementSchema, LineKindSchema } from "./schemas.ts";
 import { postingsOf } from "./standing.ts";
@@ -35,13 +37,6 @@ const KINDS: readonly (readonly [string, LineKind])[] = [
   ["job.", "job"],
 ];
 
-type Posted = PostingDoc & { day?: string; movedOn?: string | Date };
-
-function dayOf({ movedOn, day, at }: Posted, timeZone: string): string {
-  const when = movedOn ?? day ?? at;
-  return typeof when === "string" ? when : dayIn(when, timeZone);
-}
-
 /** A cause names its own document; for a payment that is the invoice of its subject. */
 async function documentsOf(db: Db, postings: readonly PostingDoc[]) {
   const subjectIds = postings.map(({ subject }) => subject.id);
@@ -67,18 +62,18 @@ export async function statementOf(
   db: Db,
   account: AccountDoc,
   settings: SettingsDoc,
-  asked: { from?: string; to?: string; currency?: string },
+  asked: { from?: string; to?: string; currency?: string; withNotes?: boolean },
 ): Promise<AccountStatement> {
   const { from = null, to = null } = asked;
   if (from && to && to < from) throw new PeriodBackwardsError();
-  const postings = db.collection<Posted>(POSTINGS);
+  const postings = db.collection<PostingDoc>(POSTINGS);
   const own = postingsOf(account);
   const currency =
     asked.currency ?? settings.currency ?? (await postings.findOne(own))?.currency ?? "";
   const within: (PostingDoc & { day: string })[] = [];
   let opening = 0;
   for await (const posting of postings.find({ ...own, currency }).batchSize(PIECE)) {
-    const day = dayOf(posting, settings.house.timeZone);
+    const day = posting.day ?? dayIn(posting.at, settings.house.timeZone);
     if (from && day < from) opening += posting.amount;
     else if (!to || day <= to) within.push({ ...posting, day });
     if (within.length > MAX_ACCOUNT_LINES)
@@ -86,14 +81,21 @@ export async function statementOf(
   }
   within.sort((a, b) => (a.day + a._id < b.day + b._id ? -1 : 1));
   const documentOf = await documentsOf(db, within);
+  const reasons = asked.withNotes ? await loadReasons(db, account._id) : undefined;
   let balance = opening;
   const lines = within.map((posting) => {
-    const { day, cause, amount } = posting;
+    const { day, movedOn, cause, amount } = posting;
+    const kind = KINDS.find(([start]) => cause.startsWith(start))?.[1] ?? "correction";
+    const corrects = kind === "correction" && findCorrectedKind(posting);
+    const note = kind === "correction" && reasons?.get(cause.split("/")[1] ?? "");
     const document = documentOf(posting);
     balance += amount;
     return {
       day,
-      kind: KINDS.find(([start]) => cause.startsWith(start))?.[1] ?? "correction",
+      ...(movedOn && { movedOn }),
+      kind,
+      ...(corrects && { corrects }),
+      ...(note && { note }),
       invoiceId: document?._id ?? null,
       number: document?.number ?? null,
       text: document?.lines[0]?.text ?? "",

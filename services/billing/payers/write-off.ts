@@ -1,21 +1,55 @@
 /** A write-off settles debts as a receipt does. It is no money, so it never becomes credit. */
+
 import type { Tx } from "#backbone";
 import { dayIn } from "../invoicing/days.ts";
 import { NothingToPayError } from "../invoicing/errors.ts";
-import { postEntries } from "../ledger.ts";
+import { POSTINGS, type PostingDoc, postEntries } from "../ledger.ts";
+import { sumByDay } from "../statements/chain.ts";
 import type { Book, Debt } from "./book.ts";
 import { WriteOffAboveDebtError } from "./errors.ts";
 import { entryOfManual, type ItemDoc, type NewItem, newItem } from "./item.ts";
 import { loadAccounts } from "./load.ts";
+import { postingsOf } from "./standing.ts";
+
+/** The least that the payer has owed at the end of any day since `day`. The book has the account and its debts. */
+export async function findLowestDebt(
+  tx: Tx<"billing">,
+  book: Book,
+  { accountId, currency, day }: Pick<ItemDoc, "accountId" | "currency" | "day">,
+): Promise<number> {
+  const later = await tx
+    .collection<PostingDoc>(POSTINGS)
+    .find({
+      ...postingsOf(book.accounts.get(accountId)),
+      currency,
+      day: { $gt: day },
+      // What is prepaid for a job pays no debt.
+      "subject.type": { $ne: "quote" },
+    })
+    .toArray();
+  const moves = sumByDay(
+    later.map((one) => ({ ...one, day: one.movedOn ?? one.day ?? day })),
+  );
+  let owed = book
+    .debts()
+    .reduce((sum, debt) => sum + (debt.currency === currency ? debt.open : 0), 0);
+  let lowest = owed;
+  for (const { amount } of moves.filter((one) => one.day > day).reverse()) {
+    owed -= amount;
+    lowest = Math.min(lowest, owed);
+  }
+  return Math.max(0, lowest);
+}
 
 /**
- * Writes off the oldest of the debts that existed on the item's day; without an amount, all of them.
+ * Writes off the oldest of the debts that existed on the item's day; without an amount, all of them, up to `most`.
  * @throws NothingToPayError, WriteOffAboveDebtError
  */
 export function addWriteOff(
   book: Book,
   debts: readonly Debt[],
   asked: Omit<NewItem, "amount"> & { amount: number | undefined },
+  most: number,
   timeZone: string,
 ): ItemDoc {
   const { day, currency } = asked;
@@ -25,7 +59,10 @@ export function addWriteOff(
     const issuedAt = book.invoices.find(id)?.issuedAt;
     return (issuedAt ? dayIn(issuedAt, timeZone) : book.items.get(id).day) <= day;
   });
-  const open = existing.reduce((sum, debt) => sum + debt.open, 0);
+  const open = Math.min(
+    most,
+    existing.reduce((sum, debt) => sum + debt.open, 0),
+  );
   const { amount = open } = asked;
   if (open === 0 || amount > open)
     throw new WriteOffAboveDebtError({ amount: open, currency }, day);

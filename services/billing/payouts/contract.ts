@@ -3,7 +3,7 @@
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
-import { byId, creation, Id, nullable, oneOf, Time } from "#shared/fields";
+import { byId, creation, described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { LANGUAGE_CODES } from "#shared/languages";
 import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import { Amount, Currency } from "../payments/schemas.ts";
@@ -93,6 +93,25 @@ export const payoutActions = {
     params: byId,
     result: RunSchema,
     rest: creation("/buildings/{id}/payout-runs", "/payout-runs/{id}"),
+  }),
+  previewPayoutRun: action({
+    summary:
+      "The jobs whose earnings are due, and how a payout run would pay them; nothing is written",
+    access: "manager",
+    params: byId,
+    result: Type.Object({
+      items: Type.Array(
+        Type.Object({
+          ...EarningSchema.properties,
+          providerId: Id,
+          way: described(
+            oneOf("bank", "provider", "no_account", "held"),
+            "By the building's bank, or by the payment provider. A run leaves out the others: the provider has named no account, or the customer's money is not available.",
+          ),
+        }),
+      ),
+    }),
+    rest: { method: "GET", path: "/buildings/{id}/payout-preview" },
   }),
   listPayoutRuns: action({
     summary: "Payout runs of a building",

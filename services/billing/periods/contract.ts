@@ -1,9 +1,11 @@
 /** The part of billing's contract for closing the books. */
+
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { described, Id, nullable, oneOf, resource } from "#shared/fields";
 import { MisdatedSchema } from "../books/schemas.ts";
+import { OpenUnitSchema } from "../fees/schemas.ts";
 import { AccountNumbersSchema, Day } from "../invoicing/schemas.ts";
 import { Amount } from "../payments/schemas.ts";
 import { ReconciliationSchema } from "../statements/contract.ts";
@@ -28,6 +30,9 @@ export const PeriodCheckSchema = Type.Object({
       name: nullable(Type.String()),
       period: Type.String(),
       runId: nullable(Id),
+      withoutPayer: Type.Optional(
+        Type.Array(OpenUnitSchema, { description: "Their fees are part of `amount`." }),
+      ),
       amount: nullable(
         described(
           Amount,

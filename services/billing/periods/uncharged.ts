@@ -1,7 +1,13 @@
 /** Finds the fees of the open days for which no invoice is issued. */
 import { isAppError } from "#shared/domain/app-error-regenerator";
-import { dayBefore, periodOf, spanOf } from "../fees/calendar.ts";
-import { chargesOf, type PlanDoc, type Standing, type UnitFacts } from "../fees/plan.ts";
+import { dayBefore, periodOf, prorated, spanOf, without } from "../fees/calendar.ts";
+import {
+  chargesOf,
+  type PlanDoc,
+  parsePeriod,
+  type Standing,
+  type UnitFacts,
+} from "../fees/plan.ts";
 import { plans, runs, standingIn } from "../fees/repository.ts";
 import { occupancyOf } from "../fees/units.ts";
 import type { Asking } from "../invoicing/house.ts";
@@ -31,20 +37,38 @@ function listPeriods(
   return periods;
 }
 
-/** @returns null if the plan can't be charged, as when a flat lacks its area, or nobody is known to pay */
+/** The amount is null if the plan can't be charged, as when a flat lacks its area. */
 function sumMissing(
   plan: PlanDoc,
   period: string,
   units: readonly UnitFacts[],
   issued: readonly Standing[],
-): number | null {
+): Pick<Uncharged[number], "amount" | "withoutPayer"> {
   try {
-    const { missing, open } = chargesOf(plan, period, units, issued);
-    return missing.length + issued.length === 0 && open.length > 0
-      ? null
-      : sumOf(missing);
+    const { missing, open, span, prices } = chargesOf(plan, period, units, issued);
+    const whole = parsePeriod(plan, period);
+    const covered = Map.groupBy(
+      [...missing, ...issued.map(({ unitId, period: days }) => ({ unitId, days }))],
+      ({ unitId }) => unitId,
+    );
+    const unowed = open
+      .flatMap((unit) =>
+        without(span, covered.get(unit.unitId)?.map(({ days }) => days) ?? []).map(
+          (days) => ({
+            unit,
+            amount: prorated(prices.get(unit.unitId) ?? 0, whole, days),
+          }),
+        ),
+      )
+      .filter(({ amount }) => amount > 0);
+    return {
+      amount: sumOf(missing) + sumOf(unowed),
+      ...(unowed.length > 0 && {
+        withoutPayer: [...new Set(unowed.map(({ unit }) => unit))],
+      }),
+    };
   } catch (error) {
-    if (isAppError(error)) return null;
+    if (isAppError(error)) return { amount: null };
     throw error;
   }
 }
@@ -82,9 +106,9 @@ export async function findUncharged(
       const issued = (await standingIn(invoices(db), run)).filter(
         ({ number }) => number !== null,
       );
-      const amount = sumMissing(plan, period, units, issued);
-      if (amount !== 0)
-        found.push({ planId, name, period, runId: run?._id ?? null, amount });
+      const missing = sumMissing(plan, period, units, issued);
+      if (missing.amount !== 0)
+        found.push({ planId, name, period, runId: run?._id ?? null, ...missing });
     }
   }
   return found;

@@ -7,5 +7,5 @@ export const AmountsInvalidError = invalid(
 );
 export const PlanBasisError = conflict(
   "PLAN_BASIS",
-  "This plan charges by shares or areas. Units can have their own amounts only in a plan with the basis unit.",
+  "This plan charges by shares or areas. A table of own amounts needs a plan with the basis unit.",
 );

@@ -70,7 +70,7 @@ export async function bookOpenings(
   for (const { accountId, amount, stored } of openings) {
     const account = book.accounts.get(accountId);
     if (stored) {
-      book.takeBack(stored._id);
+      book.cancel(stored._id);
       entries.push(entryOfManual(stored, account, "reversed"));
     }
     if (amount === 0) continue;

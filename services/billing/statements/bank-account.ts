@@ -10,7 +10,7 @@ import type { DaySum } from "./chain.ts";
 import type { BankAccountSchema } from "./contract.ts";
 import { FirstDayTooLateError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
-import { loadChain } from "./reconcile.ts";
+import { loadChain, MAX_DIFFERENCES } from "./reconcile.ts";
 import {
   BANK_ACCOUNTS,
   type BankAccountDoc,
@@ -31,6 +31,7 @@ export async function loadBankAccount(
     buildingId,
     firstDay: set?.day ?? null,
     openingBalance: set?.amount ?? null,
+    differences: breaks.slice(-MAX_DIFFERENCES),
     suggestion:
       firstDay && bankDays.length > 0
         ? { firstDay, openingBalance: (set?.amount ?? 0) + lacking }

@@ -91,6 +91,9 @@ export const BankAccountSchema = Type.Object({
   buildingId: Id,
   firstDay: nullable(FirstDay),
   openingBalance: nullable(OpeningBalance),
+  differences: Type.Array(DifferenceSchema, {
+    description: "Where the statements don't follow each other. The latest 100.",
+  }),
   suggestion: nullable(
     Type.Object(
       { firstDay: Day, openingBalance: Amount },
@@ -119,6 +122,12 @@ export const StatementSchema = Type.Object({
         "The number of them not imported before. Absent in statements from earlier releases, which booked none.",
     }),
   ),
+  from: Type.Optional(described(Day, "The first day with an entry or a balance.")),
+  to: Type.Optional(described(Day, "The last one.")),
+  openingBalance: Type.Optional(
+    described(Amount, "The bank's balance before the first entry, if the file gives it."),
+  ),
+  closingBalance: Type.Optional(described(Amount, "And that after the last one.")),
   reading: Type.Optional(ReadingSchema),
   beforeFirstDay: Type.Optional(
     described(

@@ -182,19 +182,22 @@ export class Desk {
       if (!item.isManual) this.#undo(transfer, "released", item, index);
       const matched = book.items.get(item._id);
       book.items.put({ ...matched, transferId: null, iban: null });
-      await forgetIban(this.#tx, book, matched);
+      await forgetIban(this.#tx, book, matched, transfer.name);
     }
   }
 
   /** Undoes the decision and the arrival. The other transfer of a return is as it was before the two were paired. */
   async withdraw(id: string): Promise<void> {
-    const { status, pairId, amount } = this.transfers.get(id);
+    const { status, pairId, amount, statementId } = this.transfers.get(id);
     if (status === "new") return;
     if (pairId) {
       await this.#undoReturn(id, pairId);
       const { pairId: _, ...unpaired } = this.transfers.get(pairId);
       this.transfers.put(unpaired);
     }
+    for (const item of await this.#itemsOf(id))
+      if (!item.isManual)
+        this.book.items.put({ ...item, withdrawn: { transferId: id, statementId } });
     await this.release(id);
     this.#post(this.transfers.get(id), "withdrawn", bank, amount);
   }
@@ -306,7 +309,8 @@ export class Desk {
     const { book } = this;
     const { subject } =
       book.invoices.find(book.allocationsOf(item._id).at(-1)?.target.id ?? "") ?? {};
-    book.takeBack(item._id);
+    if (what === "returned") book.takeBack(item._id);
+    else book.cancel(item._id);
     const decided = {
       what,
       ...this.#payerOf(item),

@@ -49,7 +49,7 @@ export const OtherCurrencyError = invalid(
 );
 export const IbanMissingError = conflict(
   "BILLING_IBAN_MISSING",
-  "The building has no IBAN, so nobody knows whose statement this is. Set it with PATCH /buildings/{id}/billing.",
+  "The building has no IBAN, so nobody knows whose statement this is. Set it in the billing settings.",
 );
 export const TransferSettledError = conflict(
   "TRANSFER_SETTLED",

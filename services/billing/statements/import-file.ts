@@ -50,7 +50,7 @@ const MOST_DETAILED_FIRST: readonly Message[] = [
 ];
 
 async function entriesOf(statements: readonly Statement[]): Promise<Keyed[]> {
-  const all = entriesOnce(statements).filter(({ amount }) => amount !== 0);
+  const all = (await entriesOnce(statements)).filter(({ amount }) => amount !== 0);
   let booked: Keyed[] = [];
   for (const message of MOST_DETAILED_FIRST) {
     const told = all.filter((entry) => entry.message === message && !entry.pending);
@@ -73,6 +73,7 @@ export async function transfersInFile(
 ): Promise<
   Record<"transfers" | "outgoing", Packed<TransferDoc>> &
     Partial<ExportRead> &
+    Pick<StatementDoc, "from" | "to"> &
     Required<Pick<StatementDoc, "debits" | "reading" | "bankDays">>
 > {
   const { form, statements, otherFiles, table } = await readStatements(file, {
@@ -110,12 +111,18 @@ export async function transfersInFile(
   const inCurrency = ours.filter(({ entries }) =>
     entries.every(({ currency }) => currency === (forTables.currency ?? currency)),
   );
+  const bankDays = mergeBankDays(inCurrency.flatMap(listBankDays)).slice(-MAX_BANK_DAYS);
+  const days = [...credits, ...debits, ...bankDays]
+    .flatMap(({ day }) => day ?? [])
+    .sort();
+  const [from, to] = [days[0], days.at(-1)];
   const checked = ours.map(addsUp).filter((result) => result !== null);
   return {
     transfers: await pack(transfersOf(withHolds(credits, reversals), form, about)),
     ...table,
     debits: debits.length,
-    bankDays: mergeBankDays(inCurrency.flatMap(listBankDays)).slice(-MAX_BANK_DAYS),
+    bankDays,
+    ...(from && to && { from, to }),
     outgoing: await pack(transfersOf(debitsWithHolds(debits), form, about)),
     reading: {
       pending: pending.length,

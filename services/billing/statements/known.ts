@@ -1,7 +1,9 @@
 /** Tells the new transfers of a file from those that earlier files have brought. */
+
 import type { Tx } from "#backbone";
 import { inPieces, PIECE } from "#backbone/basics";
 import type { Message } from "./credit.ts";
+import { findAdjoiningKeys, skipKeys } from "./day-parts.ts";
 import { OtherFormError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import { checkForm } from "./other-form.ts";
@@ -36,29 +38,42 @@ async function findKeys(
   return known;
 }
 
+/** The stored transfers of the same days, apart from those with the keys in `except`. */
+async function loadOthers(
+  tx: Tx<"billing">,
+  buildingId: string,
+  unknown: readonly TransferDoc[],
+  except: ReadonlySet<string>,
+): Promise<TransferDoc[]> {
+  const others: TransferDoc[] = [];
+  const stored = tx
+    .collection<TransferDoc>(TRANSFERS)
+    .find(
+      { buildingId, day: { $in: [...new Set(unknown.map(({ day }) => day))] } },
+      { sort: { _id: 1 }, batchSize: PIECE },
+    );
+  for await (const transfer of stored)
+    if (!except.has(transfer.key)) others.push(transfer);
+  return others;
+}
+
 /**
- * @returns the new transfers, and the keys under which the others are stored
+ * @returns the new transfers, and the keys under which the others are stored, read rightly or from other columns
  * @throws OtherFormError
  */
 export async function separateKnown(
   tx: Tx<"billing">,
   read: Pick<StatementDoc, "buildingId" | "layout" | "table" | "bankDays">,
-  all: readonly TransferDoc[],
-): Promise<{ fresh: TransferDoc[]; knownKeys: string[] }> {
+  inFile: readonly TransferDoc[],
+): Promise<{ fresh: TransferDoc[]; knownKeys: string[]; misreadKeys: string[] }> {
   const { buildingId, bankDays = [] } = read;
-  const transfers = tx.collection<TransferDoc>(TRANSFERS);
+  const adjoining = await findAdjoiningKeys(tx, buildingId, bankDays);
+  const all = await skipKeys(inFile, adjoining);
   const known = await findKeys(tx, buildingId, all);
   const unknown = all.filter(({ key }) => !known.has(key));
   const reread = await checkForm(tx, read, unknown);
 
-  const others: TransferDoc[] = [];
-  const stored = transfers.find(
-    { buildingId, day: { $in: [...new Set(unknown.map(({ day }) => day))] } },
-    { sort: { _id: 1 }, batchSize: PIECE },
-  );
-  for await (const transfer of stored)
-    if (!known.has(transfer.key)) others.push(transfer);
-
+  const others = await loadOthers(tx, buildingId, unknown, known.union(adjoining));
   const paired = new Set<string>();
   const unpaired = (some: readonly TransferDoc[]): TransferDoc[] =>
     some.filter(({ key }) => !paired.has(key));
@@ -79,6 +94,10 @@ export async function separateKnown(
   for (const key of await findByAmount(unpaired(unknown), misread)) paired.add(key);
   const [unexplained] = unpaired(misread);
   if (unexplained) throw new OtherFormError(unexplained.day);
-  for (const { key } of others) if (paired.has(key)) known.add(key);
-  return { fresh: unpaired(unknown), knownKeys: [...known] };
+  for (const { key, statementId } of others)
+    if (paired.has(key) && !reread.has(statementId)) known.add(key);
+  const misreadKeys = others
+    .filter(({ statementId }) => reread.has(statementId))
+    .map(({ key }) => key);
+  return { fresh: unpaired(unknown), knownKeys: [...known], misreadKeys };
 }

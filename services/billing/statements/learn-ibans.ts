@@ -1,5 +1,6 @@
 /** An account learns an IBAN from a sure match, and forgets it with the last of them. One that a manager has typed stays. */
-import { changed } from "../payers/account.ts";
+import { nameKey } from "#shared/text/name-key";
+import { type AccountDoc, changed } from "../payers/account.ts";
 import type { Book } from "../payers/book.ts";
 import type { ItemDoc } from "../payers/item.ts";
 import { ITEMS, type Writer } from "../payers/repository.ts";
@@ -19,14 +20,28 @@ export function learnIban(
     accounts.put(changed(account, { ibans: [...account.ibans, item.iban] }, now));
 }
 
+/**
+ * Release 1.0.0 did not note how an account got an IBAN. It stays if the account has not changed since before the match,
+ * or if the bank names the payer as its holder.
+ */
+const isKnownOtherwise = (
+  account: AccountDoc,
+  item: ItemDoc,
+  sender: string | null,
+): boolean =>
+  account.updatedAt < item.createdAt || nameKey(sender ?? "") === nameKey(account.name);
+
 /** @param item as it was before its match was undone; in the book it has no IBAN any more */
 export async function forgetIban(
   tx: Writer,
   { items, accounts, now }: Book,
   item: ItemDoc,
+  sender: string | null,
 ): Promise<void> {
   const { accountId, iban, ibanProof = "first" } = item;
   if (!iban || ibanProof !== "first") return;
+  const account = accounts.get(accountId);
+  if (!item.ibanProof && isKnownOtherwise(account, item, sender)) return;
   const released = items.changed.flatMap((one) => (one.iban ? [] : one._id));
   const next = await tx
     .collection<ItemDoc>(ITEMS)
@@ -35,7 +50,6 @@ export async function forgetIban(
     items.put({ ...(items.find(next._id) ?? next), ibanProof: "first" });
     return;
   }
-  const account = accounts.get(accountId);
   accounts.put(
     changed(account, { ibans: account.ibans.filter((one) => one !== iban) }, now),
   );

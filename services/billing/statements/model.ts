@@ -32,6 +32,9 @@ export interface StatementDoc extends ResourceDoc, Partial<ExportRead> {
   marksOverlaps?: true;
   /** In the building's currency. Absent in statements from earlier releases. */
   bankDays?: BankDay[];
+  /** Its first and last day. Absent in statements from earlier releases. */
+  from?: string;
+  to?: string;
   beforeFirstDay?: number;
   uploadAgain?: true;
   withdrawal?: { at: Date; reason: string; isDone: boolean };
@@ -42,6 +45,8 @@ export interface TransferDoc extends ResourceDoc {
   statementId: string;
   /** The later statements that have it too. */
   alsoIn?: string[];
+  /** Those that have it with the right payer and text, which an earlier release has read from other columns. */
+  rereadIn?: string[];
   /** A fingerprint of the bank's data, unique per building across all files. */
   key: string;
   /** The file's format. Absent in transfers from earlier releases, which were CAMT.053. */
@@ -113,6 +118,14 @@ export function transfersOf(
 }
 
 export const viewTransfer = viewOf(TransferSchema);
-export const viewStatement = viewOf(StatementSchema, ({ sha256 }: StatementDoc) => ({
-  sha256: sha256.replace(/\/.*/, ""),
-}));
+export const viewStatement = viewOf(
+  StatementSchema,
+  ({ sha256, bankDays = [], from, to }: StatementDoc) => {
+    const [first, last] = [bankDays[0], bankDays.at(-1)];
+    return {
+      sha256: sha256.replace(/\/.*/, ""),
+      ...(first && first.day === from && { openingBalance: first.opening }),
+      ...(last && last.day === to && { closingBalance: last.closing }),
+    };
+  },
+);

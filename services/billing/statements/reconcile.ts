@@ -26,7 +26,7 @@ import {
 
 export type Reconciliation = Static<typeof ReconciliationSchema>;
 
-const MAX_DIFFERENCES = 100;
+export const MAX_DIFFERENCES = 100;
 
 /** A late posting counts on the day on which the money moved, as it does at the bank. */
 const loadSums = (

@@ -29,7 +29,7 @@ export async function storeStatement(
   if (same && !same.uploadAgain)
     return { statement: { ...same, fresh: 0, freshDebits: 0 }, fresh: [], warnings: [] };
   const counted = all.filter(({ day }) => day >= firstDay);
-  const { fresh, knownKeys } = await separateKnown(tx, read, counted);
+  const { fresh, knownKeys, misreadKeys } = await separateKnown(tx, read, counted);
   const freshDebits = fresh.filter(({ amount }) => amount < 0).length;
   const statementId = (same ?? read)._id;
   const statement: StatementDoc = {
@@ -50,11 +50,15 @@ export async function storeStatement(
   const transfers = tx.collection<TransferDoc>(TRANSFERS);
   for await (const some of inPieces(fresh))
     await transfers.insertMany(some.map((one) => ({ ...one, statementId })));
-  for await (const keys of inPieces(knownKeys))
-    await transfers.updateMany(
-      { buildingId, key: { $in: keys } },
-      { $addToSet: { alsoIn: statementId } },
-    );
+  for (const [field, known] of Object.entries({
+    alsoIn: knownKeys,
+    rereadIn: misreadKeys,
+  }))
+    for await (const keys of inPieces(known))
+      await transfers.updateMany(
+        { buildingId, key: { $in: keys } },
+        { $addToSet: { [field]: statementId } },
+      );
   if (fresh.length > 0) await tx.reschedule(matchJob(statementId));
   return { statement, fresh, warnings };
 }

@@ -99,6 +99,12 @@ async function withdrawBatch(tx: Tx<"billing">, data: Data): Promise<void> {
   const transfers = tx.collection<TransferDoc>(TRANSFERS);
   const batch = await transfers.find({ statementId }, { limit: BATCH }).toArray();
   const own = await handOver(tx, batch);
+  await tx
+    .collection<StatementDoc>(STATEMENTS)
+    .updateMany(
+      { _id: { $in: own.flatMap(({ rereadIn = [] }) => rereadIn) }, ...STANDING },
+      { $set: { uploadAgain: true, updatedAt: tx.now }, $inc: { version: 1 } },
+    );
   const desk = new Desk(tx);
   desk.transfers.load(own);
   for (const transfer of own) {

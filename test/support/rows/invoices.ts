@@ -171,6 +171,13 @@ export const invoiceRows: Record<string, Row> = {
       rows: [{ unit: "A1", amount: 100 }],
     })),
   },
+  "billing.putUnitAmounts": {
+    gets: MANAGER,
+    asks: idOf(plan, ({ unitId }) => ({
+      period: "2026-01",
+      units: [{ unitId, amount: null }],
+    })),
+  },
   "billing.putFeeUnits": {
     gets: MANAGER,
     asks: (house) => ({

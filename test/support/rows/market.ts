@@ -286,6 +286,7 @@ export const marketRows = {
     gets: MANAGER.replaceAll("ok", "409"),
     asks: orderedOnAccount,
   },
+  "billing.previewPayoutRun": { gets: MANAGER, asks: building },
   "billing.listPayoutRuns": { gets: MANAGER, asks: building },
   "billing.getPayoutRun": NO_RUN,
   "billing.getPayoutRunXml": NO_RUN,

@@ -92,6 +92,8 @@ export const payerRows: Record<string, Row> = {
     gets: MANAGER,
     asks: idOf(fresh, () => ({ day, amount: 1 })),
   },
+  // Nothing is overdue.
+  "billing.remindPayer": { gets: MANAGER.replaceAll("ok", "409"), asks: idOf(fresh) },
   "billing.createWriteOff": {
     gets: MANAGER,
     asks: async (house) => {

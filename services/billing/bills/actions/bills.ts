@@ -2,6 +2,7 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { publishCorrection } from "../../books/audit.ts";
 import { checkManages } from "../../invoicing/repository.ts";
 import { type BillDoc, viewBill } from "../model.ts";
 import { BILLS, jobBills } from "../repository.ts";
@@ -25,6 +26,8 @@ export const settleJobBill = implement(
       if (!bill || !isManagerOf(actor, bill.buildingId))
         throw new NotFoundError("The bill");
       checkVersion(bill, ifMatch);
+      const { amount, currency } = bill;
+      publishCorrection(tx, "bill_settled", bill, { amount, currency });
       return viewBill(await settleByHand(tx, bill));
     }),
 );

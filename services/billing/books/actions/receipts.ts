@@ -5,7 +5,7 @@ import { findPage } from "#shared/mongo/find-page";
 import { NothingToPayError } from "../../invoicing/errors.ts";
 import { findInvoice, findManaged, findSettings } from "../../invoicing/repository.ts";
 import { upToDate } from "../../payers/adopt.ts";
-import { type ItemDoc, newItem } from "../../payers/item.ts";
+import { hideNote, type ItemDoc, newItem } from "../../payers/item.ts";
 import {
   bookManual,
   checkDay,
@@ -52,7 +52,9 @@ export const listReceipts = implement(
   "billing.listReceipts",
   async ({ params, actor, store: { db } }) => {
     const { _id: invoiceId } = await findInvoice(db, params.id, actor);
-    return findPage(receipts(db), { invoiceId }, params, viewReceipt);
+    return findPage(receipts(db), { invoiceId }, params, (receipt) =>
+      viewReceipt(hideNote(receipt, actor)),
+    );
   },
 );
 

@@ -3,6 +3,9 @@ import type { Call } from "#backbone";
 import { NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { publishCorrection } from "../../books/audit.ts";
+import { houseFor } from "../../fees/charge.ts";
+import { checkDrafts } from "../../fees/issue-run.ts";
+import { runs } from "../../fees/repository.ts";
 import { OtherLoginError } from "../../payers/errors.ts";
 import { findAccount } from "../../payers/repository.ts";
 import { checkPlausibleDay } from "../../plausible-days.ts";
@@ -27,9 +30,9 @@ import {
 import { strangerAmong } from "../payers.ts";
 import {
   checkManages,
+  findInvoice,
   findManaged,
   findSettings,
-  readInvoice,
   saveInvoice,
 } from "../repository.ts";
 import type { LineInputSchema, PartyInputSchema } from "../schemas.ts";
@@ -120,21 +123,29 @@ export const createInvoice = implement(
 
 export const issueInvoice = implement(
   "billing.issueInvoice",
-  async ({ params: { id }, actor, ifMatch, store }) => {
-    const { buildingId } = (await readInvoice(store.db, id)) ?? {};
+  async ({ params: { id }, actor, ifMatch, store, call, now }) => {
+    const { db } = store;
+    const { buildingId, runId } = await findInvoice(db, id, actor);
+    const run = runId ? await runs(db).findOne({ _id: runId }) : null;
+    const house = run && !run.imported && (await houseFor({ call, db, now }, buildingId));
     return store.inTransaction(
       async (tx) => {
         const draft = await findManaged(tx, { id, actor, ifMatch });
+        if (house) await checkDrafts(tx, run, house.occupancy, id);
         const settings = await findSettings(tx, draft.buildingId);
         const [invoice] = await issueAll(tx, {
           settings,
           kind: "invoice",
           drafts: [draft],
         });
+        publishCorrection(tx, "invoice_issued", draft, {
+          amount: draft.total,
+          currency: draft.currency,
+        });
         return viewInvoice(invoice as InvoiceDoc);
       },
       // All invoices of a building contend for its counter.
-      buildingId === undefined ? {} : issuingGroup(buildingId),
+      issuingGroup(buildingId),
     );
   },
 );

@@ -6,6 +6,7 @@ import type { ParamsOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { fold } from "#shared/text/fold";
+import { publishCorrection } from "../../books/audit.ts";
 import { IbanInvalidError, PayerUnknownError } from "../../invoicing/errors.ts";
 import { knownSettings } from "../../invoicing/house.ts";
 import { isIban, plainIban } from "../../invoicing/iban.ts";
@@ -103,6 +104,7 @@ export const createPayerAccount = implement(
         const more = {
           ibans: union(found.ibans, ibans),
           isEdited: found.isEdited || params.address !== undefined,
+          ...(params.address === found.address && { hasPostalAddress: true }),
         };
         const account = book.accounts.put(changed(found, more, tx.now));
         await saveBook(tx, book);
@@ -131,6 +133,10 @@ export const updatePayerAccount = implement(
       for (const unitId of before.names.length > 0 ? [null, ...before.unitIds] : []) {
         const payer = { payerId: null, ledger: null, name, address, email: null, unitId };
         known = { ...known, ...learned(known, payer) };
+      }
+      if (address !== before.address) {
+        known = { ...known, hasPostalAddress: true };
+        publishCorrection(tx, "payer_address_changed", before);
       }
       const after = changed(before, { ...known, ...typed, isEdited }, tx.now);
       await tx.collection<AccountDoc>(ACCOUNTS).bulkWrite([replacing(after)]);

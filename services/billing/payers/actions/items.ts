@@ -14,7 +14,7 @@ import { postEntry } from "../../ledger.ts";
 import { Book } from "../book.ts";
 import { closeBook } from "../close.ts";
 import { AboveCreditError, OpeningExistsError, OpeningZeroError } from "../errors.ts";
-import { entryOfManual, type ItemDoc, newItem, viewItem } from "../item.ts";
+import { entryOfManual, hideNote, type ItemDoc, newItem, viewItem } from "../item.ts";
 import { loadCredits, loadDebts } from "../load.ts";
 import {
   bookManual,
@@ -25,13 +25,15 @@ import {
 } from "../manual.ts";
 import { findAccount, findManagedAccount, ITEMS, items } from "../repository.ts";
 import { debtsOf } from "../sales.ts";
-import { addWriteOff } from "../write-off.ts";
+import { addWriteOff, findLowestDebt } from "../write-off.ts";
 
 export const listAccountItems = implement(
   "billing.listAccountItems",
   async ({ params, actor, store: { db } }) => {
     const { _id: accountId } = await findAccount(db, params.id, actor);
-    return findPage(items(db), { accountId }, params, viewItem);
+    return findPage(items(db), { accountId }, params, (item) =>
+      viewItem(hideNote(item, actor)),
+    );
   },
 );
 
@@ -124,6 +126,7 @@ export const createWriteOff = implement(
         book,
         debts,
         { ...about, amount },
+        await findLowestDebt(tx, book, about),
         settings.house.timeZone,
       );
       await closeBook(tx, book);

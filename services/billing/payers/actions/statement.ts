@@ -1,4 +1,5 @@
 import { Readable } from "node:stream";
+import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { inWorker } from "#shared/workers/pool";
 import { dayIn } from "../../invoicing/days.ts";
@@ -13,7 +14,8 @@ export const getAccountStatement = implement(
   async ({ params, actor, store: { db }, call, now }) => {
     const account = await findAccount(db, params.id, actor);
     const settings = await knownSettings({ db, call, now }, account.buildingId);
-    return statementOf(db, account, settings, params);
+    const withNotes = isManagerOf(actor, account.buildingId);
+    return statementOf(db, account, settings, { ...params, withNotes });
   },
 );
 

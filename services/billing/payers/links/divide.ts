@@ -74,7 +74,7 @@ export function listMovable(contents: Contents): Movable[] {
     if (!causeIds(item).some((one) => posted.has(one))) return [];
     const about = { id, kind, day, text: note ?? iban ?? "", amount, currency };
     if (item.paymentId !== null) return [{ ...about, moves: "always" }];
-    if (item.takenBack > 0) return [];
+    if (item.takenBack > 0 || item.offsets) return [];
     return [{ ...about, moves: isForLogin(item) ? "by_default" : "if_named" }];
   });
   return [...invoices, ...items].sort((a, b) => (a.day + a.id < b.day + b.id ? 1 : -1));
@@ -90,7 +90,9 @@ export function findLoginsShare(contents: Contents, moveIds?: readonly string[])
   const invoices = contents.invoices.filter(({ _id, corrects }) =>
     isMoved(corrects?.id ?? _id),
   );
-  const items = contents.items.filter(({ _id }) => isMoved(_id));
+  const items = contents.items.filter(({ _id, offsets, takenBack }) =>
+    isMoved(offsets && takenBack === 0 ? offsets : _id),
+  );
 
   const withoutCard = items.filter(({ paymentId }) => paymentId === null);
   const itemIds = new Set(withoutCard.flatMap(causeIds));

@@ -1,7 +1,8 @@
 /**
- * Takes an account away from a login. As with linking, nothing is posted: both accounts list which postings are theirs,
+ * Takes an account away from a login. As with linking, no posting moves: both accounts list which postings are theirs,
  * so that their balances are right for every day, also in closed periods.
  */
+
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { receivable } from "../../accounts.ts";
@@ -11,6 +12,7 @@ import { POSTINGS, type PostingDoc } from "../../ledger.ts";
 import { type AccountDoc, changed, isLinked, newAccount, union } from "../account.ts";
 import { Book } from "../book.ts";
 import { closeBook } from "../close.ts";
+import { offsetEarlierMoney } from "../earlier-money.ts";
 import { NotLinkedError } from "../errors.ts";
 import type { AllocationDoc, ItemDoc } from "../item.ts";
 import { loadAllocations } from "../load.ts";
@@ -90,6 +92,9 @@ function splitAccount(
     unitIds: account.unitIds.filter(
       (id) => !unitIds.includes(id) || keptInvoices.some(({ unitId }) => unitId === id),
     ),
+    ...(earlier.length > 0 && {
+      formerLedgers: union(account.formerLedgers ?? [], [userId]),
+    }),
     addedPostings: toPayer,
     removedPostings: union(removedPostings, toLogin),
   };
@@ -111,6 +116,7 @@ function splitAccount(
 /** Takes back what one's money has paid for the other. It then pays its owner's debts, or is credit. */
 async function separateMoney(
   tx: Tx<"billing">,
+  accountIds: readonly string[],
   movedIds: readonly string[],
 ): Promise<void> {
   const book = new Book(tx.now);
@@ -121,6 +127,7 @@ async function separateMoney(
     book.offer(itemId);
     book.offer(target.id);
   }
+  await offsetEarlierMoney(tx, book, accountIds);
   await closeBook(tx, book);
 }
 
@@ -151,7 +158,7 @@ export async function unlink(
   await moveDocuments(tx, payers._id, logins._id, movedIds);
   await saveWithInvoices(tx, payers);
   await saveWithInvoices(tx, logins);
-  await separateMoney(tx, movedIds);
+  await separateMoney(tx, [payers._id, logins._id], movedIds);
   tx.publish("payer_account.unlinked", { ...about, movedTo: logins._id });
   return payers;
 }

@@ -3,6 +3,7 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { Serial } from "#shared/flow/serial";
 import { findPage } from "#shared/mongo/find-page";
+import { publishCorrection } from "../../books/audit.ts";
 import { type PaymentDoc, viewRefund } from "../model.ts";
 import { claimRefund } from "../refund.ts";
 import { findPayment, PAYMENTS, refunds } from "../repository.ts";
@@ -24,7 +25,10 @@ export const createRefund = implement(
         const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: id });
         if (!payment) throw new NotFoundError("The payment");
         checkVersion(payment, ifMatch);
-        return viewRefund(await claimRefund(tx, payment, { key, ...asked }));
+        const refund = await claimRefund(tx, payment, { key, ...asked });
+        const { amount, currency } = refund;
+        publishCorrection(tx, "payment_refunded", payment, { amount, currency });
+        return viewRefund(refund);
       }),
     );
   },

@@ -5,6 +5,7 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { Serial } from "#shared/flow/serial";
 import { bank, payable } from "../../accounts.ts";
+import { publishCorrection } from "../../books/audit.ts";
 import type { ProviderTransferDoc } from "../../connect/model.ts";
 import { PROVIDER_TRANSFERS } from "../../connect/repository.ts";
 import { transferJob } from "../../connect/send-transfer.ts";
@@ -12,7 +13,7 @@ import { findSettings } from "../../invoicing/repository.ts";
 import { sellerOf } from "../../invoicing/settings.ts";
 import { credit, debit, postEntry } from "../../ledger.ts";
 import { NothingToPayOutError, PayoutRunBusyError } from "../errors.ts";
-import { type EarningDoc, netOf } from "../model.ts";
+import { type EarningDoc, netOf, viewEarning } from "../model.ts";
 import { ACCOUNTS, EARNINGS, RUNS } from "../repository.ts";
 import { type AccountDoc, newRun, type Payout, type RunDoc, viewRun } from "../run.ts";
 import { bySource, type Sources } from "../sources.ts";
@@ -41,19 +42,58 @@ export const createPayoutRun = implement(
   },
 );
 
-async function payAll(tx: Tx<"billing">, buildingId: string) {
-  const { byBank: due, byTransfer } = await bySource(tx, await dueIn(tx, buildingId));
-  const people = due.flatMap(({ providerUserId }) => providerUserId ?? []);
-  const accounts = await tx
+export const previewPayoutRun = implement(
+  "billing.previewPayoutRun",
+  ({ params: { id }, actor, store }) => {
+    if (!isManagerOf(actor, id)) throw new NotFoundError("The building");
+    return store.inTransaction(async (tx) => {
+      const due = await dueIn(tx, id);
+      const { byBank, byTransfer } = await bySource(tx, due);
+      const accounts = await loadAccounts(tx, byBank);
+      const chooseWay = (
+        one: EarningDoc,
+      ): "provider" | "bank" | "no_account" | "held" => {
+        if (byTransfer.some(({ earning }) => earning === one)) return "provider";
+        if (!byBank.includes(one)) return "held";
+        return accounts.some(({ _id }) => _id === one.providerUserId)
+          ? "bank"
+          : "no_account";
+      };
+      return {
+        items: due.map((one) => ({
+          ...viewEarning(one),
+          providerId: one.providerId,
+          way: chooseWay(one),
+        })),
+      };
+    });
+  },
+);
+
+const loadAccounts = (
+  tx: Tx<"billing">,
+  due: readonly EarningDoc[],
+): Promise<AccountDoc[]> =>
+  tx
     .collection<AccountDoc>(ACCOUNTS)
-    .find({ _id: { $in: people } })
+    .find({ _id: { $in: due.flatMap(({ providerUserId }) => providerUserId ?? []) } })
     .toArray();
+
+async function payAll(tx: Tx<"billing">, buildingId: string) {
+  const all = await dueIn(tx, buildingId);
+  if (all.length === 0) throw new NothingToPayOutError(0);
+  const { byBank: due, byTransfer } = await bySource(tx, all);
+  const accounts = await loadAccounts(tx, due);
   const house = { buildingId, ...sellerOf(await findSettings(tx, buildingId)) };
   const sent = byTransfer.map(({ earning }) => earning);
   const run = newRun(newId(), house, due, accounts, tx.now, sent);
   await tx.collection<RunDoc>(RUNS).insertOne(run);
   for (const payout of run.payouts) await pay(tx, run, payout, due);
   await transfer(tx, run, byTransfer);
+  publishCorrection(tx, "providers_paid", run, {
+    amount: run.amount + (run.transferred ?? 0),
+    currency: run.currency,
+  });
   return viewRun(run);
 }
 
@@ -92,7 +132,7 @@ async function transfer(
   await tx.schedule(...transfers.map(transferJob));
 }
 
-/** Due earnings in one currency; a building can only change it before anything is paid. @throws NothingToPayOutError */
+/** Due earnings in one currency; a building can only change it before anything is paid. */
 async function dueIn(tx: Tx<"billing">, buildingId: string): Promise<EarningDoc[]> {
   const payable = {
     buildingId,
@@ -106,9 +146,7 @@ async function dueIn(tx: Tx<"billing">, buildingId: string): Promise<EarningDoc[
     .sort({ dueAt: 1 })
     .limit(MAX_JOBS)
     .toArray();
-  const [first] = due;
-  if (!first) throw new NothingToPayOutError(0);
-  return due.filter(({ currency }) => currency === first.currency);
+  return due.filter(({ currency }) => currency === due[0]?.currency);
 }
 
 /** Posts one entry per job, so that each stays traceable. */

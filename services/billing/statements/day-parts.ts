@@ -1,0 +1,90 @@
+/** Files may divide a day between them. Where one ends with the balance at which another begins, they share no payment. */
+import type { Tx } from "#backbone";
+import { inPieces, PIECE } from "#backbone/basics";
+import type { BankDay } from "./chain.ts";
+import type { StatementDoc, TransferDoc } from "./model.ts";
+import { STATEMENTS, TRANSFERS } from "./repository.ts";
+
+type Part = BankDay & { statementId: string };
+
+/** The statements that lead up to `own` or go on from it, directly or through each other. */
+function findAdjoining(own: BankDay, parts: readonly Part[]): string[] {
+  const others = parts.filter(
+    ({ day, opening, closing }) =>
+      day === own.day && opening !== own.opening && closing !== own.closing,
+  );
+  const follow = (near: "opening" | "closing", far: typeof near): Part[] => {
+    const reached = new Set([own[far]]);
+    for (const balance of reached)
+      for (const part of others) if (part[near] === balance) reached.add(part[far]);
+    return others.filter((part) => reached.has(part[near]));
+  };
+  return [...follow("opening", "closing"), ...follow("closing", "opening")].map(
+    ({ statementId }) => statementId,
+  );
+}
+
+/** The keys of the transfers that other files have of the rest of this file's first and last day. */
+export async function findAdjoiningKeys(
+  tx: Tx<"billing">,
+  buildingId: string,
+  bankDays: readonly BankDay[],
+): Promise<Set<string>> {
+  const keys = new Set<string>();
+  const ends = bankDays
+    .filter(({ entries }) => entries > 0)
+    .filter((_, at, all) => at === 0 || at === all.length - 1);
+  for (const own of ends) {
+    const { day } = own;
+    const stored = await tx
+      .collection<StatementDoc>(STATEMENTS)
+      .find(
+        { buildingId, "bankDays.day": day, withdrawal: { $exists: false } },
+        { projection: { bankDays: 1 } },
+      )
+      .toArray();
+    const $in = findAdjoining(
+      own,
+      stored.flatMap(({ _id, bankDays: days = [] }) =>
+        days.map((one) => ({ ...one, statementId: _id })),
+      ),
+    );
+    if ($in.length === 0) continue;
+    const theirs = tx
+      .collection<TransferDoc>(TRANSFERS)
+      .find(
+        { buildingId, day, $or: [{ statementId: { $in } }, { alsoIn: { $in } }] },
+        { projection: { key: 1 }, batchSize: PIECE },
+      );
+    for await (const { key } of theirs) keys.add(key);
+  }
+  return keys;
+}
+
+/** Counts equal payments on, past the keys that are taken. */
+export async function skipKeys(
+  all: readonly TransferDoc[],
+  taken: ReadonlySet<string>,
+): Promise<readonly TransferDoc[]> {
+  if (taken.size === 0) return all;
+  const skipped = new Map<string, number>();
+  const keys = new Map<string, string>();
+  const counted: TransferDoc[] = [];
+  for await (const some of inPieces(all))
+    for (const transfer of some) {
+      const [print = "", count] = transfer.key.split("/");
+      let next = Number(count) + (skipped.get(print) ?? 0);
+      while (taken.has(`${print}/${next}`)) next++;
+      skipped.set(print, next - Number(count));
+      const [key, { booking }] = [`${print}/${next}`, transfer];
+      keys.set(transfer.key, key);
+      counted.push({
+        ...transfer,
+        key,
+        ...(booking && {
+          booking: { ...booking, id: keys.get(booking.id) ?? booking.id },
+        }),
+      });
+    }
+  return counted;
+}

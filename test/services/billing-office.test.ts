@@ -1,0 +1,159 @@
+/** A manager's everyday steps: own amounts, postal addresses, reminders, notes, and the search for invoices. */
+import { expect, it } from "@jest/globals";
+import { DAY_MS, newId } from "#backbone/basics";
+import { newResident } from "../support/services/actors.ts";
+import { setUpBilling } from "../support/services/billing.ts";
+import { startAtNoon } from "../support/services/billing-days.ts";
+
+const billing = await setUpBilling();
+const day = await startAtNoon(billing.clock);
+const period = "2026-03";
+const refused = (call: Promise<unknown>, code: string) =>
+  expect(call).rejects.toMatchObject({ code });
+const readAudit = async (buildingId: string) =>
+  (await billing.published("books.corrected", { buildingId })).map(({ step }) => step);
+
+async function openWithPlan(basis = "unit") {
+  const house = await billing.openHouse();
+  const { id, asManager } = house;
+  const flat = house.addUnit("A1", { name: "Ann Oak" });
+  const plan = await asManager("billing.createPlan", {
+    id,
+    name: "Fee",
+    basis,
+    amount: 300,
+    interval: "month",
+    from: `${period}-01`,
+  });
+  const asked = { id: plan.id, period };
+  return {
+    ...house,
+    flat,
+    preview: () => asManager("billing.previewPlan", asked),
+    setAmount: (unitId, amount) =>
+      asManager("billing.putUnitAmounts", { ...asked, units: [{ unitId, amount }] }),
+    async draft(of = period) {
+      const { id: runId } = await asManager("billing.createRun", {
+        ...asked,
+        period: of,
+      });
+      return (await asManager("billing.listInvoices", { runId, status: "draft" }))
+        .items[0];
+    },
+    issue: (draft) => asManager("billing.issueInvoice", { id: draft.id }),
+  };
+}
+
+it.each([
+  ["share", "SHARE_MISSING"],
+  ["area", "AREA_MISSING"],
+])(
+  "names a garage without %s, which can have its own amount instead",
+  async (basis, code) => {
+    const { id, asManager, flat, occupancy, addUnit, preview, setAmount } =
+      await openWithPlan(basis);
+    occupancy.units[0].share = 10;
+    await asManager("billing.putFeeUnits", { id, units: [{ unitId: flat, area: 100 }] });
+    const unitId = addUnit("Garage", { name: "Ben Ash" });
+    await expect(preview()).rejects.toMatchObject({
+      code,
+      data: { conflicts: [{ unitId, unitName: "Garage" }] },
+    });
+    await setAmount(unitId, 40);
+    expect((await preview()).charges).toMatchObject([{ amount: 300 }, { amount: 40 }]);
+    await setAmount(unitId, null);
+    await refused(preview(), code);
+    await refused(setAmount(newId(), 1), "FEE_UNIT_UNKNOWN");
+    expect(await readAudit(id)).toEqual(["unit_amounts_set", "unit_amounts_set"]);
+  },
+);
+
+it("warns of a flat without a payer before a close, unless it pays nothing", async () => {
+  const { id, asManager, addUnit, draft, issue, setAmount } = await openWithPlan();
+  const unitId = addUnit("A2", { name: "Tom Tenant", relation: "tenant" });
+  await issue(await draft());
+  const check = async () =>
+    (await asManager("billing.checkPeriod", { id, until: "2026-03-31" })).unchargedFees;
+  expect(await check()).toMatchObject([
+    { amount: 300, withoutPayer: [{ unitName: "A2", days: 31 }] },
+  ]);
+  await setAmount(unitId, 0);
+  expect(await check()).toEqual([]);
+});
+
+it("issues a single draft only as its plan has it", async () => {
+  const { flat, draft, issue, setAmount } = await openWithPlan();
+  const outdated = await draft();
+  await setAmount(flat, 30);
+  await refused(issue(outdated), "RUN_OUTDATED");
+  expect(await issue(await draft())).toMatchObject({ total: 30 });
+});
+
+it("addresses fees to the postal address of an absent owner", async () => {
+  const { id, asManager, draft, issue } = await openWithPlan();
+  const { accountId } = await issue(await draft());
+  const [waiting, address] = [await draft("2026-04"), "9 Harbour Road, Kiel"];
+  await asManager("billing.updatePayerAccount", { id: accountId, address });
+  expect(await issue(waiting)).toMatchObject({ accountId, buyer: { address } });
+  expect(await readAudit(id)).toContain("payer_address_changed");
+});
+
+it("reminds one debtor, once a day and without a fee", async () => {
+  const { id: buildingId, asManager, charge } = await billing.openHouse();
+  await asManager("billing.updateBillingSettings", {
+    id: buildingId,
+    reminderDays: [60],
+    reminderFees: [500],
+  });
+  const { id: invoiceId, accountId: id } = await charge(200);
+  await charge(300, "Bob Baker");
+  const remind = () => asManager("billing.remindPayer", { id });
+  await refused(remind(), "NOTHING_TO_REMIND");
+  await billing.clock.advance(40 * DAY_MS);
+  await refused(remind(), "PAYER_UNREACHABLE");
+  await asManager("billing.updatePayerAccount", { id, email: "ida@example.com" });
+  expect(await remind()).toEqual({ invoiceIds: [invoiceId] });
+  await refused(remind(), "REMINDED_TODAY");
+  expect(await billing.published("invoice.overdue", { buildingId })).toMatchObject([
+    { invoiceId, fee: 0 },
+  ]);
+  expect(await readAudit(buildingId)).toContain("payer_reminded");
+});
+
+it("shows a manager's notes to managers only", async () => {
+  const { id: buildingId, asManager, charge } = await billing.openHouse();
+  const payer = newResident(buildingId, newId());
+  billing.users.set(payer.userId, { displayName: "Ida Test", email: null });
+  const { id, accountId } = await charge(200, "Ida Test", { payerId: payer.userId });
+  const receipt = await asManager("billing.createReceipt", {
+    id,
+    way: "cash",
+    day: day(),
+  });
+  await asManager("billing.reverseReceipt", { id: receipt.id, reason: "Forged" });
+  for (const [action, asked] of [
+    ["billing.listReceipts", id],
+    ["billing.listAccountItems", accountId],
+    ["billing.getAccountStatement", accountId],
+  ]) {
+    expect(JSON.stringify(await asManager(action, { id: asked }))).toContain("Forged");
+    expect(JSON.stringify(await billing.as(payer)(action, { id: asked }))).not.toContain(
+      "Forged",
+    );
+  }
+});
+
+it("finds invoices by a part of their number or their payer's name", async () => {
+  const { id: buildingId, asManager, charge } = await billing.openHouse();
+  const [first, second] = [
+    await charge(1, "Ida Müller (Ltd.)"),
+    await charge(2, "Bob Baker"),
+  ];
+  const find = async (q) =>
+    (await asManager("billing.listInvoices", { buildingId, q })).items.map(
+      ({ id }) => id,
+    );
+  expect(await find(second.number.slice(1).toLowerCase())).toEqual([second.id]);
+  expect(await find("MÜLLER (")).toEqual([first.id]);
+  expect(await find(".*")).toEqual([]);
+});
