@@ -4,11 +4,12 @@ import { tidyLine } from "#backbone/basics";
 import { unitKey } from "#shared/text/name-key";
 import type { UnitDoc } from "./model.ts";
 
-const bare = (key: string): string => key.replace(/^0+(?=\d)/, "");
+const bare = (key: string): string =>
+  key.replace(/^0+(?=\d)/, "").replace(/^(\d+)[.,]0+$/, "$1");
 
 export class UnitsByName {
   readonly #byKey = new Map<string, UnitDoc[]>();
-  /** Names without leading zeros. */
+  /** Names without leading zeros, and without the `.0` of a number. */
   readonly #byBareKey = new Map<string, UnitDoc[]>();
   constructor(units: readonly UnitDoc[]) {
     for (const unit of units) if (!unit.retiredAt) this.add(unit);

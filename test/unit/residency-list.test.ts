@@ -94,6 +94,12 @@ describe("a list", () => {
       "is not a unit of this building; did you mean 007?",
     ],
     [
+      "a number with decimals",
+      { unit: "7.0" },
+      "unit",
+      "is not a unit of this building; did you mean 007?",
+    ],
+    [
       "a floor in words",
       { unit: "A1", floor: "first" },
       "floor",
