@@ -6,11 +6,15 @@ import { minorUnits } from "../language/format.ts";
 import { Check, Field, Select, TextArea } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { CurrencyField } from "../ui/number-field.tsx";
+import { ClosedNotice } from "./closed-notice.tsx";
 import { t, ways } from "./words.ts";
 
 /** As `2027-03-01`, which is how Sweden writes it. */
+export const localDay = (at: string | number, timeZone: string | undefined): string =>
+  new Date(at).toLocaleDateString("sv-SE", timeZone ? { timeZone } : {});
+
 export const today = (timeZone: string | undefined): string =>
-  new Date().toLocaleDateString("sv-SE", timeZone ? { timeZone } : {});
+  localDay(Date.now(), timeZone);
 
 /** Its limits and its first value are minor units. */
 export function AmountField(props: {
@@ -32,9 +36,22 @@ export function AmountField(props: {
   );
 }
 
-export const DayField = ({ zone }: { zone: string | undefined }): VNode => (
-  <Field name="day" label={t.date} type="date" initial={today(zone)} max={today(zone)} />
-);
+export function DayField({ zone }: { zone: string | undefined }): VNode {
+  const [day, setDay] = useState("");
+  return (
+    <>
+      <Field
+        name="day"
+        label={t.date}
+        type="date"
+        initial={today(zone)}
+        max={today(zone)}
+        onInput={({ currentTarget }) => setDay(currentTarget.value)}
+      />
+      <ClosedNotice on={day} />
+    </>
+  );
+}
 
 type Way = keyof typeof ways;
 
@@ -58,7 +75,7 @@ export function MoneyFields(props: {
         onChange={setWay}
       />
       <DayField zone={zone} />
-      <TextArea name="note" label={t.note} rows={1} optional />
+      <TextArea name="note" label={t.note} help={t.managersOnly} rows={1} optional />
       {way === "transfer" && <Check name="separate" label={t.separate} />}
     </>
   );

@@ -4,6 +4,7 @@ import { useApi } from "../api/hooks.ts";
 import { day, money } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { pathOf } from "../notifications/subjects.ts";
+import { CardPayments } from "../payments/refund.tsx";
 import { toSubject } from "../payments/words.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
@@ -20,13 +21,14 @@ const ONE = 1_000;
 export default function OneInvoice({ id }: { id: string }): VNode {
   const found = useApi("/invoices/{id}", { path: { id } });
   const { me } = usePerson();
+  const findZone = useZones();
   const { kind, number, payerId, buildingId, accountId, providerId } = found.data ?? {};
   const isManaged = buildingId !== undefined && manages(me, buildingId);
 
   function above(): string {
     if (payerId === me.id) return "/app/invoices";
     if (isManaged)
-      return accountId ? `/app/money/payers/${accountId}` : "/app/money/fees";
+      return accountId ? `/app/money/payers/${accountId}` : "/app/money/invoices";
     return providerId === me.id ? "/app/jobs" : "/app/invoices";
   }
 
@@ -51,9 +53,12 @@ export default function OneInvoice({ id }: { id: string }): VNode {
           <>
             <Card>
               <Lines of={one} />
-              <About of={one} />
+              <About of={one} isManaged={isManaged} />
               {isManaged && <Managing of={one} />}
             </Card>
+            {isManaged && one.kind === "invoice" && one.number && (
+              <CardPayments subjectId={one.subject.id} zone={findZone(one.buildingId)} />
+            )}
             {isOwed(one) && one.payerId === me.id && <HowToPay of={one} />}
           </>
         )}
@@ -62,7 +67,7 @@ export default function OneInvoice({ id }: { id: string }): VNode {
   );
 }
 
-function About({ of }: { of: Invoice }): VNode {
+function About({ of, isManaged }: { of: Invoice; isManaged: boolean }): VNode {
   const { seller, buyer, issuedAt, dueAt, period, corrects, subject, note } = of;
   const zone = useZones()(of.buildingId);
   return (
@@ -73,7 +78,17 @@ function About({ of }: { of: Invoice }): VNode {
         [t.date, issuedAt && day(issuedAt, zone)],
         [t.period, period && `${day(period.from)} – ${day(period.to)}`],
         [t.seller, seller.name],
-        [t.buyer, `${buyer.name}, ${buyer.address}`],
+        [
+          t.buyer,
+          <>
+            {isManaged && of.accountId ? (
+              <a href={`/app/money/payers/${of.accountId}`}>{buyer.name}</a>
+            ) : (
+              buyer.name
+            )}
+            , {buyer.address}
+          </>,
+        ],
         [
           t.corrects,
           corrects && <a href={`/app/invoices/${corrects.id}`}>{corrects.number}</a>,

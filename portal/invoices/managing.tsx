@@ -1,10 +1,12 @@
 /** What a manager can do with an invoice. */
+
 import type { VNode } from "preact";
 import { api, type Invoice } from "../api/api.ts";
 import { minorUnits } from "../language/format.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Check, TextArea } from "../ui/fields.tsx";
-import { AmountField, MoneyFields, moneyIn } from "./fields.tsx";
+import { ClosedNotice } from "./closed-notice.tsx";
+import { AmountField, localDay, MoneyFields, moneyIn } from "./fields.tsx";
 import { isOwed, useZones } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 import { WriteOff } from "./write-off.tsx";
@@ -63,8 +65,9 @@ export function Managing({ of }: { of: Invoice }): VNode {
         >
           <p>{t.creditHelp}</p>
           <AmountField currency={currency} initial={creditable} most={creditable} />
-          <TextArea name="reason" label={t.reason} rows={2} />
+          <TextArea name="reason" label={t.reason} help={t.printed} rows={2} />
           <Check name="isMistake" label={t.isMistake} initial />
+          <ClosedNotice on={of.issuedAt && localDay(of.issuedAt, zone)} />
         </DialogButton>
       )}
       {accountId && isOwed(of) && (
@@ -79,6 +82,16 @@ export function Managing({ of }: { of: Invoice }): VNode {
       {accountId && (
         <a class="btn btn-secondary" href={`/app/money/payers/${accountId}`}>
           {t.toAccount}
+        </a>
+      )}
+      {of.runId && (
+        <a class="btn btn-secondary" href={`/app/money/runs/${of.runId}`}>
+          {t.toRun}
+        </a>
+      )}
+      {of.unitId && (
+        <a class="btn btn-secondary" href={`/app/people/${of.buildingId}/${of.unitId}`}>
+          {t.toFlat}
         </a>
       )}
     </div>

@@ -37,16 +37,24 @@ const TONES: Partial<Record<Invoice["status"], Tone>> = {
   paid: "success",
 };
 
-export function Status({
-  of: { kind, status, number, writtenOff },
-}: {
-  of: Invoice;
-}): VNode {
-  if (kind === "credit_note") return <Badge tone="info">{t.creditNote}</Badge>;
-  if (status === "paid" && writtenOff > 0) return <Badge>{lineKinds.write_off}</Badge>;
-  const isDiscarded = status === "void" && number === null;
+export function describeStatus({
+  kind,
+  status,
+  number,
+  paid,
+  writtenOff,
+  rest,
+}: Invoice): string {
+  if (kind === "credit_note") return t.creditNote;
+  if (status === "void" && number === null) return t.discarded;
+  if (writtenOff === 0 || status === "overdue") return statuses[status];
+  return rest === 0 && paid === writtenOff ? lineKinds.write_off : t.partlyWrittenOff;
+}
+
+export function Status({ of }: { of: Invoice }): VNode {
+  const tone = of.status === "paid" && of.writtenOff > 0 ? undefined : TONES[of.status];
   return (
-    <Badge tone={TONES[status]}>{isDiscarded ? t.discarded : statuses[status]}</Badge>
+    <Badge tone={of.kind === "credit_note" ? "info" : tone}>{describeStatus(of)}</Badge>
   );
 }
 
@@ -70,7 +78,14 @@ export function InvoiceRows(props: { of: readonly Invoice[]; byPayer?: boolean }
             </>
           }
         >
-          {[props.byPayer && one.lines[0]?.text, one.number, when(one)]
+          {[
+            props.byPayer && one.lines[0]?.text,
+            one.number,
+            when(one),
+            isOwed(one) &&
+              one.rest < one.total &&
+              t.restOf({ sum: money(one.total, one.currency) }),
+          ]
             .filter(Boolean)
             .join(" · ")}
         </Row>

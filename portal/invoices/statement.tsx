@@ -119,10 +119,19 @@ const Lines = ({
       {lines.map((line, at) => (
         <tr key={at}>
           <td>
-            {lineKinds[line.kind]}{" "}
+            {line.corrects
+              ? t.undone({ what: lineKinds[line.corrects] })
+              : lineKinds[line.kind]}{" "}
             {line.number && <a href={`/app/invoices/${line.invoiceId}`}>{line.number}</a>}
             <div class="small text-body-secondary">
-              {[day(line.day), line.text].filter(Boolean).join(" · ")}
+              {[
+                day(line.day),
+                line.movedOn && t.movedOn({ day: day(line.movedOn) }),
+                line.text,
+                line.note,
+              ]
+                .filter(Boolean)
+                .join(" · ")}
             </div>
           </td>
           <td class="figure-cell">{money(line.amount, currency)}</td>

@@ -1,10 +1,20 @@
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
-import { minorUnits } from "../language/format.ts";
+import { ApiError } from "../api/problem.ts";
+import { minorUnits, money } from "../language/format.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
+import { InputError } from "../ui/problem.tsx";
 import { AmountField, DayField } from "./fields.tsx";
 import { explain, t } from "./words.ts";
+
+function nameLimit(error: unknown): never {
+  if (!(error instanceof ApiError) || error.code !== "WRITE_OFF_ABOVE_DEBT") throw error;
+  const [{ amount, currency }] = error.problem.conflicts as [
+    { amount: number; currency: string },
+  ];
+  throw new InputError(t.writeOffLimit({ sum: money(amount, currency) }));
+}
 
 /** Of one invoice, or else of the account's oldest debts. */
 export function WriteOff(props: {
@@ -21,22 +31,24 @@ export function WriteOff(props: {
       kind="danger"
       explain={explain}
       onSubmit={({ text }) =>
-        api.post("/payer-accounts/{id}/write-offs", {
-          path: { id },
-          body: {
-            invoiceId,
-            currency,
-            amount: minorUnits(text("amount"), currency),
-            day: text("day"),
-            reason: text("reason"),
-          },
-        })
+        api
+          .post("/payer-accounts/{id}/write-offs", {
+            path: { id },
+            body: {
+              invoiceId,
+              currency,
+              amount: minorUnits(text("amount"), currency),
+              day: text("day"),
+              reason: text("reason"),
+            },
+          })
+          .catch(nameLimit)
       }
     >
       <p>{t.writeOffHelp}</p>
       <AmountField currency={currency} initial={open} most={open} />
       <DayField zone={zone} />
-      <TextArea name="reason" label={t.reason} rows={2} />
+      <TextArea name="reason" label={t.reason} help={t.managersOnly} rows={2} />
     </DialogButton>
   );
 }

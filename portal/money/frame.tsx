@@ -7,6 +7,18 @@ import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Page, Tabs } from "../ui/page.tsx";
 import { t, tabs } from "./words.ts";
 
+const TABS = [
+  "month",
+  "fees",
+  "invoices",
+  "bank",
+  "transfers",
+  "payers",
+  "providers",
+  "books",
+  "settings",
+] as const;
+
 export const useSettings = (id: string | undefined): Loadable<BillingSettings> =>
   useApi(
     "/buildings/{id}/billing",
@@ -16,8 +28,11 @@ export const useSettings = (id: string | undefined): Loadable<BillingSettings> =
 
 /** The settings are for managers only, so anybody else sees one refusal and no form. */
 export function Frame({
+  wide,
   children,
 }: {
+  /** For tables. */
+  wide?: boolean;
   children: (settings: BillingSettings) => ComponentChildren;
 }): VNode {
   const settings = useSettings(useBuilding().id);
@@ -25,12 +40,12 @@ export function Frame({
     <Page title={t.money} wide>
       <Tabs
         label={t.money}
-        of={Object.entries(tabs).map(([name, text]) => [
+        of={TABS.map((name) => [
           name === "month" ? "/app/money" : `/app/money/${name}`,
-          text,
+          tabs[name],
         ])}
       />
-      <div class="page">
+      <div class={wide ? "" : "page"}>
         <Loaded from={settings}>{children}</Loaded>
       </div>
     </Page>

@@ -53,6 +53,21 @@ export const money: Feature = {
       record: "/payer-accounts/{id}",
       load: () => import("./payers/account.tsx"),
     },
+    {
+      path: "/money/invoices",
+      load: () => import("./invoices/invoices.tsx"),
+      inBuilding: true,
+    },
+    {
+      path: "/money/invoices/new",
+      load: () => import("./invoices/write.tsx"),
+      inBuilding: true,
+    },
+    {
+      path: "/money/providers",
+      load: () => import("./providers/providers.tsx"),
+      inBuilding: true,
+    },
     { path: "/money/books", load: () => import("./books/books.tsx"), inBuilding: true },
     {
       path: "/money/settings",

@@ -1,4 +1,5 @@
 /** Pays a payment, whatever it is for. Only the API's status counts as paid, never the provider's redirection. */
+
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
@@ -6,13 +7,14 @@ import { api, type BegunPayment, type Payment } from "../api/api.ts";
 import { readAgain, useApi } from "../api/hooks.ts";
 import { moment, money } from "../language/format.ts";
 import { pathOf } from "../notifications/subjects.ts";
-import { usePerson } from "../shell/person.ts";
+import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton, Spinner } from "../ui/button.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { isOpen, Outcome } from "./outcome.tsx";
 import { usePatience } from "./patience.ts";
+import { RefundButton } from "./refund.tsx";
 import { StripeForm } from "./stripe-form.tsx";
 import { explain, t, toSubject } from "./words.ts";
 
@@ -66,7 +68,8 @@ export default function OnePayment({ id }: { id: string }): VNode {
                 {isOpen(one) && !isSent && <p>{t.unpaid}</p>}
                 <a class="btn btn-primary" href={back ?? ""}>
                   {toSubject[one.subject.type]}
-                </a>
+                </a>{" "}
+                {manages(me, one.buildingId) && <RefundButton of={one} />}{" "}
               </>
             )}
           </Card>

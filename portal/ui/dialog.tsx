@@ -42,6 +42,8 @@ interface Props extends Omit<FormProps, "submit"> {
   title: string;
   /** The text of the dialog's button, if it differs. */
   submit?: string;
+  /** The text of the button that leaves it, where "Close" could be misread. */
+  dismiss?: string;
   /** The look of the button that opens it. */
   opener?: Kind;
 }
@@ -49,6 +51,7 @@ interface Props extends Omit<FormProps, "submit"> {
 /** A button that asks before it acts: for a confirmation, a reason, or a few fields. */
 export function DialogButton({
   title,
+  dismiss = common.close,
   opener = "secondary",
   class: more = "",
   ...form
@@ -75,7 +78,7 @@ export function DialogButton({
             }}
             beside={
               <button type="button" class="btn btn-secondary" onClick={close}>
-                {common.close}
+                {dismiss}
               </button>
             }
           />

@@ -150,7 +150,7 @@ describe("accounts that are joined and separated", () => {
     expect(
       (await billing.call("billing.exportPerson", { userId })).rejectedLinks,
     ).toEqual([{ buildingId, accountId: owner }]);
-    await billing.deliver("user.deleted", { userId });
+    await billing.deliver("user.deleted", { userId, version: 1 });
     expect(await accounts(billing.db).countDocuments({ rejectedIds: userId })).toBe(0);
     expect((await call("billing.getStatement", { id })).withdrawal.reason).toBe("");
   });

@@ -1,7 +1,9 @@
 /** The bank account's first day and opening balance. */
+
 import type { VNode } from "preact";
 import { api } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
+import { ClosedNotice } from "../../invoices/closed-notice.tsx";
 import { today } from "../../invoices/fields.tsx";
 import { day, minorUnits, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
@@ -38,6 +40,7 @@ export function Opening({ currency }: { currency: string }): VNode {
               }
             >
               <p>{t.openingHelp}</p>
+              <ClosedNotice on={firstDay ?? suggestion?.firstDay} />
               <Field
                 name="firstDay"
                 label={t.firstDay}

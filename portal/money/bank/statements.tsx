@@ -1,8 +1,10 @@
 /** The upload of the bank's statement, which is tried before it is booked. */
+
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type BankStatement } from "../../api/api.ts";
 import { useApi, useList } from "../../api/hooks.ts";
+import { ClosedNotice } from "../../invoices/closed-notice.tsx";
 import { day, moment, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { TableImport } from "../../tables/table-import.tsx";
@@ -33,6 +35,11 @@ function Upload({ currency }: { currency: string | null }): VNode {
   const { id } = useBuilding();
   const { route } = useLocation();
   const path = { id };
+  // `Opening` says that the opening balance is missing.
+  const gaps =
+    useApi("/buildings/{id}/bank-account", { path }).data?.differences.filter(
+      ({ from }) => from,
+    ) ?? [];
   return (
     <>
       <TableImport
@@ -58,6 +65,11 @@ function Upload({ currency }: { currency: string | null }): VNode {
       </TableImport>
       {currency && <Opening currency={currency} />}
       <Heading text={t.uploaded} />
+      {currency && gaps.length > 0 && (
+        <div class="alert alert-warning">
+          <Differences of={gaps} currency={currency} />
+        </div>
+      )}
       <Listed
         from={useList("/buildings/{id}/statements", { path })}
         empty={all.neverRead}
@@ -65,7 +77,7 @@ function Upload({ currency }: { currency: string | null }): VNode {
         {(items) => (
           <Rows>
             {items.map((one) => (
-              <Uploaded key={one.id} of={one} />
+              <Uploaded key={one.id} of={one} currency={currency} />
             ))}
           </Rows>
         )}
@@ -74,7 +86,33 @@ function Upload({ currency }: { currency: string | null }): VNode {
   );
 }
 
-function Uploaded({ of }: { of: BankStatement }): VNode {
+interface Props {
+  of: BankStatement;
+  currency: string | null;
+}
+
+function Span({
+  of: { from, to, openingBalance, closingBalance },
+  currency,
+}: Props): VNode | null {
+  if (!from || !to) return null;
+  const balances = currency
+    ? [
+        openingBalance !== undefined && t.opens({ sum: money(openingBalance, currency) }),
+        closingBalance !== undefined &&
+          t.closes({ sum: money(closingBalance, currency) }),
+      ]
+    : [];
+  return (
+    <div class="text-body">
+      {[from === to ? day(to) : `${day(from)} – ${day(to)}`, ...balances]
+        .filter(Boolean)
+        .join(" · ")}
+    </div>
+  );
+}
+
+function Uploaded({ of, currency }: Props): VNode {
   const { timeZone } = useBuilding();
   const path = { id: of.id };
   const polled = useApi(
@@ -107,37 +145,41 @@ function Uploaded({ of }: { of: BankStatement }): VNode {
             }
           >
             <p>{t.withdrawHelp({ name: of.name })}</p>
+            <ClosedNotice on={of.from ?? of.createdAt.slice(0, 10)} />
             <TextArea name="reason" label={t.reason} rows={2} />
           </DialogButton>
         )
       }
     >
-      {moment(of.createdAt, timeZone)} ·{" "}
+      <Span of={of} currency={currency} />
+      {t.uploadedAt({ at: moment(of.createdAt, timeZone) })} ·{" "}
       {withdrawal?.reason ?? t.fresh({ credits: of.fresh, debits: of.freshDebits ?? 0 })}
       {of.uploadAgain && <div class="text-warning-emphasis">{t.uploadAgain}</div>}
     </Row>
   );
 }
 
-function Preview({
-  of,
-  currency,
-}: {
-  of: BankStatement;
-  currency: string | null;
-}): VNode {
+function Preview({ of, currency }: Props): VNode {
   const { transfers, debits, fresh, freshDebits = 0, reading, preview = [] } = of;
   const { beforeFirstDay = 0, warnings } = of;
   const known = transfers + debits - fresh - freshDebits - beforeFirstDay;
   const skipped = [...(reading?.otherAccounts ?? []), ...(reading?.otherFiles ?? [])];
   return (
     <>
+      <Span of={of} currency={currency} />
       <p>
         {t.fresh({ credits: fresh, debits: freshDebits })}{" "}
         {known > 0 && t.known({ count: known })}{" "}
         {beforeFirstDay > 0 && t.beforeFirstDay({ count: beforeFirstDay })}{" "}
         {reading?.pending ? t.pending({ count: reading.pending }) : null}
       </p>
+      <ClosedNotice
+        on={
+          preview.length < fresh + freshDebits
+            ? of.from
+            : preview.map((one) => one.day).sort()[0]
+        }
+      />
       {reading?.balanced === false && <p class="alert alert-warning">{t.unbalanced}</p>}
       {warnings && currency && (
         <div class="alert alert-warning">

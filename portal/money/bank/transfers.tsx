@@ -1,9 +1,11 @@
 /** The entries of the bank account: those that wait, one at a time, and those that were decided. */
+
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type BankTransfer } from "../../api/api.ts";
 import { useAll, useApi, useList } from "../../api/hooks.ts";
+import { ClosedNotice } from "../../invoices/closed-notice.tsx";
 import { grouped } from "../../invoices/parts.tsx";
 import { day, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
@@ -86,6 +88,7 @@ function Waiting({ of }: { of: readonly BankTransfer[] }): VNode | null {
           ]}
         />
         {current.held && <p class="alert alert-info mt-3 mb-0">{holds[current.held]}</p>}
+        <ClosedNotice on={current.day} />
         <Decision key={current.id} of={current} />
       </Card>
       {others.length > 0 && (
@@ -136,7 +139,15 @@ function Decided({ of }: { of: readonly BankTransfer[] }): VNode {
                     api.post("/transfers/{id}/release", { path: { id: one.id } })
                   }
                 >
+                  <p class="fw-semibold">
+                    {[
+                      one.name ?? t.noName,
+                      day(one.day),
+                      money(one.amount, one.currency),
+                    ].join(" · ")}
+                  </p>
                   <p>{t.releaseHelp}</p>
+                  <ClosedNotice on={one.day} />
                 </DialogButton>
               )}
             </>

@@ -1,4 +1,5 @@
 /** Closes the books, and asks first if the check has found anything. */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api } from "../../api/api.ts";
@@ -10,6 +11,7 @@ import { Check, Field } from "../../ui/fields.tsx";
 import type { Values } from "../../ui/form.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { InputError } from "../../ui/problem.tsx";
+import { common } from "../../ui/words.ts";
 import { explain as explainBank } from "../bank/words.ts";
 import { daysLater, endOfLastMonth } from "../calendar.ts";
 import { steps } from "../words.ts";
@@ -39,6 +41,7 @@ export function Close({ after }: { after: string | undefined }): VNode | null {
       title={isDue ? steps.books : t.closeMore}
       opener={isDue ? "primary" : "secondary"}
       submit={t.forGood}
+      dismiss={common.cancel}
       kind="danger"
       explain={{ ...explainBank, ...explain }}
       onSubmit={(values) => close(id, values)}

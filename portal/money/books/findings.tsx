@@ -1,9 +1,12 @@
 /** What the check before a close has found. */
+
 import type { VNode } from "preact";
 import type { Answer } from "../../api/api.ts";
 import { day, money } from "../../language/format.ts";
 import { Differences } from "../bank/differences.tsx";
 import { periodName } from "../calendar.ts";
+import { t as fees } from "../fees/words.ts";
+import { FlatLinks } from "../flats.tsx";
 import { t as all, steps } from "../words.ts";
 import { t } from "./words.ts";
 
@@ -30,14 +33,23 @@ export function Findings({ of }: { of: PeriodCheck }): VNode {
         <div class="alert alert-warning">
           {t.uncharged}
           <ul class="mb-0">
-            {unchargedFees.map(({ planId, runId, name, period }) => (
+            {unchargedFees.map(({ planId, runId, name, period, withoutPayer }) => (
               <li key={runId ?? planId + period}>
                 <a
                   class="alert-link"
-                  href={runId ? `/app/money/runs/${runId}` : `/app/money/plans/${planId}`}
+                  href={
+                    runId
+                      ? `/app/money/runs/${runId}`
+                      : `/app/money/plans/${planId}?period=${period}`
+                  }
                 >
                   {name ?? t.imported}, {periodName(period)}
                 </a>
+                {withoutPayer && (
+                  <div>
+                    {fees.withoutPayer} <FlatLinks of={withoutPayer} class="alert-link" />
+                  </div>
+                )}
               </li>
             ))}
           </ul>

@@ -3,6 +3,7 @@ import type { ChargePlan, ChargeRun } from "../../api/api.ts";
 import { day, money } from "../../language/format.ts";
 import { Badge } from "../../ui/page.tsx";
 import { daysLater, periodName } from "../calendar.ts";
+import { FlatLinks } from "../flats.tsx";
 import { t as sheets } from "../sheets/words.ts";
 import { bases, intervals, t } from "./words.ts";
 
@@ -42,19 +43,20 @@ export function RunStatus({
 export const WithoutPayer = ({ of }: { of: ChargeRun["open"] }): VNode | null =>
   of.length === 0 ? null : (
     <p class="alert alert-warning">
-      {t.withoutPayer({
-        units: of
-          .map(({ unitName, days }) => `${unitName} (${t.days({ count: days })})`)
-          .join(", "),
-      })}{" "}
-      <a class="alert-link" href="/app/people">
-        {t.toPeople}
-      </a>
+      {t.withoutPayer}{" "}
+      <FlatLinks
+        class="alert-link"
+        of={of.map(({ unitId, unitName, days }) => ({
+          unitId,
+          unitName: `${unitName} (${t.days({ count: days })})`,
+        }))}
+      />
     </p>
   );
 
 export const ChargeTable = (props: {
   of: readonly {
+    unitId?: string;
     unitName: string;
     name: string | null;
     detail: string;
@@ -71,9 +73,9 @@ export const ChargeTable = (props: {
       </tr>
     </thead>
     <tbody>
-      {props.of.map(({ unitName, name, detail, amount }, at) => (
+      {props.of.map(({ unitId, unitName, name, detail, amount }, at) => (
         <tr key={at}>
-          <td>{unitName}</td>
+          <td>{unitId ? <FlatLinks of={[{ unitId, unitName }]} /> : unitName}</td>
           <td>
             {name}
             <div class="small text-body-secondary">{detail}</div>

@@ -1,4 +1,5 @@
 /** Who would owe what for a period, before the invoices are drafted. */
+
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { type Answer, api, type ChargePlan } from "../../api/api.ts";
@@ -13,6 +14,8 @@ import { Card, Facts, Page } from "../../ui/page.tsx";
 import { periodName, periodsOf } from "../calendar.ts";
 import { useSettings } from "../frame.tsx";
 import { t as sheets } from "../sheets/words.ts";
+import { Blocked, findObstacle } from "./blocked.tsx";
+import { OwnAmounts, SetOwnAmount } from "./own-amounts.tsx";
 import { ChargeTable, termsOf, WithoutPayer } from "./parts.tsx";
 import { ChangeAmount, EditPlan } from "./plan-forms.tsx";
 import { automatic, explain, payers, t } from "./words.ts";
@@ -58,6 +61,7 @@ export default function Plan({ id }: { id: string }): VNode {
                     </div>
                   </Card>
                   <Period of={plan} currency={currency} />
+                  <OwnAmounts of={plan} currency={currency} />
                 </>
               )
             }
@@ -74,6 +78,7 @@ function Period({ of, currency }: { of: ChargePlan; currency: string }): VNode {
   const period = query.period ?? current;
   const path = { id: of.id };
   const preview = useApi("/charge-plans/{id}/preview", { path, query: { period } });
+  const obstacle = findObstacle(preview.error);
 
   async function draft(): Promise<void> {
     const run = await api.post("/charge-plans/{id}/runs", { path, body: { period } });
@@ -90,10 +95,21 @@ function Period({ of, currency }: { of: ChargePlan; currency: string }): VNode {
           onChange={(next) => route(`${address}?period=${next}`, true)}
         />
         <ChangeAmount of={of} currency={currency} period={period} periods={all} />
+        <SetOwnAmount
+          of={of}
+          currency={currency}
+          period={period}
+          periods={all}
+          unitId={obstacle?.flats[0]?.unitId}
+        />
       </div>
-      <Loaded from={preview} explain={explain}>
-        {(one) => <Preview of={one} currency={currency} onDraft={draft} />}
-      </Loaded>
+      {obstacle ? (
+        <Blocked {...obstacle} buildingId={of.buildingId} />
+      ) : (
+        <Loaded from={preview} explain={explain}>
+          {(one) => <Preview of={one} currency={currency} onDraft={draft} />}
+        </Loaded>
+      )}
     </Card>
   );
 }

@@ -1,14 +1,18 @@
 /** The invoices of one period or import: review, issue, print, take back. */
+
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
-import { api, type ChargeRun, download } from "../../api/api.ts";
-import { readAgain, useApi, useList } from "../../api/hooks.ts";
-import { InvoiceRows, UNPAID } from "../../invoices/parts.tsx";
+import { api, type ChargeRun, download, type Invoice } from "../../api/api.ts";
+import { readAgain, useAll, useApi } from "../../api/hooks.ts";
+import { localDay } from "../../invoices/fields.tsx";
+import { UNPAID, useZones } from "../../invoices/parts.tsx";
 import { money } from "../../language/format.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Listed, Loaded } from "../../ui/loaded.tsx";
 import { Card, Page } from "../../ui/page.tsx";
+import { InvoiceTable } from "../invoices/table.tsx";
+import { Blocked, findObstacle } from "./blocked.tsx";
 import { runName, WithoutPayer } from "./parts.tsx";
 import { UndoRun } from "./undo-run.tsx";
 import { explain, t } from "./words.ts";
@@ -26,10 +30,9 @@ export default function Run({ id }: { id: string }): VNode {
     { enabled: run?.imported === false },
   );
   // What was replaced would hide what counts.
-  const invoices = useList("/invoices", {
+  const invoices = useAll("/invoices", {
     query: {
       runId: id,
-      limit: 100,
       status: run?.status === "cancelled" ? ["void"] : ["draft", ...UNPAID, "paid"],
     },
   });
@@ -38,16 +41,16 @@ export default function Run({ id }: { id: string }): VNode {
     if (run?.status === "issued" || run?.status === "cancelled") void readAgain();
   }, [run?.status]);
   return (
-    <Page title={run ? runName(run, plan.data) : t.runs} back="/app/money/fees">
+    <Page title={run ? runName(run, plan.data) : t.runs} back="/app/money/fees" wide>
       <Loaded from={found}>
         {(one) => (
           <>
             <WithoutPayer of={one.open} />
             {(one.drafts + one.issued > 0 || one.status === "cancelled") && (
-              <Progress of={one} currency={invoices.data?.[0]?.currency} />
+              <Progress of={one} invoices={invoices.data ?? []} />
             )}
             <Listed from={invoices} empty={t.nobodyOwes}>
-              {(items) => <InvoiceRows of={items} byPayer />}
+              {(items) => <InvoiceTable of={items} initialSort="flat" />}
             </Listed>
           </>
         )}
@@ -68,13 +71,16 @@ function describe({ status, drafts, issued, credited }: ChargeRun): string {
 
 function Progress({
   of,
-  currency,
+  invoices,
 }: {
   of: ChargeRun;
-  currency: string | undefined;
+  invoices: readonly Invoice[];
 }): VNode {
   const { id, version, planId, status, drafts, draftTotal, period } = of;
   const path = { id };
+  const currency = invoices[0]?.currency;
+  const zone = useZones()(of.buildingId);
+  const [firstIssued] = invoices.flatMap(({ issuedAt }) => issuedAt ?? []).sort();
   const standing = of.issued - of.credited;
   const canIssue = status === "draft" && drafts > 0;
   const preview = useApi(
@@ -82,11 +88,13 @@ function Progress({
     { path: { id: planId }, query: { period } },
     { enabled: canIssue && !of.imported },
   );
+  const obstacle = findObstacle(preview.error);
   const isOutdated = canIssue && Boolean(preview.data?.outdated);
   return (
     <Card>
       <p role="status">{describe(of)}</p>
       {isOutdated && <p class="alert alert-warning">{explain.RUN_OUTDATED}</p>}
+      {canIssue && obstacle && <Blocked {...obstacle} buildingId={of.buildingId} />}
       {status === "issuing" && (
         <progress
           class="w-100 mb-3"
@@ -132,7 +140,11 @@ function Progress({
               {t.letters}
             </ActionButton>
           )}
-          <UndoRun of={of} isOutdated={isOutdated} />
+          <UndoRun
+            of={of}
+            isOutdated={isOutdated}
+            issuedOn={firstIssued && localDay(firstIssued, zone)}
+          />
         </div>
       )}
     </Card>

@@ -1,6 +1,8 @@
 /** The ways to take back a whole run. */
+
 import type { VNode } from "preact";
 import { api, type ChargeRun } from "../../api/api.ts";
+import { ClosedNotice } from "../../invoices/closed-notice.tsx";
 import { t as invoices } from "../../invoices/words.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { TextArea } from "../../ui/fields.tsx";
@@ -9,9 +11,11 @@ import { explain, t } from "./words.ts";
 export function UndoRun({
   of,
   isOutdated,
+  issuedOn,
 }: {
   of: ChargeRun;
   isOutdated: boolean;
+  issuedOn: string | undefined;
 }): VNode {
   const { id, status, drafts, issued, credited, imported } = of;
   const path = { id };
@@ -49,6 +53,7 @@ export function UndoRun({
           }
         >
           <p>{t.creditHelp}</p>
+          <ClosedNotice on={issuedOn} />
           <TextArea name="reason" label={invoices.reason} rows={2} />
         </DialogButton>
       )}

@@ -8,7 +8,10 @@ import { t as invoices } from "../../invoices/words.ts";
 import { manages, usePerson } from "../../shell/person.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
+import { t as fees } from "../fees/words.ts";
+import { FlatLinks, useFlats } from "../flats.tsx";
 import { tabs } from "../words.ts";
+import { Contacting } from "./contacting.tsx";
 import { LinkButton } from "./links.tsx";
 import { Recorded, Recording } from "./recording.tsx";
 import { t } from "./words.ts";
@@ -18,9 +21,16 @@ export default function Account({ id }: { id: string }): VNode {
   const unpaid = useAll("/invoices", {
     query: { accountId: id, kind: "invoice", status: UNPAID },
   });
+  const flats = useFlats().find(found.data?.unitIds ?? []);
   const { me } = usePerson();
   return (
-    <Page title={found.data?.name ?? tabs.payers} back="/app/money/payers">
+    <Page
+      title={found.data?.name ?? tabs.payers}
+      back="/app/money/payers"
+      actions={
+        found.data && manages(me, found.data.buildingId) && <Contacting of={found.data} />
+      }
+    >
       <Loaded from={found}>
         {(one) => (
           <>
@@ -28,6 +38,7 @@ export default function Account({ id }: { id: string }): VNode {
               <Balance of={one} />
               <Facts
                 of={[
+                  [fees.unit, flats.length > 0 && <FlatLinks key="flats" of={flats} />],
                   [t.address, one.address],
                   [
                     t.login,

@@ -1,158 +1,143 @@
-/** Who owes, overdue payers first; or any payer, by name. */
+/** The building's payers with their balances, the highest arrears first. */
 
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
-import { useApi, useList } from "../../api/hooks.ts";
-import { standing } from "../../invoices/parts.tsx";
+import type { PayerAccount } from "../../api/api.ts";
+import { useAll, useApi } from "../../api/hooks.ts";
+import { type Column, DataTable } from "../../data-table/data-table.tsx";
+import { localDay } from "../../invoices/fields.tsx";
 import { t as invoices } from "../../invoices/words.ts";
-import { day, money } from "../../language/format.ts";
+import { day } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { Choice } from "../../ui/choice.tsx";
-import { Empty, Listed, Loaded } from "../../ui/loaded.tsx";
-import { Badge, Card, Facts, Row, Rows } from "../../ui/page.tsx";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Listed } from "../../ui/loaded.tsx";
+import { t as fees } from "../fees/words.ts";
+import { FlatLinks, listNames, useFlats } from "../flats.tsx";
 import { Frame } from "../frame.tsx";
 import { t as sheets } from "../sheets/words.ts";
+import { tabs } from "../words.ts";
 import { UndecidedLinks } from "./links.tsx";
-import { shown, t } from "./words.ts";
+import { openAccount, PayerChoice, WithPayers } from "./payer-choice.tsx";
+import { shown, sides, t } from "./words.ts";
 
 export default function Payers(): VNode {
   const {
     path,
-    query: { q = "", show = q ? "all" : "debt" },
+    query: { show },
     route,
   } = useLocation();
-
-  function search(event: SubmitEvent): void {
-    event.preventDefault();
-    const name = String(
-      new FormData(event.currentTarget as HTMLFormElement).get("q"),
-    ).trim();
-    route(`${path}?${new URLSearchParams({ show: "all", q: name })}`, true);
-  }
-
+  const { id } = useBuilding();
+  const has = show === "debt" || show === "credit" ? show : undefined;
+  const accounts = useAll("/buildings/{id}/payer-accounts", {
+    path: { id },
+    query: { has },
+  });
   return (
-    <Frame>
+    <Frame wide>
       {() => (
         <>
           <UndecidedLinks />
-          <div class="d-flex flex-wrap align-items-end justify-content-between gap-2 mb-3">
-            <Choice
-              label={t.show}
-              value={show}
-              choices={Object.entries(shown)}
-              onChange={(next) => route(`${path}?show=${next}`, true)}
-            />
-            <form class="d-flex gap-2" onSubmit={search}>
-              <input
-                key={show}
-                class="form-control"
-                type="search"
-                name="q"
-                aria-label={t.name}
-                placeholder={t.name}
-                defaultValue={q}
-                maxLength={100}
+          <div class="d-flex flex-wrap align-items-end gap-2 mb-3">
+            <div class="me-auto">
+              <Choice
+                label={t.show}
+                value={has ?? "all"}
+                choices={Object.entries(shown)}
+                onChange={(next) => route(`${path}?show=${next}`, true)}
               />
-              <button type="submit" class="btn btn-secondary">
-                {t.search}
-              </button>
-            </form>
+            </div>
+            <DialogButton
+              title={t.add}
+              onSubmit={async (values) =>
+                route(`${path}/${await openAccount(id, values)}`)
+              }
+            >
+              <p>{t.addHelp}</p>
+              <WithPayers>{(payers) => <PayerChoice payers={payers} />}</WithPayers>
+            </DialogButton>
+            <a class="btn btn-secondary" href="/app/money/opening-balances">
+              {sheets.importBalances}
+            </a>
           </div>
-          {show === "debt" ? (
-            <Debtors />
-          ) : (
-            <Accounts q={q} inCredit={show === "credit"} />
-          )}
-          <a class="btn btn-secondary mt-3" href="/app/money/opening-balances">
-            {sheets.importBalances}
-          </a>
+          <Listed from={accounts} empty={has === "debt" ? t.noDebtors : t.nobody}>
+            {(items) => <PayerTable of={items} />}
+          </Listed>
         </>
       )}
     </Frame>
   );
 }
 
-function Debtors(): VNode {
-  const { id, timeZone } = useBuilding();
-  return (
-    <Loaded from={useApi("/buildings/{id}/debtors", { path: { id } })}>
-      {({ items, totals }) =>
-        items.length === 0 ? (
-          <Empty>{t.noDebtors}</Empty>
-        ) : (
-          <>
-            {totals.map(({ currency, open, overdue }) => (
-              <Card key={currency}>
-                <Facts
-                  of={[
-                    [t.owed, <strong key="owed">{money(open, currency)}</strong>],
-                    [invoices.overdue, money(overdue, currency)],
-                  ]}
-                />
-              </Card>
-            ))}
-            <Rows>
-              {items.map((one) => (
-                <Row
-                  key={one.accountId + one.currency}
-                  title={one.name}
-                  href={`/app/money/payers/${one.accountId}`}
-                  aside={
-                    <>
-                      {one.overdue > 0 && (
-                        <Badge tone="danger">
-                          {t.overdue({ sum: money(one.overdue, one.currency) })}
-                        </Badge>
-                      )}
-                      <strong>{money(one.open, one.currency)}</strong>
-                    </>
-                  }
-                >
-                  {[
-                    one.address,
-                    one.oldestDueAt &&
-                      invoices.dueOn({ day: day(one.oldestDueAt, timeZone) }),
-                    one.reminders > 0 && t.reminders({ count: one.reminders }),
-                  ]
-                    .filter(Boolean)
-                    .join(" · ")}
-                </Row>
-              ))}
-            </Rows>
-          </>
-        )
-      }
-    </Loaded>
-  );
-}
+const UNUSED = { currency: "", open: 0, overdue: 0, credit: 0 };
 
-function Accounts({ q, inCredit }: { q: string; inCredit: boolean }): VNode {
-  const accounts = useList("/buildings/{id}/payer-accounts", {
-    path: { id: useBuilding().id },
-    query: { q: q || undefined, has: inCredit ? "credit" : undefined },
+function PayerTable({ of }: { of: readonly PayerAccount[] }): VNode {
+  const { id, timeZone } = useBuilding();
+  const flats = useFlats();
+  const debtors = new Map(
+    useApi("/buildings/{id}/debtors", { path: { id } }).data?.items.map((one) => [
+      one.accountId + one.currency,
+      one,
+    ]),
+  );
+  const rows = of
+    .flatMap((account) =>
+      (account.balances.length > 0 ? account.balances : [UNUSED]).map((balance) => ({
+        ...debtors.get(account.id + balance.currency),
+        ...account,
+        ...balance,
+        flats: flats.find(account.unitIds),
+      })),
+    )
+    .sort(
+      (a, b) => b.overdue - a.overdue || b.open - a.open || a.name.localeCompare(b.name),
+    );
+  type Row = (typeof rows)[number];
+  const sum = (field: "open" | "overdue" | "credit", header: string): Column<Row> => ({
+    id: field,
+    header,
+    value: (row) => row[field] || null,
+    currency: ({ currency }) => currency,
   });
+  const columns: Column<Row>[] = [
+    {
+      id: "name",
+      header: t.name,
+      value: ({ name }) => name,
+      cell: (row) => <a href={`/app/money/payers/${row.id}`}>{row.name}</a>,
+    },
+    {
+      id: "flat",
+      header: fees.unit,
+      wideOnly: true,
+      value: (row) => listNames(row.flats),
+      cell: (row) => <FlatLinks of={row.flats} />,
+    },
+    { id: "address", header: t.address, wideOnly: true, value: ({ address }) => address },
+    {
+      id: "due",
+      header: invoices.due,
+      wideOnly: true,
+      value: ({ oldestDueAt: at }) => at && localDay(at, timeZone),
+      cell: ({ oldestDueAt: at }) => at && day(at, timeZone),
+    },
+    {
+      id: "reminders",
+      header: t.reminderLevel,
+      wideOnly: true,
+      numeric: true,
+      value: ({ reminders }) => reminders || null,
+    },
+    sum("open", sides.debt),
+    { ...sum("overdue", invoices.overdue), wideOnly: true },
+    sum("credit", sides.credit),
+  ];
   return (
-    <Listed from={accounts} empty={t.nobody}>
-      {(items) => (
-        <Rows>
-          {items.map(({ id, name, address, balances }) => (
-            <Row
-              key={id}
-              title={name}
-              href={`/app/money/payers/${id}`}
-              aside={
-                balances
-                  .map(({ balance, prepaid, currency }) =>
-                    standing(balance + prepaid, currency),
-                  )
-                  .join(", ") || invoices.settled
-              }
-            >
-              {address}
-            </Row>
-          ))}
-        </Rows>
-      )}
-    </Listed>
+    <DataTable
+      label={tabs.payers}
+      rows={rows}
+      rowId={(row) => row.id + row.currency}
+      columns={columns}
+    />
   );
 }

@@ -1,7 +1,9 @@
 /** Money that no statement brings, and undoing it. */
+
 import type { VNode } from "preact";
 import { type AccountItem, api, type PayerAccount } from "../../api/api.ts";
 import { useAll } from "../../api/hooks.ts";
+import { ClosedNotice } from "../../invoices/closed-notice.tsx";
 import { AmountField, DayField, MoneyFields, moneyIn } from "../../invoices/fields.tsx";
 import { useZones } from "../../invoices/parts.tsx";
 import { explain, t as invoices, lineKinds, ways } from "../../invoices/words.ts";
@@ -122,7 +124,21 @@ export function Recorded({ of }: { of: PayerAccount }): VNode {
                             })
                           }
                         >
-                          <TextArea name="reason" label={invoices.reason} rows={2} />
+                          <p class="fw-semibold">
+                            {[
+                              kindOf(one),
+                              day(one.day),
+                              money(one.amount - one.takenBack, one.currency),
+                            ].join(" · ")}
+                          </p>
+                          <p>{t.undoHelp}</p>
+                          <ClosedNotice on={one.day} />
+                          <TextArea
+                            name="reason"
+                            help={invoices.managersOnly}
+                            label={invoices.reason}
+                            rows={2}
+                          />
                         </DialogButton>
                       </>
                     }

@@ -1,4 +1,5 @@
 import type { VNode } from "preact";
+import { day } from "../../language/format.ts";
 import { columns, t } from "./words.ts";
 
 interface Props {
@@ -6,6 +7,7 @@ interface Props {
     unitName: string;
     name?: string;
     before: number | null;
+    beforeDay?: string;
     amount: number;
   }[];
   format: (amount: number) => string;
@@ -21,7 +23,7 @@ export const Changes = ({ of, format }: Props): VNode | null =>
         </tr>
       </thead>
       <tbody>
-        {of.map(({ unitName, name, before, amount }, at) => (
+        {of.map(({ unitName, name, before, beforeDay, amount }, at) => (
           <tr key={at}>
             <td>
               {unitName}
@@ -32,6 +34,7 @@ export const Changes = ({ of, format }: Props): VNode | null =>
               {before !== null && (
                 <div class="small text-body-secondary">
                   {t.before}: {format(before)}
+                  {beforeDay && <div>{day(beforeDay)}</div>}
                 </div>
               )}
             </td>

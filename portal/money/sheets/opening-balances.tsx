@@ -1,8 +1,10 @@
 /** What the payers owed or had paid ahead in the earlier system, from a spreadsheet. */
+
 import type { VNode } from "preact";
 import { useId, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type ChargePlan } from "../../api/api.ts";
+import { ClosedNotice } from "../../invoices/closed-notice.tsx";
 import { today } from "../../invoices/fields.tsx";
 import { standing } from "../../invoices/parts.tsx";
 import { day as formatDay, money } from "../../language/format.ts";
@@ -87,6 +89,9 @@ function Import({ currency }: { currency: string }): VNode {
       >
         {({ debt, credit, unchanged, changes }) => {
           const replaced = changes.filter(({ before }) => before !== null).length;
+          const otherDay = changes.find(
+            ({ beforeDay = day }) => beforeDay !== day,
+          )?.beforeDay;
           return (
             <>
               <p>
@@ -98,7 +103,14 @@ function Import({ currency }: { currency: string }): VNode {
                 {unchanged > 0 && t.unchanged({ count: unchanged })}
               </p>
               {replaced > 0 && (
-                <p class="alert alert-warning">{t.replaces({ count: replaced })}</p>
+                <p class="alert alert-warning">
+                  {t.replaces({ count: replaced })}{" "}
+                  {otherDay &&
+                    t.otherDay({ before: formatDay(otherDay), after: formatDay(day) })}
+                </p>
+              )}
+              {changes.length > 0 && (
+                <ClosedNotice on={otherDay && otherDay < day ? otherDay : day} />
               )}
               <Changes
                 of={changes.map((one) => ({

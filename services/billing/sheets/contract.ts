@@ -79,6 +79,9 @@ export const sheetActions = {
           unitNames: Type.Array(Type.String()),
           name: Type.String(),
           before: nullable(Amount),
+          beforeDay: Type.Optional(
+            described(Day, "The day of the balance that is replaced."),
+          ),
           amount: Amount,
         }),
         { description: "By payer. An amount below 0 is credit." },

@@ -45,6 +45,10 @@ describeInChromium("spreadsheets of money in the portal", () => {
     await page.getByRole("button", { name: "Book the balances" }).click();
     await page.getByRole("link", { name: "Ida Test" }).waitFor();
     await look(page, "opening-booked");
+    await page.getByRole("link", { name: "Import opening balances" }).click();
+    await page.getByLabel("At the start of").fill("2026-01-01");
+    await choose("Wohnung;Saldo\n11;1.250,00");
+    await page.getByText("would move to 1 Jan 2026").waitFor();
 
     await page.goto(`${rest.url}/app/money/plans/${plan.id}`);
     await page.getByRole("link", { name: "Import each flat's amount" }).click();

@@ -87,6 +87,7 @@ export const importOpeningBalances = implement(
           unitNames: rows.map(({ unitName }) => unitName),
           name: book.accounts.get(accountId).name,
           before: stored ? -signed(stored) : null,
+          ...(stored && { beforeDay: stored.day }),
           amount,
         })),
       };

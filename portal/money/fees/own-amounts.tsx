@@ -1,0 +1,120 @@
+/** The flats that pay another amount than their plan computes. */
+
+import type { VNode } from "preact";
+import { api, type ChargePlan } from "../../api/api.ts";
+import { day, minorUnits, money } from "../../language/format.ts";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Select } from "../../ui/fields.tsx";
+import { CurrencyField } from "../../ui/number-field.tsx";
+import { Card } from "../../ui/page.tsx";
+import { common } from "../../ui/words.ts";
+import { periodName } from "../calendar.ts";
+import { FlatLinks, useFlats } from "../flats.tsx";
+import { t as sheets } from "../sheets/words.ts";
+import { t as all } from "../words.ts";
+import { explain, t } from "./words.ts";
+
+export function SetOwnAmount(props: {
+  of: ChargePlan;
+  currency: string;
+  period: string;
+  periods: readonly string[];
+  unitId: string | undefined;
+}): VNode {
+  const { of, currency, period, periods } = props;
+  const flats = useFlats().all;
+  return (
+    <DialogButton
+      title={t.setOwnAmount}
+      submit={common.save}
+      explain={explain}
+      onSubmit={({ text }) =>
+        api.put("/charge-plans/{id}/unit-amounts", {
+          path: { id: of.id },
+          body: {
+            period: text("period"),
+            units: [
+              {
+                unitId: text("unitId"),
+                amount:
+                  text("amount") === "" ? null : minorUnits(text("amount"), currency),
+              },
+            ],
+          },
+        })
+      }
+    >
+      <p>
+        {t.ownAmountHelp} {t.editHelp}
+      </p>
+      <Select
+        name="unitId"
+        label={t.unit}
+        choices={[
+          ["", all.choose],
+          ...flats.map(({ unitId, unitName }) => [unitId, unitName] as const),
+        ]}
+        initial={props.unitId}
+      />
+      <CurrencyField
+        name="amount"
+        label={t.amount}
+        help={t.blankAmountHelp}
+        currency={currency}
+        min={0}
+        optional
+      />
+      <Select
+        name="period"
+        label={sheets.firstPeriod}
+        choices={periods.map((one) => [one, periodName(one)])}
+        initial={period}
+      />
+    </DialogButton>
+  );
+}
+
+export function OwnAmounts({
+  of: { unitAmounts = [] },
+  currency,
+}: {
+  of: ChargePlan;
+  currency: string;
+}): VNode | null {
+  const rows = useFlats()
+    .all.map((flat) => ({
+      flat,
+      amounts: unitAmounts.filter(({ unitId }) => unitId === flat.unitId),
+    }))
+    .filter(({ amounts }) => amounts.some(({ amount }) => amount !== null));
+  if (rows.length === 0) return null;
+  return (
+    <Card title={t.ownAmounts}>
+      <table class="table figures mb-0">
+        <thead>
+          <tr>
+            <th>{t.unit}</th>
+            <th class="figure-cell">{t.amount}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ flat, amounts }) => (
+            <tr key={flat.unitId}>
+              <td>
+                <FlatLinks of={[flat]} />
+              </td>
+              <td class="text-end">
+                {amounts.map(({ from, amount }) => (
+                  <div key={from}>
+                    {amount === null ? t.byPlan : money(amount, currency)}{" "}
+                    <span class="text-body-secondary">{t.since({ day: day(from) })}</span>
+                  </div>
+                ))}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Card>
+  );
+}

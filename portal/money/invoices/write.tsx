@@ -1,0 +1,145 @@
+/** Drafts an invoice. The draft's page shows its sums, and issues it. */
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { api, type BillingSettings } from "../../api/api.ts";
+import { t as invoices } from "../../invoices/words.ts";
+import { minorUnits } from "../../language/format.ts";
+import { withQuery } from "../../shell/address.ts";
+import { useBuilding } from "../../shell/person.ts";
+import { type Choices, Field, TextArea } from "../../ui/fields.tsx";
+import { Form, type Values } from "../../ui/form.tsx";
+import { Loaded } from "../../ui/loaded.tsx";
+import { CurrencyField, NumberField } from "../../ui/number-field.tsx";
+import { Card, Page } from "../../ui/page.tsx";
+import { t as fees } from "../fees/words.ts";
+import { SetUpFirst, useSettings } from "../frame.tsx";
+import { openAccount, PayerChoice, WithPayers } from "../payers/payer-choice.tsx";
+import { t as all } from "../words.ts";
+import { explain, t } from "./words.ts";
+
+const MAX_LINES = 100;
+
+export default function WriteInvoice(): VNode {
+  return (
+    <Page title={t.write} back="/app/money/invoices">
+      <Loaded from={useSettings(useBuilding().id)}>
+        {({ currency, ...settings }) =>
+          currency ? (
+            <WithPayers>
+              {(payers) => (
+                <InvoiceForm {...settings} currency={currency} payers={payers} />
+              )}
+            </WithPayers>
+          ) : (
+            <SetUpFirst>{all.needsCurrency}</SetUpFirst>
+          )
+        }
+      </Loaded>
+    </Page>
+  );
+}
+
+interface Props extends Pick<BillingSettings, "buildingId" | "taxRate" | "taxCategory"> {
+  currency: string;
+  payers: Choices;
+}
+
+function InvoiceForm({ buildingId, currency, payers, ...usual }: Props): VNode {
+  // The number of lines is in the address, so that a reload restores what was typed into each.
+  const { path, query, route } = useLocation();
+  const count = Math.min(MAX_LINES, Math.max(1, Number(query.lines) || 1));
+  const numbers = Array.from({ length: count }, (_, at) => at + 1);
+  const setCount = (lines: number): void =>
+    route(withQuery(path, { ...query, lines: String(lines) }), true);
+
+  async function save(values: Values): Promise<void> {
+    const { text, optional } = values;
+    const typed = numbers.map((number) => ({
+      text: text(`text${number}`),
+      quantity: Math.round(Number(text(`quantity${number}`)) * 1_000),
+      unitPrice: minorUnits(text(`price${number}`), currency),
+      taxRate: Math.round(Number(text(`tax${number}`)) * 100),
+    }));
+    // A line outside of the scope of tax may not stand beside a taxed one.
+    const untaxed = [usual, ...typed].some(({ taxRate }) => taxRate > 0)
+      ? "E"
+      : usual.taxCategory;
+    const lines = typed.map((line) => ({
+      ...line,
+      taxCategory: line.taxRate > 0 ? ("S" as const) : untaxed,
+    }));
+    const accountId = await openAccount(buildingId, values);
+    const draft = await api.post("/invoices", {
+      body: { buildingId, accountId, lines, note: optional("note") },
+    });
+    route(`/app/invoices/${draft.id}`);
+  }
+
+  return (
+    <Card>
+      <Form
+        submit={t.saveDraft}
+        draft={`invoice/${query.payer ?? buildingId}`}
+        explain={explain}
+        onSubmit={save}
+      >
+        <PayerChoice payers={payers} accountId={query.payer} />
+        {numbers.map((number) => (
+          <fieldset key={number} class="border-top pt-3">
+            <legend class="h6 float-start">{t.line({ number })}</legend>
+            <Field name={`text${number}`} label={t.text} maxLength={300} />
+            <div class="row row-cols-1 row-cols-sm-3 gx-3">
+              <NumberField
+                name={`quantity${number}`}
+                label={t.quantity}
+                places={3}
+                min={0.001}
+                initial={1}
+              />
+              <CurrencyField
+                name={`price${number}`}
+                label={t.price}
+                currency={currency}
+                min={0}
+              />
+              <NumberField
+                name={`tax${number}`}
+                label={fees.tax}
+                max={100}
+                places={2}
+                unit="%"
+                initial={usual.taxRate / 100}
+              />
+            </div>
+          </fieldset>
+        ))}
+        <div class="d-flex flex-wrap gap-2 mb-3">
+          <button
+            type="button"
+            class="btn btn-secondary btn-sm"
+            onClick={() => setCount(count + 1)}
+          >
+            {t.addLine}
+          </button>
+          {count > 1 && (
+            <button
+              type="button"
+              class="btn btn-secondary btn-sm"
+              onClick={() => setCount(count - 1)}
+            >
+              {t.removeLine}
+            </button>
+          )}
+        </div>
+        <TextArea
+          name="note"
+          label={invoices.note}
+          help={invoices.printed}
+          rows={2}
+          maxLength={300}
+          optional
+        />
+      </Form>
+    </Card>
+  );
+}

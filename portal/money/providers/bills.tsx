@@ -1,0 +1,83 @@
+/** The bills for the jobs that the building has ordered on account. */
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { api, type JobBill } from "../../api/api.ts";
+import { useList } from "../../api/hooks.ts";
+import { money } from "../../language/format.ts";
+import { useBuilding } from "../../shell/person.ts";
+import { Choice } from "../../ui/choice.tsx";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Listed } from "../../ui/loaded.tsx";
+import { Rows } from "../../ui/page.tsx";
+import { tell } from "../../ui/toast.tsx";
+import { common } from "../../ui/words.ts";
+import { Heading } from "../frame.tsx";
+import { t as invoices } from "../invoices/words.ts";
+import { JobRow } from "./job-row.tsx";
+import { explain, statuses, t } from "./words.ts";
+
+export function Bills(): VNode {
+  const { path, query, route } = useLocation();
+  const status =
+    query.status === "paid" || query.status === "ordered" ? query.status : "open";
+  const bills = useList("/buildings/{id}/job-bills", {
+    path: { id: useBuilding().id },
+    query: { status },
+  });
+  return (
+    <>
+      <Heading text={t.bills} />
+      <p class="text-body-secondary">{t.billsHelp}</p>
+      <div class="d-flex mb-3">
+        <Choice
+          label={invoices.show}
+          value={status}
+          choices={Object.entries(statuses)}
+          onChange={(next) => route(`${path}?status=${next}`, true)}
+        />
+      </div>
+      <Listed from={bills} empty={t.noBills}>
+        {(items) => (
+          <Rows>
+            {items.map((one) => (
+              <Bill key={one.id} of={one} />
+            ))}
+          </Rows>
+        )}
+      </Listed>
+    </>
+  );
+}
+
+function Bill({ of }: { of: JobBill }): VNode {
+  const { id, version, status, title, reference } = of;
+  const sum = money(of.amount, of.currency);
+  return (
+    <JobRow
+      of={of}
+      aside={
+        <>
+          {status !== "ordered" && <strong>{sum}</strong>}
+          {status === "open" && (
+            <DialogButton
+              title={t.settle}
+              class="btn-sm"
+              explain={explain}
+              onSubmit={() =>
+                api.post("/job-bills/{id}/settle", { path: { id }, version })
+              }
+              onDone={() => tell(common.saved)}
+            >
+              <p class="fw-semibold">
+                {title}: {sum}
+              </p>
+              <p>{t.settleHelp}</p>
+            </DialogButton>
+          )}
+        </>
+      }
+    >
+      {t.reference({ reference })}
+    </JobRow>
+  );
+}

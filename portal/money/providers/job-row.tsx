@@ -1,0 +1,23 @@
+import type { ComponentChildren, VNode } from "preact";
+import { useApi } from "../../api/hooks.ts";
+import { Row } from "../../ui/page.tsx";
+
+/** A bill or an earning, which has the id of its job. */
+export function JobRow(props: {
+  of: { id: string; title: string; providerId: string };
+  aside: ComponentChildren;
+  children: ComponentChildren;
+}): VNode {
+  const { id, title, providerId } = props.of;
+  const provider = useApi("/providers/{id}", { path: { id: providerId } }).data;
+  return (
+    <Row title={<a href={`/app/jobs/${id}`}>{title}</a>} aside={props.aside}>
+      {provider && (
+        <>
+          <a href={`/app/providers/${providerId}`}>{provider.name}</a> ·{" "}
+        </>
+      )}
+      {props.children}
+    </Row>
+  );
+}

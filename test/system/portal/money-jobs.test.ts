@@ -1,0 +1,240 @@
+/** A manager's money jobs beside the month's routine. Each test goes on from the one before. */
+
+import { expect, it } from "@jest/globals";
+import { line } from "../../../proof/world/market.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { dayIn } from "../../../services/billing/periods/calendar.ts";
+import { BOB, balance, entry, message } from "../../support/bank-files.ts";
+import { IBAN } from "../../support/camt.ts";
+import { DAY, setUpMarketplace } from "../../support/fixtures/marketplace.ts";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
+import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";
+import {
+  button,
+  download,
+  fill,
+  link,
+  submitDialog,
+} from "../../support/fixtures/portal-steps.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const {
+  rest,
+  till,
+  market,
+  clock,
+  buildingId,
+  manager,
+  olga,
+  pat,
+  listing,
+  time,
+  wait,
+  isTold,
+} = await setUpMarketplace();
+const { logIn } = await setUp((defer) => openBrowser(defer, rest.url));
+const building = `/buildings/${buildingId}`;
+const get = (path) => market.ok(200, rest.as(manager).get(path));
+const create = (path, body) => market.ok(201, rest.as(manager).post(path, body));
+const upload = (...elements) =>
+  market.ok(
+    201,
+    rest
+      .as(manager)
+      .call(
+        "POST",
+        `${building}/statements?name=bank.xml`,
+        Buffer.from(message(53, elements)),
+      ),
+  );
+await market.ok(
+  200,
+  rest.as(manager).patch(`${building}/billing`, {
+    currency: "EUR",
+    country: "DE",
+    iban: IBAN,
+    paymentDays: 0,
+    reminderDays: [],
+  }),
+);
+
+const open = (path) => logIn(manager, `/app${path}`, { viewport: DESK });
+
+async function submit(page, title, fields?) {
+  await button(page, title).click();
+  if (fields) await look(page, `jobs-${title}`);
+  await submitDialog(page, fields);
+}
+async function expectAudit(step: string): Promise<void> {
+  await rest.settled();
+  expect(
+    (await get(`${building}/audit?limit=100`)).items.find(
+      ({ detail }) => detail.step === step,
+    ),
+  ).toMatchObject({ actorId: manager.id });
+}
+const findInvoice = async (q) =>
+  (await get(`/invoices?buildingId=${buildingId}&kind=invoice&q=${q}`)).items.at(-1);
+
+describeInChromium("a manager", () => {
+  it("writes an invoice, and finds it by its number", async () => {
+    const page = await open("/money/invoices");
+    await link(page, "Write an invoice").click();
+    await page.getByLabel("Payer").selectOption({
+      label: await page.getByRole("option", { name: "Olga" }).textContent(),
+    });
+    await page.getByLabel("Description").fill("Spare key");
+    await page.getByLabel("Quantity").fill("2");
+    await page.getByLabel("Unit price").fill("23,80");
+    await page.getByLabel("VAT included").fill("19");
+    await button(page, "Add an item").click();
+    await page.getByLabel("Description").nth(1).fill("Postage");
+    await page.getByLabel("Unit price").nth(1).fill("2.40");
+    await page.reload();
+    await page.getByText("is restored").waitFor();
+    await look(page, "jobs-write");
+    await button(page, "Save and check the draft").click();
+    await submit(page, "Issue the invoice");
+    const invoice = await findInvoice("Olga");
+    expect(invoice).toMatchObject({ payerId: olga.id, total: 5_000, tax: 760 });
+    await page.goto(`${rest.url}/app/money/invoices?status=draft`);
+    await page.getByLabel("Number or name").fill(invoice.number.slice(-6));
+    await page.keyboard.press("Enter");
+    await link(page, invoice.number).waitFor();
+    await look(page, "jobs-invoices");
+    await page
+      .getByLabel("Show")
+      .selectOption(dayIn(new Date(invoice.issuedAt), "Europe/Berlin").slice(0, 7));
+    await link(page, "Olga").click();
+    await page.getByText("€50.00 to pay").first().waitFor();
+    await expectAudit("invoice_issued");
+  });
+
+  it("charges a garage its own amount, at the address of its absent owner", async () => {
+    const [flat] = (await get(`${building}/units`)).items;
+    await market.ok(200, rest.as(manager).patch(`/units/${flat.id}`, { share: 100 }));
+    const garage = await create(`${building}/units`, { name: "Garage 1" });
+    await create(`/units/${garage.id}/contacts`, {
+      relation: "owner",
+      name: "Nora Reed",
+    });
+    const plan = await create(`${building}/charge-plans`, {
+      name: "House fee",
+      basis: "share",
+      amount: 30_000,
+      interval: "month",
+      from: "2026-01-01",
+    });
+    const address = "9 Harbour Road, Kiel";
+    const page = await open("/money/payers");
+    await submit(page, "Add a payer", { Payer: "Nora Reed · Garage 1" });
+    await submit(page, "Address and IBAN", { "Postal address": address });
+    await page.goto(`${rest.url}/app/money/plans/${plan.id}`);
+    await page.getByRole("alert").getByRole("link", { name: "Garage 1" }).waitFor();
+    await look(page, "jobs-blocked");
+    await submit(page, "Set a flat's own amount", { "Amount (EUR)": "35" });
+    await look(page, "jobs-own-amount");
+    await button(page, "Draft the invoices").click();
+    await submit(page, "Issue all");
+    await page.getByText(/^Issued: /).waitFor();
+    await look(page, "jobs-run");
+    expect(await findInvoice("Nora")).toMatchObject({ total: 3_500, buyer: { address } });
+    await expectAudit("unit_amounts_set");
+    await expectAudit("payer_address_changed");
+  });
+
+  it("is told of gaps between statements, of closed days, and of the limit of a write-off", async () => {
+    await upload(balance("OPBD", 0), balance("CLBD", 5), entry(5));
+    await upload(
+      balance("OPBD", 20),
+      balance("CLBD", 27),
+      entry(7, { day: "2026-03-20" }),
+    );
+    await rest.settled();
+    await create(`${building}/periods`, { until: "2026-03-31" });
+    const page = await open("/money/bank");
+    await page.getByText("20 Mar 2026 · begins with €20.00 · ends with €27.00").waitFor();
+    await page.getByText("The bank has €15.00 more.").waitFor();
+    await look(page, "jobs-statements");
+    await link(page, "Payers").click();
+    await link(page, "Nora Reed").click();
+    await submit(page, "Record a payment", { Amount: "10", Date: "2026-03-05" });
+    await submit(page, "Undo", { Reason: "A neighbour's cash" });
+    await page
+      .getByRole("row", {
+        name: "Undone: Payment 1 Apr 2026 · concerns 5 Mar 2026 · A neighbour's cash",
+      })
+      .waitFor();
+    await look(page, "jobs-account");
+    await button(page, "Write off").click();
+    const dialog = page.getByRole("dialog");
+    await fill(dialog, { Date: "2026-03-05", Reason: "Gone" });
+    await dialog.getByText("The books are closed until 31 Mar 2026.").waitFor();
+    await button(dialog, "Write off").click();
+    await dialog.getByText("At most €0.00 can be written off").waitFor();
+  });
+
+  it("settles a provider's bill, and pays out a resident's order", async () => {
+    const quote = await market.ok(201, market.request(manager, listing, { buildingId }));
+    await market.ok(
+      200,
+      rest.as(pat).post(`/quotes/${quote.id}/offers`, { lines: line(9_000), ...time() }),
+    );
+    const { jobId } = await market.ok(
+      200,
+      rest
+        .as(manager)
+        .post(`/quotes/${quote.id}/accept`, { offerVersion: 1, onAccount: true }),
+    );
+    await market.completed(manager, pat, jobId);
+    await market.completed(
+      olga,
+      pat,
+      (await market.booked(olga, pat, listing, time())).id,
+    );
+    await wait(3 * DAY);
+    expect((await get(`${building}/payout-preview`)).items).toMatchObject([
+      { way: "no_account" },
+    ]);
+    await market.ok(
+      200,
+      rest.as(pat).call("PUT", "/payout-account", { holder: "Pat", iban: BOB }),
+    );
+    await upload(entry(-90, { day: dayIn(clock(), "Europe/Berlin") }));
+    await rest.settled();
+    const page = await open("/money/providers");
+    await link(page, "Bright Windows").waitFor();
+    await look(page, "jobs-providers");
+    await submit(page, "Mark as paid", {});
+    await submit(page, "Pay out", {});
+    expect(await download(page, "File for the bank")).toContain(BOB);
+    await look(page, "jobs-paid-out");
+    await expectAudit("bill_settled");
+    await expectAudit("providers_paid");
+  });
+
+  it("reminds one debtor", async () => {
+    const page = await open("/money/payers?show=debt");
+    await look(page, "jobs-payers");
+    await link(page, "Olga").click();
+    expect(await isTold(olga, "invoice_overdue")).toBe(false);
+    await submit(page, "Remind now", {});
+    await expectAudit("payer_reminded");
+    expect(await isTold(olga, "invoice_overdue")).toBe(true);
+  });
+
+  it("refunds a part of a card payment", async () => {
+    const { id } = await findInvoice("Olga");
+    await market.ok(200, rest.as(olga).post(`/invoices/${id}/pay`));
+    await till.payFor(olga, id);
+    await waitFor(async () => (await get(`/invoices/${id}`)).status === "paid", {
+      message: "the invoice to be paid",
+    });
+    const page = await open(`/invoices/${id}`);
+    await submit(page, "Refund", { Amount: "23,80" });
+    await page.getByText("€23.80 refunded").waitFor();
+    await look(page, "jobs-refunded");
+    await expectAudit("payment_refunded");
+    expect(await get(`/invoices/${id}`)).toMatchObject({ credited: 2_380, rest: 0 });
+  });
+});
