@@ -1,7 +1,9 @@
 /** A manager sends a card payment back, whole or in part. */
+
 import type { VNode } from "preact";
+import { useEffect } from "preact/hooks";
 import { api, type Payment } from "../api/api.ts";
-import { useAll } from "../api/hooks.ts";
+import { readAgain, useAll, useApi } from "../api/hooks.ts";
 import { AmountField } from "../invoices/fields.tsx";
 import { minorUnits, moment, money } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
@@ -9,8 +11,10 @@ import { DialogButton } from "../ui/dialog.tsx";
 import { Select } from "../ui/fields.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Row, Rows } from "../ui/page.tsx";
+import { usePatience } from "./patience.ts";
 
 const t = texts("payments/refunding");
+const statuses = texts("payments/refunding/statuses");
 const reasons = texts("payments/refunding/reasons");
 const explain = texts("payments/refunding/explain");
 
@@ -41,6 +45,33 @@ export function RefundButton({ of }: { of: Payment }): VNode | null {
   );
 }
 
+/** A refund is sent in the background, and its credit note is issued meanwhile. */
+function Refunds({ id }: { id: string }): VNode {
+  const isPatient = usePatience(true);
+  const { items = [] } =
+    useApi(
+      "/payments/{id}/refunds",
+      { path: { id } },
+      {
+        pollWhile: (page) =>
+          isPatient && page.items.some(({ status }) => status === "pending"),
+      },
+    ).data ?? {};
+  const progress = items.map(({ status }) => status).join();
+  useEffect(() => {
+    if (progress) void readAgain();
+  }, [progress]);
+  return (
+    <>
+      {items.map((one) => (
+        <div key={one.id}>
+          {statuses[one.status]({ sum: money(one.amount, one.currency) })}
+        </div>
+      ))}
+    </>
+  );
+}
+
 export function CardPayments({
   subjectId,
   zone,
@@ -66,8 +97,9 @@ export function CardPayments({
                   aside={<RefundButton of={one} />}
                 >
                   {moment(one.paidAt ?? one.createdAt, zone)}
-                  {one.refundedAmount > 0 &&
-                    ` · ${t.refunded({ sum: money(one.refundedAmount, one.currency) })}`}
+                  {one.refundedAmount > 0 && (
+                    <Refunds key={one.refundedAmount} id={one.id} />
+                  )}
                 </Row>
               ))}
             </Rows>

@@ -68,9 +68,13 @@ function InvoiceForm({ buildingId, currency, payers, ...usual }: Props): VNode {
       ...line,
       taxCategory: line.taxRate > 0 ? ("S" as const) : untaxed,
     }));
+    // The account of a namesake may have another address.
+    const buyer = values.has("address")
+      ? { name: text("name"), address: text("address") }
+      : undefined;
     const accountId = await openAccount(buildingId, values);
     const draft = await api.post("/invoices", {
-      body: { buildingId, accountId, lines, note: optional("note") },
+      body: { buildingId, accountId, buyer, lines, note: optional("note") },
     });
     route(`/app/invoices/${draft.id}`);
   }
@@ -86,7 +90,7 @@ function InvoiceForm({ buildingId, currency, payers, ...usual }: Props): VNode {
         <PayerChoice payers={payers} accountId={query.payer} />
         {numbers.map((number) => (
           <fieldset key={number} class="border-top pt-3">
-            <legend class="h6 float-start">{t.line({ number })}</legend>
+            <legend class="h6 fw-semibold">{t.line({ number })}</legend>
             <Field name={`text${number}`} label={t.text} maxLength={300} />
             <div class="row row-cols-1 row-cols-sm-3 gx-3">
               <NumberField

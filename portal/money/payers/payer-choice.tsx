@@ -109,7 +109,10 @@ export function PayerChoice({
         initial={accountId && toValue({ accountId })}
         onChange={setValue}
       />
-      {value === OTHER && <ContactFields />}
+      {/* A draft is restored only into fields that exist. */}
+      <fieldset hidden={value !== OTHER} disabled={value !== OTHER}>
+        <ContactFields />
+      </fieldset>
     </>
   );
 }

@@ -157,7 +157,9 @@ export const joined = (account: AccountDoc, other: AccountDoc): Partial<AccountD
   ledgers: union(account.ledgers, other.ledgers),
   earlier: union(account.earlier, other.earlier),
   formerLedgers: union(account.formerLedgers ?? [], other.formerLedgers ?? []),
+  // A link to a login can be undone, so the login's address must not replace the payer's.
   ...(other.hasPostalAddress &&
+    other.payerId === null &&
     !account.hasPostalAddress && {
       address: other.address,
       hasPostalAddress: true,

@@ -44,7 +44,14 @@ async function forgotten(tx: Tx<"billing">, userId: string): Promise<void> {
       name: invoiceWords((await findSettings(tx, buildingId)).language).formerResident,
       address: "",
     };
-    const nobody = { payerId: null, email: null, ibans: [], names: [], marks: [] };
+    const nobody = {
+      payerId: null,
+      email: null,
+      ibans: [],
+      names: [],
+      marks: [],
+      hasPostalAddress: false,
+    };
     await accounts.bulkWrite([
       replacing(changed(account, { ...nobody, name, address, isEdited: true }, tx.now)),
     ]);

@@ -223,6 +223,30 @@ describeInChromium("a manager", () => {
     expect(await isTold(olga, "invoice_overdue")).toBe(true);
   });
 
+  it("writes to somebody outside of the building, in German", async () => {
+    await market.ok(200, rest.as(manager).patch("/users/me", { locale: "de" }));
+    const page = await logIn(manager, "/app/money/invoices/new", { locale: "de-DE" });
+    await fill(page, {
+      Zahler: "Jemand anderes …",
+      Name: "Bäckerei Sonnenschein",
+      Postanschrift: "Marktplatz 3, Kiel",
+      Bezeichnung: "Werbefläche",
+      Einzelpreis: "1.250,00",
+    });
+    await page.reload();
+    await page.getByLabel("Postanschrift").waitFor();
+    await look(page, "jobs-de-write");
+    await button(page, "Entwurf speichern und prüfen").click();
+    await page.getByText("Marktplatz 3, Kiel").waitFor();
+    expect(await findInvoice("Sonnenschein")).toMatchObject({ total: 125_000 });
+    for (const view of ["invoices", "payers", "providers"]) {
+      await page.goto(`${rest.url}/app/money/${view}`);
+      await page.getByLabel("Anzeigen").waitFor();
+      await look(page, `jobs-de-${view}`);
+    }
+    await market.ok(200, rest.as(manager).patch("/users/me", { locale: "en" }));
+  });
+
   it("refunds a part of a card payment", async () => {
     const { id } = await findInvoice("Olga");
     await market.ok(200, rest.as(olga).post(`/invoices/${id}/pay`));
