@@ -22,6 +22,7 @@ import {
   invoicingStateMachines,
 } from "./invoicing/contract.ts";
 import { opsActions, opsConsumes, opsEvents } from "./ops/contract.ts";
+import { overviewActions } from "./overview/contract.ts";
 import { payerActions, payerConsumes, payerSchemas } from "./payers/contract.ts";
 import {
   paymentActions,
@@ -40,6 +41,8 @@ import {
 } from "./payouts/contract.ts";
 import { periodActions, periodEvents, periodSchemas } from "./periods/contract.ts";
 import { unitFigureActions } from "./unit-figures/contract.ts";
+
+export { MoneyOverviewSchema } from "./overview/contract.ts";
 
 export const billing = defineContract({
   service: "billing",
@@ -107,6 +110,7 @@ export const billing = defineContract({
     ...invoicingActions,
     ...bookActions,
     ...periodActions,
+    ...overviewActions,
     ...billActions,
     ...payerActions,
     ...unitFigureActions,

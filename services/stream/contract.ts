@@ -1,7 +1,7 @@
 import Type, { type Static } from "typebox";
 import { type ActionsOf, action, defineContract } from "#shared/contract";
 import { exportPerson, Id, nullable, oneOf, patterned, Time } from "#shared/fields";
-import { StartSchema, UnreadSchema } from "./start/schemas.ts";
+import { OverviewSchema, StartSchema, UnreadSchema } from "./start/schemas.ts";
 
 /** Broadcast that tells the gateways to read new entries. Delivery is not guaranteed, so they also poll. */
 export const ENTRIES_ADDED = "stream.entries.added";
@@ -122,6 +122,15 @@ export const stream = defineContract({
       params: {},
       result: StartSchema,
       rest: { method: "GET", path: "/start" },
+    }),
+    overview: action({
+      summary: "Sum up the money and the tickets of buildings that the caller manages",
+      access: "manager",
+      params: {
+        buildingIds: Type.Array(Id, { minItems: 1, maxItems: 50, uniqueItems: true }),
+      },
+      result: Type.Object({ items: Type.Array(OverviewSchema) }),
+      rest: { method: "GET", path: "/overview" },
     }),
     since: action({
       summary:

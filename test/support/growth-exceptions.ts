@@ -111,6 +111,12 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "A balance is the sum of its payer's own postings, a few a month. A filter goes through the building's accounts or unpaid invoices.",
   },
   {
+    asked: /^\/(overview|buildings\/\{id\}\/receivables)\b/,
+    reads: "billing.",
+    growsWith: ["years"],
+    why: "They read the unpaid invoices, those of six months, and the runs of periods that are not closed.",
+  },
+  {
     asked: /^\/start as resident$/,
     reads: "",
     growsWith: ["years"],

@@ -45,7 +45,7 @@ function valuesOf(history: History): Record<string, string> {
     ...{ buildingId, unitId, resourceId, providerId: listing.providerId },
     ...{ assigneeId: people.staff.id, authorId: people.neighbour.id },
     ...{ payerId: people.resident.id, userId: people.resident.id },
-    ...{ actorId: people.admin.id, ids: people.resident.id },
+    ...{ actorId: people.admin.id, ids: people.resident.id, buildingIds: buildingId },
     // Ids that nothing has: a search for them ends only where an index ends it.
     ...{ subjectId: unitId, ticketId: unitId, requestId: unitId, teamId: unitId },
     ...{ aggregateId: unitId, correlationId: unitId },
@@ -53,7 +53,7 @@ function valuesOf(history: History): Record<string, string> {
     ...{ to, createdTo: to, dueTo: to, issuedTo: to, date: to },
     ...{ q: "water", text: "water", email: people.resident.email, number: "1" },
     ...{ eventType: "ticket.created", action: "ticket.created", channel: "email" },
-    ...{ period: to.slice(0, 7), timeZone: "Europe/London" },
+    ...{ period: to.slice(0, 7), month: to.slice(0, 7), timeZone: "Europe/London" },
   };
 }
 

@@ -5,6 +5,7 @@ export * from "../connect/actions/index.ts";
 export * from "../fees/actions/index.ts";
 export * from "../invoicing/actions/index.ts";
 export * from "../ops/actions/index.ts";
+export * from "../overview/actions/index.ts";
 export * from "../payers/actions/index.ts";
 export * from "../payments/actions/index.ts";
 export * from "../payouts/actions/index.ts";

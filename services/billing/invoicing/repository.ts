@@ -37,6 +37,7 @@ export async function ensureInvoiceIndexes(db: Db): Promise<void> {
       // No query uses the unique index, because its filter has `$type`.
       { key: { number: 1, _id: -1 } },
       { key: { buildingId: 1, issuedAt: 1 } },
+      { key: { buildingId: 1, "period.from": 1, issuedAt: 1 } },
       { key: { buildingId: 1, dueAt: 1 } },
     ]),
     settingsOf(db).createIndex({ iban: 1 }),

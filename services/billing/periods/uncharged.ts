@@ -22,7 +22,7 @@ type Uncharged = PeriodCheck["unchargedFees"];
 const MAX_PERIODS = 24;
 
 /** The plan's last periods that have an open day up to `until`. */
-function listPeriods(
+export function listPeriods(
   { interval, from, to }: PlanDoc,
   { closedUntil }: Calendar,
   until: string,

@@ -1,6 +1,7 @@
 /** The summary for the first view of an app. Each entry has its details at the route of its subject. */
 import Type, { type Static } from "typebox";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
+import { MoneyOverviewSchema } from "../../billing/contract.ts";
 
 export const UnreadSchema = Type.Object({
   notifications: Type.Integer(),
@@ -35,6 +36,25 @@ const WorkSchema = Type.Object({
   isMore: Type.Boolean({ description: "There may be more than were counted." }),
 });
 export type Work = Static<typeof WorkSchema>;
+
+export const OverviewSchema = Type.Object({
+  buildingId: Id,
+  money: nullable(described(MoneyOverviewSchema, "null: the service is unavailable.")),
+  tickets: nullable(
+    Type.Object(
+      {
+        open: Type.Integer(),
+        overdue: Type.Integer(),
+        unassigned: Type.Integer(),
+        urgent: Type.Integer(),
+      },
+      {
+        description:
+          "Of those that are open or in progress. null: the service is unavailable.",
+      },
+    ),
+  ),
+});
 
 const home = { buildingName: Type.String(), unitName: Type.String() };
 

@@ -6,7 +6,7 @@ import type { Work } from "./schemas.ts";
 /** One page of each list is counted. */
 const limit = 100;
 /** A manager of many buildings must not use up the connections of other services. */
-const BUILDINGS_AT_ONCE = 5;
+export const BUILDINGS_AT_ONCE = 5;
 
 export async function workOf(reader: Reader, actor: Actor): Promise<Work[]> {
   const staffed = [...new Set(staffBuildingsOf(actor))];

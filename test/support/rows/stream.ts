@@ -1,9 +1,13 @@
 /** Rows of the authorization matrix: the live stream. */
 
-import { type Row, SELF } from "./row.ts";
+import { MANAGER, type Row, SELF } from "./row.ts";
 
 export const streamRows: Record<string, Row> = {
   "stream.missed": { gets: SELF },
+  "stream.overview": {
+    gets: MANAGER,
+    asks: ({ buildingId }) => ({ buildingIds: [buildingId] }),
+  },
   "stream.start": { gets: SELF },
   "stream.unread": { gets: SELF },
 };

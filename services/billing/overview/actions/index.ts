@@ -1,0 +1,2 @@
+export * from "./get-overview.ts";
+export * from "./list-receivables.ts";

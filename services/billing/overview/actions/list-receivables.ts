@@ -1,0 +1,54 @@
+import { implement } from "#shared/domain/implement";
+import { checkManages, invoices } from "../../invoicing/repository.ts";
+import { accounts } from "../../payers/repository.ts";
+import { readCalendar } from "../../periods/repository.ts";
+import { MAX_RECEIVABLES, type Receivable } from "../contract.ts";
+import { classifyAge, INVOICE_ROW, matchMonths, selectDebts } from "../receivables.ts";
+
+interface Row extends Pick<Receivable, "currency" | "charged" | "received" | "open"> {
+  _id: string;
+  dueAt: Date;
+  number?: string;
+  accountId?: string;
+  name?: string;
+}
+
+export const listReceivables = implement(
+  "billing.listReceivables",
+  async ({ params: { id: buildingId, month }, actor, store: { db }, now }) => {
+    checkManages(actor, buildingId);
+    const { timeZone } = await readCalendar(db, buildingId);
+    const selection = month
+      ? [
+          { $match: matchMonths(buildingId, month, 1, timeZone) },
+          { $project: INVOICE_ROW },
+        ]
+      : selectDebts(buildingId, timeZone, INVOICE_ROW);
+    const rows = await invoices(db)
+      .aggregate<Row>([
+        ...selection,
+        { $sort: { dueAt: 1, _id: 1 } },
+        { $limit: MAX_RECEIVABLES + 1 },
+      ])
+      .toArray();
+    const unnamed = rows.flatMap(({ name, accountId }) =>
+      name ? [] : (accountId ?? []),
+    );
+    const payers = await accounts(db)
+      .find({ _id: { $in: unnamed } }, { projection: { name: 1 } })
+      .toArray();
+    const names = new Map(payers.map(({ _id, name }) => [_id, name]));
+    return {
+      items: rows.slice(0, MAX_RECEIVABLES).map(({ _id, dueAt, ...row }) => ({
+        id: _id,
+        number: null,
+        accountId: null,
+        name: names.get(row.accountId ?? "") ?? "",
+        ...row,
+        dueAt: dueAt.toISOString(),
+        age: classifyAge(dueAt, now),
+      })),
+      isMore: rows.length > MAX_RECEIVABLES,
+    };
+  },
+);
