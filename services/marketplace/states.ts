@@ -1,7 +1,7 @@
 import { stateMachine } from "#shared/states";
 
-/** `closed`: the provider has deleted their account. */
-export const providerStates = stateMachine(["draft"], {
+/** A firm's own tradesperson begins as `verified`. `closed`: the provider has deleted their account. */
+export const providerStates = stateMachine(["draft", "verified"], {
   draft: ["pending_review", "closed"],
   pending_review: ["verified", "rejected", "closed"],
   rejected: ["pending_review", "closed"],

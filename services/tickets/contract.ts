@@ -12,7 +12,7 @@ import {
   nullable,
   Time,
 } from "#shared/fields";
-import { FileName, openByLink, Sha256 } from "#shared/files/file-links";
+import { FileName, openByLink, PhotoLinksSchema, Sha256 } from "#shared/files/file-links";
 import { areaActions } from "./areas/contract.ts";
 import { AreaSchema } from "./areas/schemas.ts";
 import { events } from "./contract-events.ts";
@@ -240,6 +240,13 @@ export const tickets = defineContract({
         description: Said,
         comment: Said,
       }),
+    }),
+    listPhotos: action({
+      summary:
+        "Return links to a ticket's photos, for a provider who is asked for an offer",
+      access: "internal",
+      params: byId,
+      result: PhotoLinksSchema,
     }),
     thread: action({
       summary:

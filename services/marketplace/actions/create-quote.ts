@@ -1,57 +1,95 @@
-import { newId } from "#backbone/basics";
-import { implement } from "#shared/domain/implement";
+import { NotFoundError, newId } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { type ActionContext, implement } from "#shared/domain/implement";
 import { inTurn } from "../contest.ts";
 import { currencyOf } from "../listings/currency.ts";
-import { canSee } from "../listings/model.ts";
+import { canSee, type ListingDoc } from "../listings/model.ts";
+import { standInListing } from "../listings/stand-in.ts";
+import { HIDDEN, maskContacts } from "../mask.ts";
 import { findPlace } from "../places.ts";
+import { enrolProvider } from "../providers/enrol.ts";
+import { OwnProviderError, ProviderNotAdmittedError } from "../providers/errors.ts";
 import { setQuoteTimer } from "../quotes/change.ts";
 import { OwnListingError } from "../quotes/errors.ts";
 import { publishRequested } from "../quotes/facts.ts";
 import { newQuote, type QuoteDoc, viewQuote } from "../quotes/model.ts";
-import { buildingOfTicket, checkHome, placeFor } from "../quotes/place.ts";
+import { buildingOfTicket, checkHome, type Place, placeFor } from "../quotes/place.ts";
 import { takeSeat } from "../quotes/seats.ts";
-import { findVisible, LISTING, PROVIDER, QUOTES } from "../repository.ts";
+import { findVisible, LISTING, type MarketTx, PROVIDER, QUOTES } from "../repository.ts";
 
-export const createQuote = implement(
-  "marketplace.createQuote",
-  async ({ params, actor, store, call }) => {
-    const { listingId, description, ticketId = null } = params;
-    const listing = await findVisible(store.db, LISTING, listingId, (doc) =>
-      canSee(doc, actor),
-    );
-    if (listing.userId === actor.userId) throw new OwnListingError();
-    const provider = await findVisible(
-      store.db,
-      PROVIDER,
-      listing.providerId,
-      () => true,
-    );
-    const ofTicket =
-      ticketId === null
-        ? params.buildingId
-        : await buildingOfTicket(call, actor, ticketId);
-    const place = placeFor(listing, provider, actor, ofTicket);
-    await checkHome(call, actor, place);
-    const { commissionRate } = await findPlace(store.db, place.buildingId);
-    const currency = await currencyOf(call, place.buildingId);
-    const id = newId();
-    const requestId = params.requestId ?? id;
-    const asked = {
-      requestId,
-      customerId: actor.userId,
-      ...place,
-      ticketId,
-      description,
-      currency,
-      commissionRate,
-    };
-    return inTurn(store, requestId, async (tx) => {
-      const seat = requestId === id ? 0 : await takeSeat(tx, asked, listing.providerId);
-      const quote = newQuote(id, listing, { ...asked, seat }, tx.now);
-      await tx.collection<QuoteDoc>(QUOTES).insertOne(quote);
-      await setQuoteTimer(tx, quote);
-      publishRequested(tx, quote);
-      return viewQuote(quote, actor);
+export const createQuote = implement("marketplace.createQuote", async (context) => {
+  const { params, actor, store, call } = context;
+  const { listingId, ticketId = null } = params;
+  const listing = await findVisible(store.db, LISTING, listingId, (doc) =>
+    canSee(doc, actor),
+  );
+  if (listing.userId === actor.userId) throw new OwnListingError();
+  const provider = await findVisible(store.db, PROVIDER, listing.providerId, () => true);
+  const ofTicket =
+    ticketId === null ? params.buildingId : await buildingOfTicket(call, actor, ticketId);
+  const place = placeFor(listing, provider, actor, ofTicket);
+  await checkHome(call, actor, place);
+  return request(context, place, async () => listing);
+});
+
+export const createDirectQuote = implement(
+  "marketplace.createDirectQuote",
+  async (context) => {
+    const { params, actor, call } = context;
+    const { id: buildingId, userId, title, ticketId } = params;
+    if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
+    if (userId === actor.userId) throw new OwnProviderError();
+    if (ticketId && (await buildingOfTicket(call, actor, ticketId)) !== buildingId)
+      throw new NotFoundError("The ticket");
+    const { allowed } = await call("iam.hasRole", {
+      userId,
+      buildingId,
+      roles: ["provider"],
+    });
+    if (!allowed) throw new ProviderNotAdmittedError();
+    const { displayName: name } = await call("iam.userExists", { userId });
+    return request(context, { buildingId, unitId: null }, async (tx, currency) => {
+      const provider = await enrolProvider(tx, { userId, name, buildingId }, actor);
+      return {
+        ...standInListing(provider, currency),
+        title: maskContacts(title).replaceAll(HIDDEN, "…"),
+      };
     });
   },
 );
+
+async function request(
+  {
+    params,
+    actor,
+    store,
+    call,
+  }:
+    | ActionContext<"marketplace.createQuote">
+    | ActionContext<"marketplace.createDirectQuote">,
+  place: Place,
+  loadListing: (tx: MarketTx, currency: string) => Promise<ListingDoc>,
+): Promise<ReturnType<typeof viewQuote>> {
+  const { commissionRate } = await findPlace(store.db, place.buildingId);
+  const currency = await currencyOf(call, place.buildingId);
+  const id = newId();
+  const { requestId = id, ticketId = null, description } = params;
+  const asked = {
+    requestId,
+    customerId: actor.userId,
+    ...place,
+    ticketId,
+    description,
+    currency,
+    commissionRate,
+  };
+  return inTurn(store, requestId, async (tx) => {
+    const listing = await loadListing(tx, currency);
+    const seat = requestId === id ? 0 : await takeSeat(tx, asked, listing.providerId);
+    const quote = newQuote(id, listing, { ...asked, seat }, tx.now);
+    await tx.collection<QuoteDoc>(QUOTES).insertOne(quote);
+    await setQuoteTimer(tx, quote);
+    publishRequested(tx, quote);
+    return viewQuote(quote, actor);
+  });
+}

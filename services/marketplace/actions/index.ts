@@ -16,6 +16,7 @@ export * from "./is-provider.ts";
 export * from "./list-jobs.ts";
 export * from "./list-listings.ts";
 export * from "./list-providers.ts";
+export * from "./list-quote-photos.ts";
 export * from "./list-quotes.ts";
 export * from "./list-reviews.ts";
 export * from "./make-offer.ts";

@@ -1,4 +1,5 @@
 /** The contract for quotes. */
+
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
@@ -8,10 +9,12 @@ import {
   creation,
   described,
   Id,
+  line,
   nullable,
   Time,
   text,
 } from "#shared/fields";
+import { PhotoLinksSchema } from "#shared/files/file-links";
 import { Actor, Amount, Person, span, Version } from "../schemas.ts";
 import { counterFields, offerFields, QuoteSchema, QuoteStatusSchema } from "./schemas.ts";
 
@@ -88,6 +91,21 @@ export const quoteEvents = {
   ),
 };
 
+const requestParams = {
+  requestId: Type.Optional(
+    described(
+      Id,
+      "requestId of another quote for the same work. Accepting one quote closes the others.",
+    ),
+  ),
+  ticketId: Type.Optional(
+    described(
+      Id,
+      "For staff: the ticket that the provider is hired for. It follows the status of the job.",
+    ),
+  ),
+};
+
 export const quoteActions = {
   createQuote: action({
     summary:
@@ -102,21 +120,31 @@ export const quoteActions = {
           "Where the work takes place. Default: the caller's building in which the service is available.",
         ),
       ),
-      requestId: Type.Optional(
-        described(
-          Id,
-          "requestId of another quote for the same work. Accepting one quote closes the others.",
-        ),
-      ),
-      ticketId: Type.Optional(
-        described(
-          Id,
-          "For staff: the ticket that the provider is hired for. It follows the status of the job.",
-        ),
-      ),
+      ...requestParams,
     },
     result: QuoteSchema,
     rest: creation("/quotes", "/quotes/{id}"),
+  }),
+  createDirectQuote: action({
+    summary:
+      "Request a quote without a listing, from somebody who has the role provider in the building. The first request gives them a profile and admits it",
+    access: "manager",
+    params: {
+      id: Id,
+      userId: described(Id, "The provider's account, from the building's staff."),
+      title: line(140),
+      description: text(5_000),
+      ...requestParams,
+    },
+    result: QuoteSchema,
+    rest: creation("/buildings/{id}/quotes", "/quotes/{id}"),
+  }),
+  listQuotePhotos: action({
+    summary: "List the photos of a quote's ticket, for as long as the quote is open",
+    access: "user",
+    params: byId,
+    result: PhotoLinksSchema,
+    rest: { method: "GET", path: "/quotes/{id}/photos" },
   }),
   listQuotes: action({
     summary: "List the quotes that the caller has requested or received",

@@ -112,7 +112,9 @@ export const QuoteSchema = Type.Object({
     "Quotes from several providers for the same work share this id.",
   ),
   listingId: Id,
-  title: Type.String({ description: "Title of the listing." }),
+  title: Type.String({
+    description: "Title of the listing, or of a request without one.",
+  }),
   providerId: Id,
   providerName: Type.String(),
   customerId: Person,

@@ -1,7 +1,7 @@
 /** Schema pieces and actions for uploaded files, and for links that open them (services/shared/files/links.ts). */
 import Type from "typebox";
 import { action } from "#shared/contract";
-import { nullable, patterned } from "#shared/fields";
+import { Id, nullable, patterned } from "#shared/fields";
 
 export const linkFields = {
   url: Type.String({
@@ -39,4 +39,11 @@ export const FileName = Type.String({
   maxLength: 120,
   format: "file-name",
   description: "File name without a path, on one line.",
+});
+
+/** Photos that one service shows on behalf of another, without who has uploaded them. */
+export const PhotoLinksSchema = Type.Object({
+  items: Type.Array(
+    Type.Object({ id: Id, name: Type.String(), type: Type.String(), ...linkFields }),
+  ),
 });

@@ -8,6 +8,7 @@ import { Reason, stepParams, TicketSchema } from "../schemas.ts";
 import {
   filterParams,
   OutcomeSchema,
+  RelatedSchema,
   SortSchema,
   TotalsSchema,
   ViewSchema,
@@ -87,6 +88,20 @@ export const deskActions = {
     },
     result: TicketSchema,
     rest: command("/tickets/{id}/merge"),
+  }),
+  listDuplicates: action({
+    summary: "List the duplicates that were merged into a ticket",
+    access: "staff",
+    params: byId,
+    result: RelatedSchema,
+    rest: { method: "GET", path: "/tickets/{id}/duplicates" },
+  }),
+  listIncidentTickets: action({
+    summary: "List the tickets that are linked to an incident",
+    access: "staff",
+    params: byId,
+    result: RelatedSchema,
+    rest: { method: "GET", path: "/incidents/{id}/tickets" },
   }),
   createView: action({
     summary: "Save filters under a name, for the caller or for all staff of a building",

@@ -109,3 +109,17 @@ export const ViewSchema = Type.Object({
   ownerId: nullable(Id),
   total: Type.Integer({ description: "Current number of tickets in it." }),
 });
+
+export const MAX_RELATED = 1_000;
+export const RelatedSchema = Type.Object({
+  items: Type.Array(
+    Type.Object({
+      id: Id,
+      number: Type.Integer(),
+      title: Type.String(),
+      status: StatusSchema,
+      updatedAt: Time,
+    }),
+    { description: `At most ${MAX_RELATED}, by number.` },
+  ),
+});

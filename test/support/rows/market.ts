@@ -227,6 +227,23 @@ export const marketRows = {
       description: "Six.",
     }),
   },
+  "marketplace.createDirectQuote": {
+    gets: MANAGER,
+    asks: async (house: House) => {
+      const { person } = await firmOf(house, "firm");
+      await house.rest.settled();
+      return {
+        ...building(house),
+        userId: person.id,
+        title: "Windows",
+        description: "Six.",
+      };
+    },
+  },
+  "marketplace.listQuotePhotos": {
+    gets: CUSTOMER,
+    asks: async (house: House) => ({ id: (await quote(house)).id }),
+  },
   "marketplace.listQuotes": { gets: SELF },
   "marketplace.getQuote": {
     gets: CUSTOMER,

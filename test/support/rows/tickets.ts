@@ -108,6 +108,8 @@ export const ticketRows: Record<string, Row> = {
       duplicateIds: [(await ticket(house)).id],
     }),
   },
+  "tickets.listDuplicates": { gets: STAFF, asks: idOf(ticket) },
+  "tickets.listIncidentTickets": { gets: STAFF, asks: idOf(incident) },
   "tickets.createView": {
     gets: STAFF,
     asks: ({ buildingId }) => ({ buildingId, name: "Mine" }),

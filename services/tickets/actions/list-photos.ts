@@ -1,0 +1,25 @@
+import { implement } from "#shared/domain/implement";
+import { fileSecret, linksOf } from "#shared/files/links";
+import { LINKS } from "../attachments.ts";
+import { attachments } from "../repository.ts";
+
+export const listPhotos = implement(
+  "tickets.listPhotos",
+  async ({ params, store: { db }, now }) => {
+    const files = await attachments(db)
+      .find({ ticketId: params.id })
+      .sort({ _id: 1 })
+      .toArray();
+    const links = linksOf(LINKS, await fileSecret(db), now);
+    return {
+      items: files
+        .filter(({ type }) => type.startsWith("image/"))
+        .map((file) => ({
+          id: file._id,
+          name: file.name,
+          type: file.type,
+          ...links(file._id, file),
+        })),
+    };
+  },
+);

@@ -1,0 +1,82 @@
+/** Requests to a firm's own tradespeople, who have no listing. */
+import { expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import type { Actor } from "#shared/actor";
+import { line, workTime } from "../../proof/world/market.ts";
+import schema from "../../services/marketplace/marketplace.service.ts";
+import { newActor, newUser } from "../support/services/actors.ts";
+import { setUpService } from "../support/services/service.ts";
+
+const buildingId = newId();
+const stranger = newUser();
+const market = await setUpService(schema, {
+  answers: {
+    "billing.currenciesOf": { currencies: [{ buildingId, currency: "EUR" }] },
+    "iam.hasRole": ({ userId }) => ({ allowed: userId !== stranger.userId }),
+    "iam.userExists": { exists: true, displayName: "Pipe & Son", email: null },
+  },
+});
+const asManager = market.as(newActor("manager", buildingId));
+const ask = ({ userId }: Actor, more = {}) =>
+  asManager("marketplace.createDirectQuote", {
+    id: buildingId,
+    userId,
+    title: "A leak",
+    description: "In the cellar.",
+    ...more,
+  });
+
+it("gives a tradesperson one profile, and leads to a job on account", async () => {
+  const pat = newActor("provider", buildingId);
+  const [{ id, providerId, listingId, requestId }, second] = await Promise.all([
+    ask(pat),
+    ask(pat),
+  ]);
+  expect(second).toMatchObject({
+    providerId,
+    providerName: "Pipe & Son",
+    title: "A leak",
+  });
+  await expect(ask(pat, { requestId })).rejects.toMatchObject({ status: 409 });
+  expect(await market.as(pat)("marketplace.getListing", { id: listingId })).toMatchObject(
+    { status: "closed" },
+  );
+  expect((await asManager("marketplace.listListings", { buildingId })).items).toEqual([]);
+  await market.as(pat)("marketplace.makeOffer", {
+    id,
+    lines: line(8_000),
+    ...workTime(market.clock(), 48),
+  });
+  const { jobId } = await asManager("marketplace.acceptQuote", {
+    id,
+    offerVersion: 1,
+    onAccount: true,
+  });
+  expect(await market.published("job.status_changed", { jobId })).toMatchObject([
+    { to: "booked" },
+  ]);
+});
+
+it("admits a profile that they have begun to this building only", async () => {
+  const pat = newActor("provider", buildingId);
+  const { id } = await market.as(pat)("marketplace.createProvider", {
+    name: "Bright",
+    categories: ["cleaning"],
+    buildingIds: [newId()],
+  });
+  expect(await ask(pat)).toMatchObject({ providerId: id, providerName: "Bright" });
+  expect(await market.as(pat)("marketplace.getProvider", { id })).toMatchObject({
+    status: "verified",
+    admittedIds: [buildingId],
+  });
+});
+
+it("refuses somebody who was not invited, or is suspended", async () => {
+  await expect(ask(stranger)).rejects.toMatchObject({ code: "PROVIDER_NOT_ADMITTED" });
+  const pat = newActor("provider", buildingId);
+  await asManager("marketplace.suspendProvider", {
+    id: (await ask(pat)).providerId,
+    reason: "No insurance.",
+  });
+  await expect(ask(pat)).rejects.toMatchObject({ code: "PROVIDER_SUSPENDED" });
+});
