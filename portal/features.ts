@@ -2,12 +2,14 @@
 import { admin } from "./admin/index.ts";
 import { desk } from "./desk/index.ts";
 import { documents } from "./documents/index.ts";
+import { incidents } from "./incidents/index.ts";
 import { invoices } from "./invoices/index.ts";
 import { marketplace } from "./marketplace/index.ts";
 import { messages } from "./messages/index.ts";
 import { moderation } from "./moderation/index.ts";
 import { money } from "./money/index.ts";
 import { notifications } from "./notifications/index.ts";
+import { overview } from "./overview/index.ts";
 import { payments } from "./payments/index.ts";
 import { people } from "./people/index.ts";
 import { posts } from "./posts/index.ts";
@@ -21,17 +23,19 @@ import { tickets } from "./tickets/index.ts";
 
 export const features: readonly Feature[] = [
   start,
+  overview,
   tickets,
   desk,
+  incidents,
   posts,
   messages,
   people,
+  money,
   moderation,
   rooms,
   marketplace,
   invoices,
   payments,
-  money,
   setup,
   admin,
   documents,

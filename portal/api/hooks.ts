@@ -84,17 +84,22 @@ export function useAll<P extends Path<"get">>(
   input: Input<"get", P> = {},
   { enabled = true }: Pick<Options<never>, "enabled"> = {},
 ): Loadable<ItemOf<Answer<"get", P>>[]> {
-  const large = { ...input, query: { limit: 100, ...(input.query as object) } };
   return useQuery({
     queryKey: [path, input, "all"],
-    queryFn: async () => {
-      const pages = [await pageOf(path, large, undefined)];
-      for (let next = pages[0]?.nextCursor; next; next = pages.at(-1)?.nextCursor)
-        pages.push(await pageOf(path, large, next));
-      return pages.flatMap((page) => page.items) as ItemOf<Answer<"get", P>>[];
-    },
+    queryFn: () => loadAll(path, input),
     enabled,
   });
+}
+
+export async function loadAll<P extends Path<"get">>(
+  path: P,
+  input: Input<"get", P>,
+): Promise<ItemOf<Answer<"get", P>>[]> {
+  const large = { ...input, query: { limit: 100, ...(input.query as object) } };
+  const pages = [await pageOf(path, large, undefined)];
+  for (let next = pages[0]?.nextCursor; next; next = pages.at(-1)?.nextCursor)
+    pages.push(await pageOf(path, large, next));
+  return pages.flatMap((page) => page.items) as ItemOf<Answer<"get", P>>[];
 }
 
 const pageOf = (

@@ -16,6 +16,7 @@ export interface Column<Row> {
   numeric?: true;
   /** Left out on phones. */
   wideOnly?: true;
+  exportOnly?: boolean;
 }
 
 const getCurrency = <Row>({ currency }: Column<Row>, row: Row): string | undefined =>

@@ -3,13 +3,11 @@ import { ArrowDown, ArrowUp, Download } from "lucide-preact";
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { saveBlob } from "../api/api.ts";
-import { locale } from "../language/language.ts";
 import { withQuery } from "../shell/address.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { common } from "../ui/words.ts";
-import { type Column, exportValue, formatSum, formatValue } from "./column.ts";
-import { formatCsv } from "./csv.ts";
+import { type Column, formatSum, formatValue } from "./column.ts";
+import { saveCsv } from "./save-csv.ts";
 import { useRows } from "./use-rows.ts";
 import { t } from "./words.ts";
 
@@ -37,7 +35,8 @@ const cellClass = <Row,>({ numeric, currency, wideOnly }: Column<Row>): string =
   `${numeric || currency ? "numeric" : ""} ${wideOnly ? "d-none d-md-table-cell" : ""}`;
 
 export function DataTable<Row extends object>(props: Props<Row>): VNode {
-  const { label, rows, columns, actions, remote } = props;
+  const { label, rows, actions, remote } = props;
+  const columns = props.columns.filter(({ exportOnly }) => !exportOnly);
   const { path, query, route } = useLocation();
   const { q: filter = "", sort = props.initialSort ?? "" } = query;
   const table = useRows({
@@ -57,11 +56,7 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
 
   async function exportRows(): Promise<void> {
     if (remote && selected.length === 0) return remote.exportAll();
-    const records = (selected.length > 0 ? selected : found).map((row) =>
-      columns.map((column) => exportValue(column, row)),
-    );
-    const csv = formatCsv([columns.map(({ header }) => header), ...records], locale());
-    saveBlob(`${label}.csv`, new Blob([csv], { type: "text/csv" }));
+    saveCsv(label, props.columns, selected.length > 0 ? selected : found);
   }
 
   return (
@@ -69,7 +64,7 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
       <div class="data-table-bar d-flex flex-wrap align-items-center gap-2 p-2 border-bottom">
         {!remote && (
           <input
-            class="form-control form-control-sm w-auto"
+            class="form-control form-control-sm"
             type="search"
             aria-label={t.filter}
             placeholder={t.filter}

@@ -1,8 +1,12 @@
 /** The way back from a ticket leads to the filters and the page from which it was opened. */
-let last = "/app/desk";
+import { inCurrentBuilding } from "../shell/router.tsx";
 
-export const deskAddress = (): string => last;
+let last: { address: string; buildingId: string | undefined } | undefined;
 
-export function rememberDesk(address: string): void {
-  last = address;
+export const deskAddress = (buildingId: string): string =>
+  last && (last.buildingId ?? buildingId) === buildingId ? last.address : "/app/desk";
+
+/** @param buildingId undefined: the desk shows all buildings */
+export function rememberDesk(address: string, buildingId: string | undefined): void {
+  last = { address: inCurrentBuilding(address), buildingId };
 }

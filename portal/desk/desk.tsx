@@ -1,48 +1,99 @@
-/** One page at a time, and no totals: so the number of tickets makes no difference. */
+/** The API filters and sorts, and sends one page at a time, so the number of tickets makes no difference. */
+import { keepPreviousData, useQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import type { Ticket } from "../api/api.ts";
-import { useApi } from "../api/hooks.ts";
-import { ago } from "../language/format.ts";
+import { api } from "../api/api.ts";
+import { loadAll, useApi } from "../api/hooks.ts";
+import { DataTable } from "../data-table/data-table.tsx";
+import { saveCsv } from "../data-table/save-csv.ts";
 import { usePerson } from "../shell/person.ts";
-import { categories, isOverdue, Priority, Status, terms } from "../tickets/terms.tsx";
-import { t as ticket } from "../tickets/words.ts";
 import { Empty, Loaded } from "../ui/loaded.tsx";
-import { Badge, Page } from "../ui/page.tsx";
+import { Page } from "../ui/page.tsx";
 import { rememberDesk } from "./address.ts";
+import { BulkActions, type Refusal, Refusals } from "./bulk.tsx";
+import { listColumns } from "./columns.tsx";
 import { addressWith, askedBy, Filters } from "./filters.tsx";
 import { t } from "./words.ts";
 
 const PAGE = 25;
+const ALL = "/app/desk?status=all";
 
 export default function Desk(): VNode {
   const { url, query } = useLocation();
   const { building, isStaff } = usePerson();
   const buildingId = isStaff && !query.everywhere ? building?.id : undefined;
-  const page = useApi("/tickets", {
-    query: { ...askedBy(query), buildingId, limit: PAGE },
+  const { sort, cursor, ...filter } = { ...askedBy(query), buildingId };
+  const input = { query: { ...filter, sort, cursor, limit: PAGE } };
+  // The table stays while another order loads, and with it the focus and the selection.
+  const page = useQuery({
+    queryKey: ["/tickets", input],
+    queryFn: () => api.get("/tickets", input),
+    placeholderData: keepPreviousData,
   });
-  useEffect(() => rememberDesk(url), [url]);
+  const isPaged = Boolean(cursor || page.data?.nextCursor);
+  const totals = useApi("/tickets/totals", { query: filter }, { enabled: isPaged });
+  const count = isPaged ? totals.data?.total : page.data?.items.length;
+  const [refused, setRefused] = useState<Refusal[]>([]);
+  const columns = listColumns(!buildingId);
+  const exportAll = async (): Promise<void> =>
+    saveCsv(t.desk, columns, await loadAll("/tickets", { query: { ...filter, sort } }));
+  useEffect(() => {
+    rememberDesk(url, buildingId);
+    setRefused([]);
+  }, [url]);
   return (
     <Page
       title={t.desk}
       wide
       actions={
         isStaff && (
-          <a class="btn btn-primary" href="/app/desk/new">
-            {t.record}
-          </a>
+          <>
+            <a class="btn btn-secondary" href="/app/incidents">
+              {t.incidents}
+            </a>
+            <a class="btn btn-primary" href="/app/desk/new">
+              {t.record}
+            </a>
+          </>
         )
       }
     >
       <Filters />
+      <Refusals of={refused} />
       <Loaded from={page}>
         {({ items }) =>
           items.length > 0 ? (
-            <Table of={items} namesBuildings={!buildingId} />
+            <DataTable
+              label={t.desk}
+              rows={items}
+              rowId={({ id }) => id}
+              columns={columns}
+              initialSort="-created"
+              remote={{
+                count: count === undefined ? "" : t.count({ count }),
+                sortable: ["created", "due", "priority"],
+                exportAll,
+              }}
+              actions={(selected, clear) => (
+                <BulkActions
+                  tickets={selected}
+                  onDone={(left) => {
+                    setRefused(left);
+                    clear();
+                  }}
+                />
+              )}
+            />
           ) : (
-            <Empty>{t.none}</Empty>
+            <Empty>
+              <p>{t.none}</p>
+              {url === ALL ? (
+                <a href="/app/desk/new">{t.recordFirst}</a>
+              ) : (
+                <a href={ALL}>{t.showAll}</a>
+              )}
+            </Empty>
           )
         }
       </Loaded>
@@ -64,73 +115,3 @@ export default function Desk(): VNode {
     </Page>
   );
 }
-
-const WIDE = "d-none d-md-table-cell";
-
-const Table = ({
-  of,
-  namesBuildings,
-}: {
-  of: Ticket[];
-  namesBuildings: boolean;
-}): VNode => (
-  <div class="card overflow-hidden mb-3">
-    <table class="desk table table-hover align-middle mb-0">
-      <thead>
-        <tr>
-          <th scope="col">{t.ticket}</th>
-          <th scope="col">{ticket.status}</th>
-          <th scope="col" class={WIDE}>
-            {ticket.priority}
-          </th>
-          <th scope="col" class={WIDE}>
-            {ticket.assignee}
-          </th>
-          <th scope="col" class={WIDE}>
-            {ticket.due}
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        {of.map((one) => (
-          <tr key={one.id}>
-            <td class="text-break">
-              <a class="fw-semibold" href={`/app/tickets/${one.id}`}>
-                {one.title}
-              </a>
-              <div class="small text-body-secondary">
-                {[
-                  terms.numbered({ number: one.number }),
-                  namesBuildings && one.buildingName,
-                  one.unitName,
-                  categories[one.category],
-                  ago(one.createdAt),
-                ]
-                  .filter(Boolean)
-                  .join(" · ")}
-              </div>
-              <div class="d-flex gap-1 d-md-none">
-                {one.priority !== "normal" && <Priority of={one.priority} />}
-                {isOverdue(one) && <Badge tone="danger">{ticket.overdue}</Badge>}
-              </div>
-            </td>
-            <td>
-              <Status of={one.status} />
-            </td>
-            <td class={WIDE}>
-              <Priority of={one.priority} />
-            </td>
-            <td class={WIDE}>{one.assigneeName ?? one.teamName ?? "–"}</td>
-            <td
-              class={`${WIDE} ${isOverdue(one) ? "text-danger-emphasis fw-semibold" : ""}`}
-            >
-              {one.status === "open" || one.status === "in_progress"
-                ? ago(one.dueAt)
-                : "–"}
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  </div>
-);

@@ -1,10 +1,12 @@
 /** The desk's filters, which live in the address. */
+
 import { Search } from "lucide-preact";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Input } from "../api/api.ts";
 import { useAll } from "../api/hooks.ts";
+import { withQuery } from "../shell/address.ts";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { categories, priorities, statuses } from "../tickets/terms.tsx";
 import { t as ticket } from "../tickets/words.ts";
@@ -17,12 +19,8 @@ type Query = Readonly<Record<string, string | undefined>>;
 type Asked = NonNullable<Input<"get", "/tickets">["query"]>;
 
 /** Another filter begins at the first page. */
-export function addressWith(query: Query, changes: Query): string {
-  const pairs = Object.entries({ ...query, cursor: "", ...changes }).filter(
-    ([, value]) => value,
-  );
-  return `/app/desk${pairs.length > 0 ? "?" : ""}${new URLSearchParams(pairs as string[][])}`;
-}
+export const addressWith = (query: Query, changes: Query): string =>
+  withQuery("/app/desk", { ...query, cursor: "", ...changes });
 
 /** The API refuses values that somebody has made up. */
 export function askedBy({
@@ -30,6 +28,7 @@ export function askedBy({
   priority,
   category,
   assignee,
+  unit,
   overdue,
   text,
   sort,
@@ -41,6 +40,7 @@ export function askedBy({
     priority: priority && [priority],
     category: category && [category],
     assigneeId: assignee,
+    unitId: unit,
     overdue: overdue ? true : undefined,
     text,
     sort,
@@ -56,6 +56,10 @@ export function Filters(): VNode {
   const others = staff
     .filter(({ userId }) => userId !== me.id)
     .map(({ userId, displayName }) => [userId, displayName] as const);
+  // On a phone the choices would push the tickets off the screen.
+  const [isExpanded, setExpanded] = useState(
+    Boolean(query.priority ?? query.assignee ?? query.category),
+  );
   const [text, setText] = useState(query.text ?? "");
   useEffect(() => setText(query.text ?? ""), [query.text]);
   const set = (changes: Query): void => route(addressWith(query, changes));
@@ -80,7 +84,7 @@ export function Filters(): VNode {
   );
   const all = ["", common.all] as const;
   return (
-    <search class="card card-body gap-2 mb-3" aria-label={t.filters}>
+    <search class="d-grid gap-2 mb-3" aria-label={t.filters}>
       <div class="d-flex flex-wrap align-items-center column-gap-3 row-gap-2">
         <form
           class="input-group desk-search"
@@ -103,12 +107,21 @@ export function Filters(): VNode {
             <Search aria-hidden="true" />
           </button>
         </form>
+        {query.unit && tick("unit", t.onlyPlace)}
         {tick("overdue", t.onlyOverdue)}
         {isStaff &&
           buildings.filter(({ id }) => worksIn(me, id)).length > 1 &&
           tick("everywhere", t.everywhere)}
+        <button
+          type="button"
+          class="btn btn-secondary btn-sm d-md-none"
+          aria-expanded={isExpanded}
+          onClick={() => setExpanded(!isExpanded)}
+        >
+          {t.filters}
+        </button>
       </div>
-      <div class="desk-filters">
+      <div class={`desk-filters ${isExpanded ? "" : "d-none d-md-grid"}`}>
         {choice("status", ticket.status, [
           ["", t.toDo],
           ...Object.entries(statuses),
@@ -127,6 +140,9 @@ export function Filters(): VNode {
           ["due", ticket.due],
           ["-priority", ticket.priority],
           ["-updated", t.changed],
+          ...(["created", "-created", "-due", "priority"].includes(query.sort ?? "")
+            ? [[query.sort ?? "", t.byColumn] as const]
+            : []),
         ])}
       </div>
     </search>

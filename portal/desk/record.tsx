@@ -22,7 +22,7 @@ export default function Record(): VNode {
   const units = useAll("/buildings/{id}/units", { path });
   const areas = useAll("/buildings/{id}/common-areas", { path });
   return (
-    <Page title={t.record} back={deskAddress()}>
+    <Page title={t.record} back={deskAddress(path.id)}>
       <Loaded from={units}>
         {(flats) => (
           <Loaded from={areas}>

@@ -1,6 +1,7 @@
 /** The same addresses as in the links of e-mails. */
 const FOLDERS: Readonly<Record<string, string>> = {
   ticket: "tickets",
+  incident: "incidents",
   post: "posts",
   document: "documents",
   booking: "bookings",

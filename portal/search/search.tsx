@@ -3,11 +3,13 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type SearchHit } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
-import { useBuilding } from "../shell/person.ts";
+import { useBuilding, usePerson } from "../shell/person.ts";
 import { Field } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
 import { Listed, Loaded } from "../ui/loaded.tsx";
 import { Badge, Card, Page, Row, Rows } from "../ui/page.tsx";
+import { Problem } from "../ui/problem.tsx";
+import { type RecordGroup, useRecords } from "./records.ts";
 import { kinds, t } from "./words.ts";
 
 const PLACES: Readonly<Record<SearchHit["type"], string>> = {
@@ -29,10 +31,16 @@ export default function Search(): VNode {
   const q = query.q ?? "";
   const buildingId = useBuilding().id;
   const hits = useList("/search", { query: { q, buildingId } }, { enabled: q !== "" });
+  const { isManager } = usePerson();
+  const groups = useRecords(q);
+  const shown = groups.flatMap(({ rows }) => rows.map(({ id }) => id));
+  const others = hits.data?.filter(({ id }) => !shown.includes(id));
+  const hasTexts = groups.length === 0 || others?.length !== 0 || hits.more;
   return (
     <Page title={t.title}>
       <Card>
         <Form
+          key={q}
           submit={t.search}
           onSubmit={({ text }) =>
             route(`/app/search?${new URLSearchParams({ q: text("q") })}`)
@@ -41,7 +49,7 @@ export default function Search(): VNode {
           <Field
             name="q"
             label={t.words}
-            help={t.example}
+            help={isManager ? t.managerExample : t.example}
             initial={q}
             type="search"
             maxLength={200}
@@ -49,8 +57,12 @@ export default function Search(): VNode {
         </Form>
       </Card>
       {isQuestion(q) && <Answer question={q} buildingId={buildingId} />}
-      {q && (
-        <Listed from={hits} empty={t.nothing}>
+      {groups.map((group) => (
+        <Records key={group.title} of={group} />
+      ))}
+      {groups.length > 0 && hasTexts && <h2 class="h5">{t.texts}</h2>}
+      {q && hasTexts && (
+        <Listed from={{ ...hits, data: others }} empty={t.nothing}>
           {(all) => (
             <Rows>
               {all.map((hit) => (
@@ -70,6 +82,29 @@ export default function Search(): VNode {
     </Page>
   );
 }
+
+const Records = ({
+  of: { title, rows, error, more, isLoading },
+}: {
+  of: RecordGroup;
+}): VNode => (
+  <section aria-busy={isLoading} hidden={isLoading}>
+    <h2 class="h5">{title}</h2>
+    <Problem error={error} />
+    <Rows>
+      {rows.map((row) => (
+        <Row key={row.id} href={row.href} title={row.title}>
+          {row.detail}
+        </Row>
+      ))}
+      {more && (
+        <li class="list-group-item">
+          <a href={more}>{t.showAll}</a>
+        </li>
+      )}
+    </Rows>
+  </section>
+);
 
 /** The API marks the found words in escaped text. Only that text is taken over. */
 function Snippet({ html }: { html: string }): VNode {

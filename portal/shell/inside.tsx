@@ -1,5 +1,6 @@
 /** The frame around the views of somebody who is logged in. */
 
+import { Search } from "lucide-preact";
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
@@ -22,6 +23,7 @@ import { MenuView, PhoneBar, WholeMenu } from "./menu.tsx";
 import { useOwnBuildings } from "./own-buildings.ts";
 import { PersonContext, usePerson } from "./person.ts";
 import { useAddressedBuilding } from "./router.tsx";
+import { SearchField } from "./search-field.tsx";
 import { t } from "./words.ts";
 
 const VIEWS = features.flatMap(({ views }) => views);
@@ -64,11 +66,17 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
           <div class="mb-3">
             <Place />
           </div>
+          {person.isStaff && <SearchField />}
           <WholeMenu label={t.menu} />
         </aside>
         <div class="beside">
-          <header class="d-lg-none bg-body border-bottom px-3 py-2">
+          <header class="d-flex align-items-center justify-content-between gap-2 d-lg-none bg-body border-bottom px-3 py-2">
             <Place />
+            {person.isStaff && (
+              <a class="btn btn-secondary p-2" href="/app/search" aria-label={t.find}>
+                <Search aria-hidden="true" />
+              </a>
+            )}
           </header>
           <main id="content" class="px-3 pt-3 px-lg-4 pt-lg-4">
             <CurrentView />
@@ -102,11 +110,13 @@ function Place(): VNode {
           value={building?.id}
           onChange={({ currentTarget }) => switchTo(currentTarget.value)}
         >
-          {buildings.map(({ id, name }) => (
-            <option key={id} value={id}>
-              {name}
-            </option>
-          ))}
+          {buildings
+            .toSorted((a, b) => a.name.localeCompare(b.name))
+            .map(({ id, name }) => (
+              <option key={id} value={id}>
+                {name}
+              </option>
+            ))}
         </select>
       )}
     </div>

@@ -1,4 +1,5 @@
 /** One ticket, for its reporter, the building's staff and the provider who works on it. */
+
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
 import { useAll, useApi } from "../api/hooks.ts";
@@ -10,8 +11,10 @@ import { Loaded } from "../ui/loaded.tsx";
 import { Card, Facts, Page } from "../ui/page.tsx";
 import { Comments } from "./comments.tsx";
 import { Danger } from "./danger.tsx";
+import { Duplicates } from "./duplicates.tsx";
 import { Handling } from "./handling.tsx";
 import { History } from "./history.tsx";
+import { PlaceLink, ReporterLink } from "./links.tsx";
 import { Progress } from "./progress.tsx";
 import { ReporterSteps } from "./reporter-steps.tsx";
 import { categories, terms } from "./terms.tsx";
@@ -30,7 +33,11 @@ function Whole({ ticket }: { ticket: Ticket }): VNode {
   const above =
     isReporter || !ticket.jobId ? "/app/tickets" : `/app/jobs/${ticket.jobId}`;
   return (
-    <Page title={ticket.title} back={isStaff ? deskAddress() : above} wide={isStaff}>
+    <Page
+      title={ticket.title}
+      back={isStaff ? deskAddress(ticket.buildingId) : above}
+      wide={isStaff}
+    >
       <Danger of={ticket} />
       <div class={isStaff ? "ticket-desk" : ""}>
         <div>
@@ -43,6 +50,7 @@ function Whole({ ticket }: { ticket: Ticket }): VNode {
         {isStaff && (
           <div class="ticket-side">
             <Handling ticket={ticket} />
+            <Duplicates ticket={ticket} />
             <History ticket={ticket} zone={zone} />
           </div>
         )}
@@ -61,20 +69,38 @@ function Details({
   zone: string | undefined;
   isReporter: boolean;
 }): VNode {
-  const { caller, reporterContact } = ticket;
+  const { caller, incident, reporterContact } = ticket;
+  const isStaff = worksIn(usePerson().me, ticket.buildingId);
   const photos = useAll("/tickets/{id}/attachments", { path: { id: ticket.id } });
   const phone = caller?.phone ?? reporterContact?.phone;
   const email = !caller && reporterContact?.email;
-  const reporter = `${caller?.name ?? ticket.reporterName}${ticket.reporterLeft ? ` (${t.movedOut})` : ""}`;
+  const reporter = (
+    <>
+      <ReporterLink of={ticket} />
+      {ticket.reporterLeft && ` (${t.movedOut})`}
+    </>
+  );
+  const place = (
+    <>
+      <PlaceLink of={ticket} />, {ticket.buildingName}
+    </>
+  );
   return (
     <Card title={terms.numbered({ number: ticket.number })}>
       {ticket.description !== ticket.title && <p class="prose">{ticket.description}</p>}
       <Loaded from={photos}>{(all) => <Gallery of={all.toReversed()} />}</Loaded>
       <Facts
         of={[
-          [t.place, `${ticket.unitName}, ${ticket.buildingName}`],
+          [t.place, place],
           [t.category, categories[ticket.category]],
-          [t.incident, ticket.incident?.title],
+          [
+            t.incident,
+            incident && isStaff ? (
+              <a href={`/app/incidents/${incident.id}`}>{incident.title}</a>
+            ) : (
+              incident?.title
+            ),
+          ],
           [t.reported, moment(ticket.createdAt, zone)],
           [t.reporter, !isReporter && reporter],
           [t.phone, phone && <a href={`tel:${phone}`}>{phone}</a>],

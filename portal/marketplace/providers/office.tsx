@@ -1,4 +1,5 @@
 /** A manager's view of a building's providers, with whatever waits for a decision on top. */
+
 import type { ComponentChildren, VNode } from "preact";
 import type { Provider } from "../../api/api.ts";
 import { type Loadable, useAll } from "../../api/hooks.ts";
@@ -7,9 +8,11 @@ import { Listed } from "../../ui/loaded.tsx";
 import { Page, Row, Rows } from "../../ui/page.tsx";
 import { JobRows } from "../jobs/rows.tsx";
 import { Rating } from "../parts.tsx";
+import { t as quotes } from "../quotes/words.ts";
 import { ServiceCards } from "../services/cards.tsx";
 import { categories } from "../words.ts";
 import { ProviderStatus, standingIn } from "./admissions.tsx";
+import { Invitations, useTradespeople } from "./tradespeople.tsx";
 import { t } from "./words.ts";
 
 export default function Office(): VNode {
@@ -31,14 +34,22 @@ export default function Office(): VNode {
   const providers = found.data
     ?.filter(({ status }) => status !== "draft" && status !== "closed")
     .sort((a, b) => waits(b) - waits(a) || a.name.localeCompare(b.name));
+  const joined = useTradespeople(buildingId).data?.filter(
+    ({ providerId }) => !providers?.some(({ id }) => id === providerId),
+  );
   return (
     <Page
       title={t.providers}
       actions={
         enabled && (
-          <a class="btn btn-secondary" href="/app/jobs?of=building">
-            {t.allJobs}
-          </a>
+          <>
+            <a class="btn btn-secondary" href="/app/jobs?of=building">
+              {t.allJobs}
+            </a>
+            <a class="btn btn-primary" href="/app/quotes/new">
+              {quotes.ask}
+            </a>
+          </>
         )
       }
     >
@@ -68,6 +79,7 @@ export default function Office(): VNode {
           </Rows>
         )}
       </Listed>
+      {enabled && <Invitations buildingId={buildingId} joined={joined} />}
     </Page>
   );
 }

@@ -1,21 +1,25 @@
 /** One request to one or several providers: for a service that was chosen, or for a ticket. */
+
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
-import { api, type CatalogueListing } from "../../api/api.ts";
+import { api, type CatalogueListing, type Quote } from "../../api/api.ts";
 import { useAll, useApi } from "../../api/hooks.ts";
-import { useBuilding, usePerson } from "../../shell/person.ts";
+import { Gallery } from "../../photos/gallery.tsx";
+import { manages, useBuilding, usePerson } from "../../shell/person.ts";
 import { Check, TextArea } from "../../ui/fields.tsx";
 import { Form, type Values } from "../../ui/form.tsx";
 import { Listed, Loaded } from "../../ui/loaded.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { dotted } from "../parts.tsx";
+import { Invitations, useTradespeople } from "../providers/tradespeople.tsx";
 import { explain } from "../refusals.ts";
 import { priceOf } from "../services/cards.tsx";
 import { isOpen, QuoteRows } from "./rows.tsx";
 import { t } from "./words.ts";
 
 const MOST_PROVIDERS = 5;
+const TITLE_LETTERS = 140;
 const MOST_LETTERS = 5_000;
 
 export default function Ask(): VNode {
@@ -101,62 +105,108 @@ function Request({
   });
   const fits = (one: CatalogueListing): number =>
     Number(one.id === chosen?.id || one.category === ticket?.category);
-  const offered = listings.data
-    ?.filter(
-      ({ userId, providerId }) => userId !== me.id && !askedIds.includes(providerId),
-    )
-    .sort((a, b) => fits(b) - fits(a));
+  const own = useTradespeople(buildingId);
+  const unlisted = chosen
+    ? []
+    : own.data?.filter(
+        ({ userId }) => !listings.data?.some((one) => one.userId === userId),
+      );
+  const listed = listings.data?.toSorted((a, b) => fits(b) - fits(a));
+  const offered =
+    listed &&
+    unlisted &&
+    [
+      ...unlisted.map((one) => ({
+        ...one,
+        id: one.userId,
+        label: one.name,
+        isListing: false,
+      })),
+      ...listed.map((one) => ({
+        ...one,
+        label: dotted(one.providerName, one.title, priceOf(one)),
+        isListing: true,
+      })),
+    ].filter(
+      ({ userId, providerId = "" }) => userId !== me.id && !askedIds.includes(providerId),
+    );
 
   async function send({ text, all }: Values): Promise<void> {
-    const ticked = offered?.filter(({ id }) => all("listingIds").includes(id)) ?? [];
-    const providers = new Set(ticked.map(({ providerId }) => providerId)).size;
+    const ticked = offered?.filter(({ id }) => all("ids").includes(id)) ?? [];
+    const providers = new Set(ticked.map(({ userId }) => userId)).size;
     const most = MOST_PROVIDERS - askedIds.length;
     if (providers === 0 || providers > most || providers < ticked.length)
       throw new InputError(t.choose({ most: MOST_PROVIDERS }));
-    const asked = { description: text("description"), buildingId, ticketId: ticket?.id };
-    let first: { id: string; requestId: string } | undefined;
-    for (const { id: listingId } of ticked) {
-      const quote = await api.post("/quotes", {
-        body: { ...asked, listingId, requestId: earlier ?? first?.requestId },
-      });
+    const description = text("description");
+    const [firstLine = ""] = description.split(/[\r\n\t]/);
+    const title = [...firstLine].slice(0, TITLE_LETTERS).join("").trim();
+    let first: Quote | undefined;
+    for (const { id, isListing } of ticked) {
+      const asked = {
+        description,
+        ticketId: ticket?.id,
+        requestId: earlier ?? first?.requestId,
+      };
+      const quote: Quote = isListing
+        ? await api.post("/quotes", { body: { ...asked, buildingId, listingId: id } })
+        : await api.post("/buildings/{id}/quotes", {
+            path: { id: buildingId },
+            body: { ...asked, title, userId: id },
+          });
       first ??= quote;
     }
     route(`/app/quotes/${first?.id}`, true);
   }
 
   return (
-    <Listed from={{ ...listings, data: offered }} empty={t.nobody}>
-      {(all) => (
-        <Card>
-          <Form
-            draft={`request/${ticket?.id ?? chosen?.id ?? buildingId}`}
-            submit={t.send}
-            explain={explain}
-            onSubmit={send}
-          >
-            <TextArea
-              name="description"
-              label={t.what}
-              help={t.whatHelp}
-              initial={ticket?.text}
-              rows={5}
-              maxLength={MOST_LETTERS}
-            />
-            <fieldset class="mb-3">
-              <legend class="fs-6">{t.whom}</legend>
-              {all.map((one) => (
-                <Check
-                  key={one.id}
-                  name="listingIds"
-                  value={one.id}
-                  label={dotted(one.providerName, one.title, priceOf(one))}
-                  initial={one.id === chosen?.id || all.length === 1}
-                />
-              ))}
-            </fieldset>
-          </Form>
-        </Card>
-      )}
-    </Listed>
+    <>
+      <Listed from={{ ...(own.error ? own : listings), data: offered }} empty={t.nobody}>
+        {(all) => (
+          <Card>
+            <Form
+              draft={`request/${ticket?.id ?? chosen?.id ?? buildingId}`}
+              submit={t.send}
+              explain={explain}
+              onSubmit={send}
+            >
+              <TextArea
+                name="description"
+                label={t.what}
+                help={t.whatHelp}
+                initial={ticket?.text}
+                rows={5}
+                maxLength={MOST_LETTERS}
+              />
+              {ticket && <TicketPhotos id={ticket.id} />}
+              <fieldset class="mb-3">
+                <legend class="fs-6">{t.whom}</legend>
+                {all.map((one) => (
+                  <Check
+                    key={one.id}
+                    name="ids"
+                    value={one.id}
+                    label={one.label}
+                    initial={one.id === chosen?.id || all.length === 1}
+                  />
+                ))}
+              </fieldset>
+            </Form>
+          </Card>
+        )}
+      </Listed>
+      {!chosen && manages(me, buildingId) && <Invitations buildingId={buildingId} />}
+    </>
+  );
+}
+
+function TicketPhotos({ id }: { id: string }): VNode | null {
+  const files = useAll("/tickets/{id}/attachments", { path: { id } }).data ?? [];
+  const photos = files.filter(({ type }) => type.startsWith("image/"));
+  if (photos.length === 0) return null;
+  return (
+    <div class="mb-3">
+      {t.withPhotos}
+      <Gallery of={photos.toReversed()} />
+    </div>
   );
 }

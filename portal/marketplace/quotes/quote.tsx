@@ -1,8 +1,10 @@
 /** A request with its offers, for both sides. */
+
 import type { VNode } from "preact";
 import type { Quote } from "../../api/api.ts";
 import { useAll, useApi } from "../../api/hooks.ts";
 import { moment } from "../../language/format.ts";
+import { Gallery } from "../../photos/gallery.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
 import { type Party, useParty, usePlace } from "../hooks.ts";
@@ -30,6 +32,11 @@ function hintOf({ status }: Quote, party: Party | undefined): string | undefined
 function Details({ of }: { of: Quote }): VNode {
   const party = useParty(of);
   const place = usePlace(of.buildingId);
+  const photos = useApi(
+    "/quotes/{id}/photos",
+    { path: { id: of.id } },
+    { enabled: of.ticketId !== null },
+  );
   const offer = of.offers.at(-1);
   const hint = hintOf(of, party);
   const steps = (
@@ -42,6 +49,9 @@ function Details({ of }: { of: Quote }): VNode {
     <>
       <Card>
         <p class="prose">{unmasked(of.description)}</p>
+        {of.ticketId && (
+          <Loaded from={photos}>{({ items }) => <Gallery of={items} />}</Loaded>
+        )}
         <Facts
           of={[
             [terms.status, <QuoteStatus key="status" of={of} />],

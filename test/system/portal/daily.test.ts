@@ -255,7 +255,7 @@ describeInChromium("everyday work in the portal", () => {
       });
     });
 
-    it("gets the first view with at most 6 API calls and 200 KB, and goes from a notification to its subject", async () => {
+    it("gets the first view with at most 6 API calls and 120 KB, and goes from a notification to its subject", async () => {
       await create(manager, "/posts", {
         kind: "announcement",
         title: "Water is off on Tuesday",
@@ -426,7 +426,7 @@ describeInChromium("everyday work in the portal", () => {
         page.on(
           "request",
           (request) =>
-            request.url().includes("/api/v1/tickets") && asked.add(request.url()),
+            request.url().includes("/api/v1/tickets?") && asked.add(request.url()),
         );
         await page.goto(`${rest.url}/app/desk`);
         await link(page, "Next page").waitFor();
@@ -435,6 +435,7 @@ describeInChromium("everyday work in the portal", () => {
       const few = await openWith(100);
       expect(few).toEqual({ asked: [expect.stringContaining("limit=25")], rows: 25 });
       expect(await openWith(10_000)).toEqual(few);
+      await sees(page, "10,000 tickets");
       await link(page, "Next page").click();
       await link(page, "Tap 9975").waitFor();
       await page.reload();

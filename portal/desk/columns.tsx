@@ -1,0 +1,138 @@
+import type { Ticket } from "../api/api.ts";
+import type { Column } from "../data-table/data-table.tsx";
+import { ago } from "../language/format.ts";
+import { wallClock } from "../marketplace/wall-clock.ts";
+import { inBuilding } from "../shell/address.ts";
+import { PlaceLink, ReporterLink } from "../tickets/links.tsx";
+import {
+  categories,
+  isOverdue,
+  Priority,
+  priorities,
+  Status,
+  statuses,
+  terms,
+} from "../tickets/terms.tsx";
+import { t as ticket } from "../tickets/words.ts";
+import { Badge } from "../ui/page.tsx";
+import { t } from "./words.ts";
+
+const isRunning = ({ status }: Ticket): boolean =>
+  status === "open" || status === "in_progress";
+
+const timeColumn = (
+  id: string,
+  header: string,
+  at: (row: Ticket) => string,
+): Column<Ticket> => ({
+  id,
+  header,
+  value: (row) => at(row) && wallClock(at(row), undefined).replace("T", " "),
+  cell: (row) => (
+    <span
+      class={`text-nowrap ${id === "due" && isOverdue(row) ? "text-danger-emphasis fw-semibold" : ""}`}
+    >
+      {at(row) && ago(at(row))}
+    </span>
+  ),
+  wideOnly: true,
+});
+
+export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
+  {
+    id: "number",
+    header: t.number,
+    value: ({ number }) => String(number),
+    numeric: true,
+    wideOnly: true,
+  },
+  {
+    id: "title",
+    header: t.ticket,
+    value: ({ title }) => title,
+    cell: (row) => (
+      <div class="desk-title text-break">
+        <a
+          class="fw-semibold"
+          href={inBuilding(row.buildingId, `/app/tickets/${row.id}`)}
+        >
+          {row.title}
+        </a>
+        <div class="d-flex flex-wrap align-items-center gap-1 d-md-none text-body-secondary">
+          {terms.numbered({ number: row.number })} ·{" "}
+          {namesBuildings ? `${row.unitName}, ${row.buildingName}` : row.unitName}
+          {row.priority !== "normal" && <Priority of={row.priority} />}
+          {isOverdue(row) && <Badge tone="danger">{ticket.overdue}</Badge>}
+        </div>
+      </div>
+    ),
+  },
+  {
+    id: "building",
+    header: t.building,
+    value: ({ buildingName }) => buildingName,
+    wideOnly: true,
+    exportOnly: !namesBuildings,
+  },
+  {
+    id: "category",
+    header: ticket.category,
+    value: ({ category }) => categories[category],
+    exportOnly: true,
+  },
+  {
+    id: "place",
+    header: ticket.place,
+    value: ({ unitName }) => unitName,
+    cell: (row) => <PlaceLink of={row} />,
+    wideOnly: true,
+  },
+  {
+    id: "reporter",
+    header: ticket.reporter,
+    value: ({ caller, reporterName }) => caller?.name ?? reporterName,
+    cell: (row) => <ReporterLink of={row} />,
+    wideOnly: true,
+  },
+  {
+    id: "status",
+    header: ticket.status,
+    value: ({ status }) => statuses[status],
+    cell: ({ status }) => <Status of={status} />,
+  },
+  {
+    id: "priority",
+    header: ticket.priority,
+    value: ({ priority }) => priorities[priority],
+    cell: ({ priority }) => <Priority of={priority} />,
+    wideOnly: true,
+  },
+  {
+    id: "assignee",
+    header: ticket.assignee,
+    value: ({ assigneeName, teamName }) => assigneeName ?? teamName,
+    cell: ({ buildingId, assigneeId, assigneeName, teamName }) =>
+      assigneeId ? (
+        <a href={inBuilding(buildingId, `/app/desk?assignee=${assigneeId}`)}>
+          {assigneeName}
+        </a>
+      ) : (
+        (teamName ?? "–")
+      ),
+    wideOnly: true,
+  },
+  timeColumn("created", ticket.reported, ({ createdAt }) => createdAt),
+  timeColumn("due", ticket.due, (row) => (isRunning(row) ? row.dueAt : "")),
+  {
+    id: "description",
+    header: ticket.details,
+    value: ({ description }) => description,
+    exportOnly: true,
+  },
+  {
+    id: "resolution",
+    header: ticket.resolution,
+    value: ({ resolution }) => resolution,
+    exportOnly: true,
+  },
+];

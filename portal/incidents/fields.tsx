@@ -1,0 +1,46 @@
+import type { VNode } from "preact";
+import type { Incident } from "../api/api.ts";
+import { instant, wallClock } from "../marketplace/wall-clock.ts";
+import { Field, TextArea } from "../ui/fields.tsx";
+import type { Values } from "../ui/form.tsx";
+import { t } from "./words.ts";
+
+export function readIncident(
+  { text }: Values,
+  zone: string | undefined,
+): Pick<Incident, "title" | "text" | "expectedEndAt"> {
+  const [day, time] = text("end").split("T");
+  return {
+    title: text("title"),
+    text: text("text"),
+    expectedEndAt: day && time ? instant(day, time, zone) : null,
+  };
+}
+
+export const IncidentFields = ({
+  of,
+  zone,
+}: {
+  of?: Incident;
+  zone: string | undefined;
+}): VNode => (
+  <>
+    <Field name="title" label={t.title} initial={of?.title} maxLength={140} />
+    <TextArea
+      name="text"
+      label={t.text}
+      help={of ? t.nobodyTold : t.allTold}
+      initial={of?.text}
+      rows={3}
+      maxLength={2_000}
+    />
+    <Field
+      name="end"
+      label={t.expectedEnd}
+      type="datetime-local"
+      max="9999-12-31T00:00"
+      initial={of?.expectedEndAt ? wallClock(of.expectedEndAt, zone) : ""}
+      optional
+    />
+  </>
+);

@@ -1,0 +1,119 @@
+/** The firm's own tradespeople: invited by e-mail, and asked without a listing. */
+import type { VNode } from "preact";
+import { api } from "../../api/api.ts";
+import { type Loadable, useAll } from "../../api/hooks.ts";
+import { texts } from "../../language/texts.ts";
+import { explain } from "../../people/explain.ts";
+import { LanguageField } from "../../people/parts.tsx";
+import { manages, usePerson } from "../../shell/person.ts";
+import { ActionButton } from "../../ui/button.tsx";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Field } from "../../ui/fields.tsx";
+import { Card, Row, Rows } from "../../ui/page.tsx";
+
+const t = texts("marketplace/tradespeople");
+
+export interface Tradesperson {
+  userId: string;
+  name: string;
+  /** Their profile, which they have from the first request on. */
+  providerId: string | undefined;
+}
+
+/** Everybody with the role of a provider in the building. Empty for all but its managers. */
+export function useTradespeople(buildingId: string): Loadable<Tradesperson[]> {
+  const enabled = manages(usePerson().me, buildingId);
+  const staff = useAll(
+    "/buildings/{id}/staff",
+    { path: { id: buildingId } },
+    { enabled },
+  );
+  const providers = useAll("/providers", { query: { buildingId } }, { enabled });
+  const found = staff.data
+    ?.filter(({ roles }) => roles.includes("provider"))
+    .map(({ userId, displayName }) => {
+      const profile = providers.data?.find((one) => one.userId === userId);
+      return { userId, name: profile?.name ?? displayName, providerId: profile?.id };
+    });
+  return {
+    data: enabled ? providers.data && found : [],
+    error: staff.error ?? providers.error,
+    refetch: () => Promise.all([staff.refetch(), providers.refetch()]),
+  };
+}
+
+/** @param joined those who have accepted, and stand in no other list of the view */
+export function Invitations({
+  buildingId: id,
+  joined = [],
+}: {
+  buildingId: string;
+  joined?: Tradesperson[] | undefined;
+}): VNode {
+  const sent =
+    useAll("/buildings/{id}/staff-invitations", { path: { id } }).data?.filter(
+      ({ role }) => role === "provider",
+    ) ?? [];
+  return (
+    <Card title={t.title}>
+      <p>{t.help}</p>
+      {sent.length + joined.length > 0 && (
+        <Rows>
+          {joined.map(({ userId, name }) => (
+            <Row
+              key={userId}
+              title={name}
+              aside={
+                <DialogButton
+                  class="btn-sm"
+                  title={t.remove}
+                  kind="danger"
+                  onSubmit={() =>
+                    api.delete("/buildings/{id}/staff/{userId}", { path: { id, userId } })
+                  }
+                >
+                  <p>{t.removeHelp({ name })}</p>
+                </DialogButton>
+              }
+            >
+              <a href="/app/quotes/new">{t.ask}</a>
+            </Row>
+          ))}
+          {sent.map(({ id: invitationId, email }) => (
+            <Row
+              key={invitationId}
+              title={email}
+              aside={
+                <ActionButton
+                  class="btn-sm"
+                  onClick={() =>
+                    api.delete("/buildings/{id}/staff-invitations/{invitationId}", {
+                      path: { id, invitationId },
+                    })
+                  }
+                >
+                  {t.withdraw}
+                </ActionButton>
+              }
+            >
+              {t.invited}
+            </Row>
+          ))}
+        </Rows>
+      )}
+      <DialogButton
+        title={t.invite}
+        explain={explain}
+        onSubmit={({ text }) =>
+          api.post("/buildings/{id}/staff-invitations", {
+            path: { id },
+            body: { email: text("email"), role: "provider", locale: text("language") },
+          })
+        }
+      >
+        <Field name="email" label={t.email} type="email" />
+        <LanguageField />
+      </DialogButton>
+    </Card>
+  );
+}

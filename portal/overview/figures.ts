@@ -1,0 +1,41 @@
+/** Adds up the figures of several buildings. Amounts of different currencies are never added. */
+import type { Answer } from "../api/api.ts";
+
+export type Figures = Answer<"get", "/overview">["items"][number];
+export type Sums = NonNullable<Figures["money"]>["currencies"][number];
+
+export const sum = <T>(items: readonly T[], value: (item: T) => number): number =>
+  items.reduce((total, item) => total + value(item), 0);
+
+function group<T, K>(items: readonly T[], key: (item: T) => K): [K, T[]][] {
+  return [...new Set(items.map(key))].map((one) => [
+    one,
+    items.filter((item) => key(item) === one),
+  ]);
+}
+
+export const sumByCurrency = (figures: readonly Figures[]): Sums[] =>
+  group(
+    figures.flatMap(({ money }) => money?.currencies ?? []),
+    ({ currency }) => currency,
+  ).map(([currency, all]) => ({
+    currency,
+    arrears: group(
+      all.flatMap(({ arrears }) => arrears),
+      ({ age }) => age,
+    ).map(([age, parts]) => ({ age, open: sum(parts, ({ open }) => open) })),
+    months: group(
+      all.flatMap(({ months }) => months),
+      ({ month }) => month,
+    )
+      .map(([month, parts]) => ({
+        month,
+        charged: sum(parts, ({ charged }) => charged),
+        received: sum(parts, ({ received }) => received),
+      }))
+      .sort((a, b) => a.month.localeCompare(b.month)),
+  }));
+
+export const sumOpen = ({ arrears }: Sums): number => sum(arrears, ({ open }) => open);
+export const sumOverdue = ({ arrears }: Sums): number =>
+  sum(arrears, ({ age, open }) => (age === "not_due" ? 0 : open));

@@ -1,0 +1,217 @@
+/** One request fills this view, because the frame around it needs five. */
+import { useQuery } from "@tanstack/preact-query";
+import type { VNode } from "preact";
+import { api } from "../api/api.ts";
+import { money } from "../language/format.ts";
+import { locale } from "../language/language.ts";
+import { periodName } from "../money/calendar.ts";
+import { useBuilding } from "../shell/person.ts";
+import { Empty, Loaded } from "../ui/loaded.tsx";
+import { Page, Tabs } from "../ui/page.tsx";
+import { BarChart } from "./bar-chart.tsx";
+import { BuildingTable } from "./building-table.tsx";
+import {
+  type Figures,
+  type Sums,
+  sum,
+  sumByCurrency,
+  sumOpen,
+  sumOverdue,
+} from "./figures.ts";
+import { useScope } from "./scope.ts";
+import { ages, t } from "./words.ts";
+
+const BUILDINGS_PER_REQUEST = 50;
+const ROWS = "/app/overview/receivables";
+const TICKET_FILTERS = {
+  open: {},
+  overdue: { overdue: "1", sort: "due" },
+  urgent: { priority: "urgent" },
+  unassigned: { assignee: "none" },
+};
+
+async function loadFigures(ids: string[]): Promise<Figures[]> {
+  const figures: Figures[] = [];
+  for (let at = 0; at < ids.length; at += BUILDINGS_PER_REQUEST) {
+    const buildingIds = ids.slice(at, at + BUILDINGS_PER_REQUEST);
+    figures.push(...(await api.get("/overview", { query: { buildingIds } })).items);
+  }
+  return figures;
+}
+
+export default function Overview(): VNode {
+  const { managed, shown } = useScope();
+  const { name } = useBuilding();
+  const ids = shown.map(({ id }) => id);
+  const figures = useQuery({
+    queryKey: ["/overview", ids],
+    queryFn: () => loadFigures(ids),
+  });
+  return (
+    <Page title={t.overview} wide>
+      {managed.length > 1 && (
+        <Tabs
+          label={t.overview}
+          of={[
+            ["/app/overview", name],
+            ["/app/overview?everywhere=1", t.everywhere],
+          ]}
+        />
+      )}
+      <Loaded from={figures}>{(all) => <Summary figures={all} />}</Loaded>
+    </Page>
+  );
+}
+
+function Summary({ figures }: { figures: Figures[] }): VNode {
+  const { link } = useScope();
+  const hasMoney = figures.every((one) => one.money);
+  const hasTickets = figures.every((one) => one.tickets);
+  const currencies = hasMoney ? sumByCurrency(figures) : [];
+  return (
+    <>
+      {!(hasMoney && hasTickets) && <p class="alert alert-warning">{t.incomplete}</p>}
+      <div class="tiles mb-3">
+        {currencies.map((sums) => (
+          <>
+            <Tile
+              label={t.unpaid}
+              href={link(ROWS, { currency: sums.currency })}
+              value={money(sumOpen(sums), sums.currency)}
+            />
+            <Tile
+              label={t.overdue}
+              href={link(ROWS, { currency: sums.currency, age: "overdue" })}
+              value={money(sumOverdue(sums), sums.currency)}
+              isPressing={sumOverdue(sums) > 0}
+            />
+          </>
+        ))}
+        {hasTickets &&
+          (["open", "overdue", "urgent", "unassigned"] as const).map((kind) => {
+            const count = sum(figures, ({ tickets }) => tickets?.[kind] ?? 0);
+            const label = {
+              open: t.openTickets,
+              overdue: t.overdueTickets,
+              urgent: t.urgentTickets,
+              unassigned: t.unassignedTickets,
+            }[kind];
+            return (
+              <Tile
+                key={kind}
+                label={label}
+                href={link("/app/desk", TICKET_FILTERS[kind])}
+                value={count.toLocaleString(locale())}
+                isPressing={count > 0 && (kind === "overdue" || kind === "urgent")}
+              />
+            );
+          })}
+      </div>
+      {figures.length === 1 && figures[0] && <ToDo of={figures[0]} />}
+      {figures.length > 1 && <BuildingTable figures={figures} />}
+      {currencies.map((sums) => (
+        <Charts key={sums.currency} of={sums} />
+      ))}
+      {hasMoney && currencies.length === 0 && (
+        <Empty>
+          <p>{t.nothingCharged}</p>
+          <a href="/app/money/fees">{t.toFees}</a>
+        </Empty>
+      )}
+    </>
+  );
+}
+
+const Tile = (props: {
+  label: string;
+  value: string;
+  href: string;
+  isPressing?: boolean;
+}): VNode => (
+  <a
+    class="card card-body justify-content-between text-decoration-none"
+    href={props.href}
+  >
+    <span class="small text-body-secondary">{props.label}</span>
+    <span class={`fs-5 fw-semibold ${props.isPressing ? "text-danger-emphasis" : ""}`}>
+      {props.value}
+    </span>
+  </a>
+);
+
+function ToDo({ of }: { of: Figures }): VNode | null {
+  const { uncharged = [], openTransfers = 0 } = of.money ?? {};
+  // The periods of a plan come in their order, and the first is the one to charge next.
+  const next = uncharged.filter(({ planId }, at) => planId !== uncharged[at - 1]?.planId);
+  if (next.length + openTransfers === 0) return null;
+  return (
+    <section class="alert alert-warning d-grid gap-1">
+      <h2 class="h6 mb-0">{t.dueNow}</h2>
+      {next.map(({ planId, name, period }) => (
+        <a
+          key={planId}
+          class="text-reset"
+          href={`/app/money/plans/${planId}?period=${period}`}
+        >
+          {t.uncharged({
+            name,
+            period: periodName(period),
+            more: uncharged.filter((one) => one.planId === planId).length - 1,
+          })}
+        </a>
+      ))}
+      {openTransfers > 0 && (
+        <a class="text-reset" href="/app/money/transfers">
+          {t.transfersWait({ count: openTransfers })}
+        </a>
+      )}
+    </section>
+  );
+}
+
+function Charts({ of: { currency, arrears, months } }: { of: Sums }): VNode {
+  const { link } = useScope();
+  const ticks = {
+    not_due: "",
+    up_to_30: "1–30",
+    up_to_60: "31–60",
+    up_to_90: "61–90",
+    over_90: "> 90",
+  };
+  return (
+    <div class="charts">
+      <BarChart
+        title={t.chargedAndReceived}
+        heading={t.month}
+        currency={currency}
+        series={[
+          { name: t.charged, color: "--bs-gray-500" },
+          { name: t.received, color: "--accent" },
+        ]}
+        groups={months.map(({ month, charged, received }) => ({
+          name: periodName(month),
+          tick: new Date(month).toLocaleDateString(locale(), {
+            month: "short",
+            timeZone: "UTC",
+          }),
+          href: link(ROWS, { currency, month }),
+          amounts: [charged, received],
+        }))}
+      />
+      <BarChart
+        title={t.arrears}
+        heading={t.overdueFor}
+        currency={currency}
+        series={[{ name: t.unpaid, color: "--bs-orange" }]}
+        groups={arrears
+          .filter(({ age }) => age !== "not_due")
+          .map(({ age, open }) => ({
+            name: ages[age],
+            tick: ticks[age],
+            href: link(ROWS, { currency, age }),
+            amounts: [open],
+          }))}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,126 @@
+/** The rows behind an amount of the overview. */
+import { useQuery } from "@tanstack/preact-query";
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { type Answer, api, type Building } from "../api/api.ts";
+import { type Column, DataTable } from "../data-table/data-table.tsx";
+import { day } from "../language/format.ts";
+import { wallClock } from "../marketplace/wall-clock.ts";
+import { periodName } from "../money/calendar.ts";
+import { Loaded } from "../ui/loaded.tsx";
+import { Page } from "../ui/page.tsx";
+import { useScope } from "./scope.ts";
+import { ages, t } from "./words.ts";
+
+type Row = Answer<"get", "/buildings/{id}/receivables">["items"][number] & {
+  building: Building;
+  dueOn: string;
+};
+
+async function loadRows(
+  buildings: Building[],
+  month: string | undefined,
+): Promise<{ rows: Row[]; isCut: boolean }> {
+  const rows: Row[] = [];
+  let isCut = false;
+  for (const building of buildings) {
+    const { items, isMore } = await api.get("/buildings/{id}/receivables", {
+      path: { id: building.id },
+      query: { month },
+    });
+    rows.push(
+      ...items.map((item) => ({
+        ...item,
+        building,
+        dueOn: wallClock(item.dueAt, building.timeZone).slice(0, 10),
+      })),
+    );
+    isCut ||= isMore;
+  }
+  return { rows, isCut };
+}
+
+export default function Receivables(): VNode {
+  const { month, age, currency } = useLocation().query;
+  const { shown, link } = useScope();
+  const found = useQuery({
+    queryKey: ["receivables", shown, month],
+    queryFn: () => loadRows(shown, month),
+  });
+  const fits = (row: Row): boolean =>
+    (!currency || row.currency === currency) &&
+    (!age || (age === "overdue" ? row.age !== "not_due" : row.age === age));
+  const title = month
+    ? t.invoicesFor({ month: periodName(month) })
+    : [age ? t.overdueAmounts : t.unpaidAmounts, ages[age as Row["age"]]]
+        .filter(Boolean)
+        .join(": ");
+  return (
+    <Page title={title} back={link("/app/overview")} wide>
+      <Loaded from={found}>
+        {({ rows, isCut }) => (
+          <>
+            {isCut && <p class="alert alert-warning">{t.cut}</p>}
+            <DataTable
+              label={title}
+              rows={rows.filter(fits)}
+              rowId={({ id }) => id}
+              initialSort="due"
+              columns={listColumns().filter(
+                ({ id }) => id !== "building" || shown.length > 1,
+              )}
+            />
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+function listColumns(): Column<Row>[] {
+  const currency = (row: Row): string => row.currency;
+  return [
+    {
+      id: "payer",
+      header: t.payer,
+      value: ({ name }) => name,
+      cell: ({ name, accountId }) =>
+        accountId && name ? <a href={`/app/money/payers/${accountId}`}>{name}</a> : name,
+    },
+    {
+      id: "building",
+      header: t.building,
+      value: ({ building }) => building.name,
+      wideOnly: true,
+    },
+    {
+      id: "number",
+      header: t.invoice,
+      value: ({ number }) => number ?? t.otherDebt,
+      cell: ({ id, number }) =>
+        number ? <a href={`/app/invoices/${id}`}>{number}</a> : t.otherDebt,
+    },
+    {
+      id: "due",
+      header: t.due,
+      value: ({ dueOn }) => dueOn,
+      cell: ({ dueOn }) => day(dueOn),
+      wideOnly: true,
+    },
+    {
+      id: "charged",
+      header: t.charged,
+      value: ({ charged }) => charged,
+      currency,
+      wideOnly: true,
+    },
+    {
+      id: "received",
+      header: t.received,
+      value: ({ received }) => received,
+      currency,
+      wideOnly: true,
+    },
+    { id: "open", header: t.unpaid, value: ({ open }) => open, currency },
+  ];
+}
