@@ -18,10 +18,11 @@ const LEAST_REQUESTS = 100;
 const KINDS = ["lists", "search", "desk", "reports"] as const;
 
 /** Exports may be asked for only a few times a minute otherwise. */
-const openUnlimited = (): Promise<World> => openWorld({ RATE_LIMIT_PER_MINUTE: 0 });
+export const openUnlimited = (): Promise<World> =>
+  openWorld({ RATE_LIMIT_PER_MINUTE: 0 });
 
 /** @returns the processor time of a request, in this process and in mongod */
-async function msOfOne(
+export async function msOfOne(
   { client }: World,
   requests: readonly (() => Promise<{ status: number }>)[],
 ): Promise<number> {
@@ -37,7 +38,12 @@ async function msOfOne(
   return (spent() - before) / (times * requests.length);
 }
 
-const ratio = (metric: string, large: string, small: string, atMost: number): Goal => ({
+export const ratio = (
+  metric: string,
+  large: string,
+  small: string,
+  atMost: number,
+): Goal => ({
   name: `${metric}: ${large}, of ${small}`,
   value: (round) => figure(round, large, metric) / figure(round, small, metric),
   atMost,

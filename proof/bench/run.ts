@@ -26,6 +26,7 @@ import type { Report } from "./lib/report.ts";
 import { Session } from "./lib/session.ts";
 import { nodes } from "./nodes.ts";
 import { orders } from "./orders.ts";
+import { portal } from "./portal.ts";
 import { burst, commands, idle, memory, reads, ticket } from "./product/benches.ts";
 import { codeOf } from "./product/checkout.ts";
 import { shards } from "./shards.ts";
@@ -43,6 +44,7 @@ const PRODUCT: readonly Bench[] = [reads, ticket, commands, burst, memory, idle]
 /** They answer the questions of docs/scaling.md, docs/portal.md and docs/tracing.md. */
 const ON_REQUEST: readonly Bench[] = [
   desk,
+  portal,
   backlog,
   nodes,
   gateways,
