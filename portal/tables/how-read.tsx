@@ -15,7 +15,7 @@ import {
   type Table,
   type Told,
 } from "./reading.ts";
-import { translated } from "./reasons.ts";
+import { translateReason } from "./reasons.ts";
 import { t } from "./words.ts";
 
 const NUMBERS = ["headerLine", "shareFactor"];
@@ -95,7 +95,7 @@ const Columns = (props: {
   onMap: (column: string, name: string) => void;
 }): VNode => (
   <ul class="list-group list-group-flush mb-3">
-    {props.table.columns.map(({ column, heading, samples = [], reason }) => {
+    {props.table.columns.map(({ column, heading, samples = [], code }) => {
       const name = props.mapping[column];
       const title = heading || t.column({ count: column });
       return (
@@ -123,7 +123,7 @@ const Columns = (props: {
                 </option>
               ))}
             </select>
-            {!name && reason && <div class="form-text">{translated(reason)}</div>}
+            {!name && code && <div class="form-text">{translateReason({ code })}</div>}
           </div>
         </li>
       );

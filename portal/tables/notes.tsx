@@ -1,7 +1,7 @@
 /** The errors of a file, and what is left out of it. */
 import type { VNode } from "preact";
-import type { ColumnNames, Told } from "./reading.ts";
-import { translated } from "./reasons.ts";
+import type { Coded, ColumnNames, Told } from "./reading.ts";
+import { translateReason } from "./reasons.ts";
 import { t } from "./words.ts";
 
 /** `line 3, column email` as "Line 3, E-mail". A parameter's name is no place. */
@@ -17,12 +17,22 @@ function placeOf(path: string, columns: ColumnNames): string {
   return path.split(", ").map(part).join(", ");
 }
 
-function Note(props: { path: string; text: string; columns: ColumnNames }): VNode {
-  const place = placeOf(props.path, props.columns);
+function Note(
+  props: Coded & { path: string; text: string; columns: ColumnNames },
+): VNode {
+  const { path, values, columns, code, text } = props;
+  // The paths of a bank's file name only the line.
+  const column = path.startsWith("/lines/") && columns[String(values?.column)];
+  const place = [placeOf(path, columns), column].filter(Boolean).join(", ");
   return (
     <li>
       {place && <span class="fw-semibold">{place}: </span>}
-      {translated(props.text)}
+      {translateReason(props) ?? <span lang="en">{text}</span>}
+      {code === "BANK_FILE_INVALID" && (
+        <div class="small" lang="en">
+          {text}
+        </div>
+      )}
     </li>
   );
 }
@@ -34,8 +44,14 @@ export const Faults = (props: {
   <div class="alert alert-warning" role="alert" tabIndex={-1} data-outcome>
     <p class="mb-2">{t.faults}</p>
     <ul class="mb-0">
-      {props.of.map(({ path, message }) => (
-        <Note key={path + message} path={path} text={message} columns={props.columns} />
+      {props.of.map(({ path, message, ...coded }) => (
+        <Note
+          key={path + message}
+          {...coded}
+          path={path}
+          text={message}
+          columns={props.columns}
+        />
       ))}
     </ul>
   </div>
@@ -51,8 +67,14 @@ export function LeftOut(props: { of: Told; columns: ColumnNames }): VNode | null
     <details class="card card-body d-block mb-3" open={leftOutCount <= FEW}>
       <summary class="fw-semibold">{t.leftOut({ count: leftOutCount })}</summary>
       <ul class="mt-2 mb-0">
-        {leftOut.map(({ path, reason }) => (
-          <Note key={path + reason} path={path} text={reason} columns={props.columns} />
+        {leftOut.map(({ path, reason, ...coded }) => (
+          <Note
+            key={path + reason}
+            {...coded}
+            path={path}
+            text={reason}
+            columns={props.columns}
+          />
         ))}
         {leftOutCount > leftOut.length && <li>…</li>}
       </ul>

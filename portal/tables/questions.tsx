@@ -1,6 +1,7 @@
-/** What only the sender can know. The API asks by naming a parameter in an error. */
+/** What only the sender can know. The API asks by the path or the code of an error. */
 
 import type { VNode } from "preact";
+import type { FindingCode } from "#shared/tables/finding-codes";
 import { type Choices, Field, Select } from "../ui/fields.tsx";
 import { NumberField } from "../ui/number-field.tsx";
 import type { Answers, Told } from "./reading.ts";
@@ -23,7 +24,12 @@ interface Question {
   choices: Choices | undefined;
 }
 
-const SHEETS = "must name the sheet to import: ";
+const ASKED_BY: Partial<Record<Name, FindingCode>> = {
+  encoding: "ENCODING_UNKNOWN",
+  decimalMark: "NUMBER_AMBIGUOUS",
+  dateOrder: "DATE_AMBIGUOUS",
+  country: "PHONE_INCOMPLETE",
+};
 const ENCODINGS: Choices = [
   ["windows-1252", "Windows: Deutsch, English"],
   ["windows-1250", "Windows: Polski, Čeština"],
@@ -32,11 +38,8 @@ const ENCODINGS: Choices = [
 ];
 
 function sheetsOf({ rejected = [], leftOut = [], table }: Told): string[] {
-  for (const { path, message } of rejected) {
-    const names = message.split(SHEETS)[1];
-    // The import of statements quotes a whole sentence, with its full stop.
-    if (names) return (path === "/sheet" ? names : names.slice(0, -1)).split(", ");
-  }
+  const offered = rejected.find(({ code }) => code === "SHEET_AMBIGUOUS")?.values?.sheets;
+  if (Array.isArray(offered)) return offered;
   const others = leftOut.filter(({ path }) => path.startsWith("sheet "));
   if (!table?.sheet) return [];
   return [table.sheet, ...others.map(({ path }) => path.slice("sheet ".length))];
@@ -59,11 +62,7 @@ export function questionsOf(told: Told, answers: Answers): Question[] {
   };
   const isAsked = (name: Name): boolean =>
     (told.rejected ?? []).some(
-      ({ path, message }) =>
-        path === `/${name}` ||
-        (name === "country" && message.includes("country code")) ||
-        message.includes(`${name}=`) ||
-        message.includes(`/${name} `),
+      ({ path, code }) => path === `/${name}` || (code && code === ASKED_BY[name]),
     );
   return NAMES.filter((name) =>
     name === "sheet" ? sheets.length > 1 : name in answers || isAsked(name),

@@ -4,12 +4,17 @@ import { ApiError } from "../api/problem.ts";
 
 export type Table = NonNullable<Answer<"post", "/buildings/{id}/import">["table"]>;
 
+export interface Coded {
+  code?: string | undefined;
+  values?: Record<string, unknown>;
+}
+
 /** The fields of every import's answer. */
 export interface Told {
   table?: Table;
-  leftOut?: { path: string; reason: string }[];
+  leftOut?: (Coded & { path: string; reason: string })[];
   leftOutCount?: number;
-  rejected?: { path: string; message: string }[];
+  rejected?: (Coded & { path: string; message: string })[];
 }
 
 /** What the person has said about a file. */
@@ -46,8 +51,8 @@ export function toldBy(error: unknown): Told {
 /** Columns that were merely not recognised are not in it, so that the server still warns of them. */
 export const mappingOf = (table: Table | undefined): Mapping =>
   Object.fromEntries(
-    (table?.columns ?? []).flatMap(({ column, readAs, reason }) => {
-      const name = reason === "it is ignored on request" ? IGNORE : readAs;
+    (table?.columns ?? []).flatMap(({ column, readAs, code }) => {
+      const name = code === "COLUMN_IGNORED" ? IGNORE : readAs;
       return name ? [[column, name]] : [];
     }),
   );

@@ -1,7 +1,15 @@
-/** The API's sentences about a file, by how they begin, in words for people. Rare ones stay as they are. */
+import type { FindingCode } from "#shared/tables/finding-codes";
 import { texts } from "../language/texts.ts";
+import type { Coded } from "./reading.ts";
 
-const reasons: Readonly<Record<string, string>> = texts("tables/reasons");
+type Text = string | ((values: never) => string);
+const reasons: Partial<Record<string, Text>> = texts("tables/reasons") satisfies Record<
+  FindingCode,
+  Text
+>;
 
-export const translated = (text: string): string =>
-  Object.entries(reasons).find(([start]) => text.startsWith(start))?.[1] ?? text;
+/** @returns undefined for an error without a code, such as one of a parameter */
+export function translateReason({ code = "", values }: Coded): string | undefined {
+  const text = reasons[code];
+  return typeof text === "function" ? text(values as never) : text;
+}

@@ -76,6 +76,15 @@ export const PROBLEM: JsonObject = {
         properties: {
           path: { type: "string", description: "JSON pointer." },
           message: { type: "string" },
+          code: {
+            type: "string",
+            description: "For the errors of a file: the reason as a constant.",
+          },
+          values: {
+            type: "object",
+            additionalProperties: true,
+            description: "What a translation of the code needs.",
+          },
         },
       },
     },

@@ -74,7 +74,12 @@ export function problemOf(
     ...(traceId !== undefined && { traceId }),
   };
   if (isFieldErrors(data.errors))
-    problem.errors = data.errors.map(({ path, message }) => ({ path, message }));
+    problem.errors = data.errors.map(({ path, message, code, values }) => ({
+      path,
+      message,
+      ...(code && { code }),
+      ...(values && { values }),
+    }));
   if (isTexts(data.legal)) problem.legal = data.legal;
   if (typeof data.current === "number") problem.current = data.current;
   if (isObjects(data.conflicts)) problem.conflicts = data.conflicts;
@@ -160,6 +165,8 @@ const isTexts = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every((one) => typeof one === "string");
 const isObjects = (value: unknown): value is object[] =>
   Array.isArray(value) && value.every((one) => typeof one === "object" && one !== null);
-const isFieldErrors = (value: unknown): value is FieldError[] =>
+const isFieldErrors = (
+  value: unknown,
+): value is (FieldError & { code?: string; values?: object })[] =>
   Array.isArray(value) &&
   value.every((one) => typeof one?.path === "string" && typeof one?.message === "string");

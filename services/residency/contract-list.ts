@@ -16,13 +16,18 @@ import {
   Time,
 } from "#shared/fields";
 import { LANGUAGE_CODES } from "#shared/languages";
-import { tableBody, tableFile, tableOptions, tableResult } from "#shared/tables/schemas";
+import {
+  RejectedSchema,
+  tableBody,
+  tableFile,
+  tableOptions,
+  tableResult,
+} from "#shared/tables/schemas";
 import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import {
   CodeSchema,
   ContactRowSchema,
   ContactSchema,
-  FaultsSchema,
   Floor,
   MAX_CSV,
   PersonName,
@@ -107,7 +112,7 @@ const importResult = {
       "People who have joined, and get another relation, first day or last day.",
   }),
   shareFactor: Type.Integer({ description: "By how much the shares were multiplied." }),
-  rejected: FaultsSchema,
+  rejected: RejectedSchema,
   ...tableResult,
 };
 const importRoute = {

@@ -1,4 +1,5 @@
 /** Finds the lines at the end of a spreadsheet that stand in the column of the units, but name the firm or its address. */
+import { finding, toLeftOut } from "#shared/tables/findings";
 import type { LeftOut } from "#shared/tables/schemas";
 import { fold } from "#shared/text/fold";
 
@@ -51,9 +52,14 @@ export function withoutFooter<L extends Line>(
   );
   if (start < 0) return [...lines];
   for (const { line } of lines.slice(start))
-    leftOut.push({
-      path: `line ${line}`,
-      reason: "is a footer; if it is a unit, give it a floor or a share",
-    });
+    leftOut.push(
+      toLeftOut(
+        `line ${line}`,
+        finding(
+          "LINE_IS_FOOTER",
+          "is a footer; if it is a unit, give it a floor or a share",
+        ),
+      ),
+    );
   return lines.slice(0, start);
 }

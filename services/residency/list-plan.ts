@@ -2,9 +2,11 @@
  * Plans the changes of an import: new and changed units and people. The dry run returns the same plan that an import
  * carries out. A row is imported completely or not at all, and nothing is ever deleted.
  */
-import { type FieldError, lineFault, tidyLine } from "#backbone/basics";
+
+import { type FieldError, tidyLine } from "#backbone/basics";
 import type { ReadPhone } from "#shared/formats/phone";
 import type { Read } from "#shared/tables/columns";
+import { type Finding, finding, findTextFault, toLeftOut } from "#shared/tables/findings";
 import { readFloor } from "#shared/tables/floors";
 import type { LeftOut } from "#shared/tables/schemas";
 import { nameKey, unitKey } from "#shared/text/name-key";
@@ -101,7 +103,7 @@ function planWith(
     )
       wrong.push({
         path: placeOf(row, "name"),
-        message: "is required without an e-mail address",
+        ...finding("NAME_MISSING", "is required without an e-mail address"),
       });
     faults.push(...wrong);
     if (wrong.length > 0 || !read) continue;
@@ -172,7 +174,7 @@ function consistent(
   before: number | null | undefined,
 ): Read<number> {
   return "value" in number && (before ?? number.value) !== number.value
-    ? { fault: "differs from an earlier row" }
+    ? { fault: finding("VALUE_CONFLICT", "differs from an earlier row") }
     : number;
 }
 
@@ -197,18 +199,16 @@ class Units {
     const faults: FieldError[] = [];
     const said: Said = {};
     const unit = row.faults?.unit ?? this.#unitOf(row);
-    if (typeof unit === "string")
-      faults.push({ path: placeOf(row, "unit"), message: unit });
-    const before = typeof unit === "string" ? undefined : this.#said.get(unit._id);
+    if ("message" in unit) faults.push({ path: placeOf(row, "unit"), ...unit });
+    const before = "message" in unit ? undefined : this.#said.get(unit._id);
     for (const column of ["floor", "share"] as const) {
       const found = this.#numberOf(row, column);
       if (!found) continue;
       const number = consistent(found, before?.[column]);
-      if ("fault" in number)
-        faults.push({ path: placeOf(row, column), message: number.fault });
+      if ("fault" in number) faults.push({ path: placeOf(row, column), ...number.fault });
       else if ("value" in number) said[column] = number.value;
     }
-    return typeof unit === "string" || faults.length > 0
+    return "message" in unit || faults.length > 0
       ? { faults }
       : { read: { unit, said }, faults };
   }
@@ -249,13 +249,16 @@ class Units {
   }
 
   /** Returns an existing or new unit, or the error in its name. */
-  #unitOf(row: PlacedRow): UnitDoc | string {
+  #unitOf(row: PlacedRow): UnitDoc | Finding {
     const name = tidyLine(textOf(row, "unit"));
     const found = this.#byName.find(name);
-    if (typeof found !== "string") return this.#known.get(found._id) ?? found;
+    if ("_id" in found) return this.#known.get(found._id) ?? found;
     if (!this.#rules.addsUnits || !this.#byName.isFree(name)) return found;
-    if (name.length > MAX_UNIT_NAME) return `has more than ${MAX_UNIT_NAME} characters`;
-    return lineFault(name) ?? this.#made(name);
+    if (name.length > MAX_UNIT_NAME)
+      return finding("TEXT_TOO_LONG", `has more than ${MAX_UNIT_NAME} characters`, {
+        max: MAX_UNIT_NAME,
+      });
+    return findTextFault(name) ?? this.#made(name);
   }
 
   #made(name: string): UnitDoc {
@@ -300,11 +303,15 @@ class People {
       this.#seen.get(key)?.name ||
       this.#known.get(contactKey({ unitId, email: null, name }));
     if (!holder || !areBoth || nameKey(holder) === nameKey(name)) return person;
-    this.#leftOut.push({
-      path: placeOf(row, "email"),
-      reason:
-        "is the address of another person in this unit, so this one is listed without it",
-    });
+    this.#leftOut.push(
+      toLeftOut(
+        placeOf(row, "email"),
+        finding(
+          "EMAIL_SHARED",
+          "is the address of another person in this unit, so this one is listed without it",
+        ),
+      ),
+    );
     return others;
   }
 
@@ -314,10 +321,15 @@ class People {
     const _id = contactKey({ unitId, email, name });
     const { place = row.place, name: seenName = null } = this.#seen.get(_id) ?? {};
     if (place !== row.place)
-      this.#leftOut.push({
-        path: row.place,
-        reason: `names the same person as ${place}, so both make one entry`,
-      });
+      this.#leftOut.push(
+        toLeftOut(
+          row.place,
+          finding(
+            "PERSON_REPEATED",
+            `names the same person as ${place}, so both make one entry`,
+          ),
+        ),
+      );
     this.#seen.set(_id, { place, name: seenName ?? name });
     const old = this.#known.get(_id);
     if (old) {

@@ -1,9 +1,11 @@
 /** Parses a row of a contact list. Every error names its column. */
-import { type FieldError, lineFault, namesOf, tidyLine } from "#backbone/basics";
+
+import { type FieldError, namesOf, tidyLine } from "#backbone/basics";
 import { canonicalEmail, emailFault } from "#shared/formats/email";
 import type { ReadPhone } from "#shared/formats/phone";
 import type { Read } from "#shared/tables/columns";
 import { readDate } from "#shared/tables/dates";
+import { type Finding, finding, findTextFault } from "#shared/tables/findings";
 import { withoutEdges } from "#shared/tables/grid";
 import { nameKey } from "#shared/text/name-key";
 import type { ContactFields } from "./contacts.ts";
@@ -27,7 +29,7 @@ export interface PlacedRow {
   place: string;
   row: Partial<Record<Column, unknown>>;
   /** What the reader of a file has found wrong. */
-  faults?: Partial<Record<Column, string>>;
+  faults?: Partial<Record<Column, Finding>>;
 }
 
 export const placeOf = ({ place }: PlacedRow, column: Column): string =>
@@ -54,7 +56,9 @@ const RELATION_OF = new Map(
 
 export function relationOf(text: string): Read<Relation> {
   const value = RELATION_OF.get(nameKey(text).replace(/[/*:_]-?in$|\(in\)$/, ""));
-  return value ? { value } : { fault: "must be owner, tenant or family" };
+  return value
+    ? { value }
+    : { fault: finding("RELATION_INVALID", "must be owner, tenant or family") };
 }
 
 function emailOf(text: string): Read<string> {
@@ -67,7 +71,11 @@ const MAX_NAME = 80;
 function nameOf(text: string): Read<string> {
   const value = tidyLine(text);
   const fault =
-    value.length > MAX_NAME ? `has more than ${MAX_NAME} characters` : lineFault(value);
+    value.length > MAX_NAME
+      ? finding("TEXT_TOO_LONG", `has more than ${MAX_NAME} characters`, {
+          max: MAX_NAME,
+        })
+      : findTextFault(value);
   return fault ? { fault } : { value };
 }
 
@@ -75,14 +83,22 @@ function nameOf(text: string): Read<string> {
 const MAX_LOOKED_AT = 1_000;
 
 /** Explains common mistakes in addresses. */
-function addressFault(text: string): string {
-  if (text.length > MAX_LOOKED_AT) return "is not an e-mail address";
+function addressFault(text: string): Finding {
+  if (text.length > MAX_LOOKED_AT)
+    return finding("EMAIL_INVALID", "is not an e-mail address");
   if (/[;,\s][^;,\s]*@/.test(text) && (text.match(/@/g) ?? []).length > 1)
-    return "contains more than one e-mail address; use one row for each";
-  if (/^\s*mailto:/i.test(text)) return "is not an e-mail address: remove mailto:";
+    return finding(
+      "EMAIL_SEVERAL",
+      "contains more than one e-mail address; use one row for each",
+    );
+  if (/^\s*mailto:/i.test(text))
+    return finding("EMAIL_INVALID", "is not an e-mail address: remove mailto:");
   if (/<[^<>@]+@[^<>]+>/.test(text))
-    return "is not an e-mail address: use only the part between < and >";
-  return "is not an e-mail address";
+    return finding(
+      "EMAIL_INVALID",
+      "is not an e-mail address: use only the part between < and >",
+    );
+  return finding("EMAIL_INVALID", "is not an e-mail address");
 }
 
 const readersOf = (phoneOf: ReadPhone, now: Date) => ({
@@ -113,12 +129,14 @@ export function readPerson(
     const fault = row.faults?.[column];
     if (!fault && text === "" && !required.includes(column)) continue;
     const found = fault ? { fault } : read(text);
-    if ("fault" in found)
-      faults.push({ path: placeOf(row, column), message: found.fault });
+    if ("fault" in found) faults.push({ path: placeOf(row, column), ...found.fault });
     else if ("value" in found) person[column] = found.value;
   }
   const { from, to } = person;
   if (from && to && to < from)
-    faults.push({ path: placeOf(row, "to"), message: "is before the first day" });
+    faults.push({
+      path: placeOf(row, "to"),
+      ...finding("END_BEFORE_START", "is before the first day"),
+    });
   return { person: person as RowPerson, faults };
 }

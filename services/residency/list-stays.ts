@@ -1,4 +1,5 @@
 /** What a row changes in the residency of somebody who has joined. */
+import { finding, toLeftOut } from "#shared/tables/findings";
 import type { LeftOut } from "#shared/tables/schemas";
 import { nameKey } from "#shared/text/name-key";
 import type { ContactDoc } from "./contacts.ts";
@@ -39,10 +40,15 @@ export class Stays {
     if (!resident) return;
     const { _id: residencyId } = resident;
     const leave = (column: keyof StayPlan["changes"], why: string) =>
-      this.#leftOut.push({
-        path: placeOf(row, column),
-        reason: `does not change the residency, ${why}; use /residencies/${residencyId}`,
-      });
+      this.#leftOut.push(
+        toLeftOut(
+          placeOf(row, column),
+          finding(
+            "RESIDENCY_UNCHANGED",
+            `does not change the residency, ${why}; use /residencies/${residencyId}`,
+          ),
+        ),
+      );
     const changes = { ...this.#plans.get(residencyId)?.changes };
     for (const column of ["relation", "from", "to"] as const) {
       const value = person[column];

@@ -1,4 +1,5 @@
 /** Finds the lines of a spreadsheet that name a part of the house in the column of the units: `Haus A`, `Erdgeschoss`. */
+import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
 import { readFloor } from "#shared/tables/floors";
 import type { LeftOut } from "#shared/tables/schemas";
 import { fold } from "#shared/text/fold";
@@ -7,7 +8,7 @@ import { nameKey } from "#shared/text/name-key";
 interface Line {
   line: number;
   values: { unit?: string };
-  faults?: { unit?: string };
+  faults?: { unit?: Finding };
 }
 
 const words = (list: string): ReadonlySet<string> => new Set(fold(list).split(/\s+/));
@@ -54,8 +55,11 @@ export function withoutSubheadings<L extends Line>(
   return lines.flatMap((line) => {
     if (subheadings.has(line)) {
       section = line.line;
-      const reason = "is a subheading; if it is a unit, fill another of its cells";
-      leftOut.push({ path: `line ${line.line}`, reason });
+      const reason = finding(
+        "LINE_IS_SUBHEADING",
+        "is a subheading; if it is a unit, fill another of its cells",
+      );
+      leftOut.push(toLeftOut(`line ${line.line}`, reason));
       return [];
     }
     if (subheadings.size === 0 || line.values.unit === undefined) return line;
@@ -63,7 +67,10 @@ export function withoutSubheadings<L extends Line>(
     if (!firstBelow.has(key)) firstBelow.set(key, section);
     if (firstBelow.get(key) === section) return line;
     const { unit: _, ...values } = line.values;
-    const unit = "also stands below another subheading; give each unit a name of its own";
+    const unit = finding(
+      "UNIT_AMBIGUOUS",
+      "also stands below another subheading; give each unit a name of its own",
+    );
     return { ...line, values, faults: { ...line.faults, unit } };
   });
 }

@@ -1,6 +1,8 @@
 /** The columns of a manager's spreadsheet, and how its rows become rows of a list. */
+
 import { namesOf } from "#backbone/basics";
 import type { Columns } from "#shared/tables/columns";
+import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
 import { type Row, readTable } from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { nameKey } from "#shared/text/name-key";
@@ -144,7 +146,9 @@ function placed(
   const { firstName, lastName, ownerName, tenantName, name, ...row } = values;
   const faults: PlacedRow["faults"] = {};
   for (const column of namesOf(all))
-    faults[column.endsWith("Name") ? "name" : (column as Column)] = all[column] as string;
+    faults[column.endsWith("Name") ? "name" : (column as Column)] = all[
+      column
+    ] as Finding;
   const people = [
     { name: wholeName(firstName, name, lastName) },
     { name: ownerName, relation: "owner" },
@@ -152,10 +156,12 @@ function placed(
   ].filter((person) => {
     const isVacant = VACANT.test(person.name ?? "");
     if (isVacant)
-      leftOut.push({
-        path: `${place}, column name`,
-        reason: "says that nobody lives there",
-      });
+      leftOut.push(
+        toLeftOut(
+          `${place}, column name`,
+          finding("UNIT_VACANT", "says that nobody lives there"),
+        ),
+      );
     return person.name && !isVacant;
   });
   if (people.length < 2) return [{ place, row: { ...people[0], ...row }, faults }];
@@ -164,8 +170,10 @@ function placed(
   );
   if (!personal)
     return people.map((person) => ({ place, row: { ...person, ...row }, faults }));
-  faults[personal] =
-    "may be the owner's or the tenant's; use one row for each, or leave one out with columns=ignore:…";
+  faults[personal] = finding(
+    "PERSON_AMBIGUOUS",
+    "may be the owner's or the tenant's; use one row for each, or leave one out with columns=ignore:…",
+  );
   return [{ place, row, faults }];
 }
 

@@ -160,9 +160,6 @@ export const ContactRowSchema = Type.Object(
   },
   closed,
 );
-export const FaultsSchema = Type.Array(
-  Type.Object({ path: Type.String(), message: Type.String() }),
-);
 
 /** Maximum size of a spreadsheet in bytes, about 20,000 rows of CSV. */
 export const MAX_CSV = 2_000_000;

@@ -1,6 +1,7 @@
 /** Finds the units of a building by the names that people write. */
 
 import { tidyLine } from "#backbone/basics";
+import { type Finding, finding } from "#shared/tables/findings";
 import { unitKey } from "#shared/text/name-key";
 import type { UnitDoc } from "./model.ts";
 
@@ -30,22 +31,32 @@ export class UnitsByName {
   }
 
   /** Returns the unit, or the error in the name. Older units may share a key; then the exact spelling decides. */
-  find(name: string): UnitDoc | string {
+  find(name: string): UnitDoc | Finding {
     const key = unitKey(name);
     const alike = this.#byKey.get(key) ?? [];
     const tidy = tidyLine(name);
     const written = alike.length > 1 ? alike.filter((unit) => unit.name === tidy) : [];
     const [unit, twin] = written.length === 1 ? written : alike;
-    if (!unit) return `is not a unit of this building${this.#hint(key)}`;
-    return twin ? "is the name of several units in this building; rename one" : unit;
+    if (!unit) return this.#explainUnknown(key);
+    return twin
+      ? finding(
+          "UNIT_AMBIGUOUS",
+          "is the name of several units in this building; rename one",
+        )
+      : unit;
   }
 
   /**
    * Spreadsheet programs convert `007` to a number. The error suggests the unit instead of assuming it, because a flat
    * 7 may exist one day.
    */
-  #hint(key: string): string {
+  #explainUnknown(key: string): Finding {
+    const message = "is not a unit of this building";
     const [only, ...others] = this.#byBareKey.get(bare(key)) ?? [];
-    return only && others.length === 0 ? `; did you mean ${only.name}?` : "";
+    return only && others.length === 0
+      ? finding("UNIT_MISSPELLED", `${message}; did you mean ${only.name}?`, {
+          unit: only.name,
+        })
+      : finding("UNIT_UNKNOWN", message);
   }
 }

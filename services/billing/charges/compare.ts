@@ -1,5 +1,7 @@
 /** Tells the new rows of a file from those that were imported before. Pure. */
+
 import type { FieldError } from "#backbone/basics";
+import { type Finding, finding } from "#shared/tables/findings";
 import type { Holder } from "../fees/holders.ts";
 import type { InvoiceDoc } from "../invoicing/model.ts";
 import type { ChargeRow } from "./read.ts";
@@ -48,14 +50,19 @@ export function compare(
     result.unchanged += alike.length - fresh.length;
     const [other] = unmatched;
     fresh.forEach(({ holder, ...row }, index) => {
-      const refuse = (column: string, message: string) =>
-        result.faults.push({ path: `line ${row.line}, column ${column}`, message });
+      const refuse = (column: string, fault: Finding) =>
+        result.faults.push({ path: `line ${row.line}, column ${column}`, ...fault });
       if (other)
         refuse(
           "amount",
-          `differs from an earlier import of this unit, text and day; ${other.number ? `credit invoice ${other.number}` : "discard that draft"} first, or use another text`,
+          finding(
+            "CHARGE_DIFFERS",
+            `differs from an earlier import of this unit, text and day; ${other.number ? `credit invoice ${other.number}` : "discard that draft"} first, or use another text`,
+            { invoice: other.number ?? "draft" },
+          ),
         );
-      else if (!holder) refuse("unit", `has no known payer on ${row.due}`);
+      else if (!holder)
+        refuse("unit", finding("PAYER_UNKNOWN", `has no known payer on ${row.due}`));
       else
         result.added.push({ ...row, holder, source: `${prefix}${all.length + index}` });
     });

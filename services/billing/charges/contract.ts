@@ -3,7 +3,13 @@ import Type from "typebox";
 import { action } from "#shared/contract";
 import { closed, described, Id, line, nullable, oneOf } from "#shared/fields";
 import { TABLE_LIMITS } from "#shared/tables/limits";
-import { tableBody, tableFile, tableOptions, tableResult } from "#shared/tables/schemas";
+import {
+  RejectedSchema,
+  tableBody,
+  tableFile,
+  tableOptions,
+  tableResult,
+} from "#shared/tables/schemas";
 import { Day, TaxRate, taxCategory } from "../invoicing/schemas.ts";
 import { MAX_AMOUNT } from "../money.ts";
 import { Amount } from "../payments/schemas.ts";
@@ -73,7 +79,7 @@ export const chargeActions = {
         }),
         { description: `The first ${TABLE_LIMITS.maxTold} that are added.` },
       ),
-      rejected: Type.Array(Type.Object({ path: Type.String(), message: Type.String() })),
+      rejected: RejectedSchema,
       ...tableResult,
     }),
     rest: {

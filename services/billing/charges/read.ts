@@ -1,7 +1,9 @@
 /** Reads a spreadsheet of charges, and finds the unit and the payer of each. Runs in a worker thread. */
+
 import { createHash } from "node:crypto";
-import { type FieldError, lineFault, tidyLine } from "#backbone/basics";
+import { type FieldError, tidyLine } from "#backbone/basics";
 import type { Columns } from "#shared/tables/columns";
+import { type Finding, finding, findTextFault, toLeftOut } from "#shared/tables/findings";
 import type { Row } from "#shared/tables/read-table";
 import { nameKey } from "#shared/text/name-key";
 import { type Holder, within } from "../fees/holders.ts";
@@ -71,7 +73,9 @@ export async function readCharges(
   for (const row of rows) {
     const { line, values } = row;
     if (values.amount === 0) {
-      read.leftOut.push({ path: `line ${line}`, reason: "has the amount 0" });
+      read.leftOut.push(
+        toLeftOut(`line ${line}`, finding("AMOUNT_MISSING", "has the amount 0")),
+      );
       continue;
     }
     const unit = findUnit(values.unit);
@@ -88,24 +92,31 @@ function faultsOf(
   now: Date,
 ): FieldError[] {
   const { text = "", amount = 1, due = "" } = values;
-  const wrong: Partial<Record<Column, string | false | undefined>> = {
+  const wrong: Partial<Record<Column, Finding | false | undefined>> = {
     unit: !unit && UNKNOWN_UNIT,
     text:
       text.length > MAX_CHARGE_TEXT
-        ? `must have at most ${MAX_CHARGE_TEXT} characters`
-        : lineFault(oneLine(text)),
+        ? finding("TEXT_TOO_LONG", `must have at most ${MAX_CHARGE_TEXT} characters`, {
+            max: MAX_CHARGE_TEXT,
+          })
+        : findTextFault(oneLine(text)),
     amount:
       amount < 0
-        ? "must not be negative; issue a credit note instead"
-        : amount > MAX_AMOUNT && "is more than an invoice can have",
+        ? finding("CHARGE_NEGATIVE", "must not be negative; issue a credit note instead")
+        : amount > MAX_AMOUNT &&
+          finding("AMOUNT_TOO_LARGE", "is more than an invoice can have"),
     due:
       !isPlausibleDay(due, now) &&
-      `must be in the years ${plausibleYears(now).join(" to ")}`,
+      finding(
+        "DAY_IMPLAUSIBLE",
+        `must be in the years ${plausibleYears(now).join(" to ")}`,
+      ),
   };
   return REQUIRED.flatMap((column) => {
-    const message =
-      faults?.[column] ?? (column in values ? wrong[column] : "is required");
-    return message ? { path: `line ${line}, column ${column}`, message } : [];
+    const fault =
+      faults?.[column] ??
+      (column in values ? wrong[column] : finding("VALUE_MISSING", "is required"));
+    return fault ? { path: `line ${line}, column ${column}`, ...fault } : [];
   });
 }
 

@@ -2,7 +2,13 @@
 import Type, { type TProperties } from "typebox";
 import { action } from "#shared/contract";
 import { closed, described, Id, line, nullable, oneOf } from "#shared/fields";
-import { tableBody, tableFile, tableOptions, tableResult } from "#shared/tables/schemas";
+import {
+  RejectedSchema,
+  tableBody,
+  tableFile,
+  tableOptions,
+  tableResult,
+} from "#shared/tables/schemas";
 import { MAX_FILE_BYTES } from "../charges/schemas.ts";
 import { Period } from "../fees/schemas.ts";
 import { Day } from "../invoicing/schemas.ts";
@@ -48,7 +54,7 @@ const rowsOrFile = <P extends TProperties>(row: P) => ({
 const report = {
   dryRun: Type.Boolean(),
   unchanged: Type.Integer(),
-  rejected: Type.Array(Type.Object({ path: Type.String(), message: Type.String() })),
+  rejected: RejectedSchema,
   ...tableResult,
 };
 const upload = {

@@ -1,4 +1,5 @@
 /** Decides whose opening balance each row is. Pure. */
+import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
 import type { Holder } from "../fees/holders.ts";
 import { within } from "../fees/holders.ts";
 import { type Billing, toBuyer } from "../fees/run.ts";
@@ -46,18 +47,25 @@ export function findPayers(
   for (const row of sheet.rows) {
     const { line, unit, amount } = row;
     const holder = findHolder(row, day, known);
-    const refuse = (column: string, message: string): number =>
-      faults.push({ path: `line ${line}, column ${column}`, message });
+    const refuse = (column: string, fault: Finding): number =>
+      faults.push({ path: `line ${line}, column ${column}`, ...fault });
     if (amount === null || (amount === 0 && !holder))
-      leftOut.push({ path: `line ${line}`, reason: "has no amount" });
+      leftOut.push(toLeftOut(`line ${line}`, finding("AMOUNT_MISSING", "has no amount")));
     else if (!holder && row.name)
       refuse(
         "name",
-        "does not name one payer of this unit; correct it, or add the person to the building's list",
+        finding(
+          "PAYER_AMBIGUOUS",
+          "does not name one payer of this unit; correct it, or add the person to the building's list",
+        ),
       );
-    else if (!holder) refuse("unit", "has no known payer on that day");
+    else if (!holder)
+      refuse("unit", finding("PAYER_UNKNOWN", "has no known payer on that day"));
     else if (rows.has(holder))
-      refuse("unit", "has a balance of the same payer in an earlier row");
+      refuse(
+        "unit",
+        finding("BALANCE_REPEATED", "has a balance of the same payer in an earlier row"),
+      );
     else {
       const { payerId } = holder;
       const { name, address } = toBuyer(known, holder, unit.name);

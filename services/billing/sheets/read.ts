@@ -1,7 +1,9 @@
 /** Reads spreadsheets of opening balances and of units' own amounts. Runs in a worker thread. */
+
 import { InvalidInputError } from "#backbone/basics";
 import type { Columns } from "#shared/tables/columns";
-import { secondValue } from "#shared/tables/read-table";
+import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
+import { hasSecondValue } from "#shared/tables/read-table";
 import { MAX_AMOUNT } from "../money.ts";
 import { MAX_SHEET_ROWS } from "./schemas.ts";
 import {
@@ -72,7 +74,7 @@ interface Cells {
     credit?: number;
     direction?: string;
   };
-  faults?: Partial<Record<string, string>>;
+  faults?: Partial<Record<string, Finding>>;
 }
 
 export interface AmountRow {
@@ -83,11 +85,11 @@ export interface AmountRow {
   amount: number | null;
 }
 
-function refuseAmounts({ table }: Sheet<Cells>, message: string): never {
+function refuseAmounts({ table }: Sheet<Cells>, fault: Finding): never {
   throw new InvalidInputError(
-    `The column of amounts ${message}. Name it like this: columns=amount:C,ignore:D.`,
+    `The column of amounts ${fault.message}. Name it like this: columns=amount:C,ignore:D.`,
     {
-      errors: [{ path: `line ${table?.headerLine}, column amount`, message }],
+      errors: [{ path: `line ${table?.headerLine}, column amount`, ...fault }],
       table,
     },
   );
@@ -98,28 +100,26 @@ function findUnits(
   { units }: House,
   toAmount: (values: Cells["values"]) => number | null,
 ): Sheet<AmountRow> {
-  if (
-    sheet.leftOut.some(({ reason }) =>
-      ["amount", "debt", "credit"].map(secondValue).includes(reason),
-    )
-  )
-    refuseAmounts(sheet, "may be one of several");
+  if (["amount", "debt", "credit"].some((name) => hasSecondValue(sheet.leftOut, name)))
+    refuseAmounts(sheet, finding("COLUMN_AMBIGUOUS", "may be one of several"));
   const findUnit = createUnitFinder(units);
   const rows = sheet.rows.flatMap(({ line, values, faults }) => {
     const [unit, amount] = [findUnit(values.unit), toAmount(values)];
     if (!unit && amount === null && !faults) {
-      sheet.leftOut.push({ path: `line ${line}`, reason: "has no amount" });
+      sheet.leftOut.push(
+        toLeftOut(`line ${line}`, finding("AMOUNT_MISSING", "has no amount")),
+      );
       return [];
     }
     const wrong = Object.entries({
       ...(!unit && { unit: UNKNOWN_UNIT }),
       ...(Math.abs(amount ?? 0) > MAX_AMOUNT && {
-        amount: "is more than an invoice can have",
+        amount: finding("AMOUNT_TOO_LARGE", "is more than an invoice can have"),
       }),
       ...faults,
     });
-    for (const [column, message] of wrong)
-      sheet.faults.push({ path: `line ${line}, column ${column}`, message });
+    for (const [column, fault] of wrong)
+      sheet.faults.push({ path: `line ${line}, column ${column}`, ...fault });
     return unit && wrong.length === 0 ? [{ line, unit, name: values.name, amount }] : [];
   });
   return { ...sheet, rows };
@@ -138,16 +138,19 @@ export async function readBalances(
   });
   const read = sheet.table?.columns.map(({ readAs }) => readAs) ?? ["amount"];
   if (!["amount", "debt", "credit"].some((name) => read.includes(name)))
-    refuseAmounts(sheet, "is missing");
+    refuseAmounts(sheet, finding("COLUMN_MISSING", "is missing"));
   if (read.includes("amount") && read.includes("debt") !== read.includes("credit"))
-    refuseAmounts(sheet, "may be one of several");
+    refuseAmounts(sheet, finding("COLUMN_AMBIGUOUS", "may be one of several"));
   for (const row of sheet.rows)
     if (
       read.includes("direction") &&
       row.values.amount &&
       !isDirection(row.values.direction ?? "")
     )
-      row.faults = { ...row.faults, direction: "must be debt or credit" };
+      row.faults = {
+        ...row.faults,
+        direction: finding("BALANCE_SIDE_INVALID", "must be debt or credit"),
+      };
   // Beside a column of debts, credit may have a minus or not. A single column needs it for debts.
   const size = read.includes("debt") ? Math.abs : (credit: number): number => credit;
   const sign = positive === "debt" ? 1 : -1;
@@ -177,10 +180,14 @@ export async function readAmounts(
     const path = `line ${line}, column amount`;
     // A list of owners has a second row for a joint owner, with the same amount or none.
     const earlier = rows.get(unit)?.amount ?? null;
-    if ((amount ?? 0) < 0) sheet.faults.push({ path, message: "must not be below 0" });
+    if ((amount ?? 0) < 0)
+      sheet.faults.push({ path, ...finding("AMOUNT_NEGATIVE", "must not be below 0") });
     else if (earlier === null) rows.set(unit, row);
     else if ((amount ?? earlier) !== earlier)
-      sheet.faults.push({ path, message: "differs from an earlier row" });
+      sheet.faults.push({
+        path,
+        ...finding("VALUE_CONFLICT", "differs from an earlier row"),
+      });
   }
   return { ...sheet, rows: [...rows.values()] };
 }

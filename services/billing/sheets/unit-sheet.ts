@@ -1,7 +1,9 @@
 /** What the spreadsheets with a row for each unit have in common. Runs in a worker thread. */
+
 import { type FieldError, InvalidInputError } from "#backbone/basics";
 import type { ColumnDef, Columns } from "#shared/tables/columns";
 import { countryOfZone } from "#shared/tables/conventions";
+import { finding } from "#shared/tables/findings";
 import { type Row, readTable } from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { unitKey } from "#shared/text/name-key";
@@ -15,7 +17,10 @@ export const UNIT_COLUMN = {
     WE-Nr, Whg, Whg-Nr, Wohnung Nr, Wohnungsnr, Wohnungsnummer, Wohneinheit, Einheit Nr, Mieteinheit, Top, кв, № кв,
     № квартири, номер квартири, приміщення`,
 } as const satisfies ColumnDef;
-export const UNKNOWN_UNIT = "does not name one unit of this building";
+export const UNKNOWN_UNIT = finding(
+  "UNIT_UNKNOWN",
+  "does not name one unit of this building",
+);
 
 export interface Sent<C extends Columns> extends TableOptions {
   rows?: readonly Row<C>["values"][] | undefined;

@@ -1,4 +1,5 @@
-import { at, conflict, excerpt, invalid, tooLarge } from "#backbone/basics";
+import { conflict, excerpt, invalid, tooLarge } from "#backbone/basics";
+import type { Finding } from "#shared/tables/findings";
 
 /** A fault may quote the file. */
 const MAX_FAULT = 650;
@@ -7,15 +8,23 @@ export const MAX_FILE_NAME = 100;
 /** `line` is the one-based line number in the file. */
 export const StatementInvalidError = invalid(
   "STATEMENT_INVALID",
-  (line: number, fault: string) =>
+  (line: number, fault: string, _finding: Omit<Finding, "message">) =>
     `The file is no bank statement that can be read. Line ${line}: ${excerpt(fault, MAX_FAULT)}`,
-  (line, fault) => at(`/lines/${line}`, excerpt(fault, MAX_FAULT)),
+  (line, fault, finding) => ({
+    errors: [
+      {
+        ...finding,
+        path: `/lines/${line}`,
+        message: excerpt(fault, MAX_FAULT),
+      },
+    ],
+  }),
 );
 
 /** @param file its name, if it is part of an archive @throws StatementInvalidError */
 export function failIn(file: string | undefined, line: number, fault: string): never {
   const place = file === undefined ? "" : `(in ${excerpt(file, MAX_FILE_NAME)}) `;
-  throw new StatementInvalidError(line, place + fault);
+  throw new StatementInvalidError(line, place + fault, { code: "BANK_FILE_INVALID" });
 }
 
 export const StatementTooLargeError = tooLarge(

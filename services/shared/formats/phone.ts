@@ -1,9 +1,11 @@
 /** Phone numbers in E.164 format. */
+
 import type { CountryCode } from "libphonenumber-js/max";
 import { InvalidInputError } from "#backbone/basics";
+import { type Finding, finding } from "#shared/tables/findings";
 import { fold } from "#shared/text/fold";
 
-export type ReadPhone = (text: string) => { value: string } | { fault: string };
+export type ReadPhone = (text: string) => { value: string } | { fault: Finding };
 
 const MARKS = /[\s().\-/·\u2010-\u2015]/g;
 const WITH_CODE = "must be a number with its country code, such as +49 30 901820";
@@ -34,14 +36,18 @@ export async function phoneReader(country = ""): Promise<ReadPhone> {
     const plain = fold(text).replace(MARKS, "").replace(/^00/, "+");
     if (plain.startsWith("+")) {
       const value = valid(plain)?.number;
-      return value ? { value } : { fault: UNKNOWN };
+      return value ? { value } : { fault: finding("PHONE_UNKNOWN", UNKNOWN) };
     }
-    if (!isSupportedCountry(country)) return { fault: WITH_CODE };
+    if (!isSupportedCountry(country))
+      return { fault: finding("PHONE_INCOMPLETE", WITH_CODE) };
     const value = national(plain, country);
     return value
       ? { value }
       : {
-          fault: `${WITH_CODE}, or one that exists in ${country}, with its whole area code`,
+          fault: finding(
+            "PHONE_INCOMPLETE",
+            `${WITH_CODE}, or one that exists in ${country}, with its whole area code`,
+          ),
         };
   };
 }

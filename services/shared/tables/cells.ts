@@ -1,4 +1,5 @@
 /** Reads the cells of a column by its type. What one cell leaves open, the other cells of its column may prove. */
+
 import { exponentOf } from "../formats/currency.ts";
 import type { ReadPhone } from "../formats/phone.ts";
 import type { Read, Values } from "./columns.ts";
@@ -9,6 +10,7 @@ import {
   slashedOrderOf,
 } from "./conventions.ts";
 import { orderOf, readDate } from "./dates.ts";
+import { type Finding, finding } from "./findings.ts";
 import { readFloor } from "./floors.ts";
 import type { Cell } from "./grid.ts";
 import { decimalOf, markOf, shifted, writtenOf } from "./numbers.ts";
@@ -51,7 +53,7 @@ function numbers(
   column: readonly Cell[],
   setting: Setting,
   isUnit: (unit: string) => boolean,
-  fault: string,
+  fault: Finding,
 ): ReadCell<string> {
   const all = column.flatMap(({ text, number }) =>
     number ? [] : (writtenOf(text) ?? []),
@@ -66,8 +68,10 @@ function numbers(
     return own || value === decimalOf(written, "comma")
       ? { value }
       : {
-          fault:
+          fault: finding(
+            "NUMBER_AMBIGUOUS",
             "may have decimal places or thousands; send decimalMark=comma or decimalMark=point",
+          ),
         };
   };
 }
@@ -75,17 +79,22 @@ function numbers(
 const MEASURE = /^(%|‰|m2|qm|м2|кв\.?м\.?|\/10[0.,]*(stel)?)$/;
 
 const decimal: Reader<string> = (column, setting) => {
-  const read = numbers(column, setting, (unit) => MEASURE.test(unit), "must be a number");
+  const read = numbers(
+    column,
+    setting,
+    (unit) => MEASURE.test(unit),
+    finding("NUMBER_INVALID", "must be a number"),
+  );
   const unitOf = ({ text }: Cell): string =>
     (writtenOf(text)?.unit ?? "").replace(/[.,]|stel/g, "").replace("qm", "m2");
   const first = column.map(unitOf).find((unit) => MEASURE.test(unit));
   return (cell) =>
     MEASURE.test(unitOf(cell)) && unitOf(cell) !== first
-      ? { fault: "has another unit than the rows above" }
+      ? { fault: finding("MEASURE_DIFFERS", "has another unit than the rows above") }
       : read(cell);
 };
 
-function whole(read: ReadCell<string>, places: number, fault: string): ReadCell<number> {
+function whole(read: ReadCell<string>, places: number, fault: Finding): ReadCell<number> {
   return (cell) => {
     const found = read(cell);
     if (!("value" in found)) return found;
@@ -95,7 +104,7 @@ function whole(read: ReadCell<string>, places: number, fault: string): ReadCell<
 }
 
 const integer: Reader<number> = (column, setting) => {
-  const fault = "must be a whole number";
+  const fault = finding("NUMBER_NOT_WHOLE", "must be a whole number");
   return whole(
     numbers(column, setting, () => false, fault),
     0,
@@ -120,11 +129,19 @@ const amount: Reader<number> = (column, setting) => {
   );
   const isUnit = (unit: string): boolean => names.includes(unit.replace(/\.$/, ""));
   const places = exponentOf(currency);
-  const fault = `must be an amount in ${currency}, with at most ${places} decimal places`;
+  const fault = finding(
+    "AMOUNT_INVALID",
+    `must be an amount in ${currency}, with at most ${places} decimal places`,
+  );
   const read = whole(numbers(column, setting, isUnit, fault), places, fault);
   return (cell) =>
     cell.merged
-      ? { fault: "is merged with the cell above, and would count twice" }
+      ? {
+          fault: finding(
+            "CELL_MERGED",
+            "is merged with the cell above, and would count twice",
+          ),
+        }
       : read(cell);
 };
 
@@ -167,8 +184,10 @@ export function readerOf<T extends keyof Values>(
     if (cell.fault) return { fault: cell.fault };
     if (cell.day && type !== "date")
       return {
-        fault:
+        fault: finding(
+          "CELL_IS_DATE",
           "was turned into a date by the spreadsheet program; format it as text and type it again",
+        ),
       };
     return read(cell);
   };

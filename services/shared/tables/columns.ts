@@ -1,6 +1,7 @@
 /** How an import describes its columns. */
+import type { Finding } from "./findings.ts";
 
-export type Read<T> = { value: T } | { fault: string } | { leftOut: string };
+export type Read<T> = { value: T } | { fault: Finding } | { leftOut: Finding };
 
 /** What each type of column yields. */
 export interface Values {

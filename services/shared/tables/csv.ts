@@ -1,6 +1,8 @@
 /** Splits CSV into cells. */
+
 import { CsvError, type Options, parse } from "csv-parse/sync";
 import { InvalidInputError } from "#backbone/basics";
+import { finding } from "./findings.ts";
 import { type Cell, type Line, withoutEdges } from "./grid.ts";
 import { TABLE_LIMITS } from "./limits.ts";
 
@@ -60,7 +62,7 @@ function linesOf(text: string, options: Options): Line[] {
     const { lines = 1 } = error as { lines?: number };
     const message = error.message.split(":")[0]?.toLowerCase() ?? "is not valid CSV";
     throw new InvalidInputError(`Line ${lines} is not valid CSV: ${message}.`, {
-      errors: [{ path: `line ${lines}`, message }],
+      errors: [{ path: `line ${lines}`, ...finding("CSV_INVALID", message) }],
     });
   }
 }
@@ -86,5 +88,7 @@ function split(text: string, options: Options): Line[] {
 function cellOf(written: string): Cell | undefined {
   const text = withoutEdges(written).replace(TEXT_FORMULA, "$1").replace(TEXT_MARK, "");
   if (text === "") return undefined;
-  return FAILED.test(text) ? { text, fault: `contains the error ${text}` } : { text };
+  return FAILED.test(text)
+    ? { text, fault: finding("CELL_ERROR", `contains the error ${text}`) }
+    : { text };
 }

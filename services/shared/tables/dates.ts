@@ -1,9 +1,11 @@
 /** Reads days as people write them: `2026-03-31`, `1.4.21`, `31/03/2026`, `1. April 2021`. */
+
 import { DateTime } from "luxon";
 import { lazy } from "../flow/lazy.ts";
 import { fold } from "../text/fold.ts";
 import type { Read } from "./columns.ts";
 import type { DateOrder } from "./conventions.ts";
+import { finding } from "./findings.ts";
 
 const MAX_LENGTH = 60;
 /** A year of two digits lies at most this far ahead. */
@@ -53,8 +55,10 @@ export function readDate(text: string, now: Date, order?: DateOrder): Read<strin
   const known = order ?? orderOf(text);
   if (Number(first) !== Number(second) && first && !known)
     return {
-      fault:
+      fault: finding(
+        "DATE_AMBIGUOUS",
         "must be a date that can be read in one way only, such as 2026-03-31; or send dateOrder=dmy or dateOrder=mdy",
+      ),
     };
   const [written = "", month, day] = partsOf(plain, known);
   const latest = now.getUTCFullYear() + YEARS_AHEAD;
@@ -67,7 +71,11 @@ export function readDate(text: string, now: Date, order?: DateOrder): Read<strin
   const value =
     Object.values(parts).every(Boolean) &&
     DateTime.utc(parts.year, parts.month, parts.day).toISODate();
-  return value ? { value } : { fault: "must be a date, such as 2026-03-31 or 31.3.2026" };
+  return value
+    ? { value }
+    : {
+        fault: finding("DATE_INVALID", "must be a date, such as 2026-03-31 or 31.3.2026"),
+      };
 }
 
 /** @returns year, month and day */

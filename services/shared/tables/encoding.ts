@@ -1,5 +1,7 @@
 /** Decodes text files as spreadsheet programs and editors save them. */
+
 import { isUtf8 } from "node:buffer";
+import { finding } from "./findings.ts";
 import { optionFault } from "./grid.ts";
 
 export interface Decoded {
@@ -31,7 +33,10 @@ export function decode(
   if (!known && decoded.encoding === "windows-1252" && GARBLED.test(decoded.text))
     throw optionFault(
       "encoding",
-      'is required, because the file is neither in Unicode nor in Windows-1252; or save it as .xlsx or "CSV UTF-8"',
+      finding(
+        "ENCODING_UNKNOWN",
+        'is required, because the file is neither in Unicode nor in Windows-1252; or save it as .xlsx or "CSV UTF-8"',
+      ),
     );
   return decoded;
 }
@@ -43,7 +48,10 @@ function decodeAs(bytes: Buffer, label: string): Decoded {
   } catch {
     throw optionFault(
       "encoding",
-      `must be the encoding of the file, such as windows-1252; it can't be read as ${label}`,
+      finding(
+        "ENCODING_UNKNOWN",
+        `must be the encoding of the file, such as windows-1252; it can't be read as ${label}`,
+      ),
     );
   }
 }

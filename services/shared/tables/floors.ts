@@ -1,6 +1,8 @@
 /** Reads floors as people write them: `EG`, `1. OG links`, `2nd floor`, `3 поверх`. The ground floor is 0. */
+
 import { fold } from "../text/fold.ts";
 import type { Read } from "./columns.ts";
+import { finding } from "./findings.ts";
 
 const FLOORS = { min: -20, max: 300 };
 const MAX_LENGTH = 60;
@@ -18,7 +20,11 @@ const FILLERS = words(
 );
 
 export function readFloor(text: string): Read<number> {
-  const fault = `must be a whole number from ${FLOORS.min} to ${FLOORS.max}, or a floor such as EG or 1. OG`;
+  const fault = finding(
+    "FLOOR_INVALID",
+    `must be a whole number from ${FLOORS.min} to ${FLOORS.max}, or a floor such as EG or 1. OG`,
+    FLOORS,
+  );
   // `(1)` and `1-` may be negative.
   if (text.length > MAX_LENGTH || text.startsWith("(") || text.endsWith("-"))
     return { fault };
@@ -29,7 +35,12 @@ export function readFloor(text: string): Read<number> {
     .filter((one) => !FILLERS.has(one))
     .join("");
   if (number === undefined && (TOP.has(word) || ABOVE.has(word)))
-    return { leftOut: "names a floor without a number, so no floor was read" };
+    return {
+      leftOut: finding(
+        "FLOOR_WITHOUT_NUMBER",
+        "names a floor without a number, so no floor was read",
+      ),
+    };
   const value = more === undefined ? floorOf(word, number) : undefined;
   return value !== undefined && value >= FLOORS.min && value <= FLOORS.max
     ? { value }

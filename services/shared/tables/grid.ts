@@ -1,5 +1,7 @@
 /** The cells of a file, before anything is known about their meaning. */
+
 import { type AppError, InvalidInputError, trimmer } from "#backbone/basics";
+import type { Finding } from "./findings.ts";
 
 export interface Cell {
   /** As the person sees it. */
@@ -8,7 +10,7 @@ export interface Cell {
   number?: string;
   day?: string;
   /** It has no value that could be read. */
-  fault?: string;
+  fault?: Finding;
   /** It repeats the cell above, with which it is merged. */
   merged?: true;
 }
@@ -35,7 +37,7 @@ export const indexOfLetter = (letters: string): number =>
   [...letters].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0) - 1;
 
 /** Asks the sender to give or correct an option. */
-export const optionFault = (option: string, message: string): AppError =>
-  new InvalidInputError(`The input is invalid: /${option} ${message}.`, {
-    errors: [{ path: `/${option}`, message }],
+export const optionFault = (option: string, fault: Finding): AppError =>
+  new InvalidInputError(`The input is invalid: /${option} ${fault.message}.`, {
+    errors: [{ path: `/${option}`, ...fault }],
   });

@@ -1,7 +1,9 @@
 /** Finds the header of a table, and which of its columns is which. */
+
 import { excerpt, type FieldError } from "#backbone/basics";
 import { fold } from "../text/fold.ts";
 import type { ColumnDef, Columns } from "./columns.ts";
+import { type Finding, finding } from "./findings.ts";
 import { filledOf, indexOfLetter, type Line, letterOf, optionFault } from "./grid.ts";
 import { TABLE_LIMITS } from "./limits.ts";
 
@@ -9,7 +11,7 @@ export interface Header extends Line {
   /** For each column that was found, its places in a line. */
   places: Map<string, number[]>;
   /** Why a place is not read, unless its heading is simply unknown. */
-  reasons: Map<number, string>;
+  reasons: Map<number, Finding>;
   /** What the sender has to decide. */
   questions: FieldError[];
 }
@@ -17,7 +19,7 @@ export interface Header extends Line {
 /** `unit:Objekt` as a pair. */
 type Mapping = readonly (readonly [name: string, column: string])[];
 const IGNORE = "ignore";
-export const IGNORED = "it is ignored on request";
+const IGNORED = finding("COLUMN_IGNORED", "it is ignored on request");
 const MAPPING = "/columns";
 const MAX_HEADING = 100;
 
@@ -44,7 +46,10 @@ function mappingOf(text: string | undefined, columns: Columns): Mapping {
     if (names.includes(name) && column !== "") return [name, column];
     throw optionFault(
       "columns",
-      `must be pairs such as ${names[0]}:B, of a heading or letter after one of ${names.join(", ")}`,
+      finding(
+        "MAPPING_INVALID",
+        `must be pairs such as ${names[0]}:B, of a heading or letter after one of ${names.join(", ")}`,
+      ),
     );
   });
 }
@@ -86,7 +91,9 @@ function assign(
   const rival =
     before && (!several || isMapped) ? name : unless.find((one) => places.has(one));
   if (!rival) places.set(name, [...(before ?? []), ...found]);
-  else for (const at of found) reasons.set(at, `another column is read as ${rival}`);
+  else
+    for (const at of found)
+      reasons.set(at, finding("COLUMN_SUPERSEDED", `another column is read as ${rival}`));
   return !rival;
 }
 
@@ -100,7 +107,11 @@ function choiceOf(
     .map((at) => `${letterOf(at)} (${excerpt(cells[at]?.text ?? "", 40)})`);
   return {
     path: `line ${line}, column ${name}`,
-    message: `may be ${all.join(" or ")}; choose with columns=${name}:${letterOf(found[0] ?? 0)}`,
+    ...finding(
+      "COLUMN_AMBIGUOUS",
+      `may be ${all.join(" or ")}; choose with columns=${name}:${letterOf(found[0] ?? 0)}`,
+      { column: name },
+    ),
   };
 }
 
@@ -223,8 +234,11 @@ export class HeaderFinder {
       const [at = /^[A-Z]{1,2}$/.test(column) ? indexOfLetter(column) : width, twin] =
         named;
       if (at >= width || twin !== undefined || taken.has(at)) {
-        const message = `must name each column once, by its letter or by a heading that occurs once; ${excerpt(column, 40)} does not`;
-        questions.push({ path: MAPPING, message });
+        const fault = finding(
+          "MAPPING_INVALID",
+          `must name each column once, by its letter or by a heading that occurs once; ${excerpt(column, 40)} does not`,
+        );
+        questions.push({ path: MAPPING, ...fault });
         continue;
       }
       taken.add(at);

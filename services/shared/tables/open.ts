@@ -1,11 +1,14 @@
 /** Opens a file of any supported kind, and finds the table in it. */
+
 import { excerpt } from "#backbone/basics";
 import { TooMuchWorkError } from "../workers/errors.ts";
 import { type Csv, countLines, readingsOf } from "./csv.ts";
 import { decode } from "./encoding.ts";
 import { MalformedBodyError } from "./errors.ts";
+import { finding, toLeftOut } from "./findings.ts";
 import { filledOf, type Line, optionFault } from "./grid.ts";
 import type { Header, HeaderFinder } from "./header.ts";
+import { TABLE_LIMITS } from "./limits.ts";
 import type { LeftOut, TableOptions } from "./schemas.ts";
 
 export interface Opened {
@@ -93,15 +96,28 @@ async function openWorkbook(
         ? fitting
         : [shown[0] ?? sheets[0]];
   if (!sheet || other) {
-    const names = (other ? fitting : sheets).map(({ name }) => name).join(", ");
-    throw optionFault("sheet", `must name the sheet to import: ${excerpt(names, 500)}`);
+    const names = (other ? fitting : sheets).map(({ name }) => name);
+    throw optionFault(
+      "sheet",
+      finding(
+        "SHEET_AMBIGUOUS",
+        `must name the sheet to import: ${excerpt(names.join(", "), 500)}`,
+        {
+          sheets: names.slice(0, TABLE_LIMITS.maxTold).map((name) => excerpt(name, 100)),
+        },
+      ),
+    );
   }
   const leftOut = sheets
     .filter((one) => one !== sheet && one.lines.length > 0)
-    .map(({ name, isHidden }) => ({
-      path: `sheet ${excerpt(name, 40)}`,
-      reason: isHidden ? "is hidden" : "is not the sheet that was read",
-    }));
+    .map(({ name, isHidden }) =>
+      toLeftOut(
+        `sheet ${excerpt(name, 40)}`,
+        isHidden
+          ? finding("SHEET_HIDDEN", "is hidden")
+          : finding("SHEET_NOT_READ", "is not the sheet that was read"),
+      ),
+    );
   const { header, lines, name } = sheet;
   return {
     format: "xlsx",

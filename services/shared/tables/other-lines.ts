@@ -1,5 +1,7 @@
 /** Recognises the lines below a header that are no data: sums, repeated headers, footers. */
+
 import { fold } from "../text/fold.ts";
+import { type Finding, finding } from "./findings.ts";
 import { type Cell, filledOf, type Line } from "./grid.ts";
 import type { Header } from "./header.ts";
 import { decimalOf, markOf, writtenOf } from "./numbers.ts";
@@ -17,7 +19,7 @@ const RULE = /^[-_=~'.–—]{3,}$/;
 /** After an empty line, a lone text of this many words is a remark. */
 const SENTENCE = 5;
 
-export const REPEATED_HEADER = "repeats the header";
+const REPEATED_HEADER = finding("HEADER_REPEATED", "repeats the header");
 
 const labelOf = (cell: Cell | undefined): string => fold(cell?.text.slice(0, 100) ?? "");
 const isNumber = ({ text }: Cell): boolean =>
@@ -36,7 +38,7 @@ export function otherLines(
   header: Header,
   keys: readonly number[],
   lines: readonly Line[],
-): (index: number) => string | undefined {
+): (index: number) => Finding | undefined {
   const read = [...header.places.values()].flat();
   const isSumOfAll = (at: number, cell: Cell): boolean => {
     const sum = lines
@@ -66,11 +68,13 @@ export function otherLines(
     const line = lines[index] as Line;
     const { cells } = line;
     if (read.every((at) => cells[at] === undefined))
-      return "has nothing in the columns that are read";
+      return finding("LINE_EMPTY", "has nothing in the columns that are read");
     if (read.every((at) => cells[at]?.text === header.cells[at]?.text))
       return REPEATED_HEADER;
-    if (isSum(line)) return "is a sum";
-    return isRemark(line, lines[index - 1] ?? header) ? "is a remark" : undefined;
+    if (isSum(line)) return finding("LINE_IS_SUM", "is a sum");
+    return isRemark(line, lines[index - 1] ?? header)
+      ? finding("LINE_IS_REMARK", "is a remark")
+      : undefined;
   };
 }
 

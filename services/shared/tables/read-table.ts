@@ -2,6 +2,7 @@
  * The one reader of the tables that people upload, as CSV or .xlsx (docs/spreadsheets.md). It is heavy work: call it in
  * a worker thread.
  */
+
 import {
   type AppError,
   excerpt,
@@ -12,6 +13,7 @@ import { phoneReader } from "../formats/phone.ts";
 import { TooMuchWorkError } from "../workers/errors.ts";
 import { isNothing, type ReadCell, readerOf, type Setting } from "./cells.ts";
 import type { Columns, Read, Values } from "./columns.ts";
+import { type Finding, finding, toLeftOut } from "./findings.ts";
 import { type Cell, type Line, letterOf } from "./grid.ts";
 import { type Header, HeaderFinder } from "./header.ts";
 import { TABLE_LIMITS } from "./limits.ts";
@@ -37,7 +39,7 @@ export interface Row<C extends Columns> {
   line: number;
   /** Blank cells and those with a fault are absent. */
   values: { -readonly [K in keyof C]?: Values[C[K]["type"]] };
-  faults?: Partial<Record<keyof C, string>>;
+  faults?: Partial<Record<keyof C, Finding>>;
   /** How many cells it has beyond the header. They continue the last column, if that is `joined`. */
   extraCells?: number;
 }
@@ -56,8 +58,10 @@ export interface Table<C extends Columns> {
   ): ReadCell<Values[T]>;
 }
 
-export const TOO_MANY_CELLS =
-  "has more cells than the first line; put text that contains the separator in quotes";
+export const TOO_MANY_CELLS = finding(
+  "TOO_MANY_CELLS",
+  "has more cells than the first line; put text that contains the separator in quotes",
+);
 
 /** @throws InvalidInputError if the file as a whole is wrong or ambiguous, MalformedBodyError, TooMuchWorkError */
 export async function readTable<C extends Columns>(
@@ -85,10 +89,12 @@ export async function readTable<C extends Columns>(
   const reasonOf = otherLines(header, keys, below);
   for (const { line } of lines)
     if (line < header.line)
-      leftOut.push({ path: `line ${line}`, reason: "stands above the header" });
+      leftOut.push(
+        toLeftOut(`line ${line}`, finding("ABOVE_HEADER", "stands above the header")),
+      );
   const data = below.filter(({ line }, index) => {
     const reason = reasonOf(index);
-    if (reason) leftOut.push({ path: `line ${line}`, reason });
+    if (reason) leftOut.push(toLeftOut(`line ${line}`, reason));
     return !reason;
   });
   const report = reportOf(opened, data, options.country);
@@ -98,7 +104,7 @@ export async function readTable<C extends Columns>(
   // In these lines, a name such as `Smith, John` would lose its end or push the other cells aside.
   const long = allowsLongRows ? [] : rows.filter(({ extraCells }) => extraCells);
   refuse(
-    long.map(({ line }) => ({ path: `line ${line}`, message: TOO_MANY_CELLS })),
+    long.map(({ line }) => ({ path: `line ${line}`, ...TOO_MANY_CELLS })),
     seen,
   );
   return {
@@ -135,14 +141,18 @@ function rowsOf<C extends Columns>(
       const cell = cells[at];
       const reason =
         cell && !isNothing(cell) && put(row, name, read(cell), columns[name]?.joined);
-      if (reason) leftOut.push({ path: `line ${line}, column ${letterOf(at)}`, reason });
+      if (reason) leftOut.push(toLeftOut(`line ${line}, column ${letterOf(at)}`, reason));
     }
     if (setting.delimiter && width > 0) putExtra(row, cells.slice(width));
     return row as Row<C>;
   });
 }
 
-export const secondValue = (name: string): string => `is a second value for ${name}`;
+export const hasSecondValue = (leftOut: readonly LeftOut[], name: string): boolean =>
+  leftOut.some(({ code, values }) => code === "SECOND_VALUE" && values?.column === name);
+
+const secondValue = (name: string): Finding =>
+  finding("SECOND_VALUE", `is a second value for ${name}`, { column: name });
 
 /** @returns why the cell is left out, if it is */
 function put(
@@ -150,7 +160,7 @@ function put(
   name: string,
   found: Read<string | number>,
   isJoined = false,
-): string | undefined {
+): Finding | undefined {
   if ("leftOut" in found) return found.leftOut;
   if (isJoined && name in row.values && "value" in found) {
     row.values[name] = `${row.values[name]} ${found.value}`;
@@ -185,12 +195,15 @@ function reportOf(
       const readAs = names.get(at) ?? null;
       const reason =
         header.reasons.get(at) ??
-        (heading ? "its heading is not known" : "it has no heading");
+        (heading
+          ? finding("HEADING_UNKNOWN", "its heading is not known")
+          : finding("HEADING_MISSING", "it has no heading"));
       return {
         column: letterOf(at),
         heading,
         readAs,
-        reason: readAs ? null : reason,
+        reason: readAs ? null : reason.message,
+        ...(!readAs && { code: reason.code }),
         samples: samplesOf(data, at),
       };
     });
@@ -240,7 +253,7 @@ function missingColumns(
     {
       errors: missing.map((name) => ({
         path: `line ${line}, column ${name}`,
-        message: "is missing",
+        ...finding("COLUMN_MISSING", "is missing"),
       })),
       table,
     },

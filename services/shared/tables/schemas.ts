@@ -67,6 +67,23 @@ export const tableBody = (maxBytes: number) =>
     otherBytes: { field: "file", charset: "encoding" },
   }) as const;
 
+const code = Type.Optional(
+  Type.String({
+    description:
+      "The reason as a constant. Decide and translate by it, not by the sentence.",
+    examples: ["DATE_AMBIGUOUS"],
+  }),
+);
+const values = Type.Optional(
+  Type.Record(Type.String(), Type.Unknown(), {
+    description: "What a translation of the code needs.",
+  }),
+);
+
+export const RejectedSchema = Type.Array(
+  Type.Object({ path: Type.String(), message: Type.String(), code, values }),
+);
+
 const TableReportSchema = Type.Object(
   {
     format: oneOf("csv", "xlsx"),
@@ -84,6 +101,7 @@ const TableReportSchema = Type.Object(
         heading: Type.String(),
         readAs: nullable(Type.String()),
         reason: nullable(Type.String({ description: "Why it was left out." })),
+        code,
         samples: Type.Optional(
           Type.Array(Type.String(), {
             description: "Its first values. They are not stored.",
@@ -96,7 +114,12 @@ const TableReportSchema = Type.Object(
 );
 export type TableReport = Static<typeof TableReportSchema>;
 
-const LeftOutSchema = Type.Object({ path: Type.String(), reason: Type.String() });
+const LeftOutSchema = Type.Object({
+  path: Type.String(),
+  reason: Type.String(),
+  code,
+  values,
+});
 export type LeftOut = Static<typeof LeftOutSchema>;
 
 /** Fields of the answer. */

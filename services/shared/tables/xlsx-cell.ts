@@ -1,5 +1,7 @@
 /** Converts what a workbook stores in a cell to what the person sees in it. */
+
 import { format, getFormatDateInfo, getFormatInfo } from "numfmt";
+import { finding } from "./findings.ts";
 import { type Cell, withoutEdges } from "./grid.ts";
 
 export interface Stored {
@@ -23,10 +25,17 @@ export function cellOf(stored: Stored, is1904: boolean): Cell | undefined {
   if (isFormula && text === "" && type !== "str")
     return {
       text: "=",
-      fault: "is a formula without a result; open the file and save it again",
+      fault: finding(
+        "CELL_ERROR",
+        "is a formula without a result; open the file and save it again",
+      ),
     };
   if (text === "") return undefined;
-  if (type === "e") return { text, fault: `contains the error ${text.slice(0, 20)}` };
+  if (type === "e")
+    return {
+      text,
+      fault: finding("CELL_ERROR", `contains the error ${text.slice(0, 20)}`),
+    };
   if (type === "d") return { text, day: text.slice(0, 10) };
   if (type === "b") return { text: text === "1" ? "TRUE" : "FALSE" };
   const number = Number(text);

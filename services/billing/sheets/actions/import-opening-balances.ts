@@ -1,5 +1,6 @@
 import type { Tx } from "#backbone";
 import { implement } from "#shared/domain/implement";
+import { finding } from "#shared/tables/findings";
 import { inWorker } from "#shared/workers/pool";
 import { publishCorrection } from "../../books/audit.ts";
 import { houseFor } from "../../fees/charge.ts";
@@ -62,8 +63,10 @@ export const importOpeningBalances = implement(
         .filter(({ stored }) => stored && !replace)
         .map(({ rows }) => ({
           path: `line ${rows[0]?.line}, column amount`,
-          message:
+          ...finding(
+            "BALANCE_DIFFERS",
             "differs from the payer's opening balance in amount or day; send replace=true to correct that",
+          ),
         }));
       const report = reportOrRefuse(
         { ...sheet, faults: [...sheet.faults, ...kept] },

@@ -1,5 +1,7 @@
 /** Reads an export's balances: from a column, or from lines above, between and below its rows. Pure. */
+
 import type { ReadCell } from "#shared/tables/cells";
+import { finding } from "#shared/tables/findings";
 import { type Cell, filledOf, indexOfLetter, type Line } from "#shared/tables/grid";
 import { type Statement, sumOf } from "../credit.ts";
 import { columnOf, type Export, fail, type Movement } from "./rows.ts";
@@ -42,7 +44,10 @@ function sortByTime(steps: readonly Step[]): readonly Step[] | undefined {
   if (unsigned)
     fail(
       findBreak(unsigned)?.line ?? 1,
-      "The balance moves against the sign of the amount. Name the column that tells debits from credits, as in columns=direction:C.",
+      finding(
+        "BANK_DIRECTION_MISSING",
+        "The balance moves against the sign of the amount. Name the column that tells debits from credits, as in columns=direction:C.",
+      ),
     );
   return orders[0];
 }

@@ -1,8 +1,7 @@
 /** Looks for proof that an export's rows were misread as a whole. Pure. */
+import { finding } from "#shared/tables/findings";
 import { indexOfLetter } from "#shared/tables/grid";
-import { IGNORED } from "#shared/tables/header";
-import { REPEATED_HEADER } from "#shared/tables/other-lines";
-import { secondValue } from "#shared/tables/read-table";
+import { hasSecondValue } from "#shared/tables/read-table";
 import { columnOf, type Export, fail, type Movement } from "./rows.ts";
 import { suggestsDebit } from "./words.ts";
 
@@ -12,10 +11,14 @@ export function checkRivals({ leftOut, report }: Export): void {
     const letters = report.columns
       .filter(({ readAs }) => readAs === name)
       .map(({ column }) => column);
-    if (leftOut.some(({ reason }) => reason === secondValue(name)))
+    if (hasSecondValue(leftOut, name))
       fail(
         Math.max(1, report.headerLine),
-        `The ${name} may be in column ${letters.join(" or ")}; choose with columns=${name}:${letters[0]}.`,
+        finding(
+          "COLUMN_AMBIGUOUS",
+          `The ${name} may be in column ${letters.join(" or ")}; choose with columns=${name}:${letters[0]}.`,
+          { column: name },
+        ),
       );
   }
 }
@@ -39,14 +42,17 @@ export function checkSigns(table: Export, movements: readonly Movement[]): void 
   const isTold = columnOf(table, "direction") ?? columnOf(table, "debit");
   if (isTold || movements.some(({ entries }) => (entries[0]?.amount ?? 0) < 0)) return;
   if (provesCredits(movements)) return;
-  for (const { column, readAs, reason } of table.report.columns) {
-    if (reason === IGNORED || (readAs !== null && readAs !== "kind")) continue;
+  for (const { column, readAs, code } of table.report.columns) {
+    if (code === "COLUMN_IGNORED" || (readAs !== null && readAs !== "kind")) continue;
     const at = indexOfLetter(column);
     const debit = movements.find(({ cells }) => suggestsDebit(cells[at]?.text));
     if (debit)
       fail(
         debit.line,
-        `No amount has a minus, but column ${column} may say that this is a debit. Send columns=direction:${column} or columns=ignore:${column}.`,
+        finding(
+          "BANK_SIGNS_MISSING",
+          `No amount has a minus, but column ${column} may say that this is a debit. Send columns=direction:${column} or columns=ignore:${column}.`,
+        ),
       );
   }
 }
@@ -57,7 +63,7 @@ export function checkOneExport(
   movements: readonly Movement[],
 ): void {
   const headers = leftOut
-    .filter(({ reason }) => reason === REPEATED_HEADER)
+    .filter(({ code }) => code === "HEADER_REPEATED")
     .map(({ path }) => Number(path.split(" ")[1]));
   if (headers.length === 0) return;
   const parts = new Map<string, number>();
@@ -68,7 +74,10 @@ export function checkOneExport(
     if ((parts.get(key) ?? part) !== part)
       fail(
         line,
-        "The same payment stands above the repeated header. Send each export by itself, or remove that header if these are two payments.",
+        finding(
+          "BANK_EXPORTS_JOINED",
+          "The same payment stands above the repeated header. Send each export by itself, or remove that header if these are two payments.",
+        ),
       );
     parts.set(key, part);
   }

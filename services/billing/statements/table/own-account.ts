@@ -1,6 +1,5 @@
 /** Finds the account that an export belongs to, where no heading says so plainly. Pure. */
 import { filledOf, indexOfLetter, type Line } from "#shared/tables/grid";
-import { IGNORED } from "#shared/tables/header";
 import { isIban, plainIban } from "../../invoicing/iban.ts";
 import { columnOf, type Export, type Movement } from "./rows.ts";
 import { isAccountLabel } from "./words.ts";
@@ -37,8 +36,8 @@ function findNumber(line: Line): string[] {
 function findInColumn(table: Export, movements: readonly Movement[]): string[] {
   const signs = new Set(movements.map(({ entries }) => (entries[0]?.amount ?? 0) > 0));
   const isNamed = movements.some(({ entries }) => entries[0]?.name);
-  return table.report.columns.flatMap(({ column, heading, readAs, reason }) => {
-    if (reason === IGNORED || !isAccountLabel(heading)) return [];
+  return table.report.columns.flatMap(({ column, heading, readAs, code }) => {
+    if (code === "COLUMN_IGNORED" || !isAccountLabel(heading)) return [];
     const at = indexOfLetter(column);
     const [text = "", other] = new Set(
       movements.map(({ cells }) => cells[at]?.text ?? ""),

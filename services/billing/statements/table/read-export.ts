@@ -1,6 +1,8 @@
 /** Reads a bank's export, as CSV or .xlsx, into statements. */
+
 import { type AppError, InvalidInputError } from "#backbone/basics";
 import { MalformedBodyError } from "#shared/tables/errors";
+import { type Finding, finding } from "#shared/tables/findings";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { readTable } from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
@@ -100,7 +102,10 @@ function checkAmounts(table: Export): void {
   if (!amount && !(credit && debit))
     fail(
       Math.max(1, table.report.headerLine),
-      "The table must have a column of amounts, or one of credits and one of debits. Name them like this: columns=amount:C, or columns=credit:C,debit:D.",
+      finding(
+        "BANK_AMOUNT_COLUMN_MISSING",
+        "The table must have a column of amounts, or one of credits and one of debits. Name them like this: columns=amount:C, or columns=credit:C,debit:D.",
+      ),
     );
 }
 
@@ -123,10 +128,16 @@ export async function readExport(
     (error: unknown) => {
       if (!isRefusal(error)) throw error;
       const [, line = 1] = /[Ll]ine (\d+)/.exec(error.message) ?? [];
+      const [first] = (error.data.errors ?? []) as Partial<Finding>[];
+      const { code = "BANK_FILE_INVALID", values } = first ?? {};
       return withTable(error.data.table, () =>
         fail(
           Number(line),
-          `It is not CAMT.052, CAMT.053, CAMT.054 or MT940. As a table: ${error.message}`,
+          finding(
+            code === "COLUMN_MISSING" ? "BANK_DAY_COLUMN_MISSING" : code,
+            `It is not CAMT.052, CAMT.053, CAMT.054 or MT940. As a table: ${error.message}`,
+            values,
+          ),
         ),
       );
     },

@@ -1,11 +1,13 @@
 /** Decides what each row of a bank's export is. Pure. */
+
 import { currencyFault, exponentOf } from "#shared/formats/currency";
+import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
 import { indexOfLetter, type Line } from "#shared/tables/grid";
 import { writtenOf } from "#shared/tables/numbers";
 import { type Row, type Table, TOO_MANY_CELLS } from "#shared/tables/read-table";
 import { isIban, plainIban } from "../../invoicing/iban.ts";
 import type { Details, Entry } from "../credit.ts";
-import { failIn } from "../errors.ts";
+import { StatementInvalidError } from "../errors.ts";
 import type { EXPORT } from "./columns.ts";
 import {
   isAccountLabel,
@@ -35,9 +37,12 @@ export interface Movement {
   balance: number | undefined;
 }
 
-export function fail(line: number, fault: string): never {
-  return failIn(undefined, line, fault);
+export function fail(line: number, fault: Finding): never {
+  throw new StatementInvalidError(line, fault.message, fault);
 }
+
+const failAt = (line: number, column: Name, { code, message, values }: Finding): never =>
+  fail(line, finding(code, `Its ${column} ${message}.`, { ...values, column }));
 
 export const columnOf = ({ report }: Export, name: Name) =>
   report.columns.find(({ readAs }) => readAs === name);
@@ -61,20 +66,27 @@ function checkDebitColumn(rows: readonly ExportRow[]): void {
   if (minus && plain)
     fail(
       Math.max(minus.line, plain.line),
-      "The column of debits has amounts with and without a minus, so one kind may be money that came back. Move those to the credits.",
+      finding(
+        "BANK_SIGNS_MIXED",
+        "The column of debits has amounts with and without a minus, so one kind may be money that came back. Move those to the credits.",
+      ),
     );
 }
 
 function amountOf({ line, values }: ExportRow, hasDirection: boolean): number {
   const { amount = 0, credit = 0, debit = 0, direction } = values;
-  if (credit !== 0 && debit !== 0) fail(line, "It has both a credit and a debit.");
+  if (credit !== 0 && debit !== 0)
+    fail(line, finding("BANK_BOTH_SIDES", "It has both a credit and a debit."));
   if (credit !== 0 || debit !== 0) return credit - Math.abs(debit);
   if (!hasDirection || amount === 0) return amount;
   if (isDebit(direction)) return -Math.abs(amount);
   if (isCredit(direction) && amount > 0) return amount;
   return fail(
     line,
-    "Its direction must be debit or credit (D or C, S or H, Af or Bij), and agree with the sign. If the amounts have signs, leave the column out with columns=ignore:…",
+    finding(
+      "BANK_DIRECTION_INVALID",
+      "Its direction must be debit or credit (D or C, S or H, Af or Bij), and agree with the sign. If the amounts have signs, leave the column out with columns=ignore:…",
+    ),
   );
 }
 
@@ -95,16 +107,20 @@ interface Layout {
 function whyLeftOut(
   { values, faults = {} }: ExportRow,
   cells: Line["cells"],
-): string | undefined {
+): Finding | undefined {
   const isNamed = values.name ?? values.payer ?? values.payee ?? values.iban;
-  if (!isNamed && cells.some((cell) => isBalance(cell?.text))) return "is a balance";
+  if (!isNamed && cells.some((cell) => isBalance(cell?.text)))
+    return finding("LINE_IS_BALANCE", "is a balance");
   if (values.day === undefined && values.status === undefined) {
-    if (cells.some((cell) => parseBalanceLabel(cell?.text))) return "is a balance";
-    if (isAccountLabel(cells[0]?.text)) return "is a remark";
+    if (cells.some((cell) => parseBalanceLabel(cell?.text)))
+      return finding("LINE_IS_BALANCE", "is a balance");
+    if (isAccountLabel(cells[0]?.text)) return finding("LINE_IS_REMARK", "is a remark");
   }
   if (![...MONEY, "fee" as const].some((name) => name in values || name in faults))
-    return "has no amount";
-  return isFailed(values.status) ? "was not carried out" : undefined;
+    return finding("AMOUNT_MISSING", "has no amount");
+  return isFailed(values.status)
+    ? finding("BANK_NOT_CARRIED_OUT", "was not carried out")
+    : undefined;
 }
 
 function checkRow(
@@ -116,11 +132,15 @@ function checkRow(
   if (status !== undefined && !pending && !isBooked(status))
     fail(
       line,
-      `It is not known whether "${status}" means booked. If all rows are, send columns=ignore:${letters.status}.`,
+      finding(
+        "BANK_STATUS_UNKNOWN",
+        `It is not known whether "${status}" means booked. If all rows are, send columns=ignore:${letters.status}.`,
+      ),
     );
   for (const name of [...MONEY, "fee", "direction", "text", "status"] as const)
-    if (faults[name]) fail(line, `Its ${name} ${faults[name]}.`);
-  if (day === undefined && !pending) fail(line, `Its day ${faults.day ?? "is missing"}.`);
+    if (faults[name]) failAt(line, name, faults[name]);
+  if (day === undefined && !pending)
+    failAt(line, "day", faults.day ?? finding("VALUE_MISSING", "is missing"));
 }
 
 /** A row with more cells than the header is safe unless a separator in a text or number may have moved its amounts. */
@@ -141,7 +161,7 @@ function checkLongRow(
     );
   };
   if (faults || Array.from({ length: extraCells }, (_, at) => at + 1).some(fitsMovedBy))
-    fail(line, `It ${TOO_MANY_CELLS}.`);
+    fail(line, { ...TOO_MANY_CELLS, message: `It ${TOO_MANY_CELLS.message}.` });
 }
 
 function currencyOf({ line, values }: ExportRow, layout: Layout): string {
@@ -149,7 +169,13 @@ function currencyOf({ line, values }: ExportRow, layout: Layout): string {
     layout.headedCurrency ?? values.currency?.toUpperCase() ?? layout.currency;
   const currency = SYMBOLS[written] ?? written;
   if (currencyFault(currency) || exponentOf(currency) !== exponentOf(layout.currency))
-    fail(line, `It is in ${currency}; the building's currency is ${layout.currency}.`);
+    fail(
+      line,
+      finding(
+        "BANK_OTHER_CURRENCY",
+        `It is in ${currency}; the building's currency is ${layout.currency}.`,
+      ),
+    );
   return currency;
 }
 
@@ -213,9 +239,10 @@ export function movementsOf(table: Export, own: string, currency: string): Movem
     const { line, values } = row;
     const cells = cellsOf.get(line) ?? [];
     const reason = whyLeftOut(row, cells);
-    if (reason !== "is a balance" && "day" in values) checkLongRow(row, cells, layout);
+    if (reason?.code !== "LINE_IS_BALANCE" && "day" in values)
+      checkLongRow(row, cells, layout);
     if (reason) {
-      table.leftOut.push({ path: `line ${line}`, reason });
+      table.leftOut.push(toLeftOut(`line ${line}`, reason));
       return [];
     }
     const pending = isPending(values.status) || isPending(cells[dayAt]?.text);

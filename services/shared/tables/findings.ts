@@ -1,0 +1,29 @@
+/** What an import says about a cell, a line or a file: an English sentence, and a code for programs and translations. */
+import { lineFault } from "#backbone/basics";
+import type { FindingCode } from "./finding-codes.ts";
+import type { LeftOut } from "./schemas.ts";
+
+export interface Finding {
+  code: FindingCode;
+  message: string;
+  /** What a translation needs. */
+  values?: Record<string, string | number | string[]>;
+}
+
+export const finding = (
+  code: FindingCode,
+  message: string,
+  values?: Finding["values"],
+): Finding => ({ code, message, ...(values && { values }) });
+
+export const toLeftOut = (path: string, { message, ...coded }: Finding): LeftOut => ({
+  path,
+  reason: message,
+  ...coded,
+});
+
+/** @returns undefined for one line of visible text */
+export function findTextFault(text: string): Finding | undefined {
+  const message = lineFault(text);
+  return message ? finding("TEXT_INVALID", message) : undefined;
+}
