@@ -1,7 +1,9 @@
 import { render } from "preact";
 import { queries } from "./api/hooks.ts";
+import { reloadWhenReachable } from "./api/reconnect.ts";
 import { loadTexts } from "./language/texts.ts";
 import { App } from "./shell/app.tsx";
+import { watchHistory } from "./ui/back-closes.ts";
 
 const dark = matchMedia("(prefers-color-scheme: dark)");
 const followTheme = (): void =>
@@ -10,9 +12,10 @@ dark.addEventListener("change", followTheme);
 followTheme();
 
 addEventListener("sessionchange", () => queries.clear());
+watchHistory();
 loadTexts().then(
   () => render(<App />, document.getElementById("app") as HTMLElement),
-  () => addEventListener("online", () => location.reload()),
+  () => reloadWhenReachable(),
 );
 
 // Plain http has no service workers, and a private window may refuse them.

@@ -1,5 +1,6 @@
 /** What views read and change. Everything that is shown is read again after an action, and after a change in the stream. */
 import {
+  onlineManager,
   QueryClient,
   type UseQueryResult,
   useInfiniteQuery,
@@ -8,6 +9,9 @@ import {
 import { useRef, useState } from "preact/hooks";
 import { type Answer, api, type Input, type Path } from "./api.ts";
 import { asOneAction } from "./keys.ts";
+
+// The library assumes a connection at its start, and would not notice the first one.
+onlineManager.setOnline(navigator.onLine);
 
 export const queries: QueryClient = new QueryClient({
   // `api` tries again by itself, and says when there is no connection.

@@ -29,7 +29,8 @@ function Whole({ of }: { of: Conversation }): VNode {
   const path = { id: of.id };
   const messages = useList("/conversations/{id}/messages", { path });
   const filesOf = useFiles(messages.data);
-  const photos = usePhotos();
+  const draft = `message/${of.id}`;
+  const photos = usePhotos(draft);
   const newest = messages.data?.[0]?.id;
   useMarkRead(of, newest);
   const end = useRef<HTMLDivElement>(null);
@@ -71,7 +72,7 @@ function Whole({ of }: { of: Conversation }): VNode {
       <div ref={end}>
         <Card>
           <Form
-            draft={`message/${of.id}`}
+            draft={draft}
             submit={common.send}
             onSubmit={send}
             explain={explain}

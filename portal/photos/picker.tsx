@@ -1,8 +1,11 @@
 /** Photos that are chosen for a form, with their previews and the progress of their upload. */
+
 import { Camera, ImagePlus, type LucideIcon, X } from "lucide-preact";
 import type { VNode } from "preact";
-import { useEffect, useId, useMemo, useState } from "preact/hooks";
+import { useEffect, useId, useMemo, useRef, useState } from "preact/hooks";
+import { keepFiles, loadFiles } from "../ui/draft-files.ts";
 import { InputError } from "../ui/problem.tsx";
+import { Picture } from "./picture.tsx";
 import { shrink } from "./shrink.ts";
 import { t } from "./words.ts";
 
@@ -17,9 +20,19 @@ export interface Photos {
   send<T>(upload: (file: File) => Promise<T>): Promise<T[]>;
 }
 
-export function usePhotos(): Photos {
-  const [files, set] = useState<readonly File[]>([]);
+/** @param draft that of the form, with which the photos are kept and dropped */
+export function usePhotos(draft: string): Photos {
+  const [files, setFiles] = useState<readonly File[]>([]);
   const [sending, setSending] = useState<number>();
+  useEffect(() => {
+    void loadFiles(draft).then((kept) =>
+      setFiles((chosen) => (chosen.length > 0 ? chosen : kept)),
+    );
+  }, [draft]);
+  function set(next: readonly File[]): void {
+    setFiles(next);
+    void keepFiles(draft, next);
+  }
   async function send<T>(upload: (file: File) => Promise<T>): Promise<T[]> {
     if (files.length > MOST) throw new InputError(t.tooMany({ most: MOST }));
     const sent: T[] = [];
@@ -41,8 +54,15 @@ const isSame = (a: File, b: File): boolean => a.name === b.name && a.size === b.
 export function PhotoPicker({ of: { files, set, sending } }: { of: Photos }): VNode {
   const add = (more: File[]): void =>
     set([...files, ...more.filter((one) => !files.some((old) => isSame(old, one)))]);
+  const ref = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const form = ref.current?.closest("form");
+    const discard = (): void => set([]);
+    form?.addEventListener("discard", discard);
+    return () => form?.removeEventListener("discard", discard);
+  }, [set]);
   return (
-    <div class="mb-3">
+    <div ref={ref} class="mb-3">
       {files.length > 0 && (
         <div class="d-flex flex-wrap gap-2 mb-2">
           {files.map((file) => (
@@ -106,7 +126,7 @@ function Preview({ file, onRemove }: { file: File; onRemove: () => void }): VNod
   useEffect(() => () => URL.revokeObjectURL(url), [url]);
   return (
     <div class="position-relative">
-      <img class="thumbnail rounded border" src={url} alt={file.name} />
+      <Picture class="thumbnail" src={url} name={file.name} />
       <button
         type="button"
         class="btn btn-sm btn-secondary position-absolute top-0 end-0 m-1 p-1"

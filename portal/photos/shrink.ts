@@ -4,7 +4,9 @@ const LONGEST_SIDE = 2_400;
 
 /** @returns the file itself if it is small, or if the browser can't read it */
 export async function shrink(file: File): Promise<File> {
-  if (file.size <= SMALL_BYTES) return file;
+  // A browser that reads HEIC converts it, because most others cannot.
+  const isHeic = ["image/heic", "image/heif"].includes(file.type);
+  if (file.size <= SMALL_BYTES && !isHeic) return file;
   const picture = await createImageBitmap(file).catch(() => undefined);
   if (!picture) return file;
   const scale = Math.min(1, LONGEST_SIDE / Math.max(picture.width, picture.height));
@@ -21,7 +23,7 @@ export async function shrink(file: File): Promise<File> {
   const blob = await new Promise<Blob | null>((done) =>
     canvas.toBlob(done, "image/jpeg", 0.85),
   );
-  if (!blob || blob.size >= file.size) return file;
+  if (!blob || (blob.size >= file.size && !isHeic)) return file;
   const dot = file.name.lastIndexOf(".");
   return new File([blob], `${dot > 0 ? file.name.slice(0, dot) : file.name}.jpg`, {
     type: blob.type,

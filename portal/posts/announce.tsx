@@ -52,7 +52,8 @@ export default function Announce(): VNode {
   const here = useBuilding();
   const { me, buildings, isManager } = usePerson();
   const { route } = useLocation();
-  const photos = usePhotos();
+  const draft = `announcement/${here.id}`;
+  const photos = usePhotos(draft);
   const [partial, setPartial] = useState<Answer<"post", "/announcements">>();
   const own = buildings.filter(({ id }) => (isManager ? manages : worksIn)(me, id));
   const [shown, setShown] = useState(() => readAudience(() => [], here.id, false));
@@ -99,7 +100,7 @@ export default function Announce(): VNode {
     <Page title={t.announce} back="/app/posts">
       <Card>
         <Form
-          draft={`announcement/${here.id}`}
+          draft={draft}
           submit={t.publish}
           kind={isManager ? "primary" : "danger"}
           onSubmit={announce}

@@ -12,7 +12,8 @@ import { explain, t } from "./words.ts";
 export default function Write(): VNode {
   const { id: buildingId, name } = useBuilding();
   const { route } = useLocation();
-  const photos = usePhotos();
+  const draft = `post/${buildingId}`;
+  const photos = usePhotos(draft);
   async function publish(values: Values): Promise<void> {
     const { id } = await api.post("/posts", {
       body: { buildingId, ...textOf(values), fileIds: await upload(photos) },
@@ -22,12 +23,7 @@ export default function Write(): VNode {
   return (
     <Page title={t.write} back="/app/posts">
       <Card>
-        <Form
-          draft={`post/${buildingId}`}
-          submit={t.publish}
-          onSubmit={publish}
-          explain={explain}
-        >
+        <Form draft={draft} submit={t.publish} onSubmit={publish} explain={explain}>
           <PostFields help={t.readers({ building: name })} />
           <PhotoPicker of={photos} />
         </Form>

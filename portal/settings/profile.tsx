@@ -6,6 +6,7 @@ import { LANGUAGES, language } from "../language/language.ts";
 import { usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
+import { dropAllDrafts } from "../ui/drafts.ts";
 import { Field, Select } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
 import { Card } from "../ui/page.tsx";
@@ -34,7 +35,7 @@ export default function Profile(): VNode {
   async function erase({ text }: Values): Promise<void> {
     if (text("email").toLowerCase() !== me.email) throw new InputError(t.otherAddress);
     await api.delete("/users/me");
-    sessionStorage.clear();
+    dropAllDrafts();
     endSession();
     tell(t.deleted);
   }

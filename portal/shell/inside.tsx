@@ -33,7 +33,7 @@ export function Inside(): VNode {
   const buildings = useOwnBuildings(me.data);
   useEffect(() => {
     const following = new AbortController();
-    void followChanges(following.signal);
+    followChanges(following.signal);
     return () => following.abort();
   }, []);
   return (

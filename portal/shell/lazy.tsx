@@ -1,5 +1,6 @@
 import type { ComponentType, VNode } from "preact";
 import { useEffect, useErrorBoundary, useState } from "preact/hooks";
+import { reloadWhenReachable } from "../api/reconnect.ts";
 import { withTexts } from "../language/texts.ts";
 import { Loading } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
@@ -14,6 +15,8 @@ export function Lazy({ view, params }: { view: View; params: object }): VNode {
   const [thrown] = useErrorBoundary((error) => console.error(error));
   const [state, setState] = useState<"loading" | "loaded" | "failed">("loading");
   useEffect(() => {
+    if (loaded.has(view)) return setState("loaded");
+    const shown = new AbortController();
     view
       .load()
       .then(withTexts)
@@ -22,8 +25,12 @@ export function Lazy({ view, params }: { view: View; params: object }): VNode {
           loaded.set(view, module.default as ComponentType<object>);
           setState("loaded");
         },
-        () => setState("failed"),
+        () => {
+          setState("failed");
+          void reloadWhenReachable(shown.signal);
+        },
       );
+    return () => shown.abort();
   }, [view]);
   if (thrown || state === "failed")
     return (

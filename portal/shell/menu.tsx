@@ -1,4 +1,5 @@
 /** A desk has the menu at its side. A phone has a bar, and the whole menu as a view. */
+
 import { LogOut, Menu } from "lucide-preact";
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
@@ -8,6 +9,7 @@ import { endSession } from "../api/session.ts";
 import { features } from "../features.ts";
 import { stopPush } from "../settings/push.ts";
 import { ActionButton } from "../ui/button.tsx";
+import { dropAllDrafts } from "../ui/drafts.ts";
 import { Page } from "../ui/page.tsx";
 import type { MenuEntry } from "./feature.ts";
 import { usePerson } from "./person.ts";
@@ -79,7 +81,7 @@ async function logOut(): Promise<void> {
   // The next person at this device must not get these messages.
   await stopPush().catch(() => {});
   await api.post("/auth/logout");
-  sessionStorage.clear();
+  dropAllDrafts();
   history.replaceState(null, "", "/app/");
   dispatchEvent(new PopStateEvent("popstate"));
   endSession();

@@ -123,7 +123,10 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
           {faults.length > 0 && !isExplained ? (
             <Faults of={faults} columns={columns} />
           ) : (
-            <Problem error={tried.error} explain={explain} />
+            <Problem
+              error={tried.error}
+              explain={{ MALFORMED_BODY: t.unreadable, ...explain }}
+            />
           )}
           {!tried.preview && faults.length === 0 && (
             <button

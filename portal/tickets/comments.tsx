@@ -21,7 +21,8 @@ export function Comments({
 }): VNode {
   const path = { id: ticket.id };
   const comments = useList("/tickets/{id}/comments", { path });
-  const photos = usePhotos();
+  const draft = `ticket/${ticket.id}/comment`;
+  const photos = usePhotos(draft);
 
   async function send({ optional, has }: Values): Promise<void> {
     const body = optional("body");
@@ -70,13 +71,7 @@ export function Comments({
         )}
       </Loaded>
       {!hasEnded(ticket) && (
-        <Form
-          draft={`ticket/${ticket.id}/comment`}
-          submit={common.send}
-          onSubmit={send}
-          explain={explain}
-          clears
-        >
+        <Form draft={draft} submit={common.send} onSubmit={send} explain={explain} clears>
           <TextArea
             name="body"
             label={t.comment}

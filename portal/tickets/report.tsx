@@ -6,6 +6,7 @@ import { useAll, useApi } from "../api/hooks.ts";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { withoutBuilding } from "../shell/address.ts";
 import { useBuilding } from "../shell/person.ts";
+import { dropFiles, keepFiles } from "../ui/draft-files.ts";
 import { dropDraft } from "../ui/drafts.ts";
 import { Check, type Choices, Select } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
@@ -63,7 +64,7 @@ export default function Report(): VNode {
 /** The report goes first, so that neither staff nor the advice on a danger wait for the photos. */
 function ReportForm({ draft, places }: { draft: string; places: Choices }): VNode {
   const { path, route } = useLocation();
-  const photos = usePhotos();
+  const photos = usePhotos(draft);
   const [arrived, setArrived] = useState<Ticket>();
 
   async function send(values: Values): Promise<void> {
@@ -73,10 +74,14 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
       (await api.post("/tickets", { body: { ...problemOf(values), priority } }));
     setArrived(ticket);
     dropDraft(draft);
+    // After a reload, photos that have not arrived wait on the page of the ticket.
+    const waiting = `ticket/${ticket.id}/comment`;
+    await keepFiles(waiting, photos.files);
     scrollTo(0, 0);
     await photos.send((file) =>
       api.post("/tickets/{id}/attachments", { path: { id: ticket.id }, file }),
     );
+    dropFiles(waiting);
     tell(t.arrived({ number: ticket.number }));
     // Photos take long enough for the person to have gone elsewhere.
     if (withoutBuilding(location.pathname) === path)

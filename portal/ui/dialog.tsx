@@ -1,5 +1,6 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { closeOnBack } from "./back-closes.ts";
 import type { Kind } from "./button.tsx";
 import { Form, type FormProps } from "./form.tsx";
 import { common } from "./words.ts";
@@ -7,7 +8,9 @@ import { common } from "./words.ts";
 /** The browser's modal dialog, open for as long as it is drawn. */
 export function Dialog(props: {
   title: string;
+  class?: string;
   onClose: () => void;
+  onKeyDown?: (event: KeyboardEvent) => void;
   children: ComponentChildren;
 }): VNode {
   const ref = useRef<HTMLDialogElement>(null);
@@ -15,7 +18,9 @@ export function Dialog(props: {
   useLayoutEffect(() => {
     const [dialog, opener] = [ref.current, document.activeElement as HTMLElement | null];
     dialog?.showModal();
+    const release = closeOnBack(() => dialog?.close());
     return () => {
+      release();
       dialog?.close();
       opener?.focus();
     };
@@ -23,9 +28,10 @@ export function Dialog(props: {
   return (
     <dialog
       ref={ref}
-      class="card shadow text-start"
+      class={`card shadow text-start ${props.class ?? ""}`}
       aria-labelledby={id}
       onClose={props.onClose}
+      onKeyDown={props.onKeyDown}
     >
       <div class="card-body">
         <h2 class="h5 mb-3" id={id}>

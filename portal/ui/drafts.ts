@@ -1,4 +1,5 @@
 /** What people have typed but not sent. It stays in this tab through a reload, a lost connection and a new login. */
+import { dropAllFiles, dropExpiredFiles, dropFiles } from "./draft-files.ts";
 import type { Edits } from "./edits.ts";
 
 const PREFIX = "residents.draft.";
@@ -10,7 +11,7 @@ export function keepDraft(name: string, edits: Edits): void {
     [key, value],
     [BASE + key, base],
   ]);
-  if (pairs.length === 0) dropDraft(name);
+  if (pairs.length === 0) sessionStorage.removeItem(PREFIX + name);
   else sessionStorage.setItem(PREFIX + name, String(new URLSearchParams(pairs)));
 }
 
@@ -23,11 +24,20 @@ export function loadDraft(name: string): Edits {
   );
 }
 
-export const dropDraft = (name: string): void => sessionStorage.removeItem(PREFIX + name);
+export function dropDraft(name: string): void {
+  sessionStorage.removeItem(PREFIX + name);
+  dropFiles(name);
+}
+
+export function dropAllDrafts(): void {
+  sessionStorage.clear();
+  dropAllFiles();
+}
 
 /** Another person in this tab must not see the drafts of the one before. */
 export function draftsBelongTo(userId: string): void {
   const owner = sessionStorage.getItem(PREFIX);
-  if (owner !== null && owner !== userId) sessionStorage.clear();
+  if (owner !== null && owner !== userId) dropAllDrafts();
+  dropExpiredFiles();
   sessionStorage.setItem(PREFIX, userId);
 }

@@ -37,7 +37,7 @@ export function Problem({
 function textsOf(error: unknown, explain?: Explanations): [string | undefined, string[]] {
   if (error instanceof InputError) return [error.message, []];
   if (!(error instanceof ApiError)) return [refusals[500], [String(error)]];
-  const known = explain?.[error.code];
+  const known = explain?.[error.code] ?? refusals[error.code];
   if (known) return [known, []];
   const status = error.status in refusals ? error.status : 500;
   if (PLAIN.includes(status)) return [refusals[status], []];

@@ -69,7 +69,11 @@ export function useEdits(
     isRestored,
     conflicts,
     record,
-    discard: () => keepOnly(() => false),
+    discard() {
+      keepOnly(() => false);
+      // For what a form holds beside its fields.
+      ref.current?.dispatchEvent(new Event("discard"));
+    },
     resolve(keep) {
       if (keep === "mine" && ref.current) edits.current = readEdits(ref.current);
       keepOnly((key) => keep === "mine" || !conflicts.some((one) => one.key === key));

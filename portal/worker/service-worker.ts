@@ -4,7 +4,11 @@ declare const self: ServiceWorkerGlobalScope;
 const CACHE = "portal";
 const START = "/app/";
 
-self.addEventListener("install", () => void self.skipWaiting());
+self.addEventListener("install", (event) => {
+  // The first visit has loaded the page without this worker. Its other files are in the browser's cache.
+  event.waitUntil(fetchOrKept(new Request(START), START));
+  void self.skipWaiting();
+});
 
 self.addEventListener("fetch", (event) => {
   const { request } = event;

@@ -36,7 +36,14 @@ export const ServiceCards = ({ of }: { of: readonly CatalogueListing[] }): VNode
           <ServiceStatus of={one} />
         </div>
         {one.coverUrl && (
-          <img class="service-cover rounded" src={one.coverUrl} alt="" loading="lazy" />
+          <img
+            class="service-cover rounded"
+            src={one.coverUrl}
+            alt=""
+            loading="lazy"
+            // Most browsers cannot show HEIC.
+            onError={({ currentTarget }) => currentTarget.classList.add("d-none")}
+          />
         )}
       </li>
     ))}

@@ -2,6 +2,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api } from "../../api/api.ts";
 import { useAll } from "../../api/hooks.ts";
+import { Gallery } from "../../photos/gallery.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Field } from "../../ui/fields.tsx";
 import type { Values } from "../../ui/form.tsx";
@@ -24,35 +25,26 @@ export function Photos({
     <Card title={t.photos}>
       <Loaded from={photos}>
         {(all) => (
-          <div
-            class={`d-flex flex-wrap gap-2 ${canChange && all.length > 0 ? "mb-3" : ""}`}
-          >
-            {all.map((photo) => (
-              <div key={photo.id} class="d-flex flex-column gap-1">
-                <a href={photo.url} target="_blank" rel="noreferrer">
-                  <img
-                    class="service-photo rounded border"
-                    src={photo.thumbnailUrl ?? photo.url}
-                    alt={photo.name}
-                  />
-                </a>
-                {canChange && (
-                  <DialogButton
-                    title={common.remove}
-                    class="btn-sm"
-                    kind="danger"
-                    onSubmit={() =>
-                      api.delete("/listings/{id}/photos/{photoId}", {
-                        path: { id, photoId: photo.id },
-                      })
-                    }
-                  >
-                    <p>{photo.name}</p>
-                  </DialogButton>
-                )}
-              </div>
-            ))}
-          </div>
+          <Gallery
+            of={all}
+            size="service-photo"
+            below={(photo) =>
+              canChange && (
+                <DialogButton
+                  title={common.remove}
+                  class="btn-sm"
+                  kind="danger"
+                  onSubmit={() =>
+                    api.delete("/listings/{id}/photos/{photoId}", {
+                      path: { id, photoId: photo.id },
+                    })
+                  }
+                >
+                  <p>{photo.name}</p>
+                </DialogButton>
+              )
+            }
+          />
         )}
       </Loaded>
       {canChange && <Upload listingId={id} />}

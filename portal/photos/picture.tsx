@@ -1,0 +1,23 @@
+import { FileImage } from "lucide-preact";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+
+/** A picture, or its name if the browser cannot show it: only Safari reads HEIC. */
+export function Picture(props: { src: string; name: string; class: string }): VNode {
+  const [isBroken, setBroken] = useState(false);
+  if (!isBroken)
+    return (
+      <img
+        class={`${props.class} rounded border`}
+        src={props.src}
+        alt={props.name}
+        onError={() => setBroken(true)}
+      />
+    );
+  return (
+    <span class={`${props.class} no-picture rounded border small p-1`} title={props.name}>
+      <FileImage aria-hidden="true" />
+      <span class="mw-100 text-truncate">{props.name}</span>
+    </span>
+  );
+}
