@@ -2,7 +2,14 @@
 
 import { Camera, ImagePlus, type LucideIcon, X } from "lucide-preact";
 import type { VNode } from "preact";
-import { useEffect, useId, useMemo, useRef, useState } from "preact/hooks";
+import {
+  useEffect,
+  useId,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from "preact/hooks";
 import { keepFiles, loadFiles } from "../ui/draft-files.ts";
 import { InputError } from "../ui/problem.tsx";
 import { Picture } from "./picture.tsx";
@@ -55,7 +62,7 @@ export function PhotoPicker({ of: { files, set, sending } }: { of: Photos }): VN
   const add = (more: File[]): void =>
     set([...files, ...more.filter((one) => !files.some((old) => isSame(old, one)))]);
   const ref = useRef<HTMLDivElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const form = ref.current?.closest("form");
     const discard = (): void => set([]);
     form?.addEventListener("discard", discard);

@@ -85,7 +85,7 @@ it("shows in a dry run what it then drafts, once, for the owner of the due day",
   });
 
   const corrected = FILE.replace("1.234,50", "1.200,00");
-  expect((await house.send(corrected)).body.errors).toEqual([
+  expect((await house.send(corrected)).body.errors).toMatchObject([
     { path: "line 3, column amount", message: expect.stringContaining(heating?.number) },
   ]);
   await post(201, `/invoices/${heating?.id}/credit-notes`, { reason: "An error" });

@@ -216,7 +216,7 @@ describe("the list of contacts", () => {
     const json = await rest
       .as(home.manager)
       .post(path(), { contacts: [{ email: "a@example.com", unit: "Z9" }] });
-    expect(json.body.errors).toEqual([
+    expect(json.body.errors).toMatchObject([
       { path: "/contacts/0/unit", message: "is not a unit of this building" },
     ]);
   });

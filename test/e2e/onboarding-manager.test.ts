@@ -211,7 +211,7 @@ describe("the manager", () => {
     const again = (await send("", whole)).body;
     expect([again.units.unchanged, again.people.unchanged]).toEqual([400, 700]);
     const bad = await send("", `${whole}\nT 1;99;;;;;;;\n`);
-    expect([bad.status, bad.body.errors]).toEqual([
+    expect([bad.status, bad.body.errors]).toMatchObject([
       422,
       [{ path: "line 702, column floor", message: "differs from an earlier row" }],
     ]);

@@ -99,7 +99,7 @@ describe("the export of a bank", () => {
       "2026-03-02,Fee,6.00,,declined",
       "2026-03-04,Fee,7.00,150.00,completed",
     ]);
-    expect(leftOut).toEqual([
+    expect(leftOut).toMatchObject([
       { path: "line 2", reason: "is a balance" },
       { path: "line 4", reason: "was not carried out" },
     ]);

@@ -65,7 +65,7 @@ describe("a couple with one address", () => {
   });
 
   it("is told if nothing tells the two apart", () => {
-    expect(plan(rows.map((row) => ({ ...row, name: "Roth" }))).leftOut).toEqual([
+    expect(plan(rows.map((row) => ({ ...row, name: "Roth" }))).leftOut).toMatchObject([
       { path: "line 3", reason: expect.stringContaining("same person as line 2") },
     ]);
   });

@@ -157,7 +157,7 @@ describe("a list", () => {
     "tells %s by its column, and takes nothing of the row",
     (_, row, column, message) => {
       const { faults, units, people } = plan([row], house([unit("1", "007")]));
-      expect(faults).toEqual([
+      expect(faults).toMatchObject([
         { path: `line 2, column ${column}`, message: expect.stringContaining(message) },
       ]);
       expect([...units.added, ...people.added]).toEqual([]);
@@ -170,7 +170,7 @@ describe("a list", () => {
       { unit: "A1", floor: "2" },
       { unit: "A1" },
     ]);
-    expect(faults).toEqual([
+    expect(faults).toMatchObject([
       { path: "line 3, column floor", message: "differs from an earlier row" },
     ]);
     expect(units.added).toMatchObject([{ floor: 1 }]);

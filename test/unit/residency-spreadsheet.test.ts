@@ -97,8 +97,8 @@ describe("the columns of a CSV", () => {
 
   it("asks whose address it is if a row has an owner and a tenant", async () => {
     const [row] = await rowsOf("Wohnung;Eigentümer;Mieter;E-Mail\n1;Anna;Otto;a@b.de");
-    expect(row?.faults).toEqual({
-      email: expect.stringContaining("owner's or the tenant's"),
+    expect(row?.faults).toMatchObject({
+      email: { code: "PERSON_AMBIGUOUS" },
     });
   });
 });
@@ -181,7 +181,7 @@ describe("subheadings in the column of the units", () => {
   it("are reported, and do not let two flats of one name become one", async () => {
     const { rows, leftOut } = await read("Haus A | 1;Ann | 1;Al | Haus B | 1;Bob");
     expect(leftOut.map(({ path }) => path)).toEqual(["line 2", "line 5"]);
-    expect(rows.map(({ faults }) => faults?.unit)).toEqual([
+    expect(rows.map(({ faults }) => faults?.unit?.message)).toEqual([
       undefined,
       undefined,
       expect.stringContaining("another subheading"),

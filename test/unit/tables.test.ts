@@ -147,13 +147,15 @@ describe("the cells of a column", () => {
       options,
     );
     expect(
-      rows.map(({ values, faults }) => (faults ? { fault: faults.it } : values.it)),
+      rows.map(({ values, faults }) =>
+        faults ? { fault: faults.it.message } : values.it,
+      ),
     ).toEqual(expected);
   });
 
   it("are not read by the country if the delimiter speaks against it", async () => {
     const { rows } = await read("unit,amount\n1,1.250\n");
-    expect(rows[0]?.faults).toEqual({ amount: expect.stringContaining("decimalMark") });
+    expect(rows[0]?.faults).toMatchObject({ amount: { code: "NUMBER_AMBIGUOUS" } });
   });
 
   it("have the country of a time zone", () => {
@@ -210,10 +212,10 @@ describe("a CSV file", () => {
     expect(report.headerLine).toBe(3);
     expect(report.columns.map(({ samples: _, ...rest }) => Object.values(rest))).toEqual([
       ["A", "Wohnung", "unit", null],
-      ["B", "Whg", null, "another column is read as unit"],
+      ["B", "Whg", null, "another column is read as unit", "COLUMN_SUPERSEDED"],
       ["C", "Betrag (€)", "amount", null],
-      ["D", "Saldo", null, "its heading is not known"],
-      ["E", "", null, "it has no heading"],
+      ["D", "Saldo", null, "its heading is not known", "HEADING_UNKNOWN"],
+      ["E", "", null, "it has no heading", "HEADING_MISSING"],
     ]);
     expect(report.columns[0]?.samples).toEqual(["1", "2"]);
     expect(leftOut.map(({ path, reason }) => `${path} ${reason}`)).toEqual([
@@ -359,12 +361,12 @@ describe("a workbook", () => {
       workbook({ rows: rows as never, merges: ["A2:A3", "B2:B3"] }),
     );
     expect(table.rows.slice(1)).toMatchObject([
-      { values: { unit: "A" }, faults: { amount: expect.stringContaining("twice") } },
+      { values: { unit: "A" }, faults: { amount: { code: "CELL_MERGED" } } },
       {
         faults: {
-          unit: expect.stringContaining("turned into a date"),
-          amount: expect.stringContaining("#REF!"),
-          part: expect.stringContaining("formula"),
+          unit: { message: expect.stringContaining("turned into a date") },
+          amount: { message: expect.stringContaining("#REF!") },
+          part: { message: expect.stringContaining("formula") },
         },
       },
     ]);

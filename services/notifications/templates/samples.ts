@@ -135,7 +135,11 @@ export const SAMPLES: TemplateVariables = {
     reason: "The heating is being repaired.",
   },
   booking_moved: { ...slot, endsAt: "2030-03-03T09:00:00.000Z" },
-  payment_disputed: { disputed: { amount: 1250, currency: "EUR" }, status: "opened" },
+  payment_disputed: {
+    disputed: { amount: 1250, currency: "EUR" },
+    status: "opened",
+    isInquiry: false,
+  },
   payment_returned: { returned: { amount: 1250, currency: "EUR" }, isBounce: true },
   resident_payment_returned: {
     returned: { amount: 1250, currency: "EUR" },

@@ -1,0 +1,121 @@
+/** The catalogues of all languages agree with each other, and with the code (docs/translating.md). */
+import { globSync, readFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { describe, expect, it } from "@jest/globals";
+import { findPlaceholders, parseMessage, readCatalog } from "#shared/catalog-files";
+import { LANGUAGE_CODES } from "#shared/languages";
+import { ROOT } from "../../proof/world/root.ts";
+import { declareMessages } from "../../scripts/lib/message-types.ts";
+import { toValues } from "../../services/notifications/templates/catalogue.ts";
+import { SAMPLES } from "../../services/notifications/templates/samples.ts";
+import { TEMPLATE_NAMES } from "../../services/notifications/templates/templates.ts";
+
+const PORTAL = "portal/locales";
+const SERVICES = "services/shared/locales";
+
+const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
+const readSources = (pattern: string) =>
+  globSync(pattern, { cwd: ROOT })
+    .filter((file) => !file.endsWith(".d.ts"))
+    .map((file) => ({ file, text: read(file) }));
+const listMessages = (folder: string, language = "en") =>
+  Object.entries(readCatalog(join(ROOT, folder), language)).flatMap(([section, all]) =>
+    Object.entries(all).map(([key, text]) => ({
+      section,
+      key,
+      names: [...findPlaceholders(parseMessage(text)).keys()].sort(),
+    })),
+  );
+
+const portal = readSources("portal/**/*.{ts,tsx}");
+const words = new Set(
+  [...portal, ...readSources("{services,mixins/errors}/**/*.ts")].flatMap(({ text }) =>
+    text.split(/\W+/),
+  ),
+);
+const isInSource = (key: string) => key.split(/\W/).every((word) => words.has(word));
+
+/** The keys that the portal reads from a section. `*`: it also reads it by a variable, or as a whole. */
+function findReads(section: string): string[] {
+  return portal
+    .filter(({ text }) => text.includes(`texts("${section}")`))
+    .flatMap((owner) => {
+      const [before] = owner.text.split(`texts("${section}")`);
+      const name = [...before.matchAll(/const (\w+)/g)].at(-1)[1];
+      return portal.flatMap(({ file, text }) => {
+        const local =
+          file === owner.file ? name : findImport(file, text, owner.file, name);
+        if (!local) return [];
+        const uses = new RegExp(
+          `(?<!const |[\\w'"/-]|\\w\\.)${local}\\b(?:\\.(\\w+))?`,
+          "g",
+        );
+        return [...text.replace(IMPORTS, "").matchAll(uses)].map(([, key = "*"]) => key);
+      });
+    });
+}
+
+const IMPORTS = /^import \{([^}]+)\} from "([^"]+)";/gm;
+
+/** @returns the name under which the file has imported it */
+const findImport = (file: string, text: string, from: string, name: string) =>
+  [...text.matchAll(IMPORTS)]
+    .filter(
+      ([, , path]) => path.endsWith(basename(from)) && join(dirname(file), path) === from,
+    )
+    .flatMap(([, names]) => names.split(",").map((one) => one.trim().split(" as ")))
+    .find(([imported]) => imported === name)
+    ?.at(-1);
+
+describe.each([PORTAL, SERVICES])("%s", (folder) => {
+  it.each(LANGUAGE_CODES.slice(1))(
+    "%s has the keys and placeholders of English",
+    (language) => {
+      const outline = (code: string) =>
+        listMessages(folder, code)
+          .map(({ section, key, names }) => `${section} ${key} {${names}}`)
+          .sort();
+      expect(outline(language)).toEqual(outline("en"));
+    },
+  );
+});
+
+it("the portal uses every message", () => {
+  const unused = Object.entries(readCatalog(join(ROOT, PORTAL), "en")).flatMap(
+    ([section, all]) => {
+      const reads = findReads(section);
+      return Object.keys(all)
+        .filter(
+          (key) => !reads.includes(key) && !(reads.includes("*") && isInSource(key)),
+        )
+        .map((key) => `${section} ${key}`);
+    },
+  );
+  expect(unused).toEqual([]);
+});
+
+describe("the messages of the services", () => {
+  const all = listMessages(SERVICES);
+
+  it("have no section or key that the code does not name", () => {
+    expect(all.filter(({ section, key }) => !isInSource(`${section}/${key}`))).toEqual(
+      [],
+    );
+  });
+
+  it("give each template a title and a body, which use only the values that it has", () => {
+    const faults = TEMPLATE_NAMES.flatMap((template) => {
+      const own = all.filter(({ section }) => section === `notifications/${template}`);
+      const values = toValues(template, SAMPLES[template], "en");
+      return [
+        ...["title", "body"].filter((needed) => !own.some(({ key }) => key === needed)),
+        ...own.flatMap(({ names }) => names).filter((name) => !(name in values)),
+      ].map((name) => `${template} lacks ${name}`);
+    });
+    expect(faults).toEqual([]);
+  });
+
+  it("have current types: else run npm run messages", () => {
+    expect(read(`${SERVICES}/messages.d.ts`)).toBe(declareMessages(join(ROOT, SERVICES)));
+  });
+});

@@ -1,0 +1,190 @@
+/** What people do with a browser: many tabs, reloads, Back, no connection, and photos. */
+import { expect, it } from "@jest/globals";
+import type { Page, Request } from "playwright-core";
+import sharp from "sharp";
+import { IBAN } from "../../support/camt.ts";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
+import { look, setUpPortal } from "../../support/fixtures/portal.ts";
+import { soon } from "../../support/fixtures/product.ts";
+import { HEIC } from "../../support/heic.ts";
+
+const { rest, manager, buildingId, unitId, logIn } = await setUpPortal();
+const office = rest.as(manager);
+await rest.settled();
+const { body: ticket } = await rest.ok(
+  201,
+  office.post("/tickets", {
+    unitId,
+    category: "other",
+    title: "Damp wall",
+    description: "Behind the door.",
+  }),
+);
+const TICKET = `/app/tickets/${ticket.id}`;
+
+const button = (page: Page, name: string) =>
+  page.getByRole("button", { name, exact: true });
+const createPhoto = async (name: string, background: string) => ({
+  name,
+  mimeType: "image/jpeg",
+  buffer: await sharp({ create: { width: 800, height: 600, channels: 3, background } })
+    .jpeg()
+    .toBuffer(),
+});
+const countKeptDrafts = (page: Page) =>
+  page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        const opening = indexedDB.open("keyval-store");
+        opening.onsuccess = () => {
+          const counting = opening.result
+            .transaction("keyval")
+            .objectStore("keyval")
+            .count();
+          counting.onsuccess = () => resolve(counting.result);
+        };
+      }),
+  );
+
+describeInChromium("the portal in a browser", () => {
+  it("keeps seven tabs live with one stream, also when its tab is closed", async () => {
+    const first = await logIn(manager, TICKET);
+    const context = first.context();
+    const streams = new Set<Request>();
+    context.on("request", (one) => one.url().endsWith("/stream") && streams.add(one));
+    context.on("requestfailed", (one) => streams.delete(one));
+    for (let tabs = 1; tabs < 7; tabs++) {
+      const tab = await context.newPage();
+      await tab.goto(`${rest.url}/app/menu`);
+      await tab.locator("#content h1").waitFor();
+    }
+    await soon(async () => streams.size === 1, "one stream");
+    const comment = async (body: string) => {
+      await rest.ok(201, office.post(`/tickets/${ticket.id}/comments`, { body }));
+      await first.getByRole("log").getByText(body).waitFor();
+    };
+    await comment("Heard from another tab.");
+    const takenOver = context.waitForEvent("response", (one) =>
+      one.url().endsWith("/stream"),
+    );
+    await [...streams][0].frame().page().close({ runBeforeUnload: true });
+    await takenOver;
+    await comment("Heard after that tab has gone.");
+  });
+
+  it("keeps chosen photos through a reload, shows them in a viewer, and HEIC as a file", async () => {
+    const page = await logIn(manager, TICKET);
+    await page
+      .getByLabel("Add photos")
+      .setInputFiles([
+        await createPhoto("wall.jpg", "#468"),
+        await createPhoto("door.jpg", "#864"),
+        { name: "floor.heic", mimeType: "image/heic", buffer: HEIC },
+      ]);
+    expect(await countKeptDrafts(page)).toBe(1);
+    await page.reload();
+    await button(page, "Remove wall.jpg").waitFor();
+    await button(page, "Send").click();
+    await page.getByRole("link").getByText("floor.heic").waitFor();
+    await button(page, "Remove wall.jpg").waitFor({ state: "detached" });
+    expect(await countKeptDrafts(page)).toBe(0);
+    await look(page, "photos");
+
+    await page.getByRole("link", { name: "wall.jpg" }).click();
+    const viewer = page.getByRole("dialog");
+    await button(page, "Next photo").click();
+    await viewer.getByAltText("door.jpg").waitFor();
+    await look(page, "photo-viewer");
+    await page.keyboard.press("ArrowLeft");
+    await viewer.getByText("1 of 3").waitFor();
+  });
+
+  it("forgets unsent photos with their draft, and at the logout", async () => {
+    const page = await logIn(manager, TICKET);
+    const photo = await createPhoto("private.jpg", "#468");
+    await page.getByLabel("Add photos").setInputFiles(photo);
+    await page.getByLabel("Your comment").fill("Never mind");
+    expect(await countKeptDrafts(page)).toBe(1);
+    await page.reload();
+    await button(page, "Remove private.jpg").waitFor();
+    await button(page, "Discard it").click();
+    expect(await countKeptDrafts(page)).toBe(0);
+
+    await page.getByLabel("Add photos").setInputFiles(photo);
+    expect(await countKeptDrafts(page)).toBe(1);
+    await page.goto(`${rest.url}/app/menu`);
+    await button(page, "Log out").click();
+    await button(page, "Log in").waitFor();
+    expect(await countKeptDrafts(page)).toBe(0);
+  });
+
+  it("closes a dialog with Back, and needs no extra Back for one that is closed", async () => {
+    const page = await logIn(manager, "/app/menu");
+    const dialog = page.getByRole("dialog");
+    const back = () => page.evaluate(() => history.back());
+    const follow = (end: string) => page.locator(`main a[href$="${end}"]`).click();
+    const openDialog = async () => {
+      await page.getByRole("button", { name: /^Delete/ }).click();
+      await dialog.waitFor();
+    };
+    await follow("/settings");
+    await openDialog();
+    await back();
+    await dialog.waitFor({ state: "detached" });
+    await openDialog();
+    await button(page, "Close").click();
+    await back();
+    await page.waitForURL("**/menu");
+
+    await follow("/settings");
+    await openDialog();
+    await page.keyboard.press("Escape");
+    await follow("/security");
+    await back();
+    await page.waitForURL("**/settings");
+    await back();
+    await page.waitForURL("**/menu");
+  });
+
+  it("recovers by itself when it, or a view, was opened without a connection", async () => {
+    const page = await logIn(manager, "/app/menu", { serviceWorkers: "allow" });
+    const context = page.context();
+    await page.evaluate(() => navigator.serviceWorker.ready);
+    await context.setOffline(true);
+    await page.reload();
+    await page.getByRole("alert").getByText("No connection.").waitFor();
+    await context.setOffline(false);
+    await page.locator("#content h1").waitFor();
+
+    await context.setOffline(true);
+    await page.locator('main a[href$="/settings"]').click();
+    await button(page, "Try again").waitFor();
+    await context.setOffline(false);
+    await page.getByLabel("Language").waitFor();
+  });
+
+  it("explains a refusal and the errors of a file in the reader's language", async () => {
+    await rest.ok(
+      200,
+      office.patch(`/buildings/${buildingId}/billing`, { iban: IBAN, currency: "EUR" }),
+    );
+    await rest.ok(200, office.patch("/users/me", { locale: "de" }));
+    const page = await logIn(manager, "/app/money/bank", { locale: "de-DE" });
+    await page.locator("[type=file]").setInputFiles({
+      name: "bank.csv",
+      mimeType: "text/csv",
+      buffer: Buffer.from("Buchungstag;Betrag\n04/05/2026;12,00"),
+    });
+    await page.locator("[name=dateOrder]").waitFor();
+    expect(await page.getByRole("alert").textContent()).toMatch(/Zeile 2, .+: .*unten/);
+    await look(page, "import-error-de");
+
+    await page.getByRole("button", { name: /Anfangs/ }).click();
+    const dialog = page.getByRole("dialog");
+    await dialog.locator("[name=firstDay]").fill("0226-03-01");
+    await dialog.locator("[name=openingBalance]").fill("10");
+    await dialog.locator("[type=submit]").click();
+    await dialog.getByRole("alert").getByText("Jahr").waitFor();
+    expect(await page.locator("main [lang=en]").count()).toBe(0);
+  });
+});
