@@ -9,6 +9,7 @@ import type {
   Republish,
   Republished,
 } from "../outbox/questions.ts";
+import { groupBy } from "../values/tables.ts";
 import { type Gathered, gatherFrom } from "./gather.ts";
 
 /** Calls an action of a service. */
@@ -29,13 +30,10 @@ export class ClusterOutboxes {
 
   /** `S`: the answer of `relay.status`. */
   async states<S>() {
-    const { answers, unavailable } = await this.#gather<OutboxState>(
-      undefined,
-      "outboxState",
-      {},
-    );
-    const items = answers.map((state) => ({
+    const { outboxes, unavailable } = await this.#findOutboxes();
+    const items = outboxes.map(([{ database: _, ...state }, ...sharing]) => ({
       ...state,
+      service: [state, ...sharing].map(({ service }) => service).join(", "),
       oldestPendingAt: iso(state.oldestPendingAt),
       lastPublishedAt: iso(state.lastPublishedAt),
     }));
@@ -99,14 +97,31 @@ export class ClusterOutboxes {
     return (await this.#ask(service, action, params)) as R;
   }
 
-  #gather<R>(
+  /** Services in one database share an outbox, whose rows must not be counted once for each. */
+  async #findOutboxes() {
+    const { answers, unavailable } = await gatherFrom([...this.#services], (service) =>
+      this.#askOne<OutboxState>(service, "outboxState", {}),
+    );
+    const groups = groupBy(answers, ({ database, service }) => database ?? service);
+    return {
+      outboxes: [...groups.values()] as [OutboxState, ...OutboxState[]][],
+      unavailable,
+    };
+  }
+
+  async #gather<R>(
     only: string | undefined,
     action: string,
     params: object,
   ): Promise<Gathered<R>> {
-    return gatherFrom(only === undefined ? [...this.#services] : [only], (service) =>
-      this.#askOne<R>(service, action, params),
+    const ask = (service: string) => this.#askOne<R>(service, action, params);
+    if (only !== undefined) return gatherFrom([only], ask);
+    const found = await this.#findOutboxes();
+    const { answers, unavailable } = await gatherFrom(
+      found.outboxes.map(([first]) => first.service),
+      ask,
     );
+    return { answers, unavailable: [...found.unavailable, ...unavailable] };
   }
 
   /** Optional: the relay's next sweep sends the rows in any case. */

@@ -76,6 +76,8 @@ export type FailedRow = Static<typeof FailedRowSchema>;
 /** The state of a service's outbox. */
 export interface OutboxState {
   service: string;
+  /** Nodes of 1.0.0 do not name it. */
+  database?: string;
   /** Unconfirmed rows, including unroutable ones, and rows that can't be sent at all. */
   pending: number;
   unroutable: number;

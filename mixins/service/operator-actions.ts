@@ -152,6 +152,7 @@ async function outboxState({ broker }: Service, service: string): Promise<Outbox
   ]);
   return {
     service,
+    database: db.databaseName,
     pending,
     unroutable,
     failed,

@@ -94,7 +94,7 @@ export const drawOutbox = ({ items, unavailable }, showsAll = false) => html`${t
     ["Last published", (outbox) => when(outbox.lastPublishedAt)],
     ...otherColumns(items, OUTBOX),
   ],
-  `All events of ${count(items.length, "service")} are published.`,
+  `All events of ${count(items.flatMap((/** @type {{ service: string }} */ { service }) => service.split(", ")).length, "service")} are published.`,
 )}
 ${gaps(unavailable)}`;
 

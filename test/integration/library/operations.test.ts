@@ -41,6 +41,8 @@ const { ground, broker, url } = await setUp(async (defer) => {
     {
       collectionPrefix: "own_",
       queuePrefix: "own.",
+      database: (service) =>
+        ground.options.database(service === "orders" ? "operations" : service),
       managementUrl: testServers().managementUrl,
       actorOf: ({ meta }) => meta.account,
     },
@@ -116,6 +118,19 @@ it("replays the letters of a consumer in the operator's name, and pauses while t
   await expect(
     broker.call("operations.startReplay", { filter: { consumer: "shipping" } }),
   ).rejects.toThrow(/require an actor/);
+});
+
+it("counts an outbox once if services share it", async () => {
+  await broker
+    .getLocalService("orders")
+    .transaction(null, async (tx) => tx.publish("order.noted", {}));
+  const { items } = await api("/relays");
+  expect(items).toMatchObject([
+    { service: "operations, orders", pending: 1 },
+    { service: "shipping" },
+  ]);
+  const from = new Date(Date.now() - 60_000).toISOString();
+  expect((await api("/outbox/republish", { from, dryRun: true })).items).toHaveLength(2);
 });
 
 it("removes the bindings that no release wants, and none of a service that is down or of others", async () => {
