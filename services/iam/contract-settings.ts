@@ -22,7 +22,10 @@ const table = {
       (text) => emailFault(canonicalEmail(text)) === undefined,
       "an e-mail address, such as admin@example.com",
     ),
-    help: "The first administrator, created at the first start. In development, a password is generated and printed.",
+    help: [
+      "The first administrator, created once, at the first start. Both settings can be removed afterwards. Production needs a",
+      "strong password; in development, one is generated and printed.",
+    ],
   },
   ADMIN_PASSWORD: {
     read: checked(
@@ -68,10 +71,7 @@ const table = {
   },
 };
 
-export const settings: DomainSettings = {
-  table,
-  requiredInProduction: ["ADMIN_PASSWORD"],
-};
+export const settings: DomainSettings = { table };
 
 declare module "#shared/settings/env" {
   interface Env extends ValuesOf<typeof table> {}

@@ -1,6 +1,7 @@
 /** Counts failed password attempts in MongoDB, so that limits apply across nodes and restarts. */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
+import type { Tx } from "#backbone";
 import { type AppError, later } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
 import { Serial } from "#shared/flow/serial";
@@ -43,6 +44,14 @@ export const loginLimits = (email: string, ip: string): [Limit, ...Limit[]] => [
   { key: `login/${hashed(email)}`, max: 100 },
   ...(ip === "" ? [] : [{ key: `login/ip/${ip}`, max: 100 }]),
 ];
+
+/** Ends the lock that wrong passwords have put on an account. */
+export async function forgetTries(tx: Tx<"iam">, email: string): Promise<void> {
+  const key = `login/${hashed(email)}`;
+  await tx
+    .collection<TriesDoc>("tries")
+    .deleteMany({ _id: { $gte: key, $lt: `${key}~` } });
+}
 
 /** Limits for codes of the second factor. Whoever gets here knows the password. */
 export const codeLimits = (userId: string, ip: string): [Limit, ...Limit[]] => [

@@ -1,6 +1,11 @@
-import { expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { ensureFirstAdmin, needsFirstAdmin } from "../../services/iam/first-admin.ts";
 import schema from "../../services/iam/iam.service.ts";
+import { hashPassword } from "../../services/iam/passwords.ts";
+import { makeAdmin, resetLogin } from "../../services/iam/recovery.ts";
+import { findUserByEmail, users } from "../../services/iam/repository.ts";
+import { loginLimits, tries } from "../../services/iam/tries.ts";
 import { residentVerified } from "../support/services/events.ts";
 import { setUpService } from "../support/services/service.ts";
 
@@ -43,4 +48,102 @@ it("follows a residency, also if an older event comes late", async () => {
   });
   await iam.deliver("resident.verified", verified);
   expect(await iam.call("iam.getActor", { userId })).toMatchObject({ memberships: [] });
+});
+
+describe("the first administrator", () => {
+  const { backbone } = iam.broker;
+  const production = (ADMIN_PASSWORD: string) => ({
+    ...backbone.env,
+    NODE_ENV: "production" as const,
+    ADMIN_PASSWORD,
+  });
+
+  it("is made once, whatever becomes of its address", async () => {
+    const email = backbone.env.ADMIN_EMAIL;
+    const renamed = await users(iam.db).updateOne(
+      { email },
+      { $set: { email: "ida@example.com" } },
+    );
+    expect(renamed.modifiedCount).toBe(1);
+    await ensureFirstAdmin(backbone);
+    expect(await findUserByEmail(iam.db, email)).toBeNull();
+  });
+
+  it.each([
+    ["", "must be set"],
+    ["password1234", "must be hard to guess"],
+  ])(
+    "can't have the password %j in production, which matters only until it exists",
+    async (weak, fault) => {
+      const empty = backbone.client.db(`${iam.db.databaseName}_empty`);
+      await expect(needsFirstAdmin(empty, production(weak))).rejects.toThrow(fault);
+      expect(await needsFirstAdmin(iam.db, production(weak))).toBe(false);
+    },
+  );
+});
+
+describe("the operator", () => {
+  const store = iam.broker.backbone.store("iam", { actorId: "repl:test" });
+  const given = "a password from the operator";
+  const loginFor = async (email: string) => ({
+    email,
+    passwordHash: await hashPassword(given),
+  });
+  const promote = async (email: string) => {
+    const login = await loginFor(email);
+    return store.inTransaction((tx) => makeAdmin(tx, login, "repl:test"));
+  };
+  const logIn = async (email: string, password: string) => {
+    const { accessToken: token } = await iam.call("iam.login", { email, password });
+    return { token, ...(await iam.call("iam.authenticate", { token })) };
+  };
+  const registerVerified = async (email: string) => {
+    const { id: userId } = await register(email);
+    const { token } = await iam.call("iam.verificationToken", { userId });
+    await iam.call("iam.verifyEmail", { token });
+  };
+
+  it("makes an administrator, but not with the password of a stranger who has registered the address", async () => {
+    const email = "cleo@example.com";
+    await register(email);
+    expect([await promote(email), await promote(email)]).toEqual([
+      "created",
+      "unchanged",
+    ]);
+    expect((await logIn(email, given)).roles).toMatchObject([{ role: "admin" }]);
+  });
+
+  it("promotes a verified account, which keeps its password", async () => {
+    const email = "dan@example.com";
+    await registerVerified(email);
+    expect(await promote(email)).toBe("promoted");
+    expect((await logIn(email, password)).roles).toMatchObject([{ role: "admin" }]);
+  });
+
+  it("resets password, second factor, sessions and lock, and grants nothing", async () => {
+    const email = "eve@example.com";
+    await registerVerified(email);
+    const { token } = await logIn(email, password);
+    const secondFactor = {
+      secret: "",
+      confirmedAt: new Date(),
+      lastStep: 0,
+      recovery: [],
+    };
+    await users(iam.db).updateOne({ email }, { $set: { secondFactor } });
+    await tries(iam.db).insertMany(
+      loginLimits(email, "").map(({ key, max }) => ({
+        _id: key,
+        count: max,
+        until: new Date("2100-01-01"),
+      })),
+      { writeConcern: { w: "majority" } },
+    );
+    const login = await loginFor(email);
+    await store.inTransaction((tx) => resetLogin(tx, login));
+    expect((await logIn(email, given)).roles).toEqual([]);
+    await expect(iam.call("iam.authenticate", { token, isFresh: true })).rejects.toThrow(
+      /session/i,
+    );
+  });
 });

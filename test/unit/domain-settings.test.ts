@@ -76,10 +76,15 @@ describe("the rules that the product's domains declare", () => {
     ],
     [{ ...sandbox, ...smtp }, []],
     [production, []],
+    [{ PUBLIC_URL: "https://example.com/" }, []],
+    [{ PUBLIC_URL: "https://example.com/api", APP_URL: "https://example.com" }, []],
     [
-      { ...production, ADMIN_PASSWORD: "" },
-      ["ADMIN_PASSWORD must be set when NODE_ENV=production"],
+      { PUBLIC_URL: "https://example.com/residents" },
+      [
+        "PUBLIC_URL must have no path, because the portal needs a host name of its own, such as https://residents.example.com (with another app, set APP_URL)",
+      ],
     ],
+    [{ ...production, ADMIN_PASSWORD: "" }, []],
     [
       { ...production, ADMIN_PASSWORD: "short" },
       ["ADMIN_PASSWORD must be 12 to 128 characters"],

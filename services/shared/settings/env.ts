@@ -47,12 +47,7 @@ export type { Source };
 
 const SHARED: DomainSettings = {
   table: SETTINGS,
-  faultsOf: ({ CRASH_AT }) =>
-    CRASH_AT === "" || isCrashSpec(CRASH_AT)
-      ? []
-      : [
-          `CRASH_AT must be one of ${CRASH_POINTS.join(", ")}, with :pass if it is not the first`,
-        ],
+  faultsOf: findSharedFaults,
   requiredInProduction: ["MONGO_URL", "AMQP_URL"],
   unsafeInProduction,
 };
@@ -131,6 +126,19 @@ function brokenRules(
       .map((name) => `${name} must be set when NODE_ENV=production`),
     ...declared.flatMap((one) => one.unsafeInProduction?.(env, source) ?? []),
   ];
+}
+
+function findSharedFaults({ CRASH_AT, PUBLIC_URL, APP_URL }: Env): string[] {
+  const faults: string[] = [];
+  if (CRASH_AT !== "" && !isCrashSpec(CRASH_AT))
+    faults.push(
+      `CRASH_AT must be one of ${CRASH_POINTS.join(", ")}, with :pass if it is not the first`,
+    );
+  if (!APP_URL && /[^/]/.test(URL.parse(PUBLIC_URL)?.pathname ?? ""))
+    faults.push(
+      "PUBLIC_URL must have no path, because the portal needs a host name of its own, such as https://residents.example.com (with another app, set APP_URL)",
+    );
+  return faults;
 }
 
 /** Defaults that are allowed in development, but not in production. */

@@ -160,7 +160,7 @@ export const SETTINGS = {
   },
   DEMO_LOGINS: {
     read: listOf((login) => login, "logins such as role:email:password"),
-    help: "Accounts that the portal's login page offers to everybody (development only). `npm start` names those of the demo building.",
+    help: "Accounts that the portal's login page offers to this machine (development without PUBLIC_URL only). `npm start` sets it.",
   },
   APP_URL: {
     read: url("", ["https:", "http:"]),
@@ -173,7 +173,7 @@ export const SETTINGS = {
   },
   PUBLIC_URL: {
     read: url("", ["https:", "http:"]),
-    help: "Public address of this API, for links in e-mails (https in production with SMTP_URL). Default: http://127.0.0.1:PORT.",
+    help: "Public address without a path, for links in e-mails (https in production with SMTP_URL). Default: http://127.0.0.1:PORT.",
     example: "https://api.example.com",
   },
   RELAY_LEASE_MS: {
