@@ -50,10 +50,19 @@ describe("a mail server's refusal", () => {
     (response) => expect(codeOf(verdict("RCPT TO", response))).toBe("REFUSED"),
   );
 
-  it("is logged by its codes, without the address", () =>
+  it("is logged by its codes and cause, without the address", () =>
     expect(verdict("RCPT TO", "554 5.7.1 <ann@example.com>: Relay denied").message).toBe(
-      "SMTP 554 5.7.1 RCPT TO",
+      "SMTP 554 5.7.1 RCPT TO: relay",
     ));
+
+  it("keeps the words of a server that does not know the recipient yet, and of a failed connection", () => {
+    expect(verdict("AUTH PLAIN", "535 5.7.8 we@example.com is locked").message).toContain(
+      "[address] is locked",
+    );
+    expect(
+      verdictOf({ code: "ESOCKET", message: "certificate has expired" }).message,
+    ).toContain("ESOCKET certificate has expired");
+  });
 });
 
 describe("a login at the mail server", () => {

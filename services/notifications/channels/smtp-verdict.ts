@@ -10,6 +10,9 @@ import {
 } from "../errors.ts";
 
 export interface SmtpFailure {
+  /** nodemailer's kind of failure, such as ESOCKET. */
+  code?: string;
+  message?: string;
   responseCode?: number;
   /** The SMTP command that failed. */
   command?: string;
@@ -38,9 +41,18 @@ const OUR_WORDS = [
   ...["quota", "daily", "sending limit", "rate limit", "too many messages"],
 ];
 
-export function verdictOf({ responseCode, command, response = "" }: SmtpFailure): Error {
+const BEFORE_RECIPIENT = /^(CONN|EHLO|HELO|STARTTLS|AUTH|MAIL FROM)/;
+const CAUSES = [
+  ...["relay", "sender", "client host", "authentication", "not verified", "quota"],
+  ...["limit", "spam", "spf", "dkim", "dmarc", "blocked", "blacklist", "greylist"],
+];
+
+export function verdictOf(failure: SmtpFailure): Error {
+  const { responseCode, command, response = "" } = failure;
   if (responseCode === undefined)
-    return new ChannelAwayError("The mail server does not respond, or TLS has failed.");
+    return new ChannelAwayError(
+      `The mail server does not respond, or TLS has failed: ${maskAddresses([failure.code, failure.message].join(" "))}`,
+    );
   const enhanced = /^\d{3}[ -]([245]\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? "";
   if ([421, 450, 451, 452].includes(responseCode) && THROTTLED.includes(enhanced))
     return new ThrottledError(THROTTLE_MS);
@@ -48,9 +60,23 @@ export function verdictOf({ responseCode, command, response = "" }: SmtpFailure)
     responseCode < 500
       ? ChannelAwayError
       : finalVerdict(responseCode, command, enhanced, wordsOf(response));
-  // Without the server's text, which may repeat the address.
-  return new Verdict(["SMTP", responseCode, enhanced, command].filter(Boolean).join(" "));
+  const codes = ["SMTP", responseCode, enhanced, command].filter(Boolean).join(" ");
+  // Once the server knows the recipient, its text may name them in any form, so only our own keywords are repeated.
+  const cause = BEFORE_RECIPIENT.test(command ?? "")
+    ? maskAddresses(response)
+    : CAUSES.filter(
+        (words) => Verdict === ChannelAwayError && wordsOf(response).includes(words),
+      ).join(", ");
+  return new Verdict(cause ? `${codes}: ${cause}` : codes);
 }
+
+const maskAddresses = (text: string): string =>
+  text
+    .split(/\s/)
+    .filter(Boolean)
+    .map((word) => (word.includes("@") ? "[address]" : word))
+    .join(" ")
+    .slice(0, 300);
 
 /** Without addresses and links, so that relay@example.com is an address like any other. */
 const wordsOf = (response: string): string =>

@@ -34,9 +34,9 @@ export function withLoginProtected(url: string): string {
   return parsed.href;
 }
 
-export function smtpSender({ url, from, perSecond }: SmtpSettings): Sender {
+export function createSmtpTransport(url: string, from: string) {
   const { createTransport } = requirePackage<typeof import("nodemailer")>("nodemailer");
-  const transport = createTransport(
+  return createTransport(
     {
       url: withLoginProtected(url),
       pool: true,
@@ -46,6 +46,10 @@ export function smtpSender({ url, from, perSecond }: SmtpSettings): Sender {
     },
     { from },
   );
+}
+
+export function smtpSender({ url, from, perSecond }: SmtpSettings): Sender {
+  const transport = createSmtpTransport(url, from);
   const domain = domainOf(from);
   return {
     channel: "email",
