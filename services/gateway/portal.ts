@@ -4,6 +4,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname } from "node:path";
 import { NotFoundError } from "#backbone/basics";
 import type { Env } from "#shared/settings/env";
+import { listDemoLogins } from "./demo-logins.ts";
 import { HTML, sendBody, sendJson } from "./respond.ts";
 
 type Page = (req: IncomingMessage, res: ServerResponse) => void | Promise<void>;
@@ -49,7 +50,7 @@ export function portalPages(env: Env): [string, Page][] {
   return [
     ["/", redirect("/app/")],
     ...MOVED.map((path): [string, Page] => [path, redirect(`/app${path}`)]),
-    ["/app/demo.json", (req, res) => sendJson(req, res, 200, demoLogins(env))],
+    ["/app/demo.json", (req, res) => sendJson(req, res, 200, listDemoLogins(env, req))],
     ["/app/assets/:name", asset],
     ["/app", start],
     ["/app/*view", start],
@@ -87,12 +88,4 @@ function policyOf({ STRIPE_SECRET_KEY, STRIPE_PUBLISHABLE_KEY }: Env): string {
     "form-action 'self'",
     "frame-ancestors 'none'",
   ].join("; ");
-}
-
-function demoLogins({ NODE_ENV, DEMO_LOGINS }: Env): object[] {
-  if (NODE_ENV !== "development") return [];
-  return DEMO_LOGINS.map((login) => {
-    const [role, email, password] = login.split(":");
-    return { role, email, password };
-  });
 }
