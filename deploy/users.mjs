@@ -36,8 +36,27 @@ const suffix = settingOf("ACCOUNT_SUFFIX") || "";
 
 const rabbitRoot = settingOf("RABBITMQ_ROOT_URL");
 const mongoRoot = settingOf("MONGO_ROOT_URL");
-if (rabbitRoot) await makeRabbitUsers(new URL(rabbitRoot));
-if (mongoRoot) await makeMongoUsers(mongoRoot);
+if (!rabbitRoot && !mongoRoot)
+  fail("There is nothing to do; remedy: set MONGO_ROOT_URL, RABBITMQ_ROOT_URL or both.");
+await withRoot("RABBITMQ_ROOT_URL", rabbitRoot, (url) => makeRabbitUsers(new URL(url)));
+await withRoot("MONGO_ROOT_URL", mongoRoot, makeMongoUsers);
+
+/** Errors of parsers repeat the URL or a part of it, and so the password. */
+async function withRoot(name, url, work) {
+  if (!url) return;
+  const invalid = `${name} is not a valid URL; remedy: encode special characters in the user name and password as %xx.`;
+  const login = url.slice(url.indexOf("//") + 2, url.lastIndexOf("@") + 1);
+  if (/[/?#]/.test(login)) fail(invalid);
+  try {
+    await work(url);
+  } catch (error) {
+    if (error.code === "ERR_INVALID_URL" || /Parse|URI/.test(error.name)) fail(invalid);
+    const cause = (error.cause?.message ?? error.message).replace(login, "");
+    fail(
+      `${name}: ${cause}; remedy: check that the server runs, and that this is an administrator's login.`,
+    );
+  }
+}
 
 async function makeRabbitUsers(root) {
   const authorization = `Basic ${Buffer.from(`${decodeURIComponent(root.username)}:${decodeURIComponent(root.password)}`).toString("base64")}`;
@@ -101,8 +120,9 @@ async function makeMongoUsers(url) {
   const client = await MongoClient.connect(url, { serverSelectionTimeoutMS: 30_000 });
   const admin = client.db("admin");
   const pwd = required("MONGO_NODE_PASSWORD");
-  const services = readdirSync("services").filter((name) =>
-    existsSync(`services/${name}/${name}.service.ts`),
+  const folder = new URL("../services/", import.meta.url);
+  const services = readdirSync(folder).filter((name) =>
+    existsSync(new URL(`${name}/${name}.service.ts`, folder)),
   );
   const roles = services.map((service) => ({
     role: "readWrite",
