@@ -5,15 +5,17 @@
  *   --keep N        delete all but the latest N backups afterwards
  *   MONGO_URL       default: the server of `npm start`, or its data if nothing is running
  */
+import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { VERSION } from "#shared/node/version";
+import { recordBackup } from "../services/ops/backups.ts";
 import { removeEarlier } from "./lib/backup/choose.ts";
 import { reachMongo } from "./lib/backup/reach.ts";
 import { takeBackup } from "./lib/backup/take.ts";
 import { commandLine } from "./lib/command-line.ts";
 import { onInterrupt } from "./lib/interrupt.ts";
-import { run, StartError, say } from "./lib/say.ts";
+import { run, StartError, say, warn } from "./lib/say.ts";
 
 run(async () => {
   const { to, keep } = readArguments();
@@ -32,7 +34,20 @@ run(async () => {
 async function backUp(to: string, signal: AbortSignal): Promise<void> {
   const { client, prefix, close } = await reachMongo({ mayBeNew: false });
   try {
-    await takeBackup({ client, prefix, to, product: VERSION, signal });
+    const { folder, manifest } = await takeBackup({
+      client,
+      prefix,
+      to,
+      product: VERSION,
+      signal,
+    });
+    if (!manifest.services.ops) return;
+    const backup = { at: new Date(manifest.at), place: { host: hostname(), folder } };
+    await recordBackup(client.db(`${prefix}_ops`), backup).catch(() =>
+      warn(
+        `The backup is complete, but its time could not be recorded for monitoring; the user needs readWrite on ${prefix}_ops`,
+      ),
+    );
   } finally {
     await close();
   }

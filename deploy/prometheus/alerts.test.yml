@@ -274,3 +274,17 @@ tests:
             exp_annotations:
               summary: "One request of a hundred takes longer than 1.99s"
               runbook: docs/operations.md#requestsslow
+  - name: a backup may be two hours late
+    interval: 1m
+    input_series:
+      - series: residents_backup_age_seconds
+        values: "86400+60x140"
+    alert_rule_test:
+      - { eval_time: 120m, alertname: BackupOld }
+      - eval_time: 140m
+        alertname: BackupOld
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: "No backup was taken for more than 26 hours"
+              runbook: docs/operations.md#backupold

@@ -152,3 +152,10 @@ groups:
         annotations:
           summary: "{{ $value }} jobs of providers do not get on"
           runbook: docs/operations.md#jobsstuck
+      - alert: BackupOld
+        expr: min(residents_backup_age_seconds) > 26 * 3600
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "No backup was taken for more than 26 hours"
+          runbook: docs/operations.md#backupold

@@ -17,6 +17,8 @@ import {
   type ActionsOf,
   action,
   defineContract,
+  type EventsOf,
+  event,
   type RestDef,
 } from "#shared/contract";
 import { byId, described, Id, nullable, Time } from "#shared/fields";
@@ -26,6 +28,7 @@ import { RetainedSchema, RetentionParams } from "#shared/operations/retention";
 import { RelayStatusSchema } from "../relay/contract.ts";
 import { clusterActions } from "./contract-cluster.ts";
 import { deliveryActions } from "./contract-deliveries.ts";
+import { metrics } from "./contract-metrics.ts";
 import { settings } from "./contract-settings.ts";
 
 export { OVERVIEW_PARTS, type OverviewPart } from "./contract-cluster.ts";
@@ -292,6 +295,7 @@ export const ops = defineContract({
   service: "ops",
   summary: "Operators' access to dead letters, queues, outboxes and the audit log",
   settings,
+  metrics,
   schemas: {
     DeadLetter: questions.show.result,
     BulkOperation: bulk.BulkOperation,
@@ -315,7 +319,10 @@ export const ops = defineContract({
       },
     },
   },
-  events: {},
+  events: {
+    // `residents doctor` follows it to the event log.
+    "checkup.started": event({ checkupId: Id }),
+  },
   consumes: [],
   actions,
   states: { "a bulk operation": BULK_STATES },
@@ -323,4 +330,5 @@ export const ops = defineContract({
 
 declare module "#shared/contract" {
   interface ActionTypes extends ActionsOf<typeof ops> {}
+  interface EventTypes extends EventsOf<typeof ops> {}
 }

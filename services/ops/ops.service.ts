@@ -6,6 +6,7 @@ import type { DepsOf } from "#shared/contract";
 import { domain } from "#shared/domain/domain";
 import { ensureMinuteIndexes } from "#shared/metrics/minute-keeper";
 import * as actions from "./actions/index.ts";
+import { sampleBackupAge } from "./backups.ts";
 import { ops } from "./contract.ts";
 import { callForStarter } from "./deps.ts";
 import { nodesOf } from "./nodes.ts";
@@ -33,7 +34,10 @@ const service = domain(ops, {
     nodes: () => nodesOf(broker),
     teams: new Teams(broker.backbone, broker.getLogger("TEAMS")),
   }),
-  prepare: (_backbone, _logger, { teams }) => teams.start(),
+  async prepare(backbone, _logger, { teams }) {
+    await sampleBackupAge(backbone);
+    await teams.start();
+  },
   jobs: [bulkStepJob],
   actions,
 });

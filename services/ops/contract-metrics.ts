@@ -1,0 +1,16 @@
+/** The metrics of ops. */
+import type { MetricsOf, MetricTable } from "#backbone/support";
+
+export const metrics = {
+  "backup.age.seconds": {
+    type: "gauge",
+    shared: true,
+    labels: [],
+    description:
+      "Age of the latest backup. Before the first one, the time since the first start.",
+  },
+} as const satisfies MetricTable;
+
+declare module "#backbone/support" {
+  interface MetricTypes extends MetricsOf<typeof metrics> {}
+}
