@@ -1,19 +1,20 @@
 /** `npm start`: runs the servers and nodes, and supervises them until SIGINT or SIGTERM. `npm run dev` adds `--watch`. */
 
-import { randomBytes } from "node:crypto";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { MongoClient } from "mongodb";
 import { mongoFilesOf } from "#backbone/support";
 import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
+import { homeUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
-import { becomesReady } from "./lib/becomes-ready.ts";
+import { needsFirstAdmin } from "../services/iam/first-admin.ts";
 import { commandLine } from "./lib/command-line.ts";
 import { demoAccounts, demoPassword, seedDemo } from "./lib/demo.ts";
-import { BIN_DIR, ROOT, WORK_DIR } from "./lib/folders.ts";
+import { BIN_DIR, IS_BUILT, ROOT, WORK_DIR } from "./lib/folders.ts";
 import { addressOf, portOf, refuseForeignAddresses } from "./lib/listen.ts";
 import { loadSettings } from "./lib/load-settings.ts";
+import { keepRotating } from "./lib/logs.ts";
 import { sayIfModelIsMissing } from "./lib/model/folder.ts";
+import { findStreamRefusal } from "./lib/mongo-check.ts";
 import {
   compileCacheOf,
   knownServices,
@@ -22,20 +23,26 @@ import {
   stopLeftOverNodes,
 } from "./lib/nodes.ts";
 import { freePorts } from "./lib/ports.ts";
+import { waitUntilReady } from "./lib/readiness.ts";
+import { refuseRoot } from "./lib/refuse-root.ts";
 import { reloadOnSave } from "./lib/reload.ts";
 import { keepRunFile, refuseSecondStart, removeRunFile } from "./lib/run-file.ts";
 import { sandboxOf } from "./lib/sandbox.ts";
-import { run, StartError, say, seconds, warn } from "./lib/say.ts";
+import { run, say, seconds, warn } from "./lib/say.ts";
+import { ensureSecret, generatePassword } from "./lib/secrets.ts";
 import { type Servers, startServers, stopStarting } from "./lib/servers.ts";
 
-const READY_MS = 180_000;
 /** Time limit per node. With 6 s for the servers afterwards, a shutdown takes 15 s. Killing a process loses nothing. */
 const STOP_MS = 8_000;
+
+const runsProductionServers = ({ NODE_ENV }: Env): boolean =>
+  NODE_ENV === "production" && !(process.env.MONGO_URL && process.env.AMQP_URL);
 
 run(async () => {
   const since = performance.now();
   const env = loadSettings(WORK_DIR);
   const dataDir = resolve(WORK_DIR, env.DATA_DIR);
+  if (runsProductionServers(env)) refuseRoot();
   refuseSecondStart(dataDir);
   const stopped = Promise.withResolvers<void>();
   for (const signal of ["SIGINT", "SIGTERM"] as const)
@@ -52,6 +59,7 @@ run(async () => {
     dataDir,
     binDir: BIN_DIR,
     ports: { mongo: 27_017, amqp: 5_672 },
+    requiresLogin: runsProductionServers(env),
     // Only if configured; otherwise we start our own servers.
     mongoUrl: process.env.MONGO_URL && env.MONGO_URL,
     amqpUrl: process.env.AMQP_URL && env.AMQP_URL,
@@ -98,9 +106,14 @@ run(async () => {
   );
   sayIfModelIsMissing(env);
   servers.keep();
+  keepRotating([
+    join(dataDir, "mongod.log"),
+    join(dataDir, "rabbitmq.log"),
+    ...specs.map(({ id }) => nodes.logOf(id)),
+  ]);
   let stopWatching = async (): Promise<void> => {};
   try {
-    await refuseHalf(servers.mongoUrl, env.DB_PREFIX);
+    await checkData(servers.mongoUrl, env, plan.flat());
     nodes.start();
     if (process.argv.includes("--watch"))
       stopWatching = reloadOnSave({
@@ -109,14 +122,20 @@ run(async () => {
         waitUntilReady: () => waitUntilReady(url),
       });
     const isReady = await Promise.race([
-      waitUntilReady(url),
+      waitUntilReady(url, () => findRelayFault(servers.mongoUrl, plan.flat())),
       stopped.promise.then(() => false),
     ]);
     if (isReady) {
       const demo = await demoOf(env, url, dataDir, adminPassword);
       console.log(`ready ${url}`);
       const payments = sandbox ? [["test payments", sandbox.url]] : [];
-      printLinks(url, env, adminPassword, [...payments, ...demo], since);
+      printLinks(
+        env.PUBLIC_URL ? homeUrl(env) : url,
+        env,
+        adminPassword,
+        [...payments, ...demo],
+        since,
+      );
     }
     await stopped.promise;
     say("stopping");
@@ -132,9 +151,24 @@ run(async () => {
 });
 
 /** Every node checks this too. Doing it here avoids restarting them again and again. */
-async function refuseHalf(mongoUrl: string, prefix: string): Promise<void> {
+async function checkData(mongoUrl: string, env: Env, services: string[]): Promise<void> {
   const client = new MongoClient(mongoUrl, mongoFilesOf(mongoUrl));
-  await refuseHalfRestored(client, prefix).finally(() => client.close());
+  try {
+    await refuseHalfRestored(client, env.DB_PREFIX);
+    if (services.includes("iam"))
+      await needsFirstAdmin(client.db(`${env.DB_PREFIX}_iam`), env);
+  } finally {
+    await client.close();
+  }
+}
+
+async function findRelayFault(
+  mongoUrl: string,
+  services: string[],
+): Promise<string | undefined> {
+  if (!services.includes("relay")) return undefined;
+  await using client = new MongoClient(mongoUrl, mongoFilesOf(mongoUrl));
+  return await findStreamRefusal(client);
 }
 
 /** Handles a signal that arrives while the servers are still starting. */
@@ -145,13 +179,10 @@ async function stopEarly(starting: Promise<Servers>, dataDir: string): Promise<n
   process.exit(0);
 }
 
-/** In development, a password is generated once per data directory. Production must set it (env.ts checks this). */
+/** In development, a password is generated once per data directory. */
 function adminPasswordOf(env: Env, dataDir: string): string {
-  if (env.ADMIN_PASSWORD) return env.ADMIN_PASSWORD;
-  const file = join(dataDir, "admin-password");
-  if (!existsSync(file))
-    writeFileSync(file, randomBytes(12).toString("base64url"), { mode: 0o600 });
-  return readFileSync(file, "utf8").trim();
+  if (env.ADMIN_PASSWORD || env.NODE_ENV === "production") return env.ADMIN_PASSWORD;
+  return ensureSecret(join(dataDir, "admin-password"), generatePassword);
 }
 
 function nodeEnv(
@@ -183,27 +214,6 @@ function nodeEnv(
     ADMIN_PASSWORD: node.adminPassword,
     ...node.more,
   };
-}
-
-async function waitUntilReady(url: string): Promise<boolean> {
-  let last = "no response yet";
-  const isReady = await becomesReady(READY_MS, async (leftMs) => {
-    try {
-      const response = await fetch(`${url}/health/ready`, {
-        signal: AbortSignal.timeout(leftMs),
-      });
-      if (response.ok) return true;
-      last = (await response.text()).slice(0, 300);
-    } catch {
-      // The gateway is not listening yet.
-    }
-    return false;
-  });
-  if (isReady) return true;
-  throw new StartError(
-    `Not ready after ${READY_MS / 1000} s (${last})`,
-    "check the logs of the nodes",
-  );
 }
 
 /** The demo accounts are verified with the stored e-mails, so there must be no mail server. */
@@ -269,5 +279,9 @@ function printLinks(
     ...demo,
   ];
   for (const [name = "", value] of rows) console.log(`  ${name.padEnd(15)} ${value}`);
+  if (IS_BUILT && env.NODE_ENV === "development")
+    say(
+      `this is a trial with development settings; \`${commandLine("init")}\` sets up production`,
+    );
   say(`started in ${seconds(since)}; Ctrl-C stops it`);
 }

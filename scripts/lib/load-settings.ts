@@ -1,6 +1,6 @@
 /** Loads the settings of a command from `.env`, the environment and files. */
 import { join } from "node:path";
-import { type Env, SettingsError } from "#shared/settings/env";
+import { type Env, SettingsError, type Source } from "#shared/settings/env";
 import { fileSettingOf, fromFiles } from "#shared/settings/setting-files";
 import { readEnv, SETTINGS } from "../../services/settings.ts";
 import { readEnvFile } from "./env-file.ts";
@@ -10,7 +10,21 @@ const KNOWN = Object.keys(SETTINGS);
 /** @throws SettingsError */
 export function loadSettings(root: string): Env {
   intoEnvironment(root, KNOWN);
-  return readEnv();
+  return readCommandSettings(process.env);
+}
+
+/**
+ * In production, a node must be told its servers. A command may use the private ones, whose real addresses are known
+ * only once they run.
+ * @throws SettingsError
+ */
+export function readCommandSettings(given: Source): Env {
+  if (given.NODE_ENV !== "production") return readEnv(given);
+  return readEnv({
+    ...given,
+    MONGO_URL: given.MONGO_URL || "mongodb://private.invalid/?tls=true",
+    AMQP_URL: given.AMQP_URL || "amqps://private.invalid",
+  });
 }
 
 /**

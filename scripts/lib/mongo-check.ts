@@ -51,7 +51,11 @@ const UNAUTHORIZED = 13;
 const RETRY_MS = 2_000;
 
 /** Waits until the server answers. Fails if waiting can't help. */
-export async function checkMongo(url: string, name = "MONGO_URL"): Promise<MongoFacts> {
+export async function checkMongo(
+  url: string,
+  name = "MONGO_URL",
+  { waits = true } = {},
+): Promise<MongoFacts> {
   for (;;) {
     const client = new MongoClient(url, {
       serverSelectionTimeoutMS: 2_000,
@@ -70,6 +74,11 @@ export async function checkMongo(url: string, name = "MONGO_URL"): Promise<Mongo
       if (final) throw final;
       // A standalone server never becomes the primary of a replica set, so check this before waiting.
       await refuseStandalone(url, name);
+      if (!waits)
+        throw new StartError(
+          `MongoDB does not answer (${shortReason(error)})`,
+          `see its log, and check ${name}`,
+        );
       warnOnce(
         `MongoDB at ${name} does not answer yet (${shortReason(error)}); waiting for it${hintOfTls(shortReason(error), url, MONGO_TLS)}`,
       );
@@ -78,6 +87,16 @@ export async function checkMongo(url: string, name = "MONGO_URL"): Promise<Mongo
       await client.close();
     }
   }
+}
+
+/** @returns undefined unless this user lacks the right to the relay's change stream */
+export async function findStreamRefusal(
+  client: MongoClient,
+): Promise<string | undefined> {
+  const changes = client.watch([], { maxAwaitTimeMS: 1 });
+  const isDenied = await changes.tryNext().then(() => false, isRefused);
+  await changes.close();
+  return isDenied ? "MongoDB refuses the relay's change stream" : undefined;
 }
 
 /** The error to throw if waiting can't help. */

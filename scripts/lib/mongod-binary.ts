@@ -25,7 +25,9 @@ export async function findMongod(
   const own = join(bin, "mongod");
   if (existsSync(own)) return own;
   return installAlone(bin, async () =>
-    existsSync(own) ? own : ((await downloaded(bin)) ?? (await withoutSite(bin, own))),
+    existsSync(own)
+      ? own
+      : ((await downloaded(bin, own)) ?? (await withoutSite(bin, own))),
   );
 }
 
@@ -54,14 +56,18 @@ async function ofSeries(bin: string, version: string): Promise<string> {
   });
 }
 
-async function downloaded(bin: string): Promise<string | undefined> {
+/** With the link, later starts do not depend on the download site. */
+async function downloaded(bin: string, link: string): Promise<string | undefined> {
   say(`mongod: not on PATH, asking MongoDB's download site for ${DOWNLOAD_VERSION}`);
   const { MongoBinary } = await import("mongodb-memory-server-core");
   try {
     // Only the first response has a time limit; the download itself may take longer.
     const signal = AbortSignal.timeout(DOWNLOAD_LIMIT_MS);
     await fetch("https://fastdl.mongodb.org/", { method: "HEAD", signal });
-    return await MongoBinary.getPath({ version: DOWNLOAD_VERSION, downloadDir: bin });
+    return linkTo(
+      await MongoBinary.getPath({ version: DOWNLOAD_VERSION, downloadDir: bin }),
+      link,
+    );
   } catch {
     return undefined;
   }
@@ -92,6 +98,10 @@ async function fromCondaForge(
       `micromamba could not install ${name} (${reason})`,
       "check that conda-forge is reachable, or install MongoDB 7 or 8, or set MONGO_URL",
     );
+  return linkTo(mongod, link);
+}
+
+function linkTo(mongod: string, link: string): string {
   rmSync(link, { force: true });
   symlinkSync(mongod, link);
   return link;

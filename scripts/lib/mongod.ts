@@ -9,6 +9,7 @@ import { becomesReady } from "./becomes-ready.ts";
 import { Kept } from "./kept.ts";
 import { holds, stopLeftOver } from "./left-over.ts";
 import { findMongod } from "./mongod-binary.ts";
+import { type MongodLogin, prepareLogin } from "./mongod-login.ts";
 import { claimPort, isListening } from "./ports.ts";
 import { isAlive, lastLines, runToEnd, startServer } from "./processes.ts";
 import { StartError, say, seconds } from "./say.ts";
@@ -36,6 +37,7 @@ export interface MongodOptions {
   port: number;
   /** Enables test commands (`failCommand`), and uses a smaller cache. */
   forTests?: boolean;
+  requiresLogin?: boolean | undefined;
   /** Called when its pid has changed. */
   onChange?: (() => void) | undefined;
 }
@@ -54,6 +56,7 @@ export async function startMongod({
   binDir,
   port: wanted,
   forTests = false,
+  requiresLogin = false,
   onChange,
 }: MongodOptions): Promise<RunningServer> {
   const since = performance.now();
@@ -64,20 +67,21 @@ export async function startMongod({
   const port = await claimPort(wanted);
   const log = join(dataDir, "mongod.log");
   const cacheGb = forTests ? 0.5 : CACHE_GB;
-  const spec = { binary, dbPath, port, log, cacheGb, forTests };
+  const login = prepareLogin(dataDir, requiresLogin);
+  const spec = { binary, dbPath, port, log, cacheGb, forTests, extra: login?.args ?? [] };
   const server = new Kept({
     name: "mongod",
     launch: () => spawnMongod(spec),
     log,
     ...(onChange && { onChange }),
-    ready: (pid) => primary(port, pid, log),
+    ready: (pid) => primary(port, pid, log, login),
   });
   const stop = async (): Promise<void> => {
     await server.stop(SERVER_STOP_MS);
     await stopLeftOver(dbPath, SERVER_STOP_MS);
   };
   try {
-    await primary(port, server.start() ?? notStarted(binary), log);
+    await primary(port, server.start() ?? notStarted(binary), log, login);
   } catch (error) {
     await stop();
     throw error;
@@ -86,7 +90,7 @@ export async function startMongod({
   const version = /db version v(\S+)/.exec(output)?.[1] ?? "unknown";
   say(`mongod: ready on port ${port}, ${seconds(since)} (version ${version}, ${binary})`);
   return {
-    url: `mongodb://127.0.0.1:${port}/?replicaSet=rs0`,
+    url: `mongodb://${login?.userInfo ?? ""}127.0.0.1:${port}/?replicaSet=rs0`,
     get pid() {
       return server.pid ?? null;
     },
@@ -159,6 +163,8 @@ export function spawnMongod({
     "--wiredTigerEngineConfigString",
     EVICTION,
     "--quiet",
+    // A socket file that another user has left in /tmp would prevent the start.
+    "--nounixsocket",
     ...extra,
   );
   if (forTests) args.push(...FOR_TESTS.flatMap((one) => ["--setParameter", one]));
@@ -171,10 +177,15 @@ export function spawnMongod({
 }
 
 /** Initiates the replica set at the first start, updates its port if necessary, and waits for the primary. */
-async function primary(port: number, pid: number, log: string): Promise<void> {
+async function primary(
+  port: number,
+  pid: number,
+  log: string,
+  login?: MongodLogin,
+): Promise<void> {
   const isReady = await becomesReady(READY_MS, async () => {
     if (!isAlive(pid)) throw died(log);
-    return (await isListening(port)) && isPrimary(`127.0.0.1:${port}`);
+    return (await isListening(port)) && isPrimary(`127.0.0.1:${port}`, login);
   });
   if (!isReady)
     throw new StartError(
@@ -184,13 +195,16 @@ async function primary(port: number, pid: number, log: string): Promise<void> {
 }
 
 /** Returns false while the server does not respond. */
-async function isPrimary(host: string): Promise<boolean> {
+async function isPrimary(host: string, login?: MongodLogin): Promise<boolean> {
   // A client whose first connection failed stays closed (driver 7.9), so each attempt needs a new one.
   const client = new MongoClient(`mongodb://${host}/?directConnection=true`, {
     serverSelectionTimeoutMS: ANSWER_MS,
+    ...login?.asMember,
   });
   try {
-    return await ensurePrimary(client, host);
+    if (!(await ensurePrimary(client, host))) return false;
+    await login?.ensureUser(client.db("admin"));
+    return true;
   } catch {
     return false;
   } finally {

@@ -1,11 +1,12 @@
 /** The Moleculer processes of a start. They have log files, and are restarted with back-off. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { createWriteStream, mkdirSync, readdirSync, type WriteStream } from "node:fs";
+import { mkdirSync, readdirSync } from "node:fs";
 import { findPackageJSON } from "node:module";
 import { dirname, join } from "node:path";
 import { IS_BUILT, ROOT, WORK_DIR } from "./folders.ts";
 import { Kept } from "./kept.ts";
 import { holds, stopLeftOver } from "./left-over.ts";
+import { appendLog, isWarning } from "./logs.ts";
 import { StartError, warn } from "./say.ts";
 
 export interface NodeSpec {
@@ -173,21 +174,14 @@ export class Nodes {
 
   /** Writes all output to the log file, and warnings and errors also to the console. */
   #keepLog(id: string, child: ChildProcess): void {
-    const log = createWriteStream(this.logOf(id), { flags: "a", mode: 0o600 });
     for (const stream of [child.stdout, child.stderr]) {
       let rest = "";
       stream?.setEncoding("utf8").on("data", (chunk: string) => {
         const lines = (rest + chunk).split("\n");
         rest = lines.pop() ?? "";
-        for (const line of lines) this.#line(id, line, log);
+        appendLog(this.logOf(id), lines.map((line) => `${line}\n`).join(""));
+        for (const line of lines.filter(isWarning)) console.log(`[${id}] ${line}`);
       });
     }
-    child.once("close", () => log.end());
-  }
-
-  #line(id: string, line: string, log: WriteStream): void {
-    log.write(`${line}\n`);
-    // moleculer-runner reports code that it can't load without a level.
-    if (/\b(WARN|ERROR|FATAL)\b|\[Runner\]/.test(line)) console.log(`[${id}] ${line}`);
   }
 }

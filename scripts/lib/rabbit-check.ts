@@ -7,7 +7,11 @@ import { StartError, warnOnce } from "./say.ts";
 const RETRY_MS = 2_000;
 
 /** Waits until one of the hosts answers. Fails if waiting can't help. @returns its version */
-export async function checkRabbit(text: string, name = "AMQP_URL"): Promise<string> {
+export async function checkRabbit(
+  text: string,
+  name = "AMQP_URL",
+  { waits = true } = {},
+): Promise<string> {
   const urls = amqpUrls(text);
   for (let turn = 0; ; turn++) {
     const url = urls[turn % urls.length] as string;
@@ -20,6 +24,11 @@ export async function checkRabbit(text: string, name = "AMQP_URL"): Promise<stri
       const final = finalErrorOf(error, name);
       if (final) throw final;
       const text = messageOf(error);
+      if (!waits && turn === urls.length - 1)
+        throw new StartError(
+          `RabbitMQ does not answer (${text})`,
+          `see its log, and check ${name}`,
+        );
       warnOnce(
         `RabbitMQ at ${name} does not answer yet (${text.split("\n")[0]}); waiting for it${hintOfTls(text, url, AMQP_TLS)}`,
       );

@@ -1,5 +1,4 @@
 /** A private RabbitMQ node on loopback with its own name, cookie, ports and data. */
-import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Kept } from "./kept.ts";
@@ -18,6 +17,7 @@ import {
 } from "./rabbitmq-node.ts";
 import { seriesOf } from "./rabbitmq-program.ts";
 import { StartError, say, seconds } from "./say.ts";
+import { ensureSecret } from "./secrets.ts";
 
 export interface RunningRabbit extends RunningServer {
   /** The vhost `transporter`. Whoever can write there can call any action. */
@@ -63,7 +63,7 @@ export async function startRabbit({
   if (!data) writeFileSync(versionFile(dir), rabbit.series ?? "");
   await stopLeftOver(dir, LEFT_OVER_STOP_MS, "RabbitMQ");
   const ports = await freeRabbitPorts(port);
-  const password = secret(dir);
+  const password = ensureSecret(join(dir, "password"));
   const log = join(base, "rabbitmq.log");
   const spec: RabbitNodeSpec = {
     rabbit,
@@ -139,12 +139,4 @@ async function freeRabbitPorts(port: number): Promise<RabbitPorts> {
     distribution,
     epmd: await claimPort(port - 1_300, [amqp, management, distribution]),
   };
-}
-
-/** Generated once per data directory. */
-function secret(dir: string): string {
-  const file = join(dir, "password");
-  if (!existsSync(file))
-    writeFileSync(file, randomBytes(18).toString("hex"), { mode: 0o600 });
-  return readFileSync(file, "utf8").trim();
 }

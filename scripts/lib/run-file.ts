@@ -1,5 +1,12 @@
 /** `.data/run.json` describes the running processes for other programs, which rely on its field names. */
-import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import {
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { makeFolder } from "./make-folder.ts";
 import { isAlive } from "./processes.ts";
@@ -21,8 +28,8 @@ export interface RunFile {
   };
 }
 
-/** `backup` and `restore` may start their own MongoDB on the data directory. */
-const WORKS_ON_DATA = /scripts\/(start|backup|restore)\.[jt]s/;
+/** `admin`, `backup` and `restore` may start their own MongoDB on the data directory. */
+const WORKS_ON_DATA = /scripts\/(start|admin|backup|restore)\.[jt]s/;
 
 const pathOf = (dataDir: string): string => join(dataDir, "run.json");
 
@@ -32,6 +39,19 @@ export function readRunFile(dataDir: string): RunFile | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Like `readRunFile`, but ignores what a killed start or a power cut has left. */
+export function findRunning(dataDir: string): RunFile | undefined {
+  const run = readRunFile(dataDir);
+  return run && isSupervisor(run.pids.supervisor) ? run : undefined;
+}
+
+/** @returns when the living supervisor began, which is before it writes run.json */
+export function findStartTime(dataDir: string): Date | undefined {
+  const file = join(dataDir, "supervisor.pid");
+  const pid = numberIn(file);
+  return pid && isSupervisor(pid) ? statSync(file).mtime : undefined;
 }
 
 /** Written atomically. Only its owner can read it, because it contains passwords. */

@@ -1,10 +1,9 @@
 /** Starts the sandbox payment provider with `npm start`, if no other provider is configured. */
-import { randomBytes } from "node:crypto";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Env } from "#shared/settings/env";
 import { startSandbox } from "../../sandbox/server.ts";
 import { claimPort } from "./ports.ts";
+import { ensureSecret } from "./secrets.ts";
 
 export interface StartedSandbox {
   url: string;
@@ -25,7 +24,7 @@ export async function sandboxOf(
     env.SANDBOX_PAYMENTS_URL !== ""
   )
     return undefined;
-  const secret = secretOf(dataDir);
+  const secret = ensureSecret(join(dataDir, "sandbox-payments-secret"));
   const port = await claimPort(env.SANDBOX_PAYMENTS_PORT);
   const webhookUrl = `${api}/api/v1/webhooks/sandbox`;
   const { url, close } = await startSandbox({
@@ -39,12 +38,4 @@ export async function sandboxOf(
     settings: { SANDBOX_PAYMENTS_URL: url, SANDBOX_PAYMENTS_SECRET: secret },
     close,
   };
-}
-
-/** Generated once per data directory. */
-function secretOf(dataDir: string): string {
-  const file = join(dataDir, "sandbox-payments-secret");
-  if (!existsSync(file))
-    writeFileSync(file, randomBytes(24).toString("base64url"), { mode: 0o600 });
-  return readFileSync(file, "utf8").trim();
 }

@@ -35,6 +35,8 @@ export interface ServersOptions {
   transporterUrl?: string | undefined;
   managementUrl?: string | null | undefined;
   forTests?: boolean;
+  /** For the private MongoDB. RabbitMQ always has one. */
+  requiresLogin?: boolean;
   /** For code of earlier commits, which uses features that RabbitMQ has deprecated. */
   permitsDeprecated?: boolean | undefined;
   /** Called when a pid has changed. */
@@ -92,6 +94,7 @@ async function mongoOf({
   binDir,
   ports,
   forTests = false,
+  requiresLogin,
   onChange,
 }: ServersOptions): Promise<Mongo> {
   if (!mongoUrl) {
@@ -100,6 +103,7 @@ async function mongoOf({
       binDir,
       port: ports.mongo,
       forTests,
+      requiresLogin,
       onChange,
     });
     return { url: server.url, server };

@@ -1,10 +1,8 @@
 /** Deletes accounts again that were deleted after the backup and would return with it. */
 import type { MongoClient } from "mongodb";
-import { inTransaction } from "#backbone/operations";
 import { ERASED, type ErasedDoc } from "#backbone/support";
-import { createRegistry } from "#shared/domain/registry";
-import { contracts } from "../../../services/contracts.ts";
 import { DELETE_AGAIN } from "../../../services/iam/contract.ts";
+import { writeAs } from "../transaction.ts";
 
 /** Reads the ids from the databases that will be replaced, before that happens. @returns ids */
 export async function leftSince(
@@ -26,16 +24,8 @@ export async function deleteOnceMore(
   prefix: string,
   userIds: readonly string[],
 ): Promise<void> {
-  const options = {
-    client,
-    db: client.db(`${prefix}_iam`),
-    service: "iam",
-    registry: createRegistry(contracts),
-    now: new Date(),
-    cause: { actorId: "system:restore" },
-  };
   for (const userId of userIds)
-    await inTransaction(options, (tx) =>
+    await writeAs({ client, prefix }, "iam", "system:restore", (tx) =>
       tx.schedule({ kind: DELETE_AGAIN, key: userId, data: { userId } }),
     );
 }

@@ -14,8 +14,8 @@ import { BIN_DIR, WORK_DIR } from "../folders.ts";
 import { intoEnvironment } from "../load-settings.ts";
 import { checkMongo } from "../mongo-check.ts";
 import { mongoFolder, startMongod } from "../mongod.ts";
-import { isAlive } from "../processes.ts";
-import { readRunFile, refuseSecondStart } from "../run-file.ts";
+import { refuseRoot } from "../refuse-root.ts";
+import { findRunning, refuseSecondStart } from "../run-file.ts";
 import { StartError, say } from "../say.ts";
 
 export interface Reached {
@@ -30,7 +30,7 @@ export interface Reached {
 }
 
 /** Only the necessary settings, because the command may run without those of a node. */
-function settingsOf(): Pick<Env, "DB_PREFIX" | "DATA_DIR"> {
+export function loadDataSettings(): Pick<Env, "DB_PREFIX" | "DATA_DIR"> {
   intoEnvironment(WORK_DIR, [
     "DB_PREFIX",
     "DATA_DIR",
@@ -44,7 +44,7 @@ function settingsOf(): Pick<Env, "DB_PREFIX" | "DATA_DIR"> {
 
 /** @param mayBeNew create the data directory if it does not exist @throws StartError */
 export async function reachMongo({ mayBeNew }: { mayBeNew: boolean }): Promise<Reached> {
-  const { DB_PREFIX: prefix, DATA_DIR } = settingsOf();
+  const { DB_PREFIX: prefix, DATA_DIR } = loadDataSettings();
   const dataDir = resolve(WORK_DIR, DATA_DIR);
   const { MONGO_URL, AMQP_URL } = process.env;
   const open = async (url: string, how: Reached["how"], amqpUrl = AMQP_URL) => {
@@ -53,19 +53,25 @@ export async function reachMongo({ mayBeNew }: { mayBeNew: boolean }): Promise<R
     return { client, prefix, dataDir, how, amqpUrl, close: () => client.close() };
   };
   if (MONGO_URL) return open(MONGO_URL, "given");
-  const running = readRunFile(dataDir);
-  if (running && isAlive(running.pids.supervisor))
-    return open(running.mongoUrl, "running", running.amqpUrl);
+  const running = findRunning(dataDir);
+  if (running) return open(running.mongoUrl, "running", running.amqpUrl);
   if (!mayBeNew && !existsSync(mongoFolder(dataDir)))
     throw new StartError(
       `${dataDir} contains no MongoDB data`,
       `set MONGO_URL, or the DATA_DIR of \`${commandLine("start")}\``,
     );
+  const requiresLogin = process.env.NODE_ENV === "production";
+  if (requiresLogin) refuseRoot();
   refuseSecondStart(dataDir);
   say(
     "nothing is running on this data directory, so MongoDB is started for this command",
   );
-  const server = await startMongod({ dataDir, binDir: BIN_DIR, port: 27_017 });
+  const server = await startMongod({
+    dataDir,
+    binDir: BIN_DIR,
+    port: 27_017,
+    requiresLogin,
+  });
   const reached = await open(server.url, "resting");
   const close = async (): Promise<void> => {
     await reached.close();

@@ -4,11 +4,14 @@ import { createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
+import { READY_MS } from "../../../proof/world/node-process.ts";
 import { npmStart, type Started } from "../../../proof/world/npm-start.ts";
-import { testServers } from "../../../proof/world/servers.ts";
+import { ROOT } from "../../../proof/world/root.ts";
+import { createVhost, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { mongoVerdict } from "../../../scripts/lib/mongo-check.ts";
 import { freePort } from "../../../scripts/lib/ports.ts";
 import { startServer, stopProcess } from "../../../scripts/lib/processes.ts";
+import { guardedMongod, PASSWORD } from "../../support/fixtures/guarded-mongod.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
 /** Expects one sentence with its remedy, exit code 1, and no stack trace. */
@@ -61,7 +64,11 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
   });
 
   it("refuses production with default secrets", async () => {
-    const started = start({ ...given(), NODE_ENV: "production" });
+    const started = start({
+      ...given(),
+      NODE_ENV: "production",
+      DB_PREFIX: uniquePrefix(),
+    });
     await expectClearStop(started, /ADMIN_PASSWORD must be set when NODE_ENV=production/);
   });
 
@@ -194,5 +201,39 @@ describe("the decisions behind a start", () => {
       (match) => match[1],
     );
     expect(names.sort()).toEqual(Object.keys(readEnv({})).sort());
+  });
+});
+
+describe("with deploy/users.mjs, run from another folder", () => {
+  const makeUsers = (env: NodeJS.ProcessEnv) =>
+    spawnSync(process.execPath, [join(ROOT, "deploy/users.mjs")], {
+      cwd: tmpdir(),
+      env,
+      encoding: "utf8",
+    });
+
+  it.each([
+    { MONGO_ROOT_URL: "mongodb://root:can/ary@127.0.0.1" },
+    { RABBITMQ_ROOT_URL: "http://root:can/ary@127.0.0.1" },
+  ])("%j is refused without its password", (env) => {
+    const { status, stderr } = makeUsers(env);
+    expect([status, stderr]).toEqual([1, expect.stringContaining("as %xx")]);
+    expect(stderr).not.toContain("can/ary");
+  });
+
+  it("a start with the user that has no change stream is not called ready", async () => {
+    const { urlOf } = await guardedMongod(afterTest);
+    expect(
+      makeUsers({ MONGO_ROOT_URL: urlOf("root"), MONGO_NODE_PASSWORD: PASSWORD }),
+    ).toMatchObject({ status: 0 });
+    const vhost = await createVhost();
+    afterTest(() => vhost.dispose());
+    const started = start({
+      MONGO_URL: urlOf("app-node"),
+      AMQP_URL: vhost.amqpUrl,
+      PORT: "0",
+    });
+    await started.said(/their events wait.+change stream/, READY_MS);
+    expect(started.output()).not.toMatch(/^ready /m);
   });
 });
