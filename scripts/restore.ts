@@ -5,6 +5,8 @@
  *   --at TIME           the latest backup up to this time (2026-12-18T20:00:00Z)
  *   --service a,b       only these services; default: all
  *   --replace           delete existing data; without it, a target with data is refused
+ *   --skip-numbers N    leave out N invoice and ticket numbers in each series; 0 for a move without losses
+ *   --drill             restore into a temporary server, check the data, and delete them
  *   --check             only verify the backup
  *   MONGO_URL, AMQP_URL default: the data of `npm start`, which must not be running
  */
@@ -17,13 +19,14 @@ import { readEnv } from "../services/settings.ts";
 import { refuseWhileWorking } from "./lib/backup/at-rest.ts";
 import { filledServices } from "./lib/backup/catalog.ts";
 import { chooseBackup } from "./lib/backup/choose.ts";
+import { runDrill } from "./lib/backup/drill.ts";
 import { filesOf, type Manifest, readManifest, sumOf } from "./lib/backup/manifest.ts";
 import { nextSteps } from "./lib/backup/next-steps.ts";
 import { isLater } from "./lib/backup/product.ts";
 import { megabytes } from "./lib/backup/progress.ts";
 import { claimForRestore, emptyQueues } from "./lib/backup/queues.ts";
 import { type Reached, reachMongo } from "./lib/backup/reach.ts";
-import { restoreServices } from "./lib/backup/restore.ts";
+import { type RestoreOptions, restoreServices } from "./lib/backup/restore.ts";
 import { verifyFiles } from "./lib/backup/verify.ts";
 import { commandLine } from "./lib/command-line.ts";
 import { stopLeftOver } from "./lib/left-over.ts";
@@ -33,7 +36,7 @@ import { run, StartError, say } from "./lib/say.ts";
 const STOP_MS = 6_000;
 
 run(async () => {
-  const { from, moment, only, replace, check } = readArguments();
+  const { from, moment, only, check, drill, ...choices } = readArguments();
   const folder = chooseBackup(resolve(from), moment);
   const manifest = readManifest(folder);
   if (!manifest)
@@ -46,7 +49,15 @@ run(async () => {
   say(
     `${folder}: ${documents} documents in ${megabytes(storedBytes)}, as of ${manifest.at}, undamaged`,
   );
-  if (check) return;
+  if (drill) await runDrill(folder, manifest, services);
+  else if (!check) await restore({ folder, manifest, services, ...choices }, only);
+  process.exit(0);
+});
+
+async function restore(
+  chosen: Omit<RestoreOptions, "client" | "prefix" | "lastly">,
+  only: readonly string[] | undefined,
+): Promise<void> {
   const target = await reachMongo({ mayBeNew: true });
   try {
     if (target.how === "running")
@@ -56,18 +67,17 @@ run(async () => {
       );
     // Includes services that were added after the backup.
     const since = only ? [] : await filledServices(target.client, target.prefix);
-    const all = [...new Set([...services, ...since])];
+    const all = [...new Set([...chosen.services, ...since])];
     const lastly = async () => void (!only && (await takeMessages(target, all)));
-    const options = { ...target, folder, manifest, services: all, replace, lastly };
+    const options = { ...target, ...chosen, services: all, lastly };
     if (target.how === "given") await refuseWhileWorking(options);
     if (target.how === "given" && !only) await refuseOthersQueues(target);
     await restoreServices(options);
   } finally {
     await target.close();
   }
-  tell(manifest, only);
-  process.exit(0);
-});
+  tell(chosen.manifest, only);
+}
 
 async function refuseOthersQueues({ amqpUrl, client, prefix }: Reached): Promise<void> {
   if (!amqpUrl) return;
@@ -145,10 +155,12 @@ function readArguments() {
       at: { type: "string" },
       service: { type: "string" },
       replace: { type: "boolean", default: false },
+      "skip-numbers": { type: "string" },
+      drill: { type: "boolean", default: false },
       check: { type: "boolean", default: false },
     },
   });
-  const { from, at, service, replace, check } = values;
+  const { from, at, service, replace, check, drill, "skip-numbers": skip } = values;
   if (!from)
     throw new StartError("--from is missing", commandLine("restore", "--from FOLDER"));
   const moment = at === undefined ? undefined : new Date(at);
@@ -158,5 +170,8 @@ function readArguments() {
       "write it as 2026-12-18T20:00:00Z",
     );
   const only = service?.split(",").map((name) => name.trim());
-  return { from, moment, only, replace, check };
+  if (skip !== undefined && !/^\d{1,5}$/.test(skip))
+    throw new StartError(`--skip-numbers is ${skip}`, "use a number from 0 to 99999");
+  const skipNumbers = skip === undefined ? undefined : Number(skip);
+  return { from, moment, only, replace, check, drill, skipNumbers };
 }

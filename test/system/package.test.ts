@@ -5,15 +5,12 @@ import {
   existsSync,
   globSync,
   mkdirSync,
-  mkdtempSync,
   readFileSync,
-  rmSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
@@ -26,57 +23,21 @@ import { chooseBackup } from "../../scripts/lib/backup/choose.ts";
 import { filesOf, readManifest, sumOf } from "../../scripts/lib/backup/manifest.ts";
 import { BIN_DIR, ROOT } from "../../scripts/lib/folders.ts";
 import { stepWith } from "../support/fixtures/image.ts";
+import {
+  copyOfCheckout,
+  newFolder,
+  PATH,
+  shell,
+  tarball,
+} from "../support/fixtures/package.ts";
 import { type Defer, deferPerTest } from "../support/fixtures/set-up.ts";
 import { expectTour } from "../support/fixtures/tour.ts";
 
 const INSTALL_AND_RUN_MS = 900_000;
 const defer = deferPerTest();
 
-/** Without the Node 24 that npm has put in front for the tests. */
-const PATH = (process.env.PATH ?? "")
-  .split(":")
-  .filter((one) => !one.includes("node_modules"))
-  .join(":");
-
-function newFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), "residents-package-"));
-  defer(() => rmSync(folder, { recursive: true, force: true }));
-  return folder;
-}
-
-/** Keeps the environment, which may say how to reach the registry. */
-async function shell(cwd: string, line: string): Promise<string> {
-  const { NODE_ENV: _, NODE_COMPILE_CACHE: __, ...inherited } = process.env;
-  const env = {
-    ...inherited,
-    PATH,
-    DO_NOT_TRACK: "1",
-    npm_config_prefer_offline: "true",
-    npm_config_audit: "false",
-  };
-  return (await promisify(execFile)("sh", ["-ec", line], { cwd, env })).stdout;
-}
-
-/** The working tree without what a new clone lacks. */
-function copyOfCheckout(): string {
-  const copy = newFolder();
-  const local = ["node_modules", ".data", ".git", ".env", ".scratch", "dist"];
-  cpSync(ROOT, copy, {
-    recursive: true,
-    filter: (path) => !local.includes(basename(path)),
-  });
-  return copy;
-}
-
-async function tarball(): Promise<string> {
-  const copy = copyOfCheckout();
-  symlinkSync(join(ROOT, "node_modules"), join(copy, "node_modules"));
-  await shell(copy, "npm run pack --loglevel=error");
-  return join(copy, "release", `residents-${VERSION}.tgz`);
-}
-
 async function gitUrl(): Promise<string> {
-  const copy = copyOfCheckout();
+  const copy = copyOfCheckout(defer);
   await shell(
     copy,
     "git init -q; git add -A; git -c user.name=Test -c user.email=test@example.com -c commit.gpgsign=false commit -qm all",
@@ -116,12 +77,12 @@ function usersIn(backups: string): number {
 
 describe("the package", () => {
   it.each([
-    ["a tarball", tarball, async () => []],
+    ["a tarball", () => tarball(defer), async () => []],
     ["a git URL", gitUrl, settingsOfTestServers],
   ])(
     "installed from %s, starts, passes the tour, and has REPL, backup and restore",
     async (_, source, servers) => {
-      const cwd = newFolder();
+      const cwd = newFolder(defer);
       await shell(cwd, `npm init -y; npm install "${await source()}"`);
       const installed = join(cwd, "node_modules/residents");
       const filesInPackage = (): string[] =>
@@ -170,7 +131,7 @@ describe("the package", () => {
         expect([page, (await fetch(`${url}${page}`)).status]).toEqual([page, 200]);
       await expect(residents("start")).rejects.toThrow("It is already running");
 
-      const repl = follow(spawn(bin, ["repl"], { cwd, env }), newFolder());
+      const repl = follow(spawn(bin, ["repl"], { cwd, env }), newFolder(defer));
       defer(repl.dispose);
       await repl.said("residents $");
       repl.child.stdin?.end("queues\nuser nobody\n");
@@ -194,7 +155,7 @@ describe("the package", () => {
   );
 
   it("is not built by the install of a checkout", async () => {
-    const folder = newFolder();
+    const folder = newFolder(defer);
     const { scripts } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
     writeFileSync(
       join(folder, "package.json"),
@@ -211,14 +172,14 @@ describe("the package", () => {
     expect(await residents("--help")).toMatch(/start\n.+repl .+backup .+restore /s);
     expect(await residents("backup --help")).toContain("residents backup --to FOLDER");
     await expect(residents("strat")).rejects.toThrow(
-      "✗ strat is not a command; remedy: use one of start, repl",
+      "✗ strat is not a command; remedy: use one of init, start",
     );
     await expect(residents("start --port 80")).rejects.toThrow("✗ start has no options");
   });
 });
 
 it("the image installs neither a Node nor what downloads a MongoDB", async () => {
-  const folder = newFolder();
+  const folder = newFolder(defer);
   for (const file of ["package.json", "package-lock.json"])
     cpSync(join(ROOT, file), join(folder, file));
   const plan = await shell(folder, `${stepWith("npm ci")} --dry-run`);

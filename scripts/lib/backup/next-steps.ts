@@ -13,6 +13,38 @@ export interface Restored {
   inboxDays: number;
 }
 
+/** What may have left the house since the backup, by the service that has forgotten it. */
+const OUTSIDE = [
+  [
+    "billing",
+    "Take a backup, so that a later restore knows which numbers have been skipped.",
+  ],
+  [
+    "billing",
+    "Invoices, credit notes and reminders may have been sent. Issued again, an invoice gets a new number, so tell its payer. Import the bank statements of that time again, and check each transfer that quotes a lost reference.",
+  ],
+  [
+    "billing",
+    "Card payments, refunds and payouts may have been made. Compare with the provider's dashboard, and with `billing reconcile` in the REPL, before you repeat any.",
+  ],
+  [
+    "booking",
+    "Confirmed bookings are lost, and their times are free again. Tell the residents.",
+  ],
+  [
+    "notifications",
+    "E-mails and other messages that were waiting at the backup are sent a second time.",
+  ],
+  [
+    "integrations",
+    "Receivers of webhooks know of changes that are lost here. Revoked API keys work again.",
+  ],
+  [
+    "iam",
+    "Passwords, roles and sessions are those of the backup, so repeat every revocation. Later invitations and codes do not work.",
+  ],
+] as const;
+
 export function nextSteps(restored: Restored): string[] {
   const { at, now, services } = restored;
   const since = `since ${at.toISOString()} (${spanOf(now.getTime() - at.getTime())} ago)`;
@@ -24,6 +56,9 @@ export function nextSteps(restored: Restored): string[] {
     gone,
     `Start ${nodes} (${commandLine("start")}), and wait until they are ready.`,
     ...republishing(restored),
+    ...OUTSIDE.flatMap(([service, step]) =>
+      !services || services.includes(service) ? step : [],
+    ),
   ];
 }
 

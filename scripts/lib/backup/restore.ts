@@ -14,7 +14,9 @@ import { skipPositions } from "../../../services/stream/repository.ts";
 import { StartError, say, seconds } from "../say.ts";
 import { collectionsOf } from "./catalog.ts";
 import { loadFile } from "./load-collection.ts";
+import { printLosses } from "./losses.ts";
 import { filesOf, type Manifest, type StoredCollection, sumOf } from "./manifest.ts";
+import { protectNumbers, readIssuedNumbers } from "./numbers.ts";
 import { deleteOnceMore, leftSince } from "./people.ts";
 import { megabytes, Progress } from "./progress.ts";
 
@@ -28,6 +30,8 @@ export interface RestoreOptions {
   services: readonly string[];
   /** Existing data may be deleted. */
   replace: boolean;
+  /** See `numbers.ts`. */
+  skipNumbers?: number | undefined;
   /** Remaining steps before any node may start. Repeated after an interruption. */
   lastly: () => Promise<void>;
 }
@@ -41,7 +45,7 @@ export async function restoreServices(options: RestoreOptions): Promise<void> {
   const { client, prefix, manifest, services } = options;
   const since = performance.now();
   const marks = unfinishedRestores(client, prefix);
-  const { done, left } = await begin(options);
+  const { done, left, numbers } = await begin(options);
   const files = filesOf(services.flatMap((service) => manifest.services[service] ?? []));
   const { documents, bytes } = sumOf(files);
   const progress = new Progress("restore", bytes);
@@ -51,6 +55,7 @@ export async function restoreServices(options: RestoreOptions): Promise<void> {
   }
   if (services.includes("relay")) await forgetPlace(client, prefix);
   if (services.includes("stream")) await skipPositions(client.db(`${prefix}_stream`));
+  await protectNumbers(options, numbers, new Date());
   if (left.length > 0) {
     await deleteOnceMore(client, prefix, left);
     say(
@@ -105,6 +110,8 @@ async function begin(options: RestoreOptions): Promise<UnfinishedRestore> {
   const kept = services.filter((name) => !begun.includes(name));
   if (!replace) await refuseData(client, prefix, kept);
   mine.left = [...new Set([...mine.left, ...(cut?.left ?? [])])];
+  mine.numbers = cut?.numbers ?? (await readIssuedNumbers(options));
+  await printLosses(options, services, new Date(manifest.at));
   await marks.replaceOne({ _id: "restore" }, mine, { upsert: true, ...DURABLE });
   return mine;
 }

@@ -14,6 +14,9 @@ interface CounterDoc {
   value: number;
 }
 
+/** A restore leaves this counter. Series that are new in that year begin above it, because they may have been begun and lost. */
+export const floorId = (year: number): string => `restored/${year}`;
+
 export interface Series {
   buildingId: string;
   kind: Kind;
@@ -51,14 +54,18 @@ export async function nextNumbers(
 ): Promise<string[]> {
   const { buildingId, kind, year, ofProviders } = series;
   const row = ofProviders ? `job_${kind}` : kind;
-  const counter = await tx
-    .collection<CounterDoc>(COUNTERS)
-    .findOneAndUpdate(
+  const counters = tx.collection<CounterDoc>(COUNTERS);
+  const advance = async (by: number): Promise<number> => {
+    const counter = await counters.findOneAndUpdate(
       { _id: `${buildingId}/${row}/${year}` },
-      { $inc: { value: count } },
+      { $inc: { value: by } },
       { upsert: true },
     );
-  const last = (counter as CounterDoc).value;
+    return (counter as CounterDoc).value;
+  };
+  const counted = await advance(count);
+  const floor = counted === count && (await counters.findOne({ _id: floorId(year) }));
+  const last = floor ? await advance(floor.value) : counted;
   return Array.from({ length: count }, (_, index) =>
     numberOf(series, last - count + 1 + index),
   );

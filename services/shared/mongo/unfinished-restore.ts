@@ -13,6 +13,18 @@ export interface UnfinishedRestore {
   done: string[];
   /** Ids of people who have deleted their account since the backup. */
   left: string[];
+  /** Absent if release 1.0.0 has begun the restore. */
+  numbers?: IssuedNumbers;
+}
+
+/** What the replaced databases knew about invoice and ticket numbers. */
+export interface IssuedNumbers {
+  /** They were in use when the backup was taken, so they have seen what followed. */
+  followBackup: boolean;
+  /** By service. */
+  counters: Record<string, { _id: string; value: number }[]>;
+  /** The order in which buildings began to use an invoice prefix, which is part of their references. */
+  prefixes: { _id: string; buildingIds: string[] }[];
 }
 
 export const UNFINISHED_RESTORE = "unfinished_restore";

@@ -1,0 +1,97 @@
+import { readdirSync } from "node:fs";
+import { describe, expect, it } from "@jest/globals";
+import { MongoClient } from "mongodb";
+import { dropDatabases } from "../../../proof/world/databases.ts";
+import { begin, operate } from "../../../proof/world/operate.ts";
+import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import { takeTurn } from "../../../proof/world/turns.ts";
+import { writeAs } from "../../../scripts/lib/transaction.ts";
+import { nextNumbers } from "../../../services/billing/invoicing/number.ts";
+import { nextNumber } from "../../../services/tickets/repository.ts";
+import { newFolder } from "../../support/fixtures/package.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
+
+const MONGO_URL = testServers().mongoUrl;
+const client = await setUp(async (defer) => {
+  const client = new MongoClient(MONGO_URL);
+  defer(() => client.close());
+  defer(await takeTurn(client, "backups"));
+  return client;
+});
+const defer = deferPerTest();
+
+function newInstallation() {
+  const prefix = uniquePrefix();
+  defer(() => dropDatabases(client, prefix));
+  const db = (service: string) => client.db(`${prefix}_${service}`);
+  return { prefix, db, to: newFolder(defer), settings: { MONGO_URL, DB_PREFIX: prefix } };
+}
+
+describe("numbers that were issued after the backup", () => {
+  it.each([
+    ["are not issued again after a restore in place", false, [], [3, 2, 3]],
+    ["are skipped if the databases are lost", true, [], [10_002, 10_001, 10_002]],
+    [
+      "are skipped as far as the operator says",
+      true,
+      ["--skip-numbers=50"],
+      [52, 51, 52],
+    ],
+  ])("%s", async (_, isLost, options, expected) => {
+    const { prefix, db, to, settings } = newInstallation();
+    const series = {
+      kind: "invoice",
+      prefix: "INV",
+      year: new Date().getFullYear(),
+      ofProviders: false,
+    } as const;
+    const invoice = (buildingId: string) =>
+      writeAs({ client, prefix }, "billing", "test", async (tx) =>
+        Number(
+          String(await nextNumbers(tx, { ...series, buildingId }, 1))
+            .split("-")
+            .at(-1),
+        ),
+      );
+    const ticket = () =>
+      writeAs({ client, prefix }, "tickets", "test", (tx) => nextNumber(tx, "elm"));
+    const issueAll = async () => [
+      await invoice("elm"),
+      await invoice("new"),
+      await ticket(),
+    ];
+    for (const service of ["ops", "billing", "tickets"])
+      await db(service).createCollection("counters");
+    await Promise.all([invoice("elm"), ticket()]);
+    await operate(settings, "backup", "--to", to);
+    expect(await issueAll()).toEqual([2, 1, 2]);
+
+    if (isLost) await dropDatabases(client, prefix);
+    await operate(settings, "restore", "--from", to, "--replace", ...options);
+    expect(await issueAll()).toEqual(expected);
+  });
+});
+
+it("a drill names each fault in the data, and leaves nothing behind", async () => {
+  const { db, to, settings } = newInstallation();
+  await db("iam").collection("users").insertOne({ roles: [] });
+  await db("tickets").collection("attachments.files").insertOne({ length: 7 });
+  await db("billing").collection("postings").insertOne({
+    buildingId: "elm",
+    account: "bank",
+    currency: "EUR",
+    amount: 5,
+    at: new Date(),
+  });
+  await operate(settings, "backup", "--to", to);
+  const DATA_DIR = newFolder(defer);
+  const { code, output } = await begin({ ...settings, DATA_DIR }, "restore", [
+    "--from",
+    to,
+    "--drill",
+  ]).done;
+  expect(output).toMatch(
+    /no administrator.+elm do not balance.+is incomplete.+failed the drill/s,
+  );
+  expect([code, readdirSync(DATA_DIR)]).toEqual([1, []]);
+});
