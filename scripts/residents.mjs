@@ -10,10 +10,13 @@ import { fileURLToPath } from "node:url";
 /** Script, options and purpose of each command. The build takes the scripts named here, with all that they import. */
 // biome-ignore format: one line for each command
 const COMMANDS = {
+  init: ["./init.ts", "[--url https://HOST] [--admin EMAIL] [--smtp URL|none] [--from ADDRESS] [--port N] [--listen IP] [--certificate FILE --key FILE] [--backups FOLDER] [--keep N] [--mongo URL] [--amqp URL] [--keep-data]", "writes settings, systemd units and proxy files for production on this server; asks for what is missing"],
   start: ["./start.ts", "", "runs MongoDB, RabbitMQ and the cluster until Ctrl-C"],
+  doctor: ["./doctor.ts", "[--mail-to EMAIL]", "checks servers, events, mail, proxy, disk and backup; exits with 1 if something is wrong"],
+  admin: ["./admin.ts", "EMAIL [--reset]", "makes an administrator; with --reset, gives any account a new password and removes its second factor"],
   repl: ["./repl.ts", "[--read-only]", "opens the operators' REPL on the running cluster"],
   backup: ["./backup.ts", "--to FOLDER [--keep N]", "saves all databases as of one moment"],
-  restore: ["./restore.ts", "--from FOLDER [--at TIME] [--service a,b] [--replace] [--check]", "restores a backup"],
+  restore: ["./restore.ts", "--from FOLDER [--at TIME] [--service a,b] [--replace] [--skip-numbers N] [--check | --drill]", "restores a backup; --drill tries it on a temporary server"],
   bindings: ["./bindings.ts", "[--remove]", "lists what earlier versions left in RabbitMQ"],
   model: ["./model.ts", "[--from FOLDER] [--force]", "installs the language model that helps to find abuse, dangers and answers"],
   team: ["./team.ts", "NAME [--consumes PATTERNS] [--publishes KEYS] [--new-password] [--remove]", "gives another team's service its queues and a login"],

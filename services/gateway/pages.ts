@@ -17,6 +17,7 @@ import { eventsPage } from "./events-page.ts";
 import { answerOptions, PAGE_CSP } from "./headers.ts";
 import { openApi } from "./openapi.ts";
 import { portalPages } from "./portal.ts";
+import { PROXY_PROBE_PATH, sendProxyProbe } from "./proxy-probe.ts";
 import { HTML, sendBody, sendJson } from "./respond.ts";
 import { API_PREFIX } from "./routes.ts";
 import type { GatewaySettings } from "./settings.ts";
@@ -36,6 +37,7 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
   const { registry, env } = broker.backbone;
   return new Map<string, Page>([
     ["/health/live", (req, res) => sendJson(req, res, 200, { status: "live" })],
+    [PROXY_PROBE_PATH, (req, res) => sendProxyProbe(req, res, env.TRUST_PROXY)],
     [
       "/health/ready",
       async (req, res) => {

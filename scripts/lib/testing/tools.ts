@@ -6,13 +6,16 @@ import { condaInstall, installAlone } from "../install.ts";
 import { lastLine, runToEnd, which } from "../processes.ts";
 import { StartError, say } from "../say.ts";
 
+const fromCondaForge = (name: string, version: string) => ({
+  version,
+  needs: "micromamba",
+  install: (folder: string) => condaInstall(folder, `${name}=${version}`),
+});
+
 const TOOLS = {
-  kustomize: {
-    version: "5.8.1",
-    needs: "micromamba",
-    install: (folder: string, version: string) =>
-      condaInstall(folder, `kustomize=${version}`),
-  },
+  kustomize: fromCondaForge("kustomize", "5.8.1"),
+  caddy: fromCondaForge("caddy", "2.11.2"),
+  nginx: fromCondaForge("nginx", "1.31.1"),
   "stripe-mock": {
     version: "0.203.0",
     needs: "Go",

@@ -1,0 +1,23 @@
+/** A stream of two events, from which `residents doctor` learns what a proxy does to streams and to the client's address. */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { clientIpOf } from "./request.ts";
+
+export const PROXY_PROBE_PATH = "/health/proxy";
+/** A proxy that buffers delivers both events together. */
+const PAUSE_MS = 3_000;
+
+export function sendProxyProbe(
+  req: IncomingMessage,
+  res: ServerResponse,
+  trustProxy: boolean,
+): void {
+  const address = clientIpOf(req.socket.remoteAddress, req.headers, trustProxy);
+  res.writeHead(200, {
+    "Content-Type": "text/event-stream; charset=utf-8",
+    "Cache-Control": "no-store, no-transform",
+    "X-Accel-Buffering": "no",
+  });
+  res.write(`event: client\ndata: ${JSON.stringify({ address })}\n\n`);
+  const timer = setTimeout(() => res.end("event: end\ndata: {}\n\n"), PAUSE_MS);
+  res.once("close", () => clearTimeout(timer));
+}

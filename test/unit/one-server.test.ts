@@ -1,0 +1,155 @@
+import {
+  closeSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  writeSync,
+} from "node:fs";
+import { join } from "node:path";
+import { parseEnv } from "node:util";
+import { describe, expect, it, jest } from "@jest/globals";
+import { earlier, HOUR_MS } from "#backbone/basics";
+import { jsonLine, readableLine } from "#shared/node/log";
+import { Advice } from "../../scripts/lib/doctor/report.ts";
+import { checkBackup, checkDisk } from "../../scripts/lib/doctor/storage.ts";
+import { getAnswer, parseOptions } from "../../scripts/lib/init/questions.ts";
+import { createSettings, renderSettings } from "../../scripts/lib/init/settings.ts";
+import { readCommandSettings } from "../../scripts/lib/load-settings.ts";
+import { appendLog, isWarning, rotateLog } from "../../scripts/lib/logs.ts";
+import { listDemoLogins } from "../../services/gateway/demo-logins.ts";
+import { readEnv } from "../../services/settings.ts";
+import { newFolder } from "../support/fixtures/package.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
+
+const defer = deferPerTest();
+
+function captureOutput(): () => string {
+  const log = jest.spyOn(console, "log").mockImplementation(() => {});
+  defer(() => log.mockRestore());
+  return () => log.mock.calls.join("\n");
+}
+
+describe("init", () => {
+  const needed = [
+    "--url=https://München.example/",
+    "--admin=ann@example.com",
+    "--smtp=none",
+    "--port=3000",
+  ];
+  const create = async (...more: string[]) =>
+    createSettings(parseOptions([...needed, ...more]), undefined);
+
+  it("writes valid settings for production, with new secrets", async () => {
+    const from = `"O'Hara #1" <office@example.com>`;
+    const settings = await create("--smtp=smtp://mail.example.com", `--from=${from}`);
+    expect(readCommandSettings(parseEnv(renderSettings(settings)))).toMatchObject({
+      NODE_ENV: "production",
+      PUBLIC_URL: "https://xn--mnchen-3ya.example",
+      SMTP_FROM: from,
+    });
+    expect((await create()).SECRETS_KEY).not.toBe(settings.SECRETS_KEY);
+  });
+
+  it.each([
+    ["--url=http://example.com", "must be https://"],
+    ["--url=https://a;b.example", "must be https://"],
+    ["--url=https://example.com/house", "must have no path"],
+    ["--admin=ann", "must be an e-mail address"],
+    ["--smtp=mail.example.com", "begins with smtp://"],
+    ["--smtp=smtp://mail.example.com", "--from is missing"],
+    ["--port=443", "behind the proxy"],
+    ["--keep=0", "1 to 30"],
+    ["--key=a.key", "belong together"],
+  ])("refuses %s", (option, fault) => expect(create(option)).rejects.toThrow(fault));
+
+  it("asks again after a wrong answer", async () => {
+    const output = captureOutput();
+    const answers = ["", "ann", "ann@example.com"];
+    expect(
+      await getAnswer("admin", parseOptions([]), async () => String(answers.shift())),
+    ).toBe("ann@example.com");
+    expect(output()).toMatch(/is needed.+must be an e-mail address/s);
+  });
+});
+
+describe("doctor", () => {
+  it("warns of a disk that is nearly full", () => {
+    const check = (bavail: number) => () =>
+      checkDisk("/data", { bavail, blocks: 1_000, bsize: 1e8 });
+    expect(check(100)()).toBe("10.0 GB (10 %) are free in /data");
+    expect(check(99)).toThrow(Advice);
+    expect(check(9)).toThrow(/Only 0.9 GB.+remedy/);
+    expect(check(9)).not.toThrow(Advice);
+  });
+
+  it("gives a new installation one night for its first backup", () => {
+    const now = new Date();
+    const check = (hours: number) => () =>
+      checkBackup({ _id: "latest", at: earlier(now, hours * HOUR_MS), place: null }, now);
+    expect(check(25)).toThrow(Advice);
+    expect(check(27)).toThrow("No backup");
+    expect(check(27)).not.toThrow(Advice);
+  });
+});
+
+describe("logs", () => {
+  it.each([jsonLine, readableLine])(
+    "show their warnings in the format of %p",
+    (format) => {
+      const shown = ["debug", "info", "warn", "error", "fatal"].filter((level) =>
+        format(level, ["text"], { nodeID: "a", ns: "app", mod: "iam" }).some(isWarning),
+      );
+      expect(shown).toEqual(["warn", "error", "fatal"]);
+    },
+  );
+
+  it("are rotated under a writer that keeps them open, and five copies remain", async () => {
+    const folder = newFolder(defer);
+    const file = join(folder, "a.log");
+    const handle = openSync(file, "a");
+    defer(() => closeSync(handle));
+    for (const letter of "abcdefghijklmno") {
+      writeSync(handle, letter);
+      await rotateLog(file, 2);
+    }
+    const contents = readdirSync(folder)
+      .sort()
+      .map((name) => readFileSync(join(folder, name), "utf8"));
+    expect(contents).toEqual(["o", "mn", "kl", "ij", "gh", "ef"]);
+  });
+
+  it("that can't be written cause a warning, and continue once they can", () => {
+    const output = captureOutput();
+    const folder = join(newFolder(defer), "logs");
+    const file = join(folder, "a.log");
+    appendLog(file, "lost");
+    mkdirSync(folder);
+    appendLog(file, "kept");
+    expect(output()).toContain("log lines are lost");
+    expect(readFileSync(file, "utf8")).toBe("kept");
+  });
+});
+
+describe("demo logins", () => {
+  const offered = ({ settings = {}, headers = {}, remoteAddress = "127.0.0.1" }) =>
+    listDemoLogins(
+      readEnv({ DEMO_LOGINS: "manager:mara@example.com:secret", ...settings }),
+      {
+        headers: { host: "localhost:3000", connection: "keep-alive", ...headers },
+        socket: { remoteAddress },
+      },
+    );
+
+  it("are offered to a browser on this machine", () =>
+    expect(offered({})).toHaveLength(1));
+
+  it.each([
+    { settings: { PUBLIC_URL: "https://example.com" } },
+    { settings: { TRUST_PROXY: "true" } },
+    { remoteAddress: "192.0.2.7" },
+    { headers: { host: "example.com" } },
+    { headers: { "x-forwarded-for": "127.0.0.1" } },
+    { headers: { connection: "close" } },
+  ])("are withheld with %j", (request) => expect(offered(request)).toEqual([]));
+});
