@@ -62,7 +62,17 @@ export function keepReport(measured: Measured, run: Run): void {
   const old = readReport();
   const report = withRun(old, measured, run);
   if (JSON.stringify(report) === JSON.stringify(old)) return;
-  const text = JSON.stringify({ ...report, machine: machine() }, null, 2);
+  // The rows that this run leaves may be from another processor.
+  const here = machine();
+  const cpus = new Set([
+    ...(run.isWhole && measured.results ? [] : old.machine.cpu.split(" or ")),
+    here.cpu,
+  ]);
+  const text = JSON.stringify(
+    { ...report, machine: { ...here, cpu: [...cpus].join(" or ") } },
+    null,
+    2,
+  );
   writeFileSync(JSON_FILE, `${text}\n`);
   writePage();
 }
