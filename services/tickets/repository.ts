@@ -53,18 +53,25 @@ export async function ensureIndexes(db: Db): Promise<void> {
   await dropIndexes(tickets(db), OLD_INDEXES);
 }
 
+/** The last number of each building in a transaction, which simultaneous tickets share. */
+const lastNumbers = new WeakMap<object, Map<string, number>>();
+
 /**
  * The building's next ticket number. It is assigned in the ticket's own transaction, so there are no gaps or
  * duplicates.
  */
 export async function nextNumber(tx: Tx<"tickets">, buildingId: string): Promise<number> {
   const counters = tx.collection<CounterDoc>(COUNTERS);
-  const counter = await counters.findOneAndUpdate(
-    { _id: buildingId },
-    { $inc: { value: 1 } },
-    { upsert: true },
-  );
-  return (counter as CounterDoc).value;
+  const known = lastNumbers.get(tx.session) ?? new Map<string, number>();
+  const last = known.get(buildingId);
+  const count = [{ _id: buildingId }, { $inc: { value: 1 } }, { upsert: true }] as const;
+  if (last !== undefined) counters.later.updateOne(...count);
+  const next =
+    last === undefined
+      ? ((await counters.findOneAndUpdate(...count)) as CounterDoc).value
+      : last + 1;
+  lastNumbers.set(tx.session, known.set(buildingId, next));
+  return next;
 }
 
 const stored = (ticket: TicketDoc) => ({ ...ticket, desk: deskOf(ticket) });
