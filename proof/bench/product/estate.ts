@@ -55,10 +55,13 @@ export class Estate {
     return estate;
   }
 
-  /** Resolves after the last effect. */
-  async reportSteadily(perSecond: number, seconds: number): Promise<void> {
+  /** Resolves after the last effect. @returns milliseconds until the last answer, which a slow machine gives late */
+  async reportSteadily(perSecond: number, seconds: number): Promise<number> {
+    const since = Date.now();
     await atSteadyRate(perSecond, seconds, () => this.#report());
+    const tookMs = Date.now() - since;
     await this.#lastEffect();
+    return tookMs;
   }
 
   /** Each client sends its next ticket when the last was answered. @returns milliseconds until the last effect */
