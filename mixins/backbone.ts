@@ -10,9 +10,6 @@ import type { Subscriber } from "./amqp/topology.ts";
 import { createRegistry, type Registry } from "./contracts/registry.ts";
 import { Declarations, isContradiction } from "./installation/declarations.ts";
 import { InstallationRecord } from "./installation/record.ts";
-import type { Metrics } from "./metrics/metrics.ts";
-import { metricsOf } from "./metrics/of-broker.ts";
-import { samplePool } from "./metrics/pool.ts";
 import { borrowed, createMongoClient } from "./mongo/client.ts";
 import { withCollectionPrefix } from "./mongo/own-collection.ts";
 import { refuseSharded } from "./mongo/refuse-sharded.ts";
@@ -29,10 +26,13 @@ import {
   type Tx,
   type WakerOf,
 } from "./outbox/transaction.ts";
-import { Activity } from "./process/activity.ts";
-import { BackgroundSlots } from "./process/background-slots.ts";
-import { type Clock, systemClock } from "./time/clock.ts";
-import { inActiveTrace, type Tracer } from "./tracing/span.ts";
+import type { Metrics } from "./telemetry/metrics.ts";
+import { metricsOf } from "./telemetry/of-broker.ts";
+import { samplePool } from "./telemetry/pool.ts";
+import { inActiveTrace, type Tracer } from "./telemetry/span.ts";
+import { Activity } from "./util/process/activity.ts";
+import { BackgroundSlots } from "./util/process/background-slots.ts";
+import { type Clock, systemClock } from "./util/time/clock.ts";
 
 /** What an application adds to `broker.backbone`, filled by declaration merging. */
 // biome-ignore lint/suspicious/noEmptyInterface: filled by declaration merging

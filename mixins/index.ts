@@ -8,49 +8,71 @@
  *   job          work outside MongoDB, or a timer, stored in the transaction that needs it
  */
 
-export type { Envelope, EventMeta, IncomingEvent } from "./amqp/envelope.ts";
-export type { Backbone, BackboneExtras } from "./backbone.ts";
-export {
-  BRIEF,
-  type EventHandler,
-  type Handle,
-  type HandlerOf,
-  type Handlers,
-  type HandlersOf,
-  type HandlerTools,
-  onTogether,
-  SLOW,
-} from "./consumer/handler.ts";
-export type { Call, Logger, Tools } from "./contracts/tools.ts";
-export { CommitUnknownError, TransactionEndedError } from "./errors/errors.ts";
-export { SetupError } from "./errors/setup-error.ts";
-export {
-  type AnyJobKind,
-  type Away,
-  type EndTogether,
-  isAwayTooLong,
-  type JobKind,
-  type JobTools,
-  type Retry,
-  type Settle,
-  untilDone,
-} from "./jobs/job.ts";
-export type { PoolOptions } from "./jobs/pool.ts";
-export type { BackboneOptions, RelayLimits, Retention } from "./options.ts";
+export type { IncomingEvent } from "./amqp/envelope.ts";
+export type { HandlerTools } from "./consumer/handler.ts";
+export type { BackboneOptions } from "./options.ts";
 export type { NewJob } from "./outbox/job-row.ts";
-export type { FactOptions } from "./outbox/row.ts";
-export type { BackgroundStore, Store } from "./outbox/store.ts";
 export type { Tx } from "./outbox/transaction.ts";
 export { consumerMixin } from "./service/consumer-mixin.ts";
-export type { Consume, Consumes } from "./service/consumes.ts";
+export type { Consumes } from "./service/consumes.ts";
 export { type IdempotencyMeta, idempotencyMixin } from "./service/idempotency-mixin.ts";
 export { type JobsOptions, jobsMixin } from "./service/jobs-mixin.ts";
 export { idempotencyKeys } from "./service/key-scope.ts";
 export { backbone } from "./service/middleware.ts";
-export {
-  type OutboxMethods,
-  type OutboxOptions,
-  outboxMixin,
-} from "./service/outbox-mixin.ts";
+export { outboxMixin } from "./service/outbox-mixin.ts";
 export { relayMixin } from "./service/relay-mixin.ts";
 export type { BackboneSchema, BackboneService } from "./service/schema-types.ts";
+export { CommitUnknownError, TransactionEndedError } from "./util/errors/errors.ts";
+export { SetupError } from "./util/errors/setup-error.ts";
+
+// These keep working for the programs that use them. New programs need only what README.md lists.
+
+export type {
+  /** @deprecated */ Envelope,
+  /** @deprecated */ EventMeta,
+} from "./amqp/envelope.ts";
+export type {
+  /** @deprecated */ Backbone,
+  /** @deprecated */ BackboneExtras,
+} from "./backbone.ts";
+export {
+  /** @deprecated */ BRIEF,
+  /** @deprecated */ type EventHandler,
+  /** @deprecated */ type Handle,
+  /** @deprecated */ type HandlerOf,
+  /** @deprecated */ type Handlers,
+  /** @deprecated */ type HandlersOf,
+  /** @deprecated */ onTogether,
+  /** @deprecated */ SLOW,
+} from "./consumer/handler.ts";
+export type {
+  /** @deprecated */ Call,
+  /** @deprecated */ Logger,
+  /** @deprecated */ Tools,
+} from "./contracts/tools.ts";
+export {
+  /** @deprecated */ type AnyJobKind,
+  /** @deprecated */ type Away,
+  /** @deprecated */ type EndTogether,
+  /** @deprecated */ isAwayTooLong,
+  /** @deprecated */ type JobKind,
+  /** @deprecated */ type JobTools,
+  /** @deprecated */ type Retry,
+  /** @deprecated */ type Settle,
+  /** @deprecated */ untilDone,
+} from "./jobs/job.ts";
+export type { /** @deprecated */ PoolOptions } from "./jobs/pool.ts";
+export type {
+  /** @deprecated */ RelayLimits,
+  /** @deprecated */ Retention,
+} from "./options.ts";
+export type { /** @deprecated */ FactOptions } from "./outbox/row.ts";
+export type {
+  /** @deprecated */ BackgroundStore,
+  /** @deprecated */ Store,
+} from "./outbox/store.ts";
+export type { /** @deprecated */ Consume } from "./service/consumes.ts";
+export type {
+  /** @deprecated */ OutboxMethods,
+  /** @deprecated */ OutboxOptions,
+} from "./service/outbox-mixin.ts";

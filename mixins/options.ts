@@ -3,9 +3,9 @@ import type { Context } from "moleculer";
 import type { MongoClient } from "mongodb";
 import type { QueueNames } from "./amqp/names.ts";
 import type { Contract } from "./contracts/contract.ts";
-import type { Metrics } from "./metrics/metrics.ts";
-import type { Clock } from "./time/clock.ts";
-import type { OpenTelemetryApi } from "./tracing/propagation.ts";
+import type { Metrics } from "./telemetry/metrics.ts";
+import type { OpenTelemetryApi } from "./telemetry/propagation.ts";
+import type { Clock } from "./util/time/clock.ts";
 
 export interface BackboneOptions {
   /** A replica set, such as `mongodb://localhost/?replicaSet=rs0`. Required unless `mongoClient` is given. */

@@ -1,11 +1,11 @@
 /** Checks the options of `backbone()`, and adds their defaults. */
 import { EVENTS_EXCHANGE, queueNames, RETRY_DELAYS_S } from "./amqp/names.ts";
-import { SetupError } from "./errors/setup-error.ts";
 import type { BackboneOptions, RelayLimits, Retention, Settings } from "./options.ts";
-import { defaultActor } from "./process/actor.ts";
-import { amqpFault, mongoFault } from "./servers/server-urls.ts";
-import { formatId } from "./values/ids.ts";
-import { partOf } from "./values/part-of.ts";
+import { SetupError } from "./util/errors/setup-error.ts";
+import { defaultActor } from "./util/process/actor.ts";
+import { amqpFault, mongoFault } from "./util/servers/server-urls.ts";
+import { formatId } from "./util/values/ids.ts";
+import { partOf } from "./util/values/part-of.ts";
 
 /** Returns the end of "… must be", or undefined for a valid value. */
 type Rule = (value: unknown) => string | undefined;

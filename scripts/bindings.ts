@@ -10,10 +10,10 @@
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type Db, MongoClient } from "mongodb";
-import { readBindings } from "#backbone/internal";
 import {
   EVENTS_EXCHANGE,
   type FoundQueue,
+  readBindings,
   readReleases,
   retireService,
   staleIn,

@@ -1,5 +1,5 @@
 import type { Channel } from "amqplib";
-import { Pause } from "../time/pause.ts";
+import { Pause } from "../util/time/pause.ts";
 
 /** How long anybody waits for a channel or a connection to close, in milliseconds. */
 export const CLOSE_TIMEOUT_MS = 3_000;

@@ -4,13 +4,13 @@
  * amqplib 0.10, which has none.
  */
 import { type Channel, type ChannelModel, type ConfirmChannel, connect } from "amqplib";
-import { messageOfError } from "../errors/failure.ts";
-import { amqpUrls, tlsFilesOf } from "../servers/server-urls.ts";
-import { AMQP_TLS, tlsFault } from "../servers/tls-fault.ts";
-import { backOff } from "../time/back-off.ts";
-import { inTime } from "../time/in-time.ts";
-import { Pause } from "../time/pause.ts";
-import { type Deferred, deferred } from "../values/deferred.ts";
+import { messageOfError } from "../util/errors/failure.ts";
+import { amqpUrls, tlsFilesOf } from "../util/servers/server-urls.ts";
+import { AMQP_TLS, tlsFault } from "../util/servers/tls-fault.ts";
+import { backOff } from "../util/time/back-off.ts";
+import { inTime } from "../util/time/in-time.ts";
+import { Pause } from "../util/time/pause.ts";
+import { type Deferred, deferred } from "../util/values/deferred.ts";
 import { CLOSE_TIMEOUT_MS } from "./close-channel.ts";
 import { Deadlines, destroyConnection, REPLY_TIMEOUT_MS } from "./deadlines.ts";
 import { targetOf } from "./url.ts";

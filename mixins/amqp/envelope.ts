@@ -5,7 +5,7 @@
  */
 import type { EventName, PayloadOf, Version } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { canonicalIds, isId } from "../values/ids.ts";
+import { canonicalIds, isId } from "../util/values/ids.ts";
 import { textOf, timeOf } from "./body-text.ts";
 
 /** Maximum payload in the outbox, in bytes of UTF-8 JSON. */

@@ -1,6 +1,6 @@
 /** RabbitMQ's management API, for what AMQP can't tell. */
-import { SetupError } from "../errors/setup-error.ts";
-import { amqpUrls } from "../servers/server-urls.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
+import { amqpUrls } from "../util/servers/server-urls.ts";
 
 export interface ManagementUrls {
   /** Without a login of its own, that of `amqpUrl` is used. */

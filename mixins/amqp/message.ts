@@ -3,7 +3,7 @@
  * that they stay consistent.
  */
 import type { ConsumeMessage, MessageProperties, Options } from "amqplib";
-import { canonicalIds } from "../values/ids.ts";
+import { canonicalIds } from "../util/values/ids.ts";
 import type { EventMeta } from "./envelope.ts";
 import { EVENTS_EXCHANGE, HEADER } from "./names.ts";
 import { MAX_HEADER_BYTES, pickOwnHeaders } from "./own-headers.ts";

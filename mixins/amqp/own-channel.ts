@@ -1,6 +1,6 @@
 /** Requests that RabbitMQ may refuse. A refusal closes the channel, so each needs its own. */
 import type { Channel } from "amqplib";
-import { partOf } from "../values/part-of.ts";
+import { partOf } from "../util/values/part-of.ts";
 import { closeChannel } from "./close-channel.ts";
 
 export const REPLY = {

@@ -3,9 +3,9 @@
  * exchange is the owner's name. RabbitMQ compares that argument, so one declaration both sets and checks the mark. Marks are
  * per queue, because applications with different services may share a vhost on purpose.
  */
-import { messageOfError } from "../errors/failure.ts";
-import { SetupError } from "../errors/setup-error.ts";
-import { partOf } from "../values/part-of.ts";
+import { messageOfError } from "../util/errors/failure.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
+import { partOf } from "../util/values/part-of.ts";
 import { type ChannelSource, ignoreReplies, onOwnChannel, REPLY } from "./own-channel.ts";
 
 export interface Claim {

@@ -3,7 +3,7 @@
  * messages again and again. Therefore every confirm counts as progress, and after each channel without any, the next
  * one gets twice the time and a quarter of the messages. Times are monotonic milliseconds.
  */
-import { backOff } from "../time/back-off.ts";
+import { backOff } from "../util/time/back-off.ts";
 
 const LONGEST_MS = 60_000;
 

@@ -2,7 +2,7 @@
  * Whether the archiver is running, or paused because something it needs is unavailable. While paused, it keeps retrying
  * one delivery (the probe) and returns all others once. This class only decides; `Probing` acts.
  */
-import { backOff } from "../time/back-off.ts";
+import { backOff } from "../util/time/back-off.ts";
 
 export type ConsumerState = "stopped" | "running" | "paused";
 

@@ -2,7 +2,7 @@
  * Carries out the decisions of `Pausing`. During an outage it repeats the failed operation of one delivery, because a
  * ping can succeed too early. All other deliveries are returned to the queue once.
  */
-import { Pause } from "../time/pause.ts";
+import { Pause } from "../util/time/pause.ts";
 import { type ConsumerState, Pausing } from "./pausing.ts";
 import type { Delivery, Subscription } from "./subscription.ts";
 

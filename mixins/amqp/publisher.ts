@@ -5,8 +5,8 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConfirmChannel, Message } from "amqplib";
-import { backOff } from "../time/back-off.ts";
-import { Pause } from "../time/pause.ts";
+import { backOff } from "../util/time/back-off.ts";
+import { Pause } from "../util/time/pause.ts";
 import { closeChannel } from "./close-channel.ts";
 import type { EventConnection } from "./connection.ts";
 import type { OutgoingMessage } from "./message.ts";

@@ -1,7 +1,7 @@
 /** Sends a copy of a delivery to one queue and waits for the confirm. The caller acks the original afterwards. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConsumeMessage } from "amqplib";
-import { backOff } from "../time/back-off.ts";
+import { backOff } from "../util/time/back-off.ts";
 import { type CopyStep, copySteps } from "./copy-steps.ts";
 import type { ConfirmedPublisher } from "./publisher.ts";
 

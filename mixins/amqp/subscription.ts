@@ -5,9 +5,9 @@
  * has already returned the message to the queue.
  */
 import type { Channel, ConsumeMessage } from "amqplib";
-import { messageOfError } from "../errors/failure.ts";
-import { Seldom } from "../process/repeats.ts";
-import { backOff } from "../time/back-off.ts";
+import { messageOfError } from "../util/errors/failure.ts";
+import { Seldom } from "../util/process/repeats.ts";
+import { backOff } from "../util/time/back-off.ts";
 import { Acks } from "./acks.ts";
 import { closeChannel } from "./close-channel.ts";
 import type { EventConnection } from "./connection.ts";

@@ -4,16 +4,16 @@ import type { Refusal } from "../amqp/envelope.ts";
 import { CopyRefusedError } from "../amqp/send-copy.ts";
 import type { Delivery } from "../amqp/subscription.ts";
 import type { Logger } from "../contracts/tools.ts";
+import { doneOf, isAlreadyDone } from "../idempotency/inbox.ts";
 import {
   BookkeepingError,
   bookkeeping,
   codeOf,
   countsAsAttempt,
   messageOfError,
-} from "../errors/failure.ts";
-import { doneOf, isAlreadyDone } from "../idempotency/inbox.ts";
-import { Seldom } from "../process/repeats.ts";
-import { groupBy } from "../values/tables.ts";
+} from "../util/errors/failure.ts";
+import { Seldom } from "../util/process/repeats.ts";
+import { groupBy } from "../util/values/tables.ts";
 import {
   type AttemptResult,
   type DeliveryStep,

@@ -1,6 +1,6 @@
 /** Selects what a consumer handles next. Pure, except that it removes items from the given buffer. */
 
-import { HandlerTimeoutError } from "../errors/errors.ts";
+import { HandlerTimeoutError } from "../util/errors/errors.ts";
 import type { EventHandler } from "./handler.ts";
 
 /** Deliveries without a result after which a message is suspected of killing its process. */

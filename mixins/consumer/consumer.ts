@@ -25,16 +25,16 @@ import { CopySender } from "../amqp/send-copy.ts";
 import { type Delivery, Subscription } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
-import { HandlerTimeoutError, UnavailableError } from "../errors/errors.ts";
+import { HandlerTimeoutError, UnavailableError } from "../util/errors/errors.ts";
 import {
   isInfrastructureFailure,
   isPassing,
   isServiceUnavailable,
   messageOfError,
-} from "../errors/failure.ts";
-import type { Worker } from "../process/activity.ts";
-import { withLogContext } from "../process/log-context.ts";
-import { Pause } from "../time/pause.ts";
+} from "../util/errors/failure.ts";
+import type { Worker } from "../util/process/activity.ts";
+import { withLogContext } from "../util/process/log-context.ts";
+import { Pause } from "../util/time/pause.ts";
 import { Attempts } from "./attempts.ts";
 import { type Limits, lingerOf, type Plan, takeNext } from "./buffer.ts";
 import { Failures } from "./failures.ts";

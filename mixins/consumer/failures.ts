@@ -10,10 +10,10 @@ import {
   type AttemptsEntry,
   type FailedAttempt,
 } from "../dead-letters/dead-letter.ts";
-import { bookkeeping, codeOf, messageOfError } from "../errors/failure.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { crashPoint } from "../process/crash-point.ts";
+import { bookkeeping, codeOf, messageOfError } from "../util/errors/failure.ts";
+import { crashPoint } from "../util/process/crash-point.ts";
 import type { Recorded } from "./delivery-steps.ts";
 import type { NextStep } from "./policy.ts";
 import type { Work } from "./work.ts";

@@ -1,7 +1,7 @@
 /** Checks the options of a handler, and lists the retry queues that they need. */
 import { isAsyncFunction } from "node:util/types";
-import { SetupError } from "../errors/setup-error.ts";
-import { warnOfUnknownOptions } from "../process/warnings.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
+import { warnOfUnknownOptions } from "../util/process/warnings.ts";
 import type { EventHandler, Handlers } from "./handler.ts";
 import { selectWaitDelays } from "./policy.ts";
 import { HANDLER_TIMEOUT_MS } from "./time-limit.ts";

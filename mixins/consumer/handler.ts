@@ -4,7 +4,7 @@ import { isWildcard } from "../amqp/names.ts";
 import type { EventName, PayloadOf } from "../contracts/contract.ts";
 import type { Tools } from "../contracts/tools.ts";
 import type { Tx } from "../outbox/transaction.ts";
-import { warnOnce } from "../process/warnings.ts";
+import { warnOnce } from "../util/process/warnings.ts";
 
 interface HandlerOptions {
   /**

@@ -2,8 +2,8 @@
  * Finds out whether MongoDB is unavailable for this node, and when it is back. An event's error can't tell, because it may
  * come from one document, one collection or another client. A write that involves no event can.
  */
-import { backOff } from "../time/back-off.ts";
-import { Pause } from "../time/pause.ts";
+import { backOff } from "../util/time/back-off.ts";
+import { Pause } from "../util/time/pause.ts";
 
 export interface OutageOptions {
   /** Must commit a write, because MongoDB answers pings and reads while it refuses writes. */

@@ -1,7 +1,7 @@
 /** Decides what follows a failed attempt, and how long an event waits for something that is unavailable. */
 import type { DeliveryState } from "../amqp/delivery.ts";
 import { DELIVERY_LIMIT, RETRY_DELAYS_S } from "../amqp/names.ts";
-import { DAY_MS } from "../time/clock.ts";
+import { DAY_MS } from "../util/time/clock.ts";
 
 /** The first attempt, one retry at once, and one after each delay. */
 export const attemptsWith = (delays: readonly number[]): number => 2 + delays.length;

@@ -8,8 +8,6 @@ import type { IncomingEvent } from "../amqp/envelope.ts";
 import type { Subscriber } from "../amqp/topology.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { UnavailableError } from "../errors/errors.ts";
-import { bookkeeping } from "../errors/failure.ts";
 import {
   INBOX,
   type InboxEntry,
@@ -18,6 +16,8 @@ import {
   SKIPPED,
 } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
+import { UnavailableError } from "../util/errors/errors.ts";
+import { bookkeeping } from "../util/errors/failure.ts";
 import {
   type EventHandler,
   type Handlers,

@@ -1,5 +1,5 @@
 /** The time limit of a handler. */
-import { HandlerTimeoutError } from "../errors/errors.ts";
+import { HandlerTimeoutError } from "../util/errors/errors.ts";
 import type { EventHandler } from "./handler.ts";
 
 /** The default and the maximum, in milliseconds: MongoDB ends a transaction after a minute. */

@@ -1,6 +1,6 @@
 import type { QueueNames } from "../amqp/names.ts";
-import { copySpan, processSpan } from "../tracing/messages.ts";
-import { inSpan, type Span, type Tracer, withSpan } from "../tracing/span.ts";
+import { copySpan, processSpan } from "../telemetry/message-spans.ts";
+import { inSpan, type Span, type Tracer, withSpan } from "../telemetry/span.ts";
 import type { NextStep } from "./policy.ts";
 import type { Work, WorkContext } from "./work.ts";
 

@@ -7,8 +7,6 @@ import type { Backbone } from "../backbone.ts";
 import type { EventName } from "../contracts/contract.ts";
 import { goneIn } from "../contracts/personal.ts";
 import type { Tools } from "../contracts/tools.ts";
-import { erasePerson } from "../erasure/erase-person.ts";
-import { bookkeeping, concernsAll, isWriteConflict } from "../errors/failure.ts";
 import {
   claim,
   INBOX,
@@ -19,11 +17,13 @@ import {
 import { ownCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { openTx, type Tx } from "../outbox/transaction.ts";
-import { crashPoint } from "../process/crash-point.ts";
-import { continueRequest, continueTrace, pickContext } from "../tracing/propagation.ts";
-import { type Span, withSpan } from "../tracing/span.ts";
-import { newId } from "../values/ids.ts";
+import { continueRequest, continueTrace, pickContext } from "../telemetry/propagation.ts";
+import { type Span, withSpan } from "../telemetry/span.ts";
+import { bookkeeping, concernsAll, isWriteConflict } from "../util/errors/failure.ts";
+import { crashPoint } from "../util/process/crash-point.ts";
+import { newId } from "../util/values/ids.ts";
 import type { Candidate } from "./buffer.ts";
+import { erasePerson } from "./erase-person.ts";
 import type { Arrival, EventHandler, HandlerTools } from "./handler.ts";
 import { hasHandler, withSkipping } from "./skipped.ts";
 import { withTimeLimit } from "./time-limit.ts";

@@ -1,7 +1,7 @@
 /** Typed calls to other services through Moleculer. */
 import { type Context, Errors, type ServiceBroker } from "moleculer";
-import { UnavailableError } from "../errors/errors.ts";
-import { isServiceUnavailable } from "../errors/failure.ts";
+import { UnavailableError } from "../util/errors/errors.ts";
+import { isServiceUnavailable } from "../util/errors/failure.ts";
 import type { ActionName } from "./contract.ts";
 import type { Call } from "./tools.ts";
 

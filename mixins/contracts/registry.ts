@@ -1,7 +1,7 @@
 /** The registry of all contracts: owner and versions of every event, and the input for the topology. */
 
-import { compileDoor } from "../schema/schema.ts";
 import type { Contract, EventDef, Version } from "./contract.ts";
+import { compileDoor } from "./schema/schema.ts";
 
 export type Reading =
   | { ok: true; payload: unknown }

@@ -14,11 +14,11 @@ import {
   ObjectId,
   type Sort,
 } from "mongodb";
-import { warnOnce } from "../process/warnings.ts";
-import { nameOf } from "../schema/checked-action.ts";
+import { nameOf } from "../contracts/schema/checked-action.ts";
 import { backboneOf } from "../service/member.ts";
 import { scopeOf } from "../service/scope.ts";
-import { partOf } from "../values/part-of.ts";
+import { warnOnce } from "../util/process/warnings.ts";
+import { partOf } from "../util/values/part-of.ts";
 import {
   changeEntities,
   changeEntity,

@@ -2,14 +2,14 @@
 import type { Service } from "moleculer";
 import { BSON, type ClientSession, type Document } from "mongodb";
 import { MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
-import { SetupError } from "../errors/setup-error.ts";
+import { nameOf } from "../contracts/schema/checked-action.ts";
 import { enterAmbient, findAmbient } from "../mongo/ambient.ts";
 import type { GroupOptions } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
-import { nameOf } from "../schema/checked-action.ts";
 import { scopeOf } from "../service/scope.ts";
 import { transaction } from "../service/transaction.ts";
-import { partOf } from "../values/part-of.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
+import { partOf } from "../util/values/part-of.ts";
 
 /** The methods that moleculer-db gives a service. */
 export interface DbService extends Service {

@@ -1,9 +1,13 @@
 /** The actions `{service}.deadLetters.<verb>`, with which operators reach the letters of a service. */
 import type { ActionSchema } from "moleculer";
 import Type from "typebox";
-import { type Actions, checkedAction, operatorOf } from "../schema/checked-action.ts";
-import { closed } from "../schema/fields.ts";
-import { namesOf } from "../values/tables.ts";
+import {
+  type Actions,
+  checkedAction,
+  operatorOf,
+} from "../contracts/schema/checked-action.ts";
+import { closed } from "../contracts/schema/fields.ts";
+import { namesOf } from "../util/values/tables.ts";
 import { DeadLetterOperations } from "./operations.ts";
 import { type QuestionName, questions } from "./questions.ts";
 

@@ -7,7 +7,7 @@ import type { Registry } from "../contracts/registry.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
-import { wasErased } from "../privacy/erased-people.ts";
+import { wasErased } from "../outbox/erased-people.ts";
 import { archiveDecision } from "./archive.ts";
 import { storedForm, writeChunks } from "./body.ts";
 import {

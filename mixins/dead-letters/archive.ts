@@ -1,5 +1,5 @@
 /** Decides how a message from a dead-letter queue changes the archive. */
-import { newId } from "../values/ids.ts";
+import { newId } from "../util/values/ids.ts";
 import { type AuditEntry, type DeadLetter, fingerprintOf } from "./dead-letter.ts";
 import type { Incoming } from "./incoming.ts";
 

@@ -3,7 +3,7 @@
  * results.
  */
 import Type from "typebox";
-import { closed, Id, nullable, oneOf, Time } from "../schema/fields.ts";
+import { closed, Id, nullable, oneOf, Time } from "../contracts/schema/fields.ts";
 import { DeadLetterId, filterFields, replayFields, Status } from "./fields.ts";
 
 /** Maximum number of letters per step. */

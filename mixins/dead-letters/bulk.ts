@@ -3,10 +3,10 @@
  * letters with an audit entry of the operation are left unchanged and reported as done.
  */
 import type { Filter } from "mongodb";
-import { codeOf, isPassing, messageOfError } from "../errors/failure.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { SessionCollection } from "../mongo/session-collection.ts";
 import type { OutboxRow } from "../outbox/row.ts";
+import { codeOf, isPassing, messageOfError } from "../util/errors/failure.ts";
 import type { Archive } from "./archive-batch.ts";
 import {
   type Change,

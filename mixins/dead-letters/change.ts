@@ -2,10 +2,11 @@
  * The only place that changes a dead letter. One transaction contains the decision, the new state, the audit entry and,
  * for a replay, the outbox row.
  */
-import { checkVersion } from "../errors/check-version.ts";
+
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Tx } from "../outbox/transaction.ts";
-import { newId } from "../values/ids.ts";
+import { checkVersion } from "../util/errors/check-version.ts";
+import { newId } from "../util/values/ids.ts";
 import type { Archive } from "./archive-batch.ts";
 import {
   type AuditEntry,

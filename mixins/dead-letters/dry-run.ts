@@ -1,6 +1,6 @@
-import { AppError } from "../errors/errors.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
+import { AppError } from "../util/errors/errors.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf } from "./body.ts";
 import type { DeadLetter, DeadLetterStatus } from "./dead-letter.ts";

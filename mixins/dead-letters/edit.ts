@@ -2,7 +2,7 @@
 import { decode, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
 import type { Version } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { canonicalIds, isId } from "../values/ids.ts";
+import { canonicalIds, isId } from "../util/values/ids.ts";
 import { EditRefusedError } from "./errors.ts";
 import { type Readable, readable } from "./incoming.ts";
 import { type Change, jsonDiff } from "./json-diff.ts";

@@ -1,6 +1,6 @@
 /** Schema pieces shared by the actions for dead letters. */
 import Type, { type TSchema } from "typebox";
-import { nullable, oneOf, reference } from "../schema/fields.ts";
+import { nullable, oneOf, reference } from "../contracts/schema/fields.ts";
 
 export const page = <S extends TSchema>(item: S) =>
   Type.Object({ items: Type.Array(item), nextCursor: nullable(Type.String()) });

@@ -6,7 +6,7 @@ import { textOf } from "../amqp/body-text.ts";
 import { decode } from "../amqp/envelope.ts";
 import { DELIVERY_LIMIT, HEADER } from "../amqp/names.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { canonicalIds, isId } from "../values/ids.ts";
+import { canonicalIds, isId } from "../util/values/ids.ts";
 import { consumerOf, deadLetterId } from "./dead-letter.ts";
 import { jsonSafe, type SafeHeaders } from "./json-safe.ts";
 import { type Tenant, tenantOf } from "./tenant.ts";

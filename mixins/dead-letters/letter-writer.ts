@@ -1,8 +1,8 @@
 /** Writes dead letters to the archive, then acks them. */
 import type { Delivery } from "../amqp/subscription.ts";
 import type { Logger } from "../contracts/tools.ts";
-import { isInfrastructureFailure, messageOfError } from "../errors/failure.ts";
-import { crashPoint } from "../process/crash-point.ts";
+import { isInfrastructureFailure, messageOfError } from "../util/errors/failure.ts";
+import { crashPoint } from "../util/process/crash-point.ts";
 import {
   type Archive,
   type ArchiveCounts,

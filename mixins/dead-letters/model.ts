@@ -1,6 +1,6 @@
 /** The state machine of dead letters, and the conditions for a replay. */
-import { DAY_MS } from "../time/clock.ts";
-import { namesOf } from "../values/tables.ts";
+import { DAY_MS } from "../util/time/clock.ts";
+import { namesOf } from "../util/values/tables.ts";
 import type { DeadLetter, DeadLetterStatus } from "./dead-letter.ts";
 import {
   DeadLetterStateError,

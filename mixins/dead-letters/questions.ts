@@ -4,7 +4,7 @@
  */
 import Type, { type Static } from "typebox";
 import type { FieldsOf } from "../contracts/contract.ts";
-import { nullable, oneOf, Time, text } from "../schema/fields.ts";
+import { nullable, oneOf, Time, text } from "../contracts/schema/fields.ts";
 import { bulkQuestions } from "./bulk-questions.ts";
 import {
   DeadLetterId,

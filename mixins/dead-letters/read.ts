@@ -1,9 +1,9 @@
 /** Queries for dead letters. Each first updates their status from the inbox. */
 import type { Filter } from "mongodb";
-import { InvalidInputError } from "../errors/errors.ts";
+import { decodeCursor } from "../contracts/schema/paging.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { decodeCursor } from "../schema/paging.ts";
+import { InvalidInputError } from "../util/errors/errors.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf } from "./body.ts";
 import {

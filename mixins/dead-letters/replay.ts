@@ -4,7 +4,7 @@ import { metaOf } from "../amqp/message.ts";
 import { HEADER, type QueueNames, queueNames } from "../amqp/names.ts";
 import type { Version } from "../contracts/contract.ts";
 import { ON_ARRIVAL, type OutboxRow } from "../outbox/row.ts";
-import { newId } from "../values/ids.ts";
+import { newId } from "../util/values/ids.ts";
 import { storedForm } from "./body.ts";
 import type { DeadLetter } from "./dead-letter.ts";
 import { type Readable, readable } from "./incoming.ts";

@@ -6,7 +6,7 @@ import type { Filter } from "mongodb";
 import { INBOX, inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
-import { newId } from "../values/ids.ts";
+import { newId } from "../util/values/ids.ts";
 import type { Archive } from "./archive-batch.ts";
 import {
   type AuditEntry,

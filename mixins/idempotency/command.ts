@@ -6,11 +6,11 @@
  */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
-import { concernsAll, isDuplicateKey } from "../errors/failure.ts";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
 import type { Store } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
-import { canonicalJson } from "../values/canonical.ts";
+import { concernsAll, isDuplicateKey } from "../util/errors/failure.ts";
+import { canonicalJson } from "../util/values/canonical.ts";
 import {
   type AnswerDoc,
   answers,

@@ -1,4 +1,4 @@
-import { conflict, invalid } from "../errors/errors.ts";
+import { conflict, invalid } from "../util/errors/errors.ts";
 
 /** The key was used for a different command. */
 export const KeyReusedError = invalid(

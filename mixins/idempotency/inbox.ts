@@ -4,9 +4,9 @@
  * (WriteConflict, which the runner tries again).
  */
 import type { Db, Filter } from "mongodb";
-import { isDuplicateKey } from "../errors/failure.ts";
 import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
+import { isDuplicateKey } from "../util/errors/failure.ts";
 
 export const INBOX = "inbox";
 

@@ -1,10 +1,10 @@
 /** The database of each service. Each records its own, because the active relay may run on a node that names it otherwise. */
 import type { Db, MongoClient } from "mongodb";
 import type { Subscriber } from "../amqp/topology.ts";
-import { isUnauthorized } from "../errors/failure.ts";
-import { SetupError } from "../errors/setup-error.ts";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
 import { OUTBOX } from "../outbox/row.ts";
+import { isUnauthorized } from "../util/errors/failure.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
 
 export const SERVICES = "services";
 

@@ -11,8 +11,8 @@ import {
   TopologyMismatchError,
   topologyOf,
 } from "../amqp/topology.ts";
-import { SetupError } from "../errors/setup-error.ts";
 import type { Settings } from "../options.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
 import type { InstallationRecord } from "./record.ts";
 
 const UNMARKED =

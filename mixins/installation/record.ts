@@ -3,12 +3,12 @@ import { createHash } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Collection, Db } from "mongodb";
 import type { Subscriber } from "../amqp/topology.ts";
-import { InvalidInputError } from "../errors/errors.ts";
-import { SetupError } from "../errors/setup-error.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Settings } from "../options.ts";
-import { type Clock, DAY_MS } from "../time/clock.ts";
-import { canonicalJson } from "../values/canonical.ts";
+import { InvalidInputError } from "../util/errors/errors.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
+import { type Clock, DAY_MS } from "../util/time/clock.ts";
+import { canonicalJson } from "../util/values/canonical.ts";
 import {
   mayOverrideWildcard,
   mergeReleases,

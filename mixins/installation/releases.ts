@@ -2,7 +2,7 @@
 
 import { isWildcard } from "../amqp/names.ts";
 import type { Subscriber } from "../amqp/topology.ts";
-import { groupBy } from "../values/tables.ts";
+import { groupBy } from "../util/values/tables.ts";
 
 export const RELEASES = "service_releases";
 

@@ -3,8 +3,8 @@
  * clock. Providers count requests per account, not per process.
  */
 import type { Collection, Db } from "mongodb";
-import { isDuplicateKey } from "../errors/failure.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
+import { isDuplicateKey } from "../util/errors/failure.ts";
 
 export interface Turn {
   /** false: the wait would be longer than a job's lease permits. */

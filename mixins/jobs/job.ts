@@ -12,8 +12,8 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { BackgroundStore } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
-import { backOff } from "../time/back-off.ts";
-import { DAY_MS } from "../time/clock.ts";
+import { backOff } from "../util/time/back-off.ts";
+import { DAY_MS } from "../util/time/clock.ts";
 
 export interface JobTools<O extends string> extends Tools<O> {
   readonly store: BackgroundStore<O>;

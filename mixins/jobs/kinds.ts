@@ -1,9 +1,9 @@
 /** The kinds of jobs as programs declare them, and their defaults. */
 
-import { messageOfError } from "../errors/failure.ts";
-import { SetupError } from "../errors/setup-error.ts";
-import { warnOfUnknownOptions, warnOnce } from "../process/warnings.ts";
-import { backOff } from "../time/back-off.ts";
+import { messageOfError } from "../util/errors/failure.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
+import { warnOfUnknownOptions, warnOnce } from "../util/process/warnings.ts";
+import { backOff } from "../util/time/back-off.ts";
 import type { AnyJobKind, Retry } from "./job.ts";
 
 type Defaults = "retryAfter" | "giveUp";

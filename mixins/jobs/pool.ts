@@ -3,9 +3,9 @@
  */
 
 import type { Logger } from "../contracts/tools.ts";
-import { codeOf } from "../errors/failure.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
-import { Pause } from "../time/pause.ts";
+import { codeOf } from "../util/errors/failure.ts";
+import { Pause } from "../util/time/pause.ts";
 import type { Gate } from "./gate.ts";
 import { Lanes, type Weights } from "./lanes.ts";
 

@@ -1,8 +1,8 @@
 /** What holds while a job runs: its lease is renewed, and its time is limited. */
 import type { Collection } from "mongodb";
-import { JobTimeoutError } from "../errors/errors.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
-import { abortable } from "../time/abortable.ts";
+import { JobTimeoutError } from "../util/errors/errors.ts";
+import { abortable } from "../util/time/abortable.ts";
 import { LEASE_MS } from "./job.ts";
 
 const TIMEOUT_MS = 3_600_000;

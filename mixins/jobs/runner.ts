@@ -2,18 +2,18 @@
 
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
-import { codeOf, isPassing, messageOfError } from "../errors/failure.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { registerKinds, storedKind } from "../outbox/job-kinds.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { Member } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
-import type { Worker } from "../process/activity.ts";
-import { withLogContext } from "../process/log-context.ts";
-import { later } from "../time/clock.ts";
-import { continueRequest, continueTrace } from "../tracing/propagation.ts";
-import { activeSpan, inSpan } from "../tracing/span.ts";
-import { groupBy } from "../values/tables.ts";
+import { continueRequest, continueTrace } from "../telemetry/propagation.ts";
+import { activeSpan, inSpan } from "../telemetry/span.ts";
+import { codeOf, isPassing, messageOfError } from "../util/errors/failure.ts";
+import type { Worker } from "../util/process/activity.ts";
+import { withLogContext } from "../util/process/log-context.ts";
+import { later } from "../util/time/clock.ts";
+import { groupBy } from "../util/values/tables.ts";
 import type { JobTools } from "./job.ts";
 import {
   ACCIDENTS,

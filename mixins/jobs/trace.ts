@@ -1,5 +1,5 @@
 import type { JobDoc } from "../outbox/job-row.ts";
-import type { Span, Tracer } from "../tracing/span.ts";
+import type { Span, Tracer } from "../telemetry/span.ts";
 
 /**
  * The span of a job. Timers get their own trace with a link to the one that scheduled them, because hours or days may

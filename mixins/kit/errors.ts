@@ -1,2 +1,2 @@
 /** For domains that import this path; new ones use `#backbone/basics`. It is no part of the library. */
-export * from "../errors/errors.ts";
+export * from "../util/errors/errors.ts";

@@ -14,8 +14,8 @@ import {
   type MongoClient,
   MongoInvalidArgumentError,
 } from "mongodb";
-import { TransactionEndedError } from "../errors/errors.ts";
-import { BookkeepingError, concernsAll, isDuplicateKey } from "../errors/failure.ts";
+import { TransactionEndedError } from "../util/errors/errors.ts";
+import { BookkeepingError, concernsAll, isDuplicateKey } from "../util/errors/failure.ts";
 import { isTransient } from "./commit.ts";
 import { Operation } from "./operation.ts";
 import { sendWrites, type Write, type WritesOf } from "./send-writes.ts";

@@ -1,6 +1,6 @@
 /** One MongoClient per process with explicit concerns: majority and journaled writes, majority reads. */
 import { MongoClient, ReadConcern, type TransactionOptions } from "mongodb";
-import { mongoFilesOf } from "../servers/server-urls.ts";
+import { mongoFilesOf } from "../util/servers/server-urls.ts";
 
 /** Default deadline for reads of a service's database, in milliseconds of MongoDB's execution time. */
 export const MAX_TIME_MS = 10_000;

@@ -7,10 +7,10 @@ import {
   MongoServerError,
   MongoWriteConcernError,
 } from "mongodb";
-import { CommitUnknownError } from "../errors/errors.ts";
-import { isPassing } from "../errors/failure.ts";
-import { backOff } from "../time/back-off.ts";
-import { inTime } from "../time/in-time.ts";
+import { CommitUnknownError } from "../util/errors/errors.ts";
+import { isPassing } from "../util/errors/failure.ts";
+import { backOff } from "../util/time/back-off.ts";
+import { inTime } from "../util/time/in-time.ts";
 
 /** With MongoDB's defaults, an election takes about 12 s, and the driver needs a few more to notice. Milliseconds. */
 const ELECTION_MS = 20_000;

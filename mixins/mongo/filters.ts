@@ -2,8 +2,8 @@
  * Our databases leave `undefined` out of what they send. That is right for documents, but a filter would lose a condition
  * and match other people's rows. So conditions get `null` instead, as they do with the driver's defaults.
  */
-import { warnOnce } from "../process/warnings.ts";
-import { partOf } from "../values/part-of.ts";
+import { warnOnce } from "../util/process/warnings.ts";
+import { partOf } from "../util/values/part-of.ts";
 
 type Rewrite = (value: unknown, key: string) => unknown;
 

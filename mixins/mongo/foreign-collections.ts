@@ -1,6 +1,6 @@
 /** Refuses to move into a collection that the application has made for itself. */
 import type { Db, Document, Filter } from "mongodb";
-import { SetupError } from "../errors/setup-error.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
 import { ownCollection, ownName } from "./own-collection.ts";
 
 /** By the name of a collection: matches the documents that are not the backbone's. */

@@ -3,8 +3,8 @@
  * session goes through that attempt. This is done here, because programs also pass `tx.session` themselves.
  */
 import type { AbstractCursor, Collection, Document } from "mongodb";
-import { partOf } from "../values/part-of.ts";
-import { refusePromises } from "../values/promises.ts";
+import { partOf } from "../util/values/part-of.ts";
+import { refusePromises } from "../util/values/promises.ts";
 import { findAttempt, type TransactionAttempt } from "./attempt.ts";
 import {
   keepBulkFilters,

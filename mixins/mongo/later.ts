@@ -1,7 +1,7 @@
 /** `tx.collection(name).later`: writes without a result, which are sent together with the transaction's other ones. */
 import type { Collection, Document, Filter, UpdateFilter, UpdateOptions } from "mongodb";
-import { TransactionEndedError } from "../errors/errors.ts";
-import { refusePromises } from "../values/promises.ts";
+import { TransactionEndedError } from "../util/errors/errors.ts";
+import { refusePromises } from "../util/values/promises.ts";
 import type { TransactionAttempt } from "./attempt.ts";
 import { keepFilters } from "./filters.ts";
 import type { Write } from "./send-writes.ts";

@@ -3,9 +3,9 @@
  * with other options (85), which would prevent the start, so the existing one is modified.
  */
 import type { Collection, Document, IndexDescription } from "mongodb";
-import { isUnauthorized } from "../errors/failure.ts";
-import { DAY_S } from "../time/clock.ts";
-import { partOf } from "../values/part-of.ts";
+import { isUnauthorized } from "../util/errors/failure.ts";
+import { DAY_S } from "../util/time/clock.ts";
+import { partOf } from "../util/values/part-of.ts";
 
 const INDEX_OPTIONS_CONFLICT = 85;
 /** IndexNotFound, IndexBuildAborted: another service or node replaces the same index. */

@@ -6,8 +6,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Collection, Db } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
-import { messageOfError } from "../errors/failure.ts";
-import { newId } from "../values/ids.ts";
+import { messageOfError } from "../util/errors/failure.ts";
+import { newId } from "../util/values/ids.ts";
 import { ownCollection } from "./own-collection.ts";
 
 export const MIGRATIONS = "migrations";

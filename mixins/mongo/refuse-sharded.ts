@@ -1,5 +1,5 @@
 import type { Db, MongoClient } from "mongodb";
-import { SetupError } from "../errors/setup-error.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
 import { ownName } from "./own-collection.ts";
 import { isSharded } from "./sharding.ts";
 

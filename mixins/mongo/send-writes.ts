@@ -12,8 +12,8 @@ import {
   MongoClientBulkWriteError,
   MongoServerError,
 } from "mongodb";
-import { isDuplicateKey } from "../errors/failure.ts";
-import { inPieces } from "../time/turns.ts";
+import { isDuplicateKey } from "../util/errors/failure.ts";
+import { inPieces } from "../util/time/turns.ts";
 import { noteNamespaces } from "./sharding.ts";
 
 export type Write =

@@ -1,6 +1,6 @@
 /** What differs when a client talks to the router (mongos) of a sharded cluster. */
 import type { ClientSession, Db, Document, MongoClient } from "mongodb";
-import { partOf } from "../values/part-of.ts";
+import { partOf } from "../util/values/part-of.ts";
 
 const NAMESPACE_EXISTS = 48;
 const NOT_SUPPORTED_IN_TRANSACTION = 263;

@@ -1,5 +1,5 @@
 /** Copies of what a transaction sends later. */
-import { partOf } from "../values/part-of.ts";
+import { partOf } from "../util/values/part-of.ts";
 
 const IMMUTABLE: readonly unknown[] = [
   "ObjectId",

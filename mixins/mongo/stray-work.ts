@@ -1,5 +1,5 @@
 /** Finds code that still uses a transaction when its function returns, as `forEach(async …)` does. */
-import { inTime } from "../time/in-time.ts";
+import { inTime } from "../util/time/in-time.ts";
 import { Operation } from "./operation.ts";
 
 /** How long code that the function has not awaited may go on, in milliseconds. */

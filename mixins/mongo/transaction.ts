@@ -4,10 +4,10 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClientSession, MongoClient, Timestamp } from "mongodb";
-import { CommitUnknownError, SelfConflictError } from "../errors/errors.ts";
-import { isWriteConflict } from "../errors/failure.ts";
-import { type CrashPoint, crashPoint } from "../process/crash-point.ts";
-import { abortable } from "../time/abortable.ts";
+import { CommitUnknownError, SelfConflictError } from "../util/errors/errors.ts";
+import { isWriteConflict } from "../util/errors/failure.ts";
+import { type CrashPoint, crashPoint } from "../util/process/crash-point.ts";
+import { abortable } from "../util/time/abortable.ts";
 import { enterAmbient } from "./ambient.ts";
 import { DeferralFailed, TransactionAttempt } from "./attempt.ts";
 import { TRANSACTION } from "./client.ts";

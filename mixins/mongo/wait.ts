@@ -6,7 +6,7 @@ import {
   type ServerHeartbeatSucceededEvent,
 } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
-import { MONGO_TLS, tlsFault } from "../servers/tls-fault.ts";
+import { MONGO_TLS, tlsFault } from "../util/servers/tls-fault.ts";
 import { isRouter, noteSharded } from "./sharding.ts";
 
 const RETRY_MS = 2_000;

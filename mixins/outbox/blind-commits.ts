@@ -4,12 +4,12 @@
  * their wait for the disk; otherwise none waits.
  */
 import type { MongoClient } from "mongodb";
-import { concernsAll, isWriteConflict } from "../errors/failure.ts";
 import { sendWrites, type WritesOf } from "../mongo/send-writes.ts";
 import { withTransaction } from "../mongo/transaction.ts";
-import { crashPoint } from "../process/crash-point.ts";
-import { formatId } from "../values/ids.ts";
-import { groupBy } from "../values/tables.ts";
+import { concernsAll, isWriteConflict } from "../util/errors/failure.ts";
+import { crashPoint } from "../util/process/crash-point.ts";
+import { formatId } from "../util/values/ids.ts";
+import { groupBy } from "../util/values/tables.ts";
 
 /** With fewer running commits, the next one starts at once. */
 const AT_A_TIME = 2;

@@ -1,6 +1,6 @@
 /** Reads a job as a JavaScript program may give it: with the text of a payload as its time, or an ObjectId as its key. */
 import { isDate } from "node:util/types";
-import { formatId, newId } from "../values/ids.ts";
+import { formatId, newId } from "../util/values/ids.ts";
 import type { JobKey, NewJob } from "./job-row.ts";
 
 /** A day, or an instant with its zone. Other texts depend on the machine that reads them. */

@@ -2,9 +2,9 @@
 
 import { AsyncResource } from "node:async_hooks";
 import type { Logger } from "../contracts/tools.ts";
-import { isPassing, messageOfError } from "../errors/failure.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import type { Clock } from "../time/clock.ts";
+import { isPassing, messageOfError } from "../util/errors/failure.ts";
+import type { Clock } from "../util/time/clock.ts";
 import { DELAYED, type DelayedRow, delayWakers } from "./delayed.ts";
 import { ON_ARRIVAL } from "./row.ts";
 import type { Store } from "./store.ts";

@@ -1,4 +1,4 @@
-import { conflict, errorsOf, tooLarge } from "../errors/errors.ts";
+import { conflict, errorsOf, tooLarge } from "../util/errors/errors.ts";
 
 /**
  * The payload does not match the event's contract. This is a bug in the publisher, detected before anything is written.

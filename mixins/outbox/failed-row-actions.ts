@@ -4,7 +4,7 @@ import {
   type Called,
   checkedAction,
   operatorOf,
-} from "../schema/checked-action.ts";
+} from "../contracts/schema/checked-action.ts";
 import { listFailed, type RowStep, takeStep } from "./failed-rows.ts";
 import { DiscardFailedParams, ListFailedParams, OneFailedParams } from "./questions.ts";
 

@@ -3,10 +3,10 @@
  * them with a reason. Each step and its audit entry share a transaction.
  */
 import type { Db, Filter, MongoClient } from "mongodb";
-import { NotFoundError } from "../errors/errors.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
-import { newId } from "../values/ids.ts";
+import { NotFoundError } from "../util/errors/errors.ts";
+import { newId } from "../util/values/ids.ts";
 import { OutboxRowStateError } from "./errors.ts";
 import type { FailedRow, ListFailed } from "./questions.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";

@@ -5,10 +5,10 @@
  * still compete for the document, but with fewer and longer transactions.
  */
 
-import { isPassing } from "../errors/failure.ts";
 import { withTransaction } from "../mongo/transaction.ts";
-import type { BackgroundSlots } from "../process/background-slots.ts";
-import { crashPoint } from "../process/crash-point.ts";
+import { isPassing } from "../util/errors/failure.ts";
+import type { BackgroundSlots } from "../util/process/background-slots.ts";
+import { crashPoint } from "../util/process/crash-point.ts";
 import type { Member } from "./store.ts";
 import { openTx, type TransactionOptions, type Tx } from "./transaction.ts";
 

@@ -4,7 +4,7 @@
  */
 import type { Db } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { warnOnce } from "../process/warnings.ts";
+import { warnOnce } from "../util/process/warnings.ts";
 
 export const JOB_KINDS = "job_kinds";
 

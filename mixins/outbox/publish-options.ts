@@ -3,8 +3,8 @@ import { isDate } from "node:util/types";
 import type { EventMeta } from "../amqp/envelope.ts";
 import { MAX_HEADER_BYTES, pickOwnHeaders } from "../amqp/own-headers.ts";
 import type { Version } from "../contracts/contract.ts";
-import { warnOfUnknownOptions } from "../process/warnings.ts";
-import { formatId } from "../values/ids.ts";
+import { warnOfUnknownOptions } from "../util/process/warnings.ts";
+import { formatId } from "../util/values/ids.ts";
 import { ContractViolatedError } from "./errors.ts";
 
 export interface FactOptions {

@@ -3,7 +3,7 @@
  * those who call them.
  */
 import Type, { type Static } from "typebox";
-import { closed, Id, nullable, oneOf, Time, text } from "../schema/fields.ts";
+import { closed, Id, nullable, oneOf, Time, text } from "../contracts/schema/fields.ts";
 
 /** Counting stops here. */
 export const MAX_COUNT = 1_000_000;

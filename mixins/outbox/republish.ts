@@ -3,9 +3,9 @@
  * taken back, and the relay's sweep sends them. Consumers recognise what they have handled by their inbox.
  */
 import type { Collection, Db } from "mongodb";
-import { type AppError, InvalidInputError } from "../errors/errors.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { DAY_MS } from "../time/clock.ts";
+import { type AppError, InvalidInputError } from "../util/errors/errors.ts";
+import { DAY_MS } from "../util/time/clock.ts";
 import { MAX_COUNT, type Republish, type Republished } from "./questions.ts";
 import { RECEIPTS, type Receipt } from "./receipts.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";

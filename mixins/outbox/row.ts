@@ -8,7 +8,7 @@ import type { Sendable } from "../amqp/message.ts";
 import type { Version } from "../contracts/contract.ts";
 import { personIn } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { newId } from "../values/ids.ts";
+import { newId } from "../util/values/ids.ts";
 import { ContractViolatedError, NotOwnerError, PayloadTooLargeError } from "./errors.ts";
 import { checkOptions, type FactOptions } from "./publish-options.ts";
 

@@ -5,7 +5,7 @@
 import type { MongoClient } from "mongodb";
 import { REQUESTED } from "../outbox/row.ts";
 import { oldestWaiting } from "../outbox/waiting-rows.ts";
-import type { Clock } from "../time/clock.ts";
+import type { Clock } from "../util/time/clock.ts";
 
 /** The relay is stalled if rows have waited this long and nothing was published in that time. Milliseconds. */
 export const STANDSTILL_MS = 15_000;

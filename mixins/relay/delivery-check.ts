@@ -12,7 +12,7 @@ import { doneOf, INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.t
 import { ownCollection } from "../mongo/own-collection.ts";
 import { type Expected, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import type { OutboxRow } from "../outbox/row.ts";
-import { DAY_MS } from "../time/clock.ts";
+import { DAY_MS } from "../util/time/clock.ts";
 import { type Resending, resend } from "./resend.ts";
 
 /** How long consumers get for what they have taken from the queue. A slower one gets a copy, which its inbox absorbs. */

@@ -1,9 +1,9 @@
 /** Deletes published events after their retention period. */
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
-import { messageOfError } from "../errors/failure.ts";
 import { expirePublished } from "../outbox/expire.ts";
-import { DAY_MS } from "../time/clock.ts";
+import { messageOfError } from "../util/errors/failure.ts";
+import { DAY_MS } from "../util/time/clock.ts";
 
 /** Interval between two runs. */
 export const EXPIRY_MS = 60_000;

@@ -1,5 +1,5 @@
 /** Fence rows sent by the sweep that the live path has not read yet. */
-import { type Deferred, deferred } from "../values/deferred.ts";
+import { type Deferred, deferred } from "../util/values/deferred.ts";
 
 /**
  * The sweep stops waiting for a live path without progress after this time, in milliseconds. Some events may then be

@@ -4,8 +4,8 @@
  * monotonic clock, which also works after the process was suspended.
  */
 import type { Collection, MongoClient, ResumeToken } from "mongodb";
-import { isDuplicateKey } from "../errors/failure.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
+import { isDuplicateKey } from "../util/errors/failure.ts";
 import type { RelayReport } from "./backlog-monitor.ts";
 import {
   FORGOTTEN_TOKEN,

@@ -12,10 +12,10 @@ import type {
   Timestamp,
 } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
-import { isUnauthorized, messageOfError } from "../errors/failure.ts";
 import { ownName } from "../mongo/own-collection.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
-import { Seldom } from "../process/repeats.ts";
+import { isUnauthorized, messageOfError } from "../util/errors/failure.ts";
+import { Seldom } from "../util/process/repeats.ts";
 import { isSamePlace, Place, type Verdict } from "./place.ts";
 import { ReadAhead } from "./read-ahead.ts";
 import type { FenceRow } from "./sweep.ts";

@@ -3,7 +3,7 @@
  * row that is unroutable, was refused or has failed. Databases are independent of each other.
  */
 import type { MongoClient } from "mongodb";
-import { crashPoint } from "../process/crash-point.ts";
+import { crashPoint } from "../util/process/crash-point.ts";
 import { type Mark, MarksOfDatabase, type MarksOptions } from "./marks-of-database.ts";
 
 export interface MarkerOptions extends Pick<MarksOptions, "listExpected"> {

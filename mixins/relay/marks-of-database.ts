@@ -5,10 +5,10 @@ import type { Outcome } from "../amqp/publisher.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { type Expected, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { ON_ARRIVAL, OUTBOX, type OutboxRow } from "../outbox/row.ts";
-import { Seldom } from "../process/repeats.ts";
-import { backOff } from "../time/back-off.ts";
-import { Pause } from "../time/pause.ts";
-import { newId } from "../values/ids.ts";
+import { Seldom } from "../util/process/repeats.ts";
+import { backOff } from "../util/time/back-off.ts";
+import { Pause } from "../util/time/pause.ts";
+import { newId } from "../util/values/ids.ts";
 import { inBulk, notPublished, nowPublished } from "./queries.ts";
 
 /** Maximum batch size. */

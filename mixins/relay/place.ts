@@ -3,8 +3,8 @@
  * two failures at the same position, whatever the error, that position is skipped.
  */
 import { MongoServerError } from "mongodb";
-import { isServerOutOfReach } from "../errors/failure.ts";
-import { backOff } from "../time/back-off.ts";
+import { isServerOutOfReach } from "../util/errors/failure.ts";
+import { backOff } from "../util/time/back-off.ts";
 
 /** `lost`: restart at the cluster's current time and sweep the gap. */
 export type Verdict = "open again" | "lost";

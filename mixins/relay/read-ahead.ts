@@ -2,7 +2,7 @@
  * A bounded, ordered buffer between the change stream and the publisher. The next batch is fetched from MongoDB while
  * the current one waits for confirms; otherwise each side would wait for the other.
  */
-import { Pause } from "../time/pause.ts";
+import { Pause } from "../util/time/pause.ts";
 
 export class ReadAhead<T> {
   readonly #limits: { items: number; bytes: number };

@@ -7,12 +7,12 @@
 import type { Collection, Db, Filter } from "mongodb";
 import { onOwnChannel } from "../amqp/own-channel.ts";
 import { matches } from "../consumer/handler.ts";
-import { messageOfError } from "../errors/failure.ts";
 import { INBOX, type InboxEntry, RECOVERABLE } from "../idempotency/inbox.ts";
 import { readDatabases } from "../installation/databases.ts";
 import { findHandled } from "../installation/releases.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { groupBy } from "../values/tables.ts";
+import { messageOfError } from "../util/errors/failure.ts";
+import { groupBy } from "../util/values/tables.ts";
 import { DeliveryCheck } from "./delivery-check.ts";
 import { type Resending, resend } from "./resend.ts";
 

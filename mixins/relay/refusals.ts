@@ -5,7 +5,7 @@
  */
 
 import type { OutboxRow } from "../outbox/row.ts";
-import { backOff } from "../time/back-off.ts";
+import { backOff } from "../util/time/back-off.ts";
 
 /** Milliseconds. */
 export const FIRST_PAUSE_MS = 1_000;

@@ -4,11 +4,11 @@
  */
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
-import { messageOfError } from "../errors/failure.ts";
 import { readDatabases } from "../installation/databases.ts";
 import type { Hint } from "../outbox/commit-hints.ts";
-import { Pause } from "../time/pause.ts";
-import { newId } from "../values/ids.ts";
+import { messageOfError } from "../util/errors/failure.ts";
+import { Pause } from "../util/time/pause.ts";
+import { newId } from "../util/values/ids.ts";
 import { Lease } from "./lease.ts";
 import { Tenure, type TenureStatus } from "./tenure.ts";
 

@@ -4,7 +4,7 @@ import type { Outcome } from "../amqp/publisher.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { publicationTimes } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, REFUSED } from "../outbox/row.ts";
-import { newId } from "../values/ids.ts";
+import { newId } from "../util/values/ids.ts";
 import { clusterTime, readPlace, savePlace, scan } from "./scan.ts";
 import {
   type FenceRow,

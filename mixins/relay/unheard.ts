@@ -1,7 +1,7 @@
 /** Decides when optional events stop waiting for a queue. They wait at first, because their consumer may be about to start. */
 import type { Outcome } from "../amqp/publisher.ts";
 import type { Logger } from "../contracts/tools.ts";
-import type { Clock } from "../time/clock.ts";
+import type { Clock } from "../util/time/clock.ts";
 
 const PATIENCE_MS = 3_600_000;
 

@@ -5,7 +5,6 @@
 import type { MongoClient } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
 import { ATTEMPTS, DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
-import { SetupError } from "../errors/setup-error.ts";
 import { IDEMPOTENCY } from "../idempotency/answer.ts";
 import { INBOX } from "../idempotency/inbox.ts";
 import { SERVICES } from "../installation/databases.ts";
@@ -14,6 +13,7 @@ import { refuseSharded } from "../mongo/refuse-sharded.ts";
 import { JOBS } from "../outbox/job-row.ts";
 import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
 
 /** By who uses them. Elsewhere, an application may have sharded collections of its own with these names. */
 export const UNSHARDED = {

@@ -9,10 +9,10 @@ import {
 } from "../consumer/handler.ts";
 import { checkHandlerOptions } from "../consumer/handler-options.ts";
 import type { EventName } from "../contracts/contract.ts";
-import { SetupError } from "../errors/setup-error.ts";
+import { nameOf } from "../contracts/schema/checked-action.ts";
 import type { Tx } from "../outbox/transaction.ts";
-import { nameOf } from "../schema/checked-action.ts";
-import { partOf } from "../values/part-of.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
+import { partOf } from "../util/values/part-of.ts";
 import { backboneOf } from "./member.ts";
 import { inScope } from "./scope.ts";
 

@@ -2,9 +2,9 @@
 import { createRequire } from "node:module";
 import type { Service, ServiceBroker } from "moleculer";
 import { BSON, MongoClient } from "mongodb";
-import { SetupError } from "../errors/setup-error.ts";
 import { hasAmbient } from "../mongo/ambient.ts";
-import { partOf } from "../values/part-of.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
+import { partOf } from "../util/values/part-of.ts";
 
 const ADD_MIDDLEWARE =
   'add mongooseTransactions(mongoose), from "@residents/backbone/mongoose", to the middlewares';

@@ -2,6 +2,7 @@
 
 import type { Service } from "moleculer";
 import type { Backbone } from "../backbone.ts";
+import { nameOf } from "../contracts/schema/checked-action.ts";
 import { SERVICES } from "../installation/databases.ts";
 import { readIdentity, saveIdentity } from "../installation/identity.ts";
 import { checkJobsName } from "../jobs/job.ts";
@@ -11,8 +12,7 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 import { UNSHARDED } from "../relay/unsharded.ts";
-import { nameOf } from "../schema/checked-action.ts";
-import { partOf } from "../values/part-of.ts";
+import { partOf } from "../util/values/part-of.ts";
 import { checkCollectionNames } from "./indexes.ts";
 import { backboneOf } from "./member.ts";
 

@@ -7,7 +7,7 @@ import {
   type ServiceSchema,
 } from "moleculer";
 import type { Db } from "mongodb";
-import { SetupError } from "../errors/setup-error.ts";
+import { nameOf } from "../contracts/schema/checked-action.ts";
 import { readAnswer, serializeAnswer } from "../idempotency/answer.ts";
 import { type Command, commandKey, runOnce } from "../idempotency/command.ts";
 import {
@@ -18,10 +18,10 @@ import {
 } from "../idempotency/errors.ts";
 import { Progress } from "../idempotency/progress.ts";
 import type { Store } from "../outbox/store.ts";
-import { FINGERPRINT, fingerprintUser, SYSTEM } from "../process/actor.ts";
-import { mixinOf } from "../process/moleculer.ts";
-import { nameOf } from "../schema/checked-action.ts";
-import { partOf } from "../values/part-of.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
+import { FINGERPRINT, fingerprintUser, SYSTEM } from "../util/process/actor.ts";
+import { mixinOf } from "../util/process/moleculer.ts";
+import { partOf } from "../util/values/part-of.ts";
 import { backboneOf, causeOf } from "./member.ts";
 
 export interface IdempotencyMeta {

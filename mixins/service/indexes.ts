@@ -14,11 +14,11 @@ import { lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Doc } from "../mongo/session-collection.ts";
 import type { Retention } from "../options.ts";
+import { ERASED } from "../outbox/erased-people.ts";
 import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { upgradeOutbox } from "../outbox/upgrade.ts";
-import { ERASED } from "../privacy/erased-people.ts";
-import { DAY_S } from "../time/clock.ts";
+import { DAY_S } from "../util/time/clock.ts";
 
 /** The names that an application is likely to have. */
 const FOREIGN = {

@@ -1,13 +1,17 @@
 /** `jobsMixin()`: work outside MongoDB, and timers, which a transaction schedules. */
 import type { Service, ServiceSchema } from "moleculer";
 import Type from "typebox";
+import {
+  type Actions,
+  checkedAction,
+  nameOf,
+} from "../contracts/schema/checked-action.ts";
 import type { AnyJobKind } from "../jobs/job.ts";
 import { completeKind, type DeclaredJobKind } from "../jobs/kinds.ts";
 import type { PoolOptions } from "../jobs/pool.ts";
 import { JobRunner } from "../jobs/runner.ts";
 import { jobsState } from "../jobs/state.ts";
-import { mixinOf } from "../process/moleculer.ts";
-import { type Actions, checkedAction, nameOf } from "../schema/checked-action.ts";
+import { mixinOf } from "../util/process/moleculer.ts";
 import { backboneOf, toolsOf } from "./member.ts";
 import { outboxMixin } from "./outbox-mixin.ts";
 import { inScope } from "./scope.ts";

@@ -1,6 +1,6 @@
 /** Keeps an idempotency key with the call that it was given to. */
 import type { CallingOptions, Context, Middleware } from "moleculer";
-import { middlewareOf } from "../process/moleculer.ts";
+import { middlewareOf } from "../util/process/moleculer.ts";
 import type { IdempotencyMeta } from "./idempotency-mixin.ts";
 
 type Call = (

@@ -3,12 +3,12 @@ import type { Context, Service } from "moleculer";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { Backbone } from "../backbone.ts";
 import { callOf } from "../contracts/call.ts";
+import { nameOf } from "../contracts/schema/checked-action.ts";
 import type { Tools } from "../contracts/tools.ts";
-import { SetupError } from "../errors/setup-error.ts";
-import { nameOf } from "../schema/checked-action.ts";
-import { pickContext, readTraceparent } from "../tracing/propagation.ts";
-import { formatId } from "../values/ids.ts";
-import { partOf } from "../values/part-of.ts";
+import { pickContext, readTraceparent } from "../telemetry/propagation.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
+import { formatId } from "../util/values/ids.ts";
+import { partOf } from "../util/values/part-of.ts";
 
 /** @throws SetupError without the middleware */
 export function backboneOf({ broker, name }: Service): Backbone {

@@ -7,13 +7,13 @@ import type {
   ServiceBroker,
 } from "moleculer";
 import { type Backbone, createBackbone } from "../backbone.ts";
-import { SetupError } from "../errors/setup-error.ts";
 import { endOrphans } from "../mongo/orphans.ts";
 import { waitForMongo } from "../mongo/wait.ts";
 import type { BackboneOptions } from "../options.ts";
-import { middlewareOf, serviceOf } from "../process/moleculer.ts";
 import { settingsOf } from "../settings.ts";
-import { partOf } from "../values/part-of.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
+import { middlewareOf, serviceOf } from "../util/process/moleculer.ts";
+import { partOf } from "../util/values/part-of.ts";
 import { checkClient, checkMongoose } from "./data-layers.ts";
 import { enterInstallation } from "./enter-installation.ts";
 import { withIdempotency } from "./idempotency-mixin.ts";

@@ -3,6 +3,11 @@ import type { Service } from "moleculer";
 import type { Db } from "mongodb";
 import Type from "typebox";
 import {
+  type Actions,
+  checkedAction,
+  operatorOf,
+} from "../contracts/schema/checked-action.ts";
+import {
   ATTEMPTS,
   type AttemptsEntry,
   type AuditEntry,
@@ -25,7 +30,6 @@ import { publicationTimes, RECEIPTS, type Receipt } from "../outbox/receipts.ts"
 import { checkInterval, republish } from "../outbox/republish.ts";
 import { OUTBOX, type OutboxRow, RETURNED } from "../outbox/row.ts";
 import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";
-import { type Actions, checkedAction, operatorOf } from "../schema/checked-action.ts";
 
 /** An outbox row with the time of its publication. */
 export type TracedRow = Omit<OutboxRow, "arrived" | "publishedAt"> & {

@@ -1,12 +1,12 @@
 /** `outboxMixin()`: a database of its own for a service, with transactions that publish events. */
 import type { Context, Service, ServiceSchema } from "moleculer";
-import { SetupError } from "../errors/setup-error.ts";
+import { nameOf } from "../contracts/schema/checked-action.ts";
 import { recordDatabase } from "../installation/databases.ts";
 import { startDelayTimer } from "../outbox/delay-timer.ts";
 import { registerKinds } from "../outbox/job-kinds.ts";
 import type { Tx } from "../outbox/transaction.ts";
-import { mixinOf } from "../process/moleculer.ts";
-import { nameOf } from "../schema/checked-action.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
+import { mixinOf } from "../util/process/moleculer.ts";
 import { checkDataLayer } from "./data-layers.ts";
 import { checkCollections } from "./enter-installation.ts";
 import { ensureBackboneIndexes } from "./indexes.ts";

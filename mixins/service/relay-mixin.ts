@@ -1,14 +1,14 @@
 /** `relayMixin()`: the relay as a service, with its state for operators. */
 import type { Context, Service, ServiceSchema } from "moleculer";
 import Type from "typebox";
-import { allQueues } from "../cluster/queues.ts";
+import { checkedAction } from "../contracts/schema/checked-action.ts";
 import { readDatabases } from "../installation/databases.ts";
 import { retireService } from "../installation/record.ts";
-import type { Metrics } from "../metrics/metrics.ts";
 import { HINT_EVENT, HINT_GROUP, type Hint } from "../outbox/commit-hints.ts";
-import { mixinOf } from "../process/moleculer.ts";
+import { allQueues } from "../relay/queues.ts";
 import { Relay, type RelayStatus } from "../relay/relay.ts";
-import { checkedAction } from "../schema/checked-action.ts";
+import type { Metrics } from "../telemetry/metrics.ts";
+import { mixinOf } from "../util/process/moleculer.ts";
 import { backboneOf } from "./member.ts";
 
 interface RelayService extends Service {

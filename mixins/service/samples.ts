@@ -5,9 +5,9 @@ import type { Db } from "mongodb";
 import { closeChannel } from "../amqp/close-channel.ts";
 import type { Backbone } from "../backbone.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
-import type { Metrics } from "../metrics/metrics.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";
+import type { Metrics } from "../telemetry/metrics.ts";
 
 /** Counting stops here, to limit its cost. */
 const MAX_COUNT = 100_000;

@@ -4,9 +4,9 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
-import { isPassing, messageOfError } from "../errors/failure.ts";
 import { isRefusedLogin } from "../mongo/wait.ts";
-import { backOff } from "../time/back-off.ts";
+import { isPassing, messageOfError } from "../util/errors/failure.ts";
+import { backOff } from "../util/time/back-off.ts";
 
 /** The pauses between them add up to 16 s, which is longer than an election. */
 const ATTEMPTS = 7;

@@ -11,16 +11,16 @@ import { decode, type Envelope, type IncomingEvent } from "../amqp/envelope.ts";
 import { concerns, handlerFor, matches } from "../consumer/handler.ts";
 import { runTransaction } from "../consumer/work.ts";
 import type { Untyped } from "../contracts/contract.ts";
+import { nameOf } from "../contracts/schema/checked-action.ts";
 import { isAlreadyDone } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { BackboneOptions } from "../options.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
-import { nameOf } from "../schema/checked-action.ts";
 import { handlersOf } from "../service/consumes.ts";
 import { toolsOf } from "../service/member.ts";
 import { backbone } from "../service/middleware.ts";
 import type { BackboneSchema } from "../service/schema-types.ts";
-import { newId } from "../values/ids.ts";
+import { newId } from "../util/values/ids.ts";
 import { jobsSettled, type SettleOptions } from "./settled.ts";
 
 export interface IsolateOptions

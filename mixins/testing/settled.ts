@@ -7,7 +7,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
-import type { Worker } from "../process/activity.ts";
+import type { Worker } from "../util/process/activity.ts";
 import { unpublished } from "./unpublished.ts";
 
 export interface SettleOptions {

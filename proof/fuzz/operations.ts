@@ -1,7 +1,7 @@
 /** The operations of an OpenAPI 3.1 document, references resolved, with compiled checks. */
 import type { TSchema } from "typebox";
 import { compileDoor } from "#backbone/contracts";
-import type { Check } from "../../mixins/schema/schema.ts";
+import type { Check } from "../../mixins/contracts/schema/schema.ts";
 
 export interface Schema {
   type?: string | string[];

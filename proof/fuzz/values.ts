@@ -1,6 +1,6 @@
 /** Generates values that satisfy a JSON Schema, and hostile values. */
 import fc, { type Arbitrary } from "fast-check";
-import { FORMATS as TEXTS } from "../../mixins/schema/formats.ts";
+import { FORMATS as TEXTS } from "../../mixins/contracts/schema/formats.ts";
 import type { Schema } from "./operations.ts";
 import { Known, thingOfField } from "./pool.ts";
 

@@ -6,6 +6,7 @@ import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
+import { toEntryFile } from "./library-entries.ts";
 
 interface Manifest {
   exports: Record<string, unknown>;
@@ -30,7 +31,7 @@ export async function buildLibrary(root: string, to: string): Promise<void> {
   rmSync(to, { recursive: true, force: true });
   const bundle = await rolldown({
     input: Object.fromEntries(
-      entries.map((path) => [path.slice(2) || "index", join(from, path, "index.ts")]),
+      entries.map((path) => [path.slice(2) || "index", join(from, toEntryFile(path))]),
     ),
     external: Object.keys(peerDependencies),
     platform: "node",
@@ -45,7 +46,7 @@ export async function buildLibrary(root: string, to: string): Promise<void> {
   });
   await bundle.close();
   writeFileSync(join(to, "package.json"), '{ "type": "commonjs" }\n');
-  cpSync(join(from, "console/pages"), join(to, "pages"), {
+  cpSync(join(from, "operations/console/pages"), join(to, "pages"), {
     recursive: true,
     filter: (file) => !file.endsWith(".ts"),
   });

@@ -29,6 +29,6 @@ export const importsOf = (from: string, source: string): Import[] =>
 /** Follows `imports` in package.json. */
 function mapped(specifier: string): string {
   const [name, ...rest] = specifier.split("/");
-  const target = imports[rest.length > 0 ? `${name}/*` : specifier] ?? specifier;
+  const target = imports[specifier] ?? imports[`${name}/*`] ?? specifier;
   return join(target.replace("*", rest.join("/")));
 }

@@ -1,6 +1,6 @@
 /** State of the cluster: recent metrics, nodes, background jobs, and the names behind ids in logs. */
 import Type from "typebox";
-import { bulkSchemas } from "#backbone/internal";
+import { bulkSchemas } from "#backbone/operations";
 import { action } from "#shared/contract";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 

@@ -1,7 +1,7 @@
 /** E-mails, text messages, pushes and webhooks that have failed for good. They are jobs, so they have no dead letter. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
-import { bulkSchemas } from "#backbone/internal";
+import { bulkSchemas } from "#backbone/operations";
 import { action } from "#shared/contract";
 import { Id } from "#shared/fields";
 import {

@@ -3,8 +3,9 @@
 import type { TObject, TSchema } from "typebox";
 import Type from "typebox";
 import { pageOf } from "#backbone/contracts";
-import { BULK_STATES, bulkSchemas as bulk } from "#backbone/internal";
 import {
+  BULK_STATES,
+  bulkSchemas as bulk,
   discardFields,
   FailedRowSchema,
   listFailedFields,

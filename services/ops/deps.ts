@@ -1,7 +1,7 @@
 import type { ServiceBroker } from "moleculer";
 import type { Call } from "#backbone";
 import type { Clock } from "#backbone/basics";
-import type { BulkDoc } from "#backbone/internal";
+import type { BulkDoc } from "#backbone/operations";
 import { callOf } from "#backbone/support";
 import type { NodeView } from "./nodes.ts";
 import type { Teams } from "./teams/teams.ts";

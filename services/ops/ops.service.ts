@@ -1,6 +1,5 @@
 import type { Service, ServiceSchema } from "moleculer";
-import { createBulkJob, ensureBulkIndexes } from "#backbone/internal";
-import { queueDepths } from "#backbone/operations";
+import { createBulkJob, ensureBulkIndexes, queueDepths } from "#backbone/operations";
 import { mixinOf } from "#backbone/support";
 import type { DepsOf } from "#shared/contract";
 import { domain } from "#shared/domain/domain";

@@ -44,9 +44,13 @@ const crossDomain = (all: readonly Import[]): Import[] =>
       domainOf(to) !== undefined && domainOf(from) !== domainOf(to) && !isContract(to),
   );
 
-/** `outbox` of `mixins/outbox/row.ts`; an entry of the package, and a file directly in `mixins/`, are rooms of their own. */
-const roomOf = (file: string): string | undefined =>
-  /^mixins\/([^/]+(?:\/index\.ts)?)/.exec(file)?.[1];
+/** The library's rooms, from the bottom. */
+const ROOMS =
+  `util contracts mongo amqp telemetry outbox idempotency options.ts settings.ts installation backbone.ts
+  jobs dead-letters consumer relay service db operations testing index.ts entries internal`.split(
+    /\s+/,
+  );
+const levelOf = (file: string): number => ROOMS.indexOf(file.split("/")[1]);
 
 /** A circle of places that import each other, as text; undefined: none. */
 function circleOf(
@@ -104,16 +108,10 @@ describe("imports", () => {
     ).toEqual([]);
   });
 
-  it("the product enters the library through the entries of its package, and services/shared by its name", () => {
-    const { exports } = JSON.parse(
-      readFileSync(join(ROOT, "mixins/package.json"), "utf8"),
-    );
-    const isEntry = (specifier: string) =>
-      specifier === "#backbone/internal" ||
-      (specifier.replace(/^#backbone/, ".") in exports && specifier.startsWith("#"));
+  it("the product enters the library and services/shared by their names", () => {
     const isDeep = ({ from, to, specifier }: Import): boolean =>
       to.startsWith("mixins/")
-        ? !isLibrary(from) && !isEntry(specifier)
+        ? !isLibrary(from) && !specifier.startsWith("#")
         : isShared(to) && !isShared(from) && !specifier.startsWith("#");
     expect(told([...imports, ...importsIn("scripts", "sandbox")].filter(isDeep))).toEqual(
       [],
@@ -143,8 +141,10 @@ describe("imports", () => {
     expect(found).toEqual([]);
   });
 
-  it("the rooms of mixins form no circle", () => {
-    expect(circleOf(imports, roomOf)).toBeUndefined();
+  it("no import in the library runs upwards", () => {
+    const isWrong = ({ from, to }) =>
+      isLibrary(from) && (levelOf(to) < 0 || levelOf(from) < levelOf(to));
+    expect(told(imports.filter(isWrong))).toEqual([]);
   });
 
   it("domains form no circle", () => {
@@ -154,7 +154,7 @@ describe("imports", () => {
   it("a contract, and what it is made of, imports shared schemas and other contracts, nothing that runs", () => {
     const isData = ({ from, to }: Import): boolean =>
       isContract(to) ||
-      /^mixins\/(contracts|basics|operations|support|internal)\/index\.ts$/.test(to) ||
+      /^mixins\/internal\/(contracts|basics|operations|support)\.ts$/.test(to) ||
       (isShared(to) &&
         !/^services\/shared\/(domain|node|mongo|documents|tracing|workers)\//.test(
           to.replace(/domain\/(or-stored|refusal)/, ""),

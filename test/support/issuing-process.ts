@@ -10,7 +10,7 @@ import { createRegistry } from "#shared/domain/registry";
 import { createMongoClient } from "../../mixins/mongo/client.ts";
 import { GroupCommit } from "../../mixins/outbox/group-commit.ts";
 import type { TransactionOptions } from "../../mixins/outbox/transaction.ts";
-import { BackgroundSlots } from "../../mixins/process/background-slots.ts";
+import { BackgroundSlots } from "../../mixins/util/process/background-slots.ts";
 import { testServers } from "../../proof/world/servers.ts";
 import { issueBatch } from "../../services/billing/fees/issue-run.ts";
 import { issueAll } from "../../services/billing/invoicing/issue.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { gateOf, paced, type Stage } from "../../mixins/bulk/stage.ts";
+import { gateOf, paced, type Stage } from "../../mixins/operations/bulk/stage.ts";
 
 const NOW = new Date("2026-01-01T12:00:00Z");
 const stage = (fields: Partial<Stage>): Stage => ({

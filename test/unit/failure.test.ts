@@ -14,7 +14,7 @@ import {
   bookkeeping,
   concernsAll,
   countsAsAttempt,
-} from "../../mixins/errors/failure.ts";
+} from "../../mixins/util/errors/failure.ts";
 
 const server = (code: number) =>
   new MongoServerError({ ok: 0, code, errmsg: `code ${code}` });

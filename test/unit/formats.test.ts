@@ -8,7 +8,7 @@ import { createRegistry } from "#shared/domain/registry";
 import { Email, Id, line, nullable, patterned, reference, text } from "#shared/fields";
 import { checkPhone } from "#shared/formats/phone";
 import { metaOf } from "../../mixins/amqp/message.ts";
-import { FORMATS } from "../../mixins/schema/formats.ts";
+import { FORMATS } from "../../mixins/contracts/schema/formats.ts";
 import { contracts } from "../../services/contracts.ts";
 import { readEnv } from "../../services/settings.ts";
 

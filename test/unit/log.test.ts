@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { withLogContext } from "#backbone/support";
 import { jsonLine, readableLine, redact } from "#shared/node/log";
-import type { LogContext } from "../../mixins/process/log-context.ts";
+import type { LogContext } from "../../mixins/util/process/log-context.ts";
 
 const bindings = { nodeID: "node-1", ns: "app", mod: "relay" };
 const lineOf = (...args: unknown[]) =>

@@ -1,7 +1,7 @@
 /** A service without due jobs leaves MongoDB alone, and misses none. */
 import { expect, it } from "@jest/globals";
 import { NextDue, TRUSTED_MS } from "../../mixins/jobs/next-due.ts";
-import { deferred } from "../../mixins/values/deferred.ts";
+import { deferred } from "../../mixins/util/values/deferred.ts";
 
 const at = (ms: number): Date => new Date(1_000_000 + ms);
 

@@ -8,8 +8,8 @@ import {
   nextOf,
   nextWithoutChunk,
   withRefusals,
-} from "../../mixins/bulk/model.ts";
-import { chunksOf, type Share } from "../../mixins/bulk/repository.ts";
+} from "../../mixins/operations/bulk/model.ts";
+import { chunksOf, type Share } from "../../mixins/operations/bulk/repository.ts";
 
 const now = new Date("2026-12-01T12:00:00.000Z");
 const later = (ms: number) => new Date(now.getTime() + ms);

@@ -3,6 +3,7 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
+import { toEntryFile } from "../../scripts/lib/library-entries.ts";
 import { libraryBreaks, writeFiles } from "../../scripts/lib/released/library.ts";
 import { readEntries } from "../../scripts/lib/released/of-library.ts";
 import { frozenLibraries } from "../../scripts/lib/released/releases.ts";
@@ -21,7 +22,7 @@ it("reports planted breaks, and no additions", async () => {
   const planted = makeScratch();
   defer(() => rmSync(planted, { recursive: true }));
   const manifest = JSON.parse(readFileSync(join(real, "package.json"), "utf8"));
-  const entries = readEntries(real).map((entry) => join(entry, "index.ts"));
+  const entries = readEntries(real).map(toEntryFile);
   const files = Object.fromEntries(
     entries.map((file) => [
       file,
@@ -31,7 +32,7 @@ it("reports planted breaks, and no additions", async () => {
   delete manifest.exports["./repl"];
   manifest.peerDependencies.moleculer = "^0.15.0";
   files["package.json"] = JSON.stringify(manifest);
-  files["db/index.ts"] = "export {};";
+  files["entries/db.ts"] = "export {};";
   files["index.ts"] += `
     export type BackboneOptions = Omit<real.BackboneOptions, "clock">;
     export type OutboxOptions = real.OutboxOptions & { added?: string };
@@ -39,10 +40,10 @@ it("reports planted breaks, and no additions", async () => {
       if (options.prefetch === 2000) throw new real.SetupError("Too many", "take fewer");
       return real.backbone({ exchange: "events", ...options });
     }`;
-  files["testing/index.ts"] += `
+  files["entries/testing.ts"] += `
     export type Isolated = Omit<real.Isolated, "published">;
     export type SettleOptions = real.SettleOptions & { everyMs: number };`;
-  files["basics/index.ts"] += `
+  files["entries/basics.ts"] += `
     export const newId = (kind: string): string => kind;
     export const added = 1;`;
   writeFiles(planted, files);
@@ -60,4 +61,23 @@ it("reports planted breaks, and no additions", async () => {
     "type SettleOptions",
     "type newId",
   ]);
+});
+
+it("lists every export in the README, unless it is released and deprecated", () => {
+  const read = (file) => readFileSync(join(ROOT, "mixins", file), "utf8");
+  const released = new Map(libraries).get("1.0.0").declarations;
+  for (const entry of readEntries(join(ROOT, "mixins"))) {
+    const names = [
+      ...read(toEntryFile(entry)).matchAll(/^export [^{]*\{([^}]*)\} from/gm),
+    ]
+      .flatMap(([, list]) => list.split(","))
+      .filter((one) => one.trim());
+    const row = read("README.md")
+      .split("\n")
+      .find((line) => line.startsWith(`| \`${join("/", entry)}\` |`));
+    for (const one of names)
+      expect(
+        one.includes("@deprecated") ? released[join(entry, "index.ts")] : row,
+      ).toMatch(new RegExp(`\\b${one.trim().split(" ").at(-1)}\\b`));
+  }
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { lineFault, surrogateFault, tidyLine } from "#backbone/basics";
-import { isBlank, textFault } from "../../mixins/values/text.ts";
+import { isBlank, textFault } from "../../mixins/util/values/text.ts";
 
 const INVISIBLE = [
   ["nothing", ""],

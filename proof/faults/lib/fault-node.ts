@@ -14,7 +14,7 @@ export interface NodeOptions {
   /** The file to run. Default: `probe/node.ts`. */
   program?: string;
   /**
-   * A crash point from `mixins/process/crash-point.ts`; append `:n` to crash on the nth pass. Applies to the first start
+   * A crash point from `mixins/util/process/crash-point.ts`; append `:n` to crash on the nth pass. Applies to the first start
    * only.
    */
   crashAt?: string;

@@ -1,5 +1,5 @@
 /** The relay is killed between each pair of steps; its successor resumes from the checkpoint and the marks. */
-import type { CrashPoint } from "../../../mixins/process/crash-point.ts";
+import type { CrashPoint } from "../../../mixins/util/process/crash-point.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";

@@ -2,13 +2,13 @@
 import type { Db } from "mongodb";
 import { newId } from "#backbone/basics";
 import { DEAD_LETTERS, type DeadLetter, OUTBOX } from "#backbone/operations";
-import { findBulk } from "../../../mixins/bulk/repository.ts";
-import type { BulkView } from "../../../mixins/bulk/schemas.ts";
-import { bulkView } from "../../../mixins/bulk/views.ts";
 import {
   type AuditEntry,
   DEAD_LETTER_AUDIT,
 } from "../../../mixins/dead-letters/dead-letter.ts";
+import { findBulk } from "../../../mixins/operations/bulk/repository.ts";
+import type { BulkView } from "../../../mixins/operations/bulk/schemas.ts";
+import { bulkView } from "../../../mixins/operations/bulk/views.ts";
 import { askOf } from "../../../repl/command.ts";
 import { openLetter } from "../../world/dead-letters.ts";
 import { memoryOf } from "../../world/deployed.ts";

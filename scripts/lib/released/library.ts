@@ -9,6 +9,7 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { ROOT } from "../folders.ts";
+import { toEntryFile } from "../library-entries.ts";
 import { surfaceBreaks } from "./breaks.ts";
 import { HARMLESS } from "./harmless.ts";
 import { librarySurface, readEntries, toSpecifier } from "./of-library.ts";
@@ -88,7 +89,7 @@ export async function libraryBreaks(
 function typeBreaks({ declarations, entries }: FrozenLibrary, folder: string): string[] {
   const checks = toTypeChecks(declarations, entries);
   const paths = Object.fromEntries(
-    entries.map((entry) => [toSpecifier(entry), [join(folder, entry, "index.ts")]]),
+    entries.map((entry) => [toSpecifier(entry), [join(folder, toEntryFile(entry))]]),
   );
   const config = {
     extends: join(ROOT, "tsconfig.json"),

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ServiceBroker } from "moleculer";
 import type * as Library from "#backbone";
+import { toEntryFile } from "../library-entries.ts";
 import type { Surface } from "./offer.ts";
 
 interface Manifest {
@@ -52,7 +53,7 @@ export const toSpecifier = (entry: string): string => join("@residents/backbone"
 /** @param folder the library's source */
 export async function librarySurface(folder: string): Promise<Surface> {
   const load = (entry: string) =>
-    import(pathToFileURL(join(folder, entry, "index.ts")).href);
+    import(pathToFileURL(join(folder, toEntryFile(entry))).href);
   const { engines, peerDependencies } = readManifest(folder);
   const surface = optionSurface(await load("."));
   for (const entry of readEntries(folder))

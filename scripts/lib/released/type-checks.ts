@@ -6,6 +6,7 @@
  */
 import { join } from "node:path";
 import { parse } from "@babel/parser";
+import { toEntryFile } from "../library-entries.ts";
 import { toSpecifier } from "./of-library.ts";
 import type { Files } from "./offer.ts";
 
@@ -35,11 +36,14 @@ const parseStatements = (text: string): Statement[] =>
 
 /** @param declarations by the path of their source: `outbox/row.ts` */
 export function toTypeChecks(declarations: Files, entries: readonly string[]): Files {
+  // In release 1.0.0, each entry has a folder.
+  const locate = (entry: string): string =>
+    toEntryFile(entry) in declarations ? toEntryFile(entry) : join(entry, "index.ts");
   const exported = entries.flatMap((entry) =>
-    parseStatements(declarations[join(entry, "index.ts")] ?? "").flatMap((statement) => {
+    parseStatements(declarations[locate(entry)] ?? "").flatMap((statement) => {
       if (statement.type !== "ExportNamedDeclaration" || !statement.source)
         throw new Error(`The entry ${entry} may only export names from other files.`);
-      const file = join(entry, statement.source.value);
+      const file = join(locate(entry), "..", statement.source.value);
       return statement.specifiers.flatMap((one) =>
         one.type === "ExportSpecifier" && one.exported.type === "Identifier"
           ? {

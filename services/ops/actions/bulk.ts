@@ -1,5 +1,5 @@
 /** The library's bulk operations, which also reach the letters of other teams here. */
-import { type BulkCommand, bulk } from "#backbone/internal";
+import { type BulkCommand, bulk } from "#backbone/operations";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { lettersIn } from "../owners.ts";
 

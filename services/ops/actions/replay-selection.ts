@@ -1,6 +1,5 @@
-import { checkSelection, sharesOfIds } from "#backbone/internal";
 import type { Asked } from "#backbone/operations";
-import { gatherFrom } from "#backbone/operations";
+import { checkSelection, gatherFrom, sharesOfIds } from "#backbone/operations";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
 import type { Answer } from "#shared/operations/dead-letters";

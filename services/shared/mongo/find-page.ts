@@ -1,1 +1,1 @@
-export { type FindPageOptions, findPage } from "#backbone/internal";
+export { type FindPageOptions, findPage } from "#backbone/support";

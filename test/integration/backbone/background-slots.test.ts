@@ -2,7 +2,7 @@
 import { availableParallelism } from "node:os";
 import { mock } from "node:test";
 import { beforeEach, describe, expect, it } from "@jest/globals";
-import { MOST_MS } from "../../../mixins/process/background-slots.ts";
+import { MOST_MS } from "../../../mixins/util/process/background-slots.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,

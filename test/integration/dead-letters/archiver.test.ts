@@ -5,7 +5,7 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { ERASED, type ErasedDoc, erasePerson, isErased } from "#backbone/support";
 import { RENEW_AFTER } from "../../../mixins/dead-letters/archiver.ts";
-import { wasErased } from "../../../mixins/privacy/erased-people.ts";
+import { wasErased } from "../../../mixins/outbox/erased-people.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { management } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";

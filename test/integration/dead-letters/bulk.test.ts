@@ -1,14 +1,14 @@
 /** Bulk operations: one verb over all that a filter matches, frozen at the start, carried on by jobs. */
 
 import { describe, expect, it } from "@jest/globals";
+import type { Answer } from "../../../mixins/dead-letters/questions.ts";
 import {
   type BulkDoc,
   CHUNKS,
   type ChunkDoc,
   OPERATIONS,
-} from "../../../mixins/bulk/repository.ts";
-import type { BulkView } from "../../../mixins/bulk/schemas.ts";
-import type { Answer } from "../../../mixins/dead-letters/questions.ts";
+} from "../../../mixins/operations/bulk/repository.ts";
+import type { BulkView } from "../../../mixins/operations/bulk/schemas.ts";
 import { filterOf, setUpBulk } from "../../support/fixtures/bulk.ts";
 import { crowd, resolved } from "./steps.ts";
 

@@ -1,8 +1,8 @@
 /** Replays of many that go carefully: a canary first, a rate, a pause when failures return. */
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import type { Static } from "typebox";
-import type { BulkDetail, BulkView } from "../../../mixins/bulk/schemas.ts";
 import { DEAD_LETTER_AUDIT } from "../../../mixins/dead-letters/dead-letter.ts";
+import type { BulkDetail, BulkView } from "../../../mixins/operations/bulk/schemas.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { startLab } from "./lab.ts";

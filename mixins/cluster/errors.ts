@@ -1,6 +1,0 @@
-import { unavailable } from "../errors/errors.ts";
-
-/** The message is shown as it is, because operators need the reason. */
-export const BrokerAwayError = unavailable("BROKER_AWAY", (message: string) => message, {
-  tellReason: true,
-});

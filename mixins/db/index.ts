@@ -1,3 +1,0 @@
-/** For services with moleculer-db. Needs the packages moleculer-db and moleculer-db-adapter-mongo. */
-
-export { OutboxAdapter } from "./adapter.ts";

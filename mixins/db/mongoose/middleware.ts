@@ -1,0 +1,66 @@
+/** `mongooseTransactions()`: models take part in the transaction in whose function they are used. */
+import type { Context, Middleware, ServiceBroker } from "moleculer";
+import { enableAmbient, leaveAmbient } from "../../mongo/ambient.ts";
+import { SetupError } from "../../util/errors/setup-error.ts";
+import { middlewareOf } from "../../util/process/moleculer.ts";
+import { partOf } from "../../util/values/part-of.ts";
+import { redirectCollections } from "./collections.ts";
+import { warnOfDriverWrites } from "./driver-writes.ts";
+import { trackModels } from "./models.ts";
+import { CONNECTING, type Mongoose } from "./types.ts";
+
+type Handler = (ctx: Context) => unknown;
+
+const instances = new Set<Mongoose>();
+const wrapped = new WeakSet<object>();
+
+export const takesPart = (mongoose: unknown): boolean =>
+  instances.has(mongoose as Mongoose);
+const isTheirs = (client: unknown): boolean =>
+  [...instances].some(({ connections }) =>
+    connections.some((one) => one.getClient() === client),
+  );
+
+/** An action or a listener must do the same whether its caller is on this node or on another. */
+const detach =
+  (next: Handler): Handler =>
+  (ctx) =>
+    leaveAmbient(() => next(ctx));
+
+/**
+ * @example new ServiceBroker({ middlewares: [backbone(options), mongooseTransactions(mongoose)] })
+ * @throws SetupError
+ */
+export function mongooseTransactions(instance: { version: string }): Middleware {
+  // Also finds the instance behind `import * as mongoose`.
+  const mongoose = partOf(partOf(instance, "connection"), "base") as Mongoose | undefined;
+  if (!mongoose || !/^[89]\./.test(mongoose.version))
+    throw new SetupError(
+      "mongooseTransactions() needs Mongoose 8 or 9",
+      'pass it the default export of "mongoose"',
+    );
+  instances.add(mongoose);
+  if (!wrapped.has(mongoose.Model)) {
+    wrapped.add(mongoose.Model);
+    redirectCollections(mongoose, takesPart);
+    trackModels(mongoose, takesPart);
+    warnOfDriverWrites(mongoose, isTheirs);
+  }
+  return middlewareOf({
+    name: "MongooseTransactions",
+    created({ backbone }: ServiceBroker) {
+      if (!backbone)
+        throw new SetupError(
+          "mongooseTransactions() has found no backbone",
+          "list it after backbone() in the broker's middlewares",
+        );
+      enableAmbient(backbone.client);
+    },
+    async starting() {
+      const opening = mongoose.connections.filter((one) => one.readyState === CONNECTING);
+      await Promise.allSettled(opening.map((one) => one.asPromise()));
+    },
+    localAction: detach,
+    localEvent: detach,
+  });
+}

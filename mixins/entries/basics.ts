@@ -1,0 +1,74 @@
+/** Helpers that release 1.0.0 exports. This entry gets nothing new. */
+
+// These keep working for the programs that use them. New programs need only what README.md lists.
+
+export { /** @deprecated */ checkVersion } from "../util/errors/check-version.ts";
+export {
+  /** @deprecated */ AppError,
+  /** @deprecated */ at,
+  /** @deprecated */ conflict,
+  /** @deprecated */ type ErrorData,
+  /** @deprecated */ errorsOf,
+  /** @deprecated */ type FieldError,
+  /** @deprecated */ ForbiddenError,
+  /** @deprecated */ failure,
+  /** @deprecated */ forbidden,
+  /** @deprecated */ InvalidInputError,
+  /** @deprecated */ invalid,
+  /** @deprecated */ MalformedUploadError,
+  /** @deprecated */ NotFoundError,
+  /** @deprecated */ notFound,
+  /** @deprecated */ RateLimitedError,
+  /** @deprecated */ rateLimited,
+  /** @deprecated */ tooLarge,
+  /** @deprecated */ UnauthenticatedError,
+  /** @deprecated */ UnavailableError,
+  /** @deprecated */ unauthenticated,
+  /** @deprecated */ unavailable,
+  /** @deprecated */ VersionMismatchError,
+} from "../util/errors/errors.ts";
+export {
+  /** @deprecated */ hostPatternOf,
+  /** @deprecated */ isHost,
+  /** @deprecated */ isUrl,
+  /** @deprecated */ originOf,
+} from "../util/servers/web-address.ts";
+export { /** @deprecated */ backOff } from "../util/time/back-off.ts";
+export {
+  /** @deprecated */ type Clock,
+  /** @deprecated */ DAY_MS,
+  /** @deprecated */ DAY_S,
+  /** @deprecated */ earlier,
+  /** @deprecated */ HOUR_MS,
+  /** @deprecated */ later,
+  /** @deprecated */ MINUTE_MS,
+} from "../util/time/clock.ts";
+export { /** @deprecated */ inTime } from "../util/time/in-time.ts";
+export {
+  /** @deprecated */ inPieces,
+  /** @deprecated */ PIECE,
+} from "../util/time/turns.ts";
+export { /** @deprecated */ canonicalJson } from "../util/values/canonical.ts";
+export {
+  /** @deprecated */ characterStart,
+  /** @deprecated */ excerpt,
+} from "../util/values/excerpt.ts";
+export {
+  /** @deprecated */ canonicalIds,
+  /** @deprecated */ firstIdAt,
+  /** @deprecated */ isId,
+  /** @deprecated */ newId,
+  /** @deprecated */ UUID,
+} from "../util/values/ids.ts";
+export { /** @deprecated */ partOf } from "../util/values/part-of.ts";
+export {
+  /** @deprecated */ namesOf,
+  /** @deprecated */ tableOf,
+} from "../util/values/tables.ts";
+export {
+  /** @deprecated */ blankFault,
+  /** @deprecated */ lineFault,
+  /** @deprecated */ surrogateFault,
+  /** @deprecated */ tidyLine,
+  /** @deprecated */ trimmer,
+} from "../util/values/text.ts";

@@ -1,0 +1,115 @@
+/** The health check, the console, and the service behind it. */
+
+export { type ConsoleOptions, consoleRoute } from "../operations/console/route.ts";
+export { checkHealth, type Health } from "../operations/health.ts";
+export { operationsService } from "../operations/service.ts";
+
+// These keep working for the programs that use them. New programs need only what README.md lists.
+
+export {
+  /** @deprecated */ type FoundQueue,
+  /** @deprecated */ staleIn,
+} from "../amqp/bindings.ts";
+export { /** @deprecated */ closeChannel } from "../amqp/close-channel.ts";
+export { /** @deprecated */ EventConnection } from "../amqp/connection.ts";
+export {
+  /** @deprecated */ decode,
+  /** @deprecated */ MAX_PAYLOAD_BYTES,
+} from "../amqp/envelope.ts";
+export type { /** @deprecated */ HeldMessages } from "../amqp/held-messages.ts";
+export { /** @deprecated */ misroutingOf } from "../amqp/misrouting.ts";
+export {
+  /** @deprecated */ deadLetterQueueOf,
+  /** @deprecated */ EVENTS_EXCHANGE,
+  /** @deprecated */ HEADER,
+  /** @deprecated */ PARKED_QUEUE,
+  /** @deprecated */ queueOf,
+  /** @deprecated */ wantsConsumer,
+} from "../amqp/names.ts";
+export {
+  /** @deprecated */ type QueueDepth,
+  /** @deprecated */ queueDepths,
+} from "../amqp/queue-depths.ts";
+export {
+  /** @deprecated */ type Delivery,
+  /** @deprecated */ Subscription,
+} from "../amqp/subscription.ts";
+export {
+  /** @deprecated */ type BindingSpec,
+  /** @deprecated */ QUORUM,
+  /** @deprecated */ type QueueSpec,
+  /** @deprecated */ queuesOf,
+  /** @deprecated */ topologyOf,
+} from "../amqp/topology.ts";
+export { /** @deprecated */ withHeartbeat } from "../amqp/url.ts";
+export { /** @deprecated */ deadLetterActions } from "../dead-letters/actions.ts";
+export { /** @deprecated */ DeadLetterArchiver } from "../dead-letters/archiver.ts";
+export {
+  /** @deprecated */ BulkVerb,
+  /** @deprecated */ Filter,
+  /** @deprecated */ MOST_IN_STEP,
+  /** @deprecated */ MOST_SELECTED,
+} from "../dead-letters/bulk-questions.ts";
+export {
+  /** @deprecated */ ATTEMPTS,
+  /** @deprecated */ consumerOf,
+  /** @deprecated */ DEAD_LETTERS,
+  /** @deprecated */ type DeadLetter,
+} from "../dead-letters/dead-letter.ts";
+export { /** @deprecated */ DeadLetterNotFoundError } from "../dead-letters/errors.ts";
+export {
+  /** @deprecated */ DeadLetterId,
+  /** @deprecated */ filterFields,
+  /** @deprecated */ page,
+  /** @deprecated */ replayFields,
+  /** @deprecated */ Status,
+} from "../dead-letters/fields.ts";
+export { /** @deprecated */ readable } from "../dead-letters/incoming.ts";
+export { /** @deprecated */ DeadLetterOperations } from "../dead-letters/operations.ts";
+export {
+  /** @deprecated */ type Asked,
+  /** @deprecated */ Detail,
+  /** @deprecated */ Item,
+  /** @deprecated */ type QuestionName,
+  /** @deprecated */ questions,
+} from "../dead-letters/questions.ts";
+export {
+  /** @deprecated */ INBOX,
+  /** @deprecated */ type InboxEntry,
+  /** @deprecated */ inboxKey,
+} from "../idempotency/inbox.ts";
+export type { /** @deprecated */ JobsOfKind } from "../jobs/state.ts";
+export {
+  /** @deprecated */ type Gathered,
+  /** @deprecated */ gatherFrom,
+} from "../operations/gather.ts";
+export { /** @deprecated */ ClusterLetters } from "../operations/letters.ts";
+export { /** @deprecated */ ClusterOutboxes } from "../operations/outboxes.ts";
+export { /** @deprecated */ publishedBefore } from "../outbox/expire.ts";
+export {
+  /** @deprecated */ JOBS,
+  /** @deprecated */ type JobDoc,
+} from "../outbox/job-row.ts";
+export {
+  /** @deprecated */ discardFields,
+  /** @deprecated */ type FailedRow,
+  /** @deprecated */ FailedRowSchema,
+  /** @deprecated */ listFailedFields,
+  /** @deprecated */ type OutboxState,
+  /** @deprecated */ type Republished,
+  /** @deprecated */ RepublishedSchema,
+  /** @deprecated */ RepublishParams,
+} from "../outbox/questions.ts";
+export { /** @deprecated */ OUTBOX } from "../outbox/row.ts";
+export { /** @deprecated */ inTransaction } from "../outbox/transaction.ts";
+export {
+  /** @deprecated */ FORGOTTEN_TOKEN,
+  /** @deprecated */ LEASE_ID,
+  /** @deprecated */ type LeaseDoc,
+} from "../relay/lease-rules.ts";
+export { /** @deprecated */ jobActions } from "../service/jobs-mixin.ts";
+export {
+  /** @deprecated */ type EventTrace,
+  /** @deprecated */ outboxActions,
+  /** @deprecated */ type TracedRow,
+} from "../service/operator-actions.ts";

@@ -1,0 +1,52 @@
+/** Errors, ids, times and texts. It loads no driver, so worker threads and scripts can use it. */
+
+export { checkVersion } from "../util/errors/check-version.ts";
+export {
+  AppError,
+  at,
+  conflict,
+  type ErrorData,
+  errorsOf,
+  type FieldError,
+  ForbiddenError,
+  failure,
+  forbidden,
+  InvalidInputError,
+  invalid,
+  MalformedUploadError,
+  NotFoundError,
+  notFound,
+  RateLimitedError,
+  rateLimited,
+  tooLarge,
+  UnauthenticatedError,
+  UnavailableError,
+  unauthenticated,
+  unavailable,
+  VersionMismatchError,
+} from "../util/errors/errors.ts";
+export { hostPatternOf, isHost, isUrl, originOf } from "../util/servers/web-address.ts";
+export { backOff } from "../util/time/back-off.ts";
+export {
+  type Clock,
+  DAY_MS,
+  DAY_S,
+  earlier,
+  HOUR_MS,
+  later,
+  MINUTE_MS,
+} from "../util/time/clock.ts";
+export { inTime } from "../util/time/in-time.ts";
+export { inPieces, PIECE } from "../util/time/turns.ts";
+export { canonicalJson } from "../util/values/canonical.ts";
+export { characterStart, excerpt } from "../util/values/excerpt.ts";
+export { canonicalIds, firstIdAt, isId, newId, UUID } from "../util/values/ids.ts";
+export { partOf } from "../util/values/part-of.ts";
+export { namesOf, tableOf } from "../util/values/tables.ts";
+export {
+  blankFault,
+  lineFault,
+  surrogateFault,
+  tidyLine,
+  trimmer,
+} from "../util/values/text.ts";

@@ -1,0 +1,77 @@
+/** Typed and validated events with versions, and the schemas that they are made of. */
+
+export {
+  type ActionName,
+  type ActionTypes,
+  type Contract,
+  type ContractExtras,
+  type DepsOf,
+  defineContract,
+  type EventDef,
+  type EventName,
+  type EventOptions,
+  type EventsOf,
+  type EventTypes,
+  type EventVersion,
+  event,
+  type FieldsOf,
+  type OwnEvent,
+  olderVersion,
+  type ParamsOf,
+  type PayloadOf,
+  type Personal,
+  type ResultOf,
+  type ServiceDeps,
+  type Version,
+  versionedEvent,
+} from "../contracts/contract.ts";
+export { blanked, goneIn, personIn } from "../contracts/personal.ts";
+export { createRegistry, hasOutbox, type Registry } from "../contracts/registry.ts";
+export { compileDecode } from "../contracts/schema/decode.ts";
+export {
+  closed,
+  described,
+  Id,
+  nullable,
+  oneOf,
+  oneOfThese,
+  reference,
+  Time,
+  text,
+} from "../contracts/schema/fields.ts";
+export { defineFormats } from "../contracts/schema/formats.ts";
+export {
+  asItIs,
+  DEFAULT_LIMIT,
+  decodeChange,
+  decodeCursor,
+  encodeChange,
+  encodeCursor,
+  MAX_LIMIT,
+  mapPage,
+  type Page,
+  type PageRequest,
+  pageOf,
+  pagingParams,
+  syncParams,
+  toPage,
+} from "../contracts/schema/paging.ts";
+export {
+  compileCheck,
+  compileDoor,
+  compileLater,
+  invalidInput,
+} from "../contracts/schema/schema.ts";
+export { MAX_ERRORS } from "../contracts/schema/schema-errors.ts";
+export {
+  type AsyncApiOptions,
+  asyncApiOf,
+  type CatalogueEvent,
+  catalogue,
+  envelopeSchema,
+} from "../operations/asyncapi/document.ts";
+export {
+  type Json,
+  type JsonObject,
+  plainSchema,
+} from "../operations/asyncapi/json-schema.ts";

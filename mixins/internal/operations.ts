@@ -1,0 +1,98 @@
+/** For programs that operate a cluster: names of queues, and the questions and answers of the operators' actions. */
+
+export { type FoundQueue, readBindings, staleIn } from "../amqp/bindings.ts";
+export { closeChannel } from "../amqp/close-channel.ts";
+export { EventConnection } from "../amqp/connection.ts";
+export { decode, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
+export type { HeldMessages } from "../amqp/held-messages.ts";
+export { misroutingOf } from "../amqp/misrouting.ts";
+export {
+  deadLetterQueueOf,
+  EVENTS_EXCHANGE,
+  HEADER,
+  PARKED_QUEUE,
+  queueOf,
+  wantsConsumer,
+} from "../amqp/names.ts";
+export { claimQueues } from "../amqp/owner-marks.ts";
+export { type QueueDepth, queueDepths } from "../amqp/queue-depths.ts";
+export { type Delivery, Subscription } from "../amqp/subscription.ts";
+export {
+  type BindingSpec,
+  QUORUM,
+  type QueueSpec,
+  queuesOf,
+  topologyOf,
+} from "../amqp/topology.ts";
+export { withHeartbeat } from "../amqp/url.ts";
+export { deadLetterActions } from "../dead-letters/actions.ts";
+export { DeadLetterArchiver } from "../dead-letters/archiver.ts";
+export {
+  BulkVerb,
+  Filter,
+  MOST_IN_STEP,
+  MOST_SELECTED,
+} from "../dead-letters/bulk-questions.ts";
+export {
+  ATTEMPTS,
+  consumerOf,
+  DEAD_LETTERS,
+  type DeadLetter,
+} from "../dead-letters/dead-letter.ts";
+export { DeadLetterNotFoundError } from "../dead-letters/errors.ts";
+export {
+  DeadLetterId,
+  filterFields,
+  page,
+  replayFields,
+  Status,
+} from "../dead-letters/fields.ts";
+export { readable } from "../dead-letters/incoming.ts";
+export { DeadLetterOperations } from "../dead-letters/operations.ts";
+export {
+  type Asked,
+  Detail,
+  Item,
+  type QuestionName,
+  questions,
+} from "../dead-letters/questions.ts";
+export { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
+export { readIdentity } from "../installation/identity.ts";
+export { readReleases, retireService } from "../installation/record.ts";
+export type { JobsOfKind } from "../jobs/state.ts";
+export type { BulkCommand } from "../operations/bulk/command.ts";
+export * as bulk from "../operations/bulk/commands.ts";
+export { checkSelection } from "../operations/bulk/model.ts";
+export { type BulkDoc, ensureBulkIndexes } from "../operations/bulk/repository.ts";
+export * as bulkSchemas from "../operations/bulk/schemas.ts";
+export { sharesOfIds } from "../operations/bulk/start.ts";
+export { BULK_STATES } from "../operations/bulk/states.ts";
+export { createBulkJob } from "../operations/bulk/step.ts";
+export { listConsoleFiles } from "../operations/console/files.ts";
+export { type ConsoleOptions, consoleRoute } from "../operations/console/route.ts";
+export { type Gathered, gatherFrom } from "../operations/gather.ts";
+export { checkHealth, type Health } from "../operations/health.ts";
+export { ClusterLetters } from "../operations/letters.ts";
+export { ClusterOutboxes } from "../operations/outboxes.ts";
+export { operationsService } from "../operations/service.ts";
+export { publishedBefore } from "../outbox/expire.ts";
+export { JOBS, type JobDoc } from "../outbox/job-row.ts";
+export {
+  discardFields,
+  type FailedRow,
+  FailedRowSchema,
+  listFailedFields,
+  type OutboxState,
+  type Republished,
+  RepublishedSchema,
+  RepublishParams,
+} from "../outbox/questions.ts";
+export { OUTBOX } from "../outbox/row.ts";
+export { inTransaction } from "../outbox/transaction.ts";
+export { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
+export { jobActions } from "../service/jobs-mixin.ts";
+export {
+  type EventTrace,
+  outboxActions,
+  type TracedRow,
+} from "../service/operator-actions.ts";

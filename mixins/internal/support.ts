@@ -1,0 +1,84 @@
+/** For frameworks on top of the backbone: its parts for MongoDB, metrics, tracing, erasure and idempotent commands. */
+
+export {
+  forgetOnceMore,
+  ONCE_MORE_AFTER_MS,
+  onceMoreJob,
+} from "../consumer/erase-once-more.ts";
+export { erasePerson } from "../consumer/erase-person.ts";
+export { matches } from "../consumer/handler.ts";
+export { askInside, callOf } from "../contracts/call.ts";
+export {
+  type Actions,
+  checkedAction,
+  operatorOf,
+} from "../contracts/schema/checked-action.ts";
+export { IDEMPOTENCY } from "../idempotency/answer.ts";
+export { blankAnswersWith } from "../idempotency/blank-answers.ts";
+export { commandKey, runOnce } from "../idempotency/command.ts";
+export { RateGate } from "../jobs/gate.ts";
+export { WITHOUT_DEADLINE } from "../mongo/client.ts";
+export { dropIndexes } from "../mongo/drop-indexes.ts";
+export { type FindPageOptions, findPage } from "../mongo/find-page.ts";
+export { FOR_EVER_S, lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
+export { type Migration, Migrations } from "../mongo/migrations.ts";
+export { matching, readTogether } from "../mongo/read-together.ts";
+export { type Doc, SessionCollection } from "../mongo/session-collection.ts";
+export { upgradeDocuments } from "../mongo/upgrade.ts";
+export {
+  ERASED,
+  type ErasedDoc,
+  isErased,
+  whoHasLeft,
+} from "../outbox/erased-people.ts";
+export { toolsOf } from "../service/member.ts";
+export { startStep } from "../service/start-step.ts";
+export { orderedFault } from "../settings.ts";
+export {
+  type MetricDef,
+  type MetricName,
+  type MetricsOf,
+  type MetricTable,
+  type MetricTypes,
+  SECONDS,
+} from "../telemetry/metric-table.ts";
+export { type Instrument, Metrics, type MetricsOptions } from "../telemetry/metrics.ts";
+export {
+  activeSpan,
+  inSpan,
+  type Span,
+  type SpanStart,
+  type Tracer,
+  traced,
+  withoutSpan,
+  withSpan,
+} from "../telemetry/span.ts";
+export {
+  codeOf,
+  isAllDuplicateKeys,
+  isDuplicateKey,
+  isInfrastructureFailure,
+  isPassing,
+  isWriteConflict,
+  messageOfError,
+} from "../util/errors/failure.ts";
+export { armCrashPoint, CRASH_POINTS, isCrashSpec } from "../util/process/crash-point.ts";
+export { contextOf, withLogContext } from "../util/process/log-context.ts";
+export {
+  classOf,
+  middlewareOf,
+  mixinOf,
+  paramsOf,
+  serviceOf,
+} from "../util/process/moleculer.ts";
+export { keyOf, Repeats, timesMore } from "../util/process/repeats.ts";
+export {
+  amqpFault,
+  amqpUrls,
+  mongoFault,
+  mongoFilesOf,
+  plainAmqp,
+  plainMongo,
+  tlsFilesOf,
+} from "../util/servers/server-urls.ts";
+export { AMQP_TLS, hintOfTls, MONGO_TLS, tlsFault } from "../util/servers/tls-fault.ts";

@@ -1,0 +1,30 @@
+/** The results of the letters last changed by an operation, as known by their owners. */
+
+import type { Answer, Asked } from "../../dead-letters/questions.ts";
+import type { ClusterLetters } from "../letters.ts";
+import type { Share } from "./repository.ts";
+
+type Tally = Answer<"tally">;
+
+export const sumOf = (answers: readonly Tally[]): Tally =>
+  answers.reduce(
+    (sum, one) => ({
+      open: sum.open + one.open,
+      replaying: sum.replaying + one.replaying,
+      resolved: sum.resolved + one.resolved,
+      discarded: sum.discarded + one.discarded,
+    }),
+    { open: 0, replaying: 0, resolved: 0, discarded: 0 },
+  );
+
+/** @throws UnavailableError if one of them is unavailable */
+export const tallyOf = async (
+  owners: ClusterLetters,
+  question: Asked<"tally">,
+  shares: readonly Share[],
+): Promise<Tally> =>
+  sumOf(
+    await Promise.all(
+      shares.map(({ service }) => owners.ask(service, "tally", question)),
+    ),
+  );

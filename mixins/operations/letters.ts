@@ -1,0 +1,99 @@
+/** The dead letters of a cluster. An id names its owner; lists ask all owners and merge their pages. */
+import { consumerOf } from "../dead-letters/dead-letter.ts";
+import { DeadLetterNotFoundError } from "../dead-letters/errors.ts";
+import type { Answer, Asked, QuestionName } from "../dead-letters/questions.ts";
+import { auditPageOf, DEFAULT_LIMIT, pageOf } from "../dead-letters/read.ts";
+import { NotFoundError } from "../util/errors/errors.ts";
+import { type Gathered, gatherFrom } from "./gather.ts";
+
+type Answers = { [Q in QuestionName]: Answer<Q> };
+
+/** `A`: the answers, if letters have the field of a tenant. */
+export class ClusterLetters<A extends Answers = Answers> {
+  /** The services with dead letters. */
+  readonly names: readonly string[];
+  readonly #ask: (service: string, question: QuestionName, params: object) => unknown;
+
+  /** @param ask calls the action `deadLetters.{question}` of an owner */
+  constructor(
+    owners: readonly string[],
+    ask: (service: string, question: QuestionName, params: object) => Promise<unknown>,
+  ) {
+    this.names = owners;
+    this.#ask = ask;
+  }
+
+  ask<Q extends QuestionName>(
+    service: string,
+    question: Q,
+    params: Asked<Q>,
+  ): Promise<A[Q]> {
+    return this.#ask(service, question, params as object) as Promise<A[Q]>;
+  }
+
+  /** @throws DeadLetterNotFoundError if the id does not belong to a service with dead letters */
+  async askOwner<Q extends QuestionName>(
+    question: Q,
+    params: Asked<Q> & { id: string },
+  ): Promise<A[Q]> {
+    const service = consumerOf(params.id);
+    if (!service || !this.names.includes(service))
+      throw new DeadLetterNotFoundError(params.id);
+    return this.ask(service, question, params);
+  }
+
+  /** @param only restricts the result to one service @throws NotFoundError if it has no dead letters */
+  async gather<T>(
+    only: string | undefined,
+    askOne: (service: string) => Promise<T>,
+  ): Promise<Gathered<T>> {
+    if (only !== undefined && !this.names.includes(only))
+      throw new NotFoundError(`A consumer named ${only}`);
+    return gatherFrom(only === undefined ? [...this.names] : [only], askOne);
+  }
+
+  async list(params: Asked<"list">) {
+    const { answers, unavailable } = await this.gather(params.consumer, (service) =>
+      this.ask(service, "list", params),
+    );
+    const key = (item: { deadAt: string; id: string }) => `${item.deadAt}|${item.id}`;
+    const sorted = answers
+      .flatMap((answer): A["list"]["items"][number][] => answer.items)
+      .sort((a, b) => (key(a) < key(b) ? 1 : -1));
+    const more = answers.some((answer) => answer.nextCursor !== null);
+    return { ...pageOf(sorted, params.limit ?? DEFAULT_LIMIT, more), unavailable };
+  }
+
+  async groups(params: Asked<"groups">): Promise<Answer<"groups"> & Gaps> {
+    const { answers, unavailable } = await this.gather(params.consumer, (service) =>
+      this.ask(service, "groups", params),
+    );
+    const items = answers
+      .flatMap((answer) => answer.items)
+      .sort((a, b) => b.count - a.count || (a.fingerprint < b.fingerprint ? -1 : 1));
+    return { items, unavailable };
+  }
+
+  async audit(params: Asked<"audit">): Promise<Answer<"audit"> & Gaps> {
+    const only =
+      params.consumer ??
+      (params.deadLetterId === undefined ? undefined : consumerOf(params.deadLetterId));
+    const { answers, unavailable } = await this.gather(only, (service) =>
+      this.ask(service, "audit", params),
+    );
+    const sorted = answers
+      .flatMap((answer) => answer.items)
+      .sort((a, b) => (a.id < b.id ? 1 : -1));
+    const more = answers.some((answer) => answer.nextCursor !== null);
+    return { ...auditPageOf(sorted, params.limit ?? DEFAULT_LIMIT, more), unavailable };
+  }
+
+  replay({
+    dryRun,
+    ...params
+  }: Asked<"replay"> & { dryRun?: boolean }): Promise<A["dryRun"] | A["replay"]> {
+    return dryRun ? this.askOwner("dryRun", params) : this.askOwner("replay", params);
+  }
+}
+
+type Gaps = Pick<Gathered<never>, "unavailable">;

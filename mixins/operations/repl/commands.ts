@@ -1,0 +1,27 @@
+import { askCluster } from "../ask.ts";
+import { bulkCommands } from "./bulk.ts";
+import { commandOf, operatorId, type ReplCommand } from "./command.ts";
+import { dlqWith } from "./dlq.ts";
+import { outbox } from "./outbox.ts";
+import { queues } from "./queues.ts";
+import { relay } from "./relay.ts";
+
+export interface ReplOptions {
+  /** The `meta` of all calls, from which `actorOf` reads who acts. Default: `{ user: { id: "operator:<login>" } }`. */
+  meta?: object;
+  /** Default: `console.log`. */
+  print?: (text: string) => void;
+}
+
+/**
+ * `outbox`, `relay`, `queues` and `dlq`. The node needs no backbone of its own.
+ * @example new ServiceBroker({ replOptions: { customCommands: replCommands() } })
+ */
+export const replCommands = ({ meta, print }: ReplOptions = {}): ReplCommand[] =>
+  [outbox, relay, queues, dlqWith(bulkCommands)].map((def) =>
+    commandOf(
+      def,
+      (broker) => askCluster(broker, meta ?? { user: { id: operatorId() } }),
+      print,
+    ),
+  );

@@ -1,0 +1,76 @@
+/** `operationsService()`: what concerns the whole installation. It keeps the bulk operations in its own database. */
+import type { ActionSchema, Service, ServiceBroker, ServiceSchema } from "moleculer";
+import Type from "typebox";
+import {
+  actAs,
+  checkedAction,
+  nameOf,
+  operatorOf,
+} from "../contracts/schema/checked-action.ts";
+import { closed } from "../contracts/schema/fields.ts";
+import { jobsMixin } from "../service/jobs-mixin.ts";
+import { backboneOf } from "../service/member.ts";
+import { startStep } from "../service/start-step.ts";
+import { mixinOf, serviceOf } from "../util/process/moleculer.ts";
+import { callWith, findOwners } from "./ask.ts";
+import type { BulkCommand } from "./bulk/command.ts";
+import * as commands from "./bulk/commands.ts";
+import { ensureBulkIndexes } from "./bulk/repository.ts";
+import { createBulkJob } from "./bulk/step.ts";
+import { checkHealth } from "./health.ts";
+import { findStaleBindings } from "./stale-bindings.ts";
+
+const toAction = ({ params, run }: BulkCommand<never, unknown>): ActionSchema =>
+  checkedAction(Type.Object(params, closed), ({ self, service, params, ctx }) => {
+    const { store, clock } = backboneOf(self);
+    const actorId = operatorOf(ctx, "Bulk operations require an actor.");
+    return run({
+      params: params as never,
+      owners: findOwners(self.broker, callWith(self.broker, actAs(actorId))),
+      store: store(service, { actorId }),
+      actorId,
+      now: clock(),
+      ifMatch: ctx.meta.ifMatch,
+    });
+  });
+
+const bulkJob = createBulkJob<never>(({ deps }, { _id, startedBy }) => {
+  const broker: ServiceBroker = deps;
+  const call = callWith(broker, { ...actAs(startedBy), correlationId: _id });
+  return { owners: findOwners(broker, call), clock: broker.backbone.clock };
+});
+
+/** Hooks of mixins run from right to left, so the jobs get these `deps`. */
+const brokerAsDeps = mixinOf({
+  created(this: Service) {
+    Object.assign(this, { deps: this.broker });
+  },
+});
+
+const staleBindings = (remove: boolean): ActionSchema =>
+  checkedAction(Type.Object({}, closed), async ({ self, ctx }) => {
+    const by = operatorOf(ctx, "Steps on bindings require an actor.");
+    const items = await findStaleBindings(backboneOf(self), remove);
+    for (const { queue, pattern } of remove ? items : [])
+      self.logger.info(`${by} has removed the binding ${pattern} of ${queue}.`);
+    return { items };
+  });
+
+/** @example broker.createService(operationsService()) */
+export const operationsService = (): ServiceSchema =>
+  serviceOf("operations", {
+    mixins: [jobsMixin({ kinds: [bulkJob] }), brokerAsDeps],
+    actions: {
+      ...Object.fromEntries(
+        Object.entries(commands).map(([name, command]) => [name, toAction(command)]),
+      ),
+      health: checkedAction(Type.Object({}), ({ self }) => checkHealth(self.broker)),
+      listStaleBindings: staleBindings(false),
+      removeStaleBindings: staleBindings(true),
+    },
+    started(this: Service) {
+      return startStep(this.broker, () =>
+        ensureBulkIndexes(backboneOf(this).database(nameOf(this))),
+      );
+    },
+  });

@@ -1,4 +1,0 @@
-/** Waiting for a quiet system, and a service tested by itself. */
-
-export { type Isolated, type IsolateOptions, isolate } from "./isolate.ts";
-export { NotSettledError, type SettleOptions, settled } from "./settled.ts";
