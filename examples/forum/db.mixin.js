@@ -4,6 +4,6 @@ const DbService = require("moleculer-db");
 
 module.exports = (collection, entity) => ({
   mixins: [DbService, outboxMixin({ entity })],
-  adapter: new OutboxAdapter({ dropIn: true }),
+  adapter: new OutboxAdapter(),
   collection,
 });

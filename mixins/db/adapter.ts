@@ -47,7 +47,7 @@ const Official = MongoDbAdapter as unknown as new (uri: string) => Official;
 interface AdapterOptions {
   /**
    * true: as with moleculer-db-adapter-mongo, `undefined` in an update stores null, and `updateMany` counts and publishes
-   * the entities that have changed. Otherwise `undefined` leaves a field as it is, and all that match count.
+   * the entities that have changed. That is the default; with `false`, `undefined` leaves a field as it is, and all that match count.
    */
   dropIn?: boolean;
 }
@@ -149,9 +149,7 @@ export class OutboxAdapter extends Official {
       });
       const after = await this.collection.find(found, { session }).toArray();
       const changed = pickChanged(before, after);
-      if (changed.length < after.length)
-        warnOfDifference(this, "updateMany counts and publishes unchanged entities too");
-      return this.dropIn ? changed : after;
+      return this.dropIn === false ? after : changed;
     });
     return docs.length;
   }
@@ -173,18 +171,15 @@ export class OutboxAdapter extends Official {
 }
 
 function ignoresUndefined(adapter: OutboxAdapter, update: Document): boolean {
-  if (Object.values(update.$set ?? {}).includes(undefined))
-    warnOfDifference(adapter, "$set to undefined leaves the field as it is");
-  return !adapter.dropIn;
-}
-
-/** Programs rely on either behaviour, so one that has not chosen is told when it matters. */
-function warnOfDifference({ dropIn, service }: OutboxAdapter, difference: string): void {
-  if (dropIn === undefined)
+  if (
+    adapter.dropIn === undefined &&
+    Object.values(update.$set ?? {}).includes(undefined)
+  )
     warnOnce(
-      "BACKBONE_ADAPTER_DIFFERS",
-      `${service.name}: unlike with moleculer-db-adapter-mongo, ${difference}; remedy: use new OutboxAdapter({ dropIn: true }), or dropIn: false to keep this.`,
+      "BACKBONE_UNDEFINED_FIELD",
+      `${adapter.service.name}: $set to undefined stores null, as with moleculer-db-adapter-mongo; remedy: use new OutboxAdapter({ dropIn: false }) to leave such fields as they are, or dropIn: true to confirm.`,
     );
+  return adapter.dropIn === false;
 }
 
 /** `$eq`, because moleculer-db lets callers send an object as the id. */

@@ -160,10 +160,8 @@ it("the event of a large entity names the fields that it leaves out", async () =
   expect(await count()).toBe(0);
 });
 
-it("an update leaves out what is undefined, counts every match, and warns of both", async () => {
-  const { adapter, events } = await products();
-  const warn = mock.method(process, "emitWarning", () => {});
-  defer(() => warn.mock.restore());
+it("without dropIn, an update leaves out what is undefined and counts every match", async () => {
+  const { adapter, events } = await products({}, { dropIn: false });
   await adapter.collection.insertOne({ _id: "a", price: 5 });
   const update = { $set: { name: "Lamp", price: undefined } };
   expect(await adapter.updateById("a", update)).toEqual({
@@ -173,14 +171,12 @@ it("an update leaves out what is undefined, counts every match, and warns of bot
   });
   expect(await adapter.updateMany({}, update)).toBe(1);
   expect(await events()).toHaveLength(2);
-  expect(warn.mock.calls.map((call) => call.arguments[0])).toEqual([
-    expect.stringMatching(/undefined.*dropIn: true/),
-    expect.stringMatching(/updateMany.*dropIn: true/),
-  ]);
 });
 
-it("with dropIn, updates mean what they mean with the official adapter", async () => {
-  const { adapter, events } = await products({}, { dropIn: true });
+it("updates mean what they mean with the official adapter", async () => {
+  const { adapter, events } = await products();
+  const warn = mock.method(process, "emitWarning", () => {});
+  defer(() => warn.mock.restore());
   await adapter.db.collection("products").insertMany([
     { _id: "a", sizes: [1, 2], price: 5 },
     { _id: "b", price: 6 },
@@ -193,6 +189,7 @@ it("with dropIn, updates mean what they mean with the official adapter", async (
     price: null,
   });
   expect((await events()).map(([, { _id }]) => _id)).toEqual(["a", "b", "a"]);
+  expect(warn.mock.calls[0].arguments[0]).toContain("dropIn: false");
 });
 
 it("entity events wait an hour for their first consumer, and other events for ever", async () => {
