@@ -1,17 +1,22 @@
 /** Generates `docs/privacy.md`, the record of processing activities (GDPR, article 30), from the contracts. */
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { TSchema } from "typebox";
 import { catalogue } from "#backbone/contracts";
 import type { Contract, Expiring, Processing } from "#shared/contract";
 import { BACKBONE_EXPIRES } from "#shared/domain/retention";
 import { readEnv } from "../../services/settings.ts";
 import { code, MADE, table } from "./domain-page.ts";
+import { ROOT } from "./folders.ts";
 
 type Keeping = Contract & { processing: Processing };
+type Sources = readonly { service: string; text: string }[];
 
 const keeps = (contract: Contract): contract is Keeping =>
   contract.processing !== undefined;
 
 export function privacyPage(contracts: readonly Contract[]): string {
+  const sources = readSources(contracts);
   const keeping = contracts.filter(keeps);
   return [
     MADE,
@@ -22,7 +27,9 @@ export function privacyPage(contracts: readonly Contract[]): string {
       "/api/v1/users/me`. Administrators can do it for people who can't log in or have died (`DELETE /api/v1/users/{id}`). Every domain then erases their data, within about two minutes ([how this works](adr/0010-personal-data-is-declared.md)). " +
       "For accounts that return with a restored backup, see [backup.md](backup.md#deleted-accounts).",
     "## Purposes and data",
-    ...keeping.map((contract) => section(contract, contracts)),
+    "Data pass between domains in events and in the answers to calls. For example, notifications asks billing for an invoice with its addressee. Besides what is listed, " +
+      "every domain may look up names, roles and residence, a person's export collects their data from all domains, and operators can read events and dead letters.",
+    ...keeping.map((contract) => section(contract, contracts, sources)),
     "## External recipients",
     "Data are sent to a recipient only after the setting is made.",
     recipients(keeping),
@@ -36,7 +43,11 @@ export function privacyPage(contracts: readonly Contract[]): string {
   ].join("\n\n");
 }
 
-function section(contract: Keeping, contracts: readonly Contract[]): string {
+function section(
+  contract: Keeping,
+  contracts: readonly Contract[],
+  sources: Sources,
+): string {
   const { service, processing } = contract;
   const { purpose, afterDeletion } = processing;
   return [
@@ -44,7 +55,8 @@ function section(contract: Keeping, contracts: readonly Contract[]): string {
     [
       purpose,
       `- Data: ${dataOf(contract).join(", ")}`,
-      `- Reaches: ${readersOf(contract, contracts).join(", ") || "no other domain"}`,
+      `- Its events reach: ${listConsumers(contract, contracts).join(", ") || "no other domain"}`,
+      `- It answers calls of: ${listCallers(contract, sources).join(", ") || "no other domain"}`,
       `- Remains after the account is deleted: ${afterDeletion}`,
     ].join("\n"),
   ].join("\n\n");
@@ -60,14 +72,29 @@ function dataOf({ processing, actions }: Keeping): readonly string[] {
   return [...properties.map(inWords), ...(processing.data ?? [])];
 }
 
-/** Domains that receive events with personal data. */
-function readersOf({ service }: Contract, contracts: readonly Contract[]): string[] {
-  const own = catalogue(contracts).filter(
-    ({ owner, def }) => owner === service && def.personal !== undefined,
-  );
+/** Every event counts, because an id with an amount or a time is personal too. */
+function listConsumers({ service }: Contract, contracts: readonly Contract[]): string[] {
+  const own = catalogue(contracts).filter(({ owner }) => owner === service);
   const readers = own.flatMap(({ consumers }) => consumers);
   return [...new Set(readers)].filter((name) => name !== service).sort();
 }
+
+/** Contracts do not declare their calls, so the names of actions are looked for in each domain's source. */
+const readSources = (contracts: readonly Contract[]): Sources =>
+  contracts.map(({ service }) => ({
+    service,
+    text: globSync(`services/${service}/**/*.ts`, { cwd: ROOT })
+      .map((file) => readFileSync(join(ROOT, file), "utf8"))
+      .join(),
+  }));
+
+const listCallers = ({ service, actions }: Contract, sources: Sources): string[] =>
+  sources
+    .filter(({ text }) =>
+      Object.keys(actions).some((name) => text.includes(`"${service}.${name}"`)),
+    )
+    .flatMap((caller) => (caller.service === service ? [] : caller.service))
+    .sort();
 
 const lifeIn = (days: number): string =>
   days === 0 ? "for ever by default" : `${days} days`;
