@@ -8,11 +8,15 @@ import { newActor, newUser } from "../support/services/actors.ts";
 import { setUpService } from "../support/services/service.ts";
 
 const buildingId = newId();
-const stranger = newUser();
+const [stranger, admin] = [newUser(), newActor("admin")];
 const market = await setUpService(schema, {
   answers: {
     "billing.currenciesOf": { currencies: [{ buildingId, currency: "EUR" }] },
-    "iam.hasRole": ({ userId }) => ({ allowed: userId !== stranger.userId }),
+    "iam.hasRole": ({ userId, roles }) => ({
+      allowed:
+        userId === admin.userId ||
+        (userId !== stranger.userId && roles.includes("provider")),
+    }),
     "iam.userExists": { exists: true, displayName: "Pipe & Son", email: null },
   },
 });
@@ -72,7 +76,8 @@ it("admits a profile that they have begun to this building only", async () => {
 });
 
 it("refuses somebody who was not invited, or is suspended", async () => {
-  await expect(ask(stranger)).rejects.toMatchObject({ code: "PROVIDER_NOT_ADMITTED" });
+  for (const person of [stranger, admin])
+    await expect(ask(person)).rejects.toMatchObject({ code: "PROVIDER_NOT_ADMITTED" });
   const pat = newActor("provider", buildingId);
   await asManager("marketplace.suspendProvider", {
     id: (await ask(pat)).providerId,

@@ -1,5 +1,5 @@
 import { NotFoundError, newId } from "#backbone/basics";
-import { isManagerOf } from "#shared/actor";
+import { isManagerOf, type Role } from "#shared/actor";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { inTurn } from "../contest.ts";
 import { currencyOf } from "../listings/currency.ts";
@@ -41,12 +41,11 @@ export const createDirectQuote = implement(
     if (userId === actor.userId) throw new OwnProviderError();
     if (ticketId && (await buildingOfTicket(call, actor, ticketId)) !== buildingId)
       throw new NotFoundError("The ticket");
-    const { allowed } = await call("iam.hasRole", {
-      userId,
-      buildingId,
-      roles: ["provider"],
-    });
-    if (!allowed) throw new ProviderNotAdmittedError();
+    const holds = async (role: Role): Promise<boolean> =>
+      (await call("iam.hasRole", { userId, buildingId, roles: [role] })).allowed;
+    // An administrator passes for every role.
+    if (!(await holds("provider")) || (await holds("admin")))
+      throw new ProviderNotAdmittedError();
     const { displayName: name } = await call("iam.userExists", { userId });
     return request(context, { buildingId, unitId: null }, async (tx, currency) => {
       const provider = await enrolProvider(tx, { userId, name, buildingId }, actor);
