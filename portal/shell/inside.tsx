@@ -132,6 +132,7 @@ function CurrentView(): VNode {
   if (!found || (found.view.inBuilding && building && building.id !== addressed))
     return (
       <Page title={t.notFound}>
+        {found && <p>{t.foreignBuilding}</p>}
         <a href={inBuilding(building?.id, "/app/")}>{t.toStart}</a>
       </Page>
     );
