@@ -29,7 +29,14 @@ export function useRecords(q: string): RecordGroup[] {
     { path: { id: buildingId }, query: { q, limit } },
     forManager,
   );
-  const invoices = useApi("/invoices", { query: { buildingId, q, limit } }, forManager);
+  const similar = useApi("/invoices", { query: { buildingId, q, limit } }, forManager);
+  // Newer invoices whose numbers begin alike must not hide the one with exactly this number.
+  const exact = useApi(
+    "/invoices",
+    { query: { buildingId, number: q } },
+    { enabled: Boolean(similar.data?.nextCursor) },
+  );
+  const invoices = exact.data?.items.length ? exact : similar;
   // "No. 12" and "#12" mean the ticket 12.
   const text = q.replace(/^(?:#|№|N[or]\.?) ?(?=\d+$)/i, "");
   const tickets = useApi(
