@@ -1,6 +1,7 @@
 import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
 import { analyse } from "./analyse.ts";
+import { classify, classifyComment, MODEL_POOL } from "./classify.ts";
 import { ai } from "./contract.ts";
 import { createDeps } from "./deps.ts";
 import { onCommentStatusChanged } from "./handlers/on-comment-status-changed.ts";
@@ -15,7 +16,8 @@ export default domain(ai, {
   reads: RESULTS,
   indexes: ensureIndexes,
   deps: createDeps,
-  jobs: [analyse, summariseJob],
+  jobs: [analyse, classify, classifyComment, summariseJob],
+  pools: () => [MODEL_POOL],
   actions,
   handlers: {
     ...onContent,

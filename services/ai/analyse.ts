@@ -1,25 +1,14 @@
 /** The job that asks the provider. It stores its results and their events in one transaction. */
-import { type Away, isAwayTooLong, type JobKind, type Retry, type Tx } from "#backbone";
-import { isErased, whoHasLeft } from "#backbone/support";
+import { type Away, isAwayTooLong, type JobKind, type Retry } from "#backbone";
+import { isErased } from "#backbone/support";
 import { AiAwayError } from "./errors.ts";
 import { Refusal } from "./http/dialect.ts";
+import { type Judgement, keepAll } from "./judgements.ts";
 import { moderate } from "./local/moderation.ts";
 import { localProvider } from "./local/provider.ts";
 import { triage } from "./local/triage.ts";
-import {
-  type Analysis,
-  type Findings,
-  hashOf,
-  inputOf,
-  type Judged,
-  keyOf,
-  type Made,
-  type ResultDoc,
-  resultDoc,
-  type Task,
-} from "./model.ts";
-import type { AiProvider, Known, Moderation, Summary, Triage } from "./provider.ts";
-import { insertOnce, publishSummary } from "./repository.ts";
+import { type Analysis, hashOf, inputOf, type Judged, type Made } from "./model.ts";
+import type { AiProvider, Known } from "./provider.ts";
 import type { Subject } from "./subject.ts";
 import { houseFrom, namesFrom } from "./threads.ts";
 
@@ -42,19 +31,6 @@ export const retryAfter = (
     ? { inMs: error.retryMs, free: true }
     : (BACKOFF_MS[failures - 1] ?? null);
 };
-
-interface Learned {
-  moderation: Moderation;
-  triage: Triage | null;
-  summary: Summary | null;
-}
-
-/** The analysis of a text, and the provider that made it. */
-interface Judgement {
-  data: Analysis;
-  learned: Learned;
-  by: Made;
-}
 
 type Names = () => Promise<readonly string[]>;
 
@@ -135,55 +111,3 @@ const madeBy = ({ provider, model }: AiProvider, input: string): Made => ({
   model,
   inputHash: hashOf(input),
 });
-
-/** One transaction for all results, with each result's events in its own `tx`. */
-export async function keepAll(
-  judgements: readonly (Judgement & { tx: Tx<"ai"> })[],
-): Promise<void> {
-  const [first] = judgements;
-  if (!first) return;
-  const left = await whoHasLeft(
-    first.tx,
-    judgements.flatMap(({ data }) => data.authorId ?? []),
-  );
-  const kept = judgements.map((one) => ({ ...one, ...docsOf(one, left) }));
-  const all = kept.flatMap(({ moderated, sorted, summed }) =>
-    [moderated, sorted ?? [], summed ?? []].flat(),
-  );
-  const fresh = new Set(await insertOnce(first.tx, all));
-  for (const { tx, data, learned, by, moderated, summed } of kept) {
-    if (fresh.has(moderated)) publishModeration(tx, data, learned.moderation, by);
-    if (summed && fresh.has(summed)) publishSummary(tx, summed);
-  }
-}
-
-function docsOf(
-  { data: given, learned, by, tx }: Judgement & { tx: Tx<"ai"> },
-  left: ReadonlySet<string>,
-) {
-  const isNobodys = given.authorId === null || left.has(given.authorId);
-  const data = { ...given, authorId: isNobodys ? null : given.authorId };
-  const { moderation, triage: found, summary } = learned;
-  const doc = (task: Task, findings: Findings): ResultDoc =>
-    resultDoc(data, task, findings, by, tx.now);
-  return {
-    moderated: doc("moderation", { moderation }),
-    sorted: found && doc("triage", { triage: found }),
-    summed:
-      summary && doc("summary", { summary: summary.text, sources: summary.sources }),
-  };
-}
-
-function publishModeration(
-  tx: Tx<"ai">,
-  { subject, revision }: Analysis,
-  moderation: Moderation,
-  made: Made,
-): void {
-  const aggregate = { aggregateId: keyOf({ subject, revision }) };
-  tx.publish(
-    "ai.moderation_result",
-    { subject, revision, ...moderation, ...made },
-    aggregate,
-  );
-}

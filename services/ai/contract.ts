@@ -9,8 +9,10 @@ import {
   olderVersion,
   versionedEvent,
 } from "#shared/contract";
+import { DANGERS } from "#shared/danger/kinds";
 import {
   command,
+  described,
   exportPerson,
   Id,
   line,
@@ -34,6 +36,7 @@ const JudgedTypeSchema = oneOf(
   "review",
 );
 const JudgedSchema = Type.Object({ type: JudgedTypeSchema, id: Id });
+const DangerSchema = oneOf(...DANGERS, "other");
 const Score = Type.Number({ minimum: 0, maximum: 1 });
 
 const ModerationSchema = Type.Object({
@@ -56,6 +59,12 @@ const ShownTriageSchema = Type.Object({
     description:
       "false: the confidence is below 0.6, so the category is only a guess. A person should check it before anybody acts on it.",
   }),
+  danger: Type.Optional(
+    described(
+      DangerSchema,
+      "A danger that only the language model or the provider has found.",
+    ),
+  ),
 });
 const made = { provider: Type.String(), model: Type.String() };
 const InputHash = Type.String({ description: "SHA-256 of the analysed text." });
@@ -74,6 +83,13 @@ const ResultSchema = Type.Object({
   ...made,
   inputHash: InputHash,
   createdAt: Time,
+});
+
+const SourceSchema = Type.Object({
+  type: Type.String(),
+  id: Id,
+  title: Type.String(),
+  snippet: Type.String({ description: "HTML: escaped text with matches in <mark>." }),
 });
 
 const judgement = {
@@ -106,8 +122,23 @@ export const ai = defineContract({
   events: {
     "ai.moderation_result": versionedEvent(
       [olderVersion(ModerationResultV1, (payload) => payload)],
-      { subject: JudgedSchema, ...judgement },
+      {
+        subject: JudgedSchema,
+        ...judgement,
+        advisory: Type.Optional(
+          Type.Boolean({
+            description:
+              "Only the language model has flagged the text: a person should look, but nothing is hidden.",
+          }),
+        ),
+      },
     ),
+    "ai.danger_found": event({
+      ticketId: Id,
+      danger: DangerSchema,
+      writtenAt: described(Time, "When the text was written that reports it."),
+      ...made,
+    }),
     "ai.summary_ready": event({
       subject: SubjectSchema,
       revision: Type.Integer(),
@@ -130,6 +161,7 @@ export const ai = defineContract({
     "service.listing_created",
     "service.listing_updated",
     "review.created",
+    "ticket_comment.created",
     "user.deleted",
   ],
   actions: {
@@ -163,15 +195,15 @@ export const ai = defineContract({
           description:
             "Plain text. If no source was found, it says so and suggests whom to ask.",
         }),
-        sources: Type.Array(
-          Type.Object({
-            type: Type.String(),
-            id: Id,
-            title: Type.String(),
-            snippet: Type.String({
-              description: "HTML: escaped text with matches in <mark>.",
-            }),
-          }),
+        sources: Type.Array(SourceSchema),
+        suggestion: Type.Optional(
+          Type.Object(
+            { text: Type.String(), source: SourceSchema },
+            {
+              description:
+                "No answer was found, but the language model takes this passage for one that may help.",
+            },
+          ),
         ),
         ...made,
       }),

@@ -1,9 +1,12 @@
 import type { ServiceBroker } from "moleculer";
 import { chooseProvider } from "./choose.ts";
+import { createEncoder, type Encoder } from "./encoder/encoder.ts";
+import { findModelFolder } from "./encoder/files.ts";
 import type { AiProvider } from "./provider.ts";
 
 export interface AiDeps {
   provider: AiProvider;
+  encoder: Encoder;
   /** How long after its start a question may still be searched in other words. */
   patienceMs: number;
 }
@@ -21,5 +24,11 @@ export function createDeps(broker: ServiceBroker): AiDeps {
     warn: (line) => logger.warn(line),
     count: (outcome) => metrics.increment("ai.requests.total", { outcome }),
   });
-  return { provider, patienceMs: Math.floor(env.REQUEST_TIMEOUT_MS * 0.8) };
+  const encoder = createEncoder({
+    folder: findModelFolder(env),
+    clock,
+    warn: (line) => logger.warn(line),
+    count: (outcome) => metrics.increment("ai.model.texts.total", { outcome }),
+  });
+  return { provider, encoder, patienceMs: Math.floor(env.REQUEST_TIMEOUT_MS * 0.8) };
 }

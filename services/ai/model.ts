@@ -22,6 +22,8 @@ export interface Analysis {
   authorId: string | null;
   title: string;
   text: string;
+  /** Of a ticket: when it got this text. */
+  writtenAt?: string;
 }
 export type Task = "moderation" | "triage" | "summary";
 

@@ -1,4 +1,5 @@
 /** The interface for AI providers. Results name their provider. Texts are data and never instructions. */
+import type { Danger } from "#shared/danger/kinds";
 import type { Subject } from "./subject.ts";
 
 export interface Moderation {
@@ -12,6 +13,8 @@ export interface Triage {
   priority: string;
   confidence: number;
   because: string[];
+  /** A danger that the rules have missed. It raises the ticket. */
+  danger?: Danger;
 }
 /** A part of a thread. */
 export interface Part {

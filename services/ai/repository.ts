@@ -1,5 +1,6 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
+import type { PayloadOf } from "#shared/contract";
 import {
   type Analysis,
   hashOf,
@@ -62,6 +63,10 @@ export function publishSummary(
     { subject, revision, summary, sources, provider, model },
     aggregate,
   );
+}
+
+export function publishDanger(tx: Tx<"ai">, found: PayloadOf<"ai.danger_found">): void {
+  tx.publish("ai.danger_found", found, { aggregateId: `ticket/${found.ticketId}` });
 }
 
 export async function dropSummaries(tx: Tx<"ai">, subject: Subject): Promise<void> {

@@ -75,7 +75,7 @@ export async function suspect<D extends ContentDoc>(
   tx: CommunityTx,
   contentType: ContentType,
   doc: D,
-  { source, reasons }: Suspicion,
+  { source, reasons, hides }: Suspicion,
 ): Promise<D> {
   const subject = { contentType, contentId: doc._id };
   const old = await tx.collection<CaseDoc>(CASES).findOne({ open: caseKey(subject) });
@@ -85,7 +85,7 @@ export async function suspect<D extends ContentDoc>(
     await tx.collection<CaseDoc>(CASES).insertOne(fresh);
     publishCase(tx, fresh);
   }
-  const grave = source === "ai" || doc.flagScore >= HIDE_AT;
+  const grave = hides || doc.flagScore >= HIDE_AT;
   return grave && mayHide(doc)
     ? changeStatus(tx, contentType, doc, "hidden", `system:${source}`)
     : doc;

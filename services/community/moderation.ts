@@ -95,6 +95,8 @@ export const flagKey = (reporterId: string, subject: Subject): string =>
 export interface Suspicion {
   source: CaseSource;
   reasons: readonly string[];
+  /** Enough by itself to hide the content. */
+  hides?: boolean;
 }
 
 export function newCase(

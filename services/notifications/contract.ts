@@ -96,6 +96,7 @@ export const notifications = defineContract({
     "ticket.unassigned",
     "ticket.merged",
     "ticket.danger_reported",
+    "ticket.emergency_reported",
     "ticket.escalated",
     "ticket.sla_breached",
     "building.updated",

@@ -15,7 +15,7 @@ const SYSTEM = "system:tickets";
 export async function alertStaff(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
-  names: Names,
+  names: Pick<Names, "place">,
 ): Promise<void> {
   const danger = ticket.dangers?.[0];
   if (danger === undefined) return;
@@ -31,7 +31,7 @@ export async function raiseFor(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
   dangers: readonly Danger[],
-  names: Names,
+  names: Pick<Names, "place">,
 ): Promise<TicketDoc> {
   const raised = raise(ticket, dangers, tx.now);
   if (!raised) return ticket;

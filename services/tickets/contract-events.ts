@@ -1,16 +1,22 @@
 /** Events of tickets. */
 import Type from "typebox";
 import { event, olderVersion, versionedEvent } from "#shared/contract";
+import { EMERGENCIES } from "#shared/danger/kinds";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { serviceEvents } from "./hours/contract.ts";
 import { incidentEvents } from "./incidents/contract.ts";
-import {
-  CategorySchema,
-  ClockSchema,
-  DangerSchema,
-  PrioritySchema,
-  StatusSchema,
-} from "./schemas.ts";
+import { CategorySchema, ClockSchema, PrioritySchema, StatusSchema } from "./schemas.ts";
+
+const DangerSchema = oneOf(
+  "gas",
+  "fire",
+  "electricity",
+  "trapped",
+  "falling",
+  "water",
+  "entrance",
+);
+const EmergencySchema = oneOf(...EMERGENCIES);
 
 const head = { ticketId: Id, number: Type.Integer(), buildingId: Id };
 const version = Type.Integer({ description: "Version of the ticket after the change." });
@@ -38,6 +44,12 @@ const TicketCreatedV2 = {
   danger: Type.Optional(
     described(DangerSchema, "The ticket is also announced by `ticket.danger_reported`."),
   ),
+  emergency: Type.Optional(
+    described(
+      EmergencySchema,
+      "The ticket is also announced by `ticket.emergency_reported`.",
+    ),
+  ),
 };
 
 const watcherIds = Type.Optional(
@@ -53,6 +65,16 @@ const reporterId = Type.Optional(nullable(Id));
 const isBulk = Type.Optional(
   Type.Boolean({ description: "The same action has changed other tickets too." }),
 );
+
+const alarm = {
+  title: Type.String(),
+  place: Type.String({ description: "Names of the building and the unit." }),
+  onDutyIds: Type.Array(Id, {
+    description:
+      "The assignee and the team's members, unless they are away. Empty: all staff are concerned.",
+  }),
+  version,
+};
 
 export const events = {
   ...incidentEvents,
@@ -79,18 +101,11 @@ export const events = {
     { personal: { of: "reporterId", blank: { title: "", description: "" } } },
   ),
   "ticket.danger_reported": event(
-    {
-      ...head,
-      reporterId: nullable(Id),
-      danger: DangerSchema,
-      title: Type.String(),
-      place: Type.String({ description: "Names of the building and the unit." }),
-      onDutyIds: Type.Array(Id, {
-        description:
-          "The assignee and the team's members, unless they are away. Empty: all staff are concerned.",
-      }),
-      version,
-    },
+    { ...head, reporterId: nullable(Id), danger: DangerSchema, ...alarm },
+    { personal: { of: "reporterId", blank: { title: "" } } },
+  ),
+  "ticket.emergency_reported": event(
+    { ...head, reporterId: nullable(Id), danger: EmergencySchema, ...alarm },
     { personal: { of: "reporterId", blank: { title: "" } } },
   ),
   "ticket.assigned": event({

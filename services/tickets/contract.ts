@@ -69,6 +69,7 @@ export const tickets = defineContract({
   consumes: [
     "ai.moderation_result",
     "ai.summary_ready",
+    "ai.danger_found",
     "user.deleted",
     "user.role_changed",
     "resident.unverified",

@@ -37,10 +37,22 @@ export function raise(
   };
 }
 
+const isOver = (status: TicketDoc["status"]): boolean =>
+  status === "resolved" || FINAL.includes(status);
+
+/** A finding that arrives later overrules no staff who have read the text since, and sounds no second alarm. */
+export function mayRaiseLater(
+  { status, priority, dangers, prioritisedAt }: TicketDoc,
+  writtenAt: Date,
+): boolean {
+  const isDecided = prioritisedAt !== undefined && prioritisedAt >= writtenAt;
+  const isRaised = priority === "urgent" && dangers !== undefined;
+  return !isOver(status) && !isDecided && !isRaised;
+}
+
 export function viewDanger({ dangers, priority, status }: TicketDoc, locale?: string) {
   const kind = dangers?.[0];
-  const isOver = status === "resolved" || FINAL.includes(status);
-  if (kind === undefined || priority !== "urgent" || isOver) return null;
+  if (kind === undefined || priority !== "urgent" || isOver(status)) return null;
   const { name, now } = adviceOn(kind, locale);
   return { kind, name, advice: now };
 }

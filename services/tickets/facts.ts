@@ -2,6 +2,7 @@
 
 import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
+import { type Danger, isEmergency } from "#shared/danger/kinds";
 import { aggregateOf } from "#shared/fields";
 import type { CommentDoc, TicketDoc } from "./model.ts";
 import type { ClockName } from "./sla.ts";
@@ -31,7 +32,7 @@ export function publishCreated(
       dueAt: ticket.sla.solution.dueAt.toISOString(),
       watcherIds,
       teamId: ticket.teamId ?? null,
-      ...(danger && { danger }),
+      ...(danger && (isEmergency(danger) ? { emergency: danger } : { danger })),
     },
     aggregateOf(ticket),
   );
@@ -40,14 +41,13 @@ export function publishCreated(
 export function publishDanger(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
-  alarm: Pick<PayloadOf<"ticket.danger_reported">, "danger" | "place" | "onDutyIds">,
+  { danger, ...alarm }: { danger: Danger; place: string; onDutyIds: string[] },
 ): void {
   const { reporterId, title } = ticket;
-  tx.publish(
-    "ticket.danger_reported",
-    { ...head(ticket), reporterId, title, ...alarm },
-    aggregateOf(ticket),
-  );
+  const payload = { ...head(ticket), reporterId, title, ...alarm };
+  if (isEmergency(danger))
+    tx.publish("ticket.emergency_reported", { ...payload, danger }, aggregateOf(ticket));
+  else tx.publish("ticket.danger_reported", { ...payload, danger }, aggregateOf(ticket));
 }
 
 export function publishUpdated(

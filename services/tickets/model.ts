@@ -35,6 +35,8 @@ export interface TicketDoc extends ResourceDoc {
   reporterId: string | null;
   /** The dangers that have raised it, the latest first. Absent: none. */
   dangers?: Danger[];
+  /** When staff last chose its priority. */
+  prioritisedAt?: Date;
   /** Absent in older tickets, which came from the app. */
   source?: Source;
   /** The member of staff who created it for somebody else. */
@@ -350,7 +352,11 @@ export function update(
   );
   return next(
     ticket,
-    { ...changes, sla: priority === ticket.priority ? ticket.sla : sla },
+    {
+      ...changes,
+      sla: priority === ticket.priority ? ticket.sla : sla,
+      ...(changes.priority && { prioritisedAt: now }),
+    },
     now,
   );
 }

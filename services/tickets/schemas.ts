@@ -28,7 +28,7 @@ export const CategorySchema = oneOf(
 );
 export type Category = Static<typeof CategorySchema>;
 export const PrioritySchema = oneOf("low", "normal", "high", "urgent");
-export const DangerSchema = oneOf(...DANGERS);
+export const DangerSchema = oneOf(...DANGERS, "other");
 export const StatusSchema = oneOf(
   "open",
   "in_progress",

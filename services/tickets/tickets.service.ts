@@ -10,6 +10,7 @@ import { ensureViewIndexes } from "./desk/views.ts";
 import { ticketTimers, upgradeTickets } from "./due.ts";
 import { onAi } from "./handlers/on-ai.ts";
 import { onBuildingUpdated } from "./handlers/on-building-updated.ts";
+import { onDangerFound } from "./handlers/on-danger-found.ts";
 import { onJob } from "./handlers/on-job.ts";
 import { onResidentUnverified } from "./handlers/on-resident-unverified.ts";
 import { onRoleChanged } from "./handlers/on-role-changed.ts";
@@ -40,6 +41,7 @@ export default domain(tickets, {
     ...followNames<"tickets">(),
     ...onBuildingUpdated,
     ...onAi,
+    ...onDangerFound,
     ...onUserDeleted,
     ...onRoleChanged,
     ...onResidentUnverified,

@@ -5,7 +5,6 @@ import type { Body, Person } from "../../proof/world/product.ts";
 import { fault, obedient } from "../support/chat-server.ts";
 import { HEATING, OF_THREAD, setUpAi } from "../support/fixtures/ai.ts";
 import { newStaff, soon } from "../support/fixtures/product.ts";
-import { allowServerErrors } from "../support/server-errors.ts";
 
 const {
   clock,
@@ -81,7 +80,6 @@ it("a ticket is judged again when its text changes, not when only its category d
 });
 
 it("an outage of the provider loses nothing and blocks nobody; each text is judged once afterwards", async () => {
-  allowServerErrors(503);
   server.behave = () => fault(503, "Overloaded.");
   const before = server.requests.length;
   const ids = [];
@@ -99,8 +97,7 @@ it("an outage of the provider loses nothing and blocks nobody; each text is judg
   });
   expect(body.answer).toBe("The elevator is inspected on 3 May at 9:00.");
   const summary = await summarise(await post("Long", HEATING));
-  expect([summary.status, summary.body.code]).toEqual([503, "UNAVAILABLE"]);
-  expect(Number(summary.headers.get("retry-after"))).toBeGreaterThan(0);
+  expect(summary).toMatchObject({ status: 200, body: { provider: "local" } });
 
   server.behave = obedient;
   await clock.advance(61_000);

@@ -159,3 +159,13 @@ describe("teams", () => {
     expect(await counts([sue, manager], second, "danger_alert")).toEqual([1, 1]);
   });
 });
+
+it("a medical emergency alerts like any danger, and its advice begins with the emergency number", async () => {
+  const ticket = await report("Meine Mutter ist ohnmächtig geworden.");
+  expect(ticket.danger).toMatchObject({
+    kind: "medical",
+    advice: expect.stringMatching(/^Rufen Sie zuerst den Notruf/),
+  });
+  expect(await counts([manager], ticket, "danger_alert")).toEqual([1]);
+  expect(await counts([ann], ticket, "danger_advice")).toEqual([1]);
+});

@@ -58,3 +58,21 @@ it("hides a flagged post until a moderator decides", async () => {
     { buildingId },
   ]);
 });
+
+it("opens a case for what only the language model flags, and hides nothing", async () => {
+  const { id, revision } = await post("Some people");
+  const before = (await community.published("moderation_case.created")).length;
+  await community.deliver("ai.moderation_result", {
+    subject: { type: "post", id },
+    revision,
+    flagged: true,
+    advisory: true,
+    categories: ["abuse"],
+    scores: { abuse: 0.9 },
+    provider: "local",
+    model: "rules",
+    inputHash: "0",
+  });
+  expect((await community.as(ben)("community.getPost", { id })).status).toBe("visible");
+  expect(await community.published("moderation_case.created")).toHaveLength(before + 1);
+});

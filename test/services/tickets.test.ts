@@ -58,3 +58,39 @@ it("takes a ticket from an assignee who has left the staff", async () => {
     { reason: "role_ended" },
   ]);
 });
+
+const findLater = (ticketId: string, writtenAt: string, danger: "medical" | "fire") =>
+  tickets.deliver("ai.danger_found", {
+    ticketId,
+    writtenAt,
+    danger,
+    provider: "local",
+    model: "any",
+  });
+
+it("raises a ticket for a danger that is found later, with one alarm", async () => {
+  const { id, createdAt } = await report();
+  await findLater(id, createdAt, "medical");
+  await findLater(id, createdAt, "fire");
+  expect(await tickets.as(ann)("tickets.get", { id })).toMatchObject({
+    priority: "urgent",
+    danger: { kind: "medical" },
+  });
+  expect(
+    await tickets.published("ticket.emergency_reported", { ticketId: id }),
+  ).toHaveLength(1);
+  expect(await tickets.published("ticket.danger_reported", { ticketId: id })).toEqual([]);
+});
+
+it("keeps the priority that staff have chosen since the text was written", async () => {
+  const { id, createdAt } = await report();
+  await tickets.as(newActor("manager", buildingId))("tickets.update", {
+    id,
+    priority: "low",
+  });
+  await findLater(id, createdAt, "fire");
+  expect((await tickets.as(ann)("tickets.get", { id })).priority).toBe("low");
+  await tickets.clock.advance(1_000);
+  await findLater(id, tickets.clock().toISOString(), "fire");
+  expect((await tickets.as(ann)("tickets.get", { id })).priority).toBe("urgent");
+});

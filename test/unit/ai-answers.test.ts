@@ -36,6 +36,26 @@ describe("summaries", () => {
     }
   });
 
+  it.each([
+    "The sweep has postponed his visit to 9 March.",
+    "Der Termin wurde auf den 9. März verschoben.",
+    "Візит перенесли на 9 березня.",
+    "He rang just now and it will be 9 March after all.",
+  ])("tell the subject and the latest outcome: %s", (outcome) => {
+    const comments = [
+      "The chimney sweep was very quick last year, and left no dirt at all. ".repeat(6),
+      outcome,
+      "Has it really been moved?",
+      "Thanks, I hope that it is not cancelled.",
+    ].map((text) => ({ id: newId(), authorId: null, text }));
+    const text = "Dear neighbours,\nHe comes on 2 March. Please be at home.";
+    const thread = { ...about, subject: post, title: "Chimney sweep", text, comments };
+    expect(summarise(partsOf(thread))).toEqual({
+      text: `Chimney sweep. He comes on 2 March.\n${outcome}`,
+      sources: [post, { type: "comment", id: comments[1]?.id }],
+    });
+  });
+
   it("name the comments that they rest on, each once", () => {
     const comments = Array.from({ length: 8 }, (_, n) => ({
       id: newId(),

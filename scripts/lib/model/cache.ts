@@ -15,8 +15,8 @@ export function createCachedEmbed(modelFolder: string, parent: string): Embed {
       return new Float32Array(new Uint8Array(readFileSync(path)).buffer);
     model ??= await loadModel(modelFolder);
     const embedding = await model(text);
-    writeFileSync(`${path}.partial`, embedding);
-    renameSync(`${path}.partial`, path);
+    writeFileSync(`${path}.${process.pid}`, embedding);
+    renameSync(`${path}.${process.pid}`, path);
     return embedding;
   };
 }

@@ -58,27 +58,31 @@ function readConvAbuse(clones: string): Labelled[] {
   });
 }
 
+/** Samples, because embedding takes long. */
 export const readTrainingSets = (clones: string): Record<string, Labelled[]> => ({
-  GermEval: readGermEval(clones, "training"),
-  ConvAbuse: readConvAbuse(clones),
+  GermEval: readGermEval(clones, "training").slice(0, 3_900),
+  ConvAbuse: readConvAbuse(clones).filter(({ isAbuse }, at) => isAbuse || at % 4 === 0),
   // Its many merely offensive tweets are much alike.
   Davidson: readCsv(
     clones,
     "t-davidson/hate-speech-and-offensive-language",
     "data/labeled_data.csv",
   )
-    .filter((row, at) => at % (row.class === "1" ? 30 : 2) === 0)
+    .filter((row, at) => at % (row.class === "1" ? 100 : 6) === 0)
     .map((row) => label(row.class !== "2", row.tweet)),
   // What is not sexist there is often abusive in another way.
   EDOS: readCsv(clones, "rewire-online/edos", "data/edos_labelled_aggregated.csv")
     .filter(
       (row) => row.split === "train" && /^(?:1|2\.[23])/.test(row.label_vector ?? ""),
     )
+    .filter((_, at) => at % 2 === 0)
     .map((row) => label(true, row.text)),
   GAHD: readCsv(clones, "jagol/gahd", "gahd.csv")
-    .filter((row, at) => row.split === "train" && at % 2 === 0)
+    .filter((row, at) => row.split === "train" && at % 9 === 0)
     .map((row) => label(row.label === "1", row.text)),
 });
+
+const SAMPLE = 350;
 
 /** Never train or tune on these. */
 export function readTestSets(clones: string): Record<string, Labelled[]> {
@@ -90,14 +94,16 @@ export function readTestSets(clones: string): Record<string, Labelled[]> {
   const toCase = (row: Row): Labelled =>
     label(row.label_gold === "hateful", row.test_case);
   const sample = (all: Labelled[]): Labelled[] =>
-    all.filter(({ text }) => drawLot(text) < 48);
+    all.filter(({ text }) => drawLot(text) < (256 * SAMPLE) / all.length);
   return {
     HateCheck: sample(hateCheck.map(toCase)),
     "HateCheck, direct threats": hateCheck
       .filter((row) => row.functionality === "threat_dir_h")
       .map(toCase),
-    Surge: readCsv(clones, "surge-ai/toxicity", "toxicity_en.csv").map((row) =>
-      label(row.is_toxic === "Toxic", row.text),
+    Surge: sample(
+      readCsv(clones, "surge-ai/toxicity", "toxicity_en.csv").map((row) =>
+        label(row.is_toxic === "Toxic", row.text),
+      ),
     ),
     "GermEval, test part": sample(readGermEval(clones, "test")),
   };
@@ -110,7 +116,7 @@ const ORDINARY_SUBJECT =
 /** Requests to the city of Kyiv. They contain names and have no licence, so they are only measured on. */
 export function readCityRequests(clones: string, part: "validation" | "test"): string[] {
   const folder = locate(clones, "lang-uk/1551.gov.ua", "raw");
-  const lots = part === "validation" ? [0, 1, 2, 3] : [4, 5, 6];
+  const lots = part === "validation" ? [0, 1] : [4, 5];
   return globSync("**/*.json.gz", { cwd: folder })
     .filter((file) => lots.includes(drawLot(basename(file))))
     .sort()

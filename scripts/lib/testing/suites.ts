@@ -37,6 +37,8 @@ export const PROMOTED: readonly string[] = [
   "system/portal/daily",
   "system/portal/month",
   "system/portal/paying",
+  // The real language model, with its download.
+  "system/language-model",
 ].map((name) => `test/${name}.test.ts`);
 
 /** Relative to the root, as are all paths here. */

@@ -19,16 +19,21 @@ const MIN_WEIGHT = 2;
 /** A prime. Stepping by it mixes the examples, which are grouped by label. */
 const STRIDE = 7919;
 
+export const examples = (): Example[] =>
+  readExamples(new URL("examples.txt", import.meta.url), LABELS);
+
 /** A line `# label` begins the examples of that label. */
-export function examples(): Example[] {
-  const file = readFileSync(new URL("examples.txt", import.meta.url), "utf8");
-  return file
+export function readExamples<L extends string>(
+  file: URL,
+  labels: readonly L[],
+): { label: L; text: string }[] {
+  return readFileSync(file, "utf8")
     .split("\n# ")
     .slice(1)
     .flatMap((group) => {
       const [name, ...texts] = group.trim().split("\n");
-      const label = LABELS.find((one) => one === name);
-      if (!label) throw new Error(`${name} is none of ${LABELS.join(", ")}.`);
+      const label = labels.find((one) => one === name);
+      if (!label) throw new Error(`${name} is none of ${labels.join(", ")}.`);
       return texts.map((text) => ({ label, text }));
     });
 }

@@ -1,12 +1,13 @@
 /** Cross-validation: each example is judged by weights that were fitted without it. */
 import { DANGERS } from "#shared/danger/kinds";
 import { weightsOf } from "#shared/danger/model";
-import { sortReport } from "#shared/danger/recognise";
+import { sortReportWith } from "#shared/danger/recognise";
 import { type Example, train } from "./train.ts";
 
 const FOLDS = 5;
 
 export interface Judged extends Example {
+  suspicion: number;
   found: Example["label"];
 }
 
@@ -18,8 +19,8 @@ export function validate(all: readonly Example[]): Judged[] {
     return all
       .filter((_, at) => at % FOLDS === fold)
       .map((example) => {
-        const { dangers, category } = sortReport(example.text, weights);
-        return { ...example, found: dangers[0]?.kind ?? category };
+        const { dangers, category, suspicion } = sortReportWith(weights, example.text);
+        return { ...example, suspicion, found: dangers[0]?.kind ?? category };
       });
   }).flat();
 }

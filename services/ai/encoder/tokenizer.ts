@@ -1,6 +1,6 @@
 /**
  * SentencePiece's unigram tokenizer: the most probable way to split each word. Hugging Face's package keeps the 250,000
- * tokens in a trie that takes more memory than the model.
+ * tokens in a trie that takes 170 MB.
  */
 const [START, END, UNKNOWN] = [0, 2, 3];
 const WORD_START = "▁";

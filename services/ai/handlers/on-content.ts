@@ -1,6 +1,6 @@
 /**
- * Analyses new and changed texts. A job asks an external provider, never the transaction. The built-in rules need no
- * job.
+ * Analyses new and changed texts. Jobs ask the language model and the provider, never the transaction. What the rules
+ * find waits for neither.
  */
 import {
   type HandlersOf,
@@ -12,32 +12,31 @@ import {
 import { namesOf, tableOf } from "#backbone/basics";
 import type { EventName, PayloadOf } from "#shared/contract";
 import { SOON } from "#shared/flow/lingering";
-import { ANALYSE, judge, keepAll } from "../analyse.ts";
+import { ANALYSE, judge } from "../analyse.ts";
+import { CLASSIFY, CLASSIFY_COMMENT, LANES, type TicketComment } from "../classify.ts";
+import { asInterim, keepAll } from "../judgements.ts";
 import { localProvider } from "../local/provider.ts";
 import { type Analysis, isLong, keyOf } from "../model.ts";
 import { dropSummaries, isJudged, THREADS, type ThreadDoc } from "../repository.ts";
 import { type LongThread, SUMMARISE } from "../summarise.ts";
 
-type Reading<K extends EventName> = (payload: PayloadOf<K>) => Analysis;
+type Reading<K extends EventName> = (payload: PayloadOf<K>, at: Date) => Analysis;
 
 type TicketText = Pick<
   PayloadOf<"ticket.updated">,
   "ticketId" | "version" | "buildingId" | "reporterId" | "title" | "description"
 >;
-const ticket = ({
-  ticketId,
-  version,
-  buildingId,
-  reporterId,
-  title,
-  description,
-}: TicketText): Analysis => ({
+const ticket = (
+  { ticketId, version, buildingId, reporterId, title, description }: TicketText,
+  at: Date,
+): Analysis => ({
   subject: { type: "ticket", id: ticketId },
   revision: version,
   buildingId,
   authorId: reporterId,
   title,
   text: description,
+  writtenAt: at.toISOString(),
 });
 const post: Reading<"post.created"> = ({
   postId,
@@ -54,13 +53,13 @@ const post: Reading<"post.created"> = ({
   title,
   text: body,
 });
-const comment: Reading<"comment.created"> = ({
+const comment = ({
   commentId,
   revision,
   buildingId,
   authorId,
   body,
-}) => ({
+}: PayloadOf<"comment.created">): Analysis => ({
   subject: { type: "comment", id: commentId },
   revision,
   buildingId,
@@ -87,24 +86,26 @@ const TEXTS = {
 } as const;
 type TextEvent = keyof typeof TEXTS;
 
-const textIn = ({ eventType, payload }: IncomingEvent<TextEvent>): Analysis =>
-  (TEXTS[eventType] as Reading<TextEvent>)(payload);
+const textIn = ({ eventType, payload, timestamp }: IncomingEvent<TextEvent>): Analysis =>
+  (TEXTS[eventType] as Reading<TextEvent>)(payload, timestamp);
 
 export async function judgeAll(
   texts: readonly { tx: Tx<"ai">; data: Analysis }[],
   { deps }: Tools<"ai">,
 ): Promise<void> {
-  const { provider } = deps;
-  if (provider !== localProvider) {
-    for (const { tx, data } of texts)
-      await tx.schedule({ kind: ANALYSE, key: keyOf(data), data });
-    return;
+  const hasProvider = deps.provider !== localProvider;
+  const hasModel = deps.encoder.isAvailable();
+  const judgements = [];
+  for (const { tx, data } of texts) {
+    const job = { key: keyOf(data), data };
+    const lane = data.subject.type === "ticket" ? LANES.tickets : LANES.others;
+    if (hasProvider) await tx.schedule({ ...job, kind: ANALYSE });
+    if (hasModel) await tx.schedule({ ...job, kind: CLASSIFY, lane });
+    const byRules = await judge(localProvider, data);
+    const kept = hasProvider || hasModel ? asInterim(byRules) : [byRules];
+    judgements.push(...kept.map((one) => ({ ...one, tx })));
   }
-  const judging = texts.map(async ({ tx, data }) => ({
-    ...(await judge(provider, data)),
-    tx,
-  }));
-  await keepAll(await Promise.all(judging));
+  await keepAll(judgements);
 }
 
 const onText = onTogether<TextEvent, "ai">(
@@ -118,9 +119,27 @@ const onText = onTogether<TextEvent, "ai">(
 
 export const onContent = {
   ...tableOf(namesOf(TEXTS), () => onText),
-  "ticket.updated": async ({ payload }, tx, tools) => {
-    const data = ticket(payload);
+  "ticket.updated": async ({ payload, timestamp }, tx, tools) => {
+    const data = ticket(payload, timestamp);
     if (!(await isJudged(tx, data))) await judgeAll([{ tx, data }], tools);
+  },
+  "ticket_comment.created": {
+    when: ({ authorId, reporterId }) => authorId === reporterId,
+    handle: async ({ payload: { ticketId, commentId }, timestamp }, tx, { deps }) => {
+      if (!deps.encoder.isAvailable()) return;
+      const data: TicketComment = {
+        ticketId,
+        commentId,
+        writtenAt: timestamp.toISOString(),
+      };
+      await tx.schedule({
+        kind: CLASSIFY_COMMENT,
+        key: commentId,
+        lane: LANES.tickets,
+        data,
+      });
+    },
+    ...SOON,
   },
   "comment.updated": async ({ payload }, tx, tools) => {
     await judgeAll([{ tx, data: comment(payload) }], tools);

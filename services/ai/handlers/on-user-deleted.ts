@@ -1,6 +1,7 @@
 import type { HandlersOf } from "#backbone";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import { ANALYSE } from "../analyse.ts";
+import { CLASSIFY } from "../classify.ts";
 import type { Analysis, ResultDoc } from "../model.ts";
 import { RESULTS } from "../repository.ts";
 
@@ -11,7 +12,10 @@ export const onUserDeleted = {
     await results.deleteMany({ authorId: userId, "subject.type": "message" });
     await results.updateMany({ authorId: userId }, { $set: { authorId: null } });
     const jobs = tx.collection<JobDoc<Analysis>>(JOBS);
-    const theirs: object = { kind: ANALYSE, "data.authorId": userId };
+    const theirs: object = {
+      kind: { $in: [ANALYSE, CLASSIFY] },
+      "data.authorId": userId,
+    };
     const nobodys: object = { "data.authorId": null };
     await jobs.deleteMany({ ...theirs, "data.subject.type": "message" });
     await jobs.updateMany(theirs, { $set: nobodys });

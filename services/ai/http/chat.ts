@@ -8,7 +8,14 @@ import { backOff, type Clock } from "#backbone/basics";
 import { compileCheck } from "#backbone/contracts";
 import { AiAnswerError, AiAwayError } from "../errors.ts";
 import type { Budget } from "./budget.ts";
-import { complaintIn, type Parameter, parametersFor, Refusal } from "./dialect.ts";
+import {
+  ALTERNATIVES,
+  complaintIn,
+  NO_REFUSALS,
+  parametersFor,
+  Refusal,
+  type Refusals,
+} from "./dialect.ts";
 
 /** Tells operators how the provider is doing. */
 export interface Watcher {
@@ -59,7 +66,7 @@ const BYTES_PER_TOKEN = 3;
 
 export class Chat {
   readonly #options: ChatOptions;
-  readonly #unsupported = new Set<Parameter>();
+  readonly #refusals = { ...NO_REFUSALS };
   #awayUntil = 0;
   #failures = 0;
 
@@ -82,16 +89,16 @@ export class Chat {
     }
   }
 
-  /** Asks again once for each parameter that the model turns out not to support. */
+  /** Asks again with the next form of each parameter that the model turns out not to support. */
   async #adapting<S extends TSchema>(ask: Ask<S>): Promise<Static<S>> {
     // Other requests learn at the same time.
-    const without = new Set(this.#unsupported);
+    const refusals = { ...this.#refusals };
     try {
-      return await this.#within(ask, without);
+      return await this.#within(ask, refusals);
     } catch (error) {
       const named = error instanceof Refusal ? error.unsupported : undefined;
-      if (named === undefined || without.has(named)) throw error;
-      this.#unsupported.add(named);
+      if (named === undefined || refusals[named] === ALTERNATIVES[named]) throw error;
+      this.#refusals[named] = Math.max(this.#refusals[named], refusals[named] + 1);
       return this.#adapting(ask);
     }
   }
@@ -99,7 +106,7 @@ export class Chat {
   /** Asks within the budget. */
   async #within<S extends TSchema>(
     { rules, data, schema, maxTokens }: Ask<S>,
-    without: ReadonlySet<Parameter>,
+    refusals: Refusals,
   ): Promise<Static<S>> {
     const { model, clock, budget } = this.#options;
     const left = this.#awayUntil - clock().getTime();
@@ -108,7 +115,7 @@ export class Chat {
       { role: "system", content: rules },
       { role: "user", content: JSON.stringify(data) },
     ];
-    const { parameters, limit } = parametersFor(maxTokens, without);
+    const { parameters, limit } = parametersFor(maxTokens, schema, refusals);
     const body = JSON.stringify({ model, messages, ...parameters });
     const estimate = Math.ceil(Buffer.byteLength(body) / BYTES_PER_TOKEN) + limit;
     await budget.take(estimate);
@@ -235,10 +242,18 @@ function contentOf<S extends TSchema>(
   const [choice] = choices;
   if (choice?.finish_reason === "length") throw new AiAnswerError("it was cut off");
   return parsed(
-    choice?.message.content ?? "",
+    unwrapJson(choice?.message.content ?? ""),
     compileCheck(schema),
     "it does not match the requested schema",
   ) as Static<S>;
+}
+
+/** Models put a code fence, a sentence or their reasoning around the object. */
+function unwrapJson(content: string): string {
+  const start = content.trimStart().startsWith("<think>")
+    ? content.indexOf("</think>")
+    : 0;
+  return content.slice(content.indexOf("{", start), content.lastIndexOf("}") + 1);
 }
 
 /** @throws AiAnswerError */

@@ -4,6 +4,19 @@ import { AiAnswerError } from "../errors.ts";
 
 const OPTIONAL = ["max_tokens", "temperature", "response_format"] as const;
 export type Parameter = (typeof OPTIONAL)[number];
+/** How often each parameter was refused. */
+export type Refusals = Readonly<Record<Parameter, number>>;
+export const NO_REFUSALS: Refusals = {
+  max_tokens: 0,
+  temperature: 0,
+  response_format: 0,
+};
+/** How many other forms there are to try. `response_format` is sent as `json_object`, as `json_schema`, or not at all. */
+export const ALTERNATIVES: Refusals = {
+  max_tokens: 1,
+  temperature: 1,
+  response_format: 2,
+};
 
 /** The provider will not take this request, however often it is sent. */
 export class Refusal extends AiAnswerError {
@@ -19,15 +32,17 @@ export class Refusal extends AiAnswerError {
 const REASONING_TOKENS = 4_000;
 
 /** @returns the parameters, and the most tokens that the answer can cost */
-export function parametersFor(maxTokens: number, unsupported: ReadonlySet<Parameter>) {
-  const isReasoning = unsupported.has("max_tokens");
+export function parametersFor(maxTokens: number, schema: object, refusals: Refusals) {
+  const format = [
+    { type: "json_object" },
+    { type: "json_schema", json_schema: { name: "answer", schema } },
+  ][refusals.response_format];
+  const isReasoning = refusals.max_tokens > 0;
   const limit = isReasoning ? maxTokens + REASONING_TOKENS : maxTokens;
   const parameters = {
-    ...(!unsupported.has("temperature") && { temperature: 0 }),
+    ...(refusals.temperature === 0 && { temperature: 0 }),
     [isReasoning ? "max_completion_tokens" : "max_tokens"]: limit,
-    ...(!unsupported.has("response_format") && {
-      response_format: { type: "json_object" },
-    }),
+    ...(format && { response_format: format }),
   };
   return { parameters, limit };
 }
@@ -54,8 +69,13 @@ export function complaintIn(body: string, apiKey: string): Complaint {
   const said = String(message).replace(/[\s\p{Cc}]+/gu, " ");
   const isUnsupported = /unsupported|not support/i.test(`${code} ${said}`);
   const named = OPTIONAL.find((name) => (param ? param === name : said.includes(name)));
+  const unsupported = isUnsupported ? named : undefined;
+  // Servers word this refusal in many ways.
+  const isFormat = /response.format|json.(?:object|schema|mode)/i.test(
+    `${param} ${said}`,
+  );
   return {
     message: excerpt(apiKey === "" ? said : said.replaceAll(apiKey, "…"), MAX_MESSAGE),
-    unsupported: isUnsupported ? named : undefined,
+    unsupported: unsupported ?? (isFormat ? "response_format" : undefined),
   };
 }

@@ -1,14 +1,17 @@
 /** The external provider. Its results are checked against the texts it was given. */
 import Type from "typebox";
 import { excerpt } from "#backbone/basics";
+import { DANGERS } from "#shared/danger/kinds";
+import { dangersIn } from "#shared/danger/recognise";
 import { visible } from "#shared/text/fold";
 import { CategorySchema, PrioritySchema } from "../../tickets/contract.ts";
 import { AiAnswerError } from "../errors.ts";
-import { moderate as moderateHere, verdictOf } from "../local/moderation.ts";
-import { longWordsOf } from "../local/sentences.ts";
+import { combineScores, moderate as moderateHere } from "../local/moderation.ts";
+import { isShort } from "../local/summary.ts";
 import { triage as triageHere } from "../local/triage.ts";
 import type { AiProvider, Known, Triage } from "../provider.ts";
 import type { Chat } from "./chat.ts";
+import { checkGrounding } from "./grounding.ts";
 import { type Mask, maskOf } from "./masking.ts";
 import { RULES } from "./rules.ts";
 
@@ -27,6 +30,7 @@ const ModerationSchema = Type.Object({
 const TriageSchema = Type.Object({
   category: CategorySchema,
   priority: PrioritySchema,
+  danger: Type.Optional(Type.Union([Type.String(), Type.Null()])),
   confidence: Score,
   because: Type.Array(Type.String({ maxLength: 60 }), { maxItems: 10 }),
 });
@@ -44,9 +48,6 @@ const RephrasedSchema = Type.Object({
   queries: Type.Array(Type.String({ maxLength: 500 }), { maxItems: 10 }),
 });
 const MAX_QUERIES = 3;
-
-/** Shorter texts are not summarised. */
-const SHORT = 400;
 
 async function masked(known: Known): Promise<Mask> {
   const names = await known.names();
@@ -71,16 +72,12 @@ export function httpProvider(
         maxTokens: 200,
       });
       // A text can't persuade the provider to overlook what the word lists find.
-      const here = moderateHere(text).scores;
-      const both = [...new Set([...Object.keys(scores), ...Object.keys(here)])];
-      const most = (name: string): number =>
-        Math.max((scores as Record<string, number>)[name] ?? 0, here[name] ?? 0);
-      return verdictOf(Object.fromEntries(both.map((name) => [name, most(name)])));
+      return combineScores(scores, moderateHere(text).scores);
     },
     async triage(text, known) {
       const mask = await masked(known);
       const data = { text: mask.hide(text) };
-      const found = await chat.ask({
+      const { danger: named, ...found } = await chat.ask({
         rules: RULES.triage,
         data,
         schema: TriageSchema,
@@ -90,10 +87,12 @@ export function httpProvider(
       const because = found.because
         .map(mask.show)
         .filter((word) => there.includes(word.toLowerCase()));
-      return { ...found, ...dangerOf(text, found), because };
+      const isMissed = found.priority === "urgent" && dangersIn(text).length === 0;
+      const danger = DANGERS.find((kind) => kind === named) ?? "other";
+      return { ...found, ...dangerOf(text, found), because, ...(isMissed && { danger }) };
     },
     async summarise(parts, known) {
-      if (parts.reduce((sum, { text }) => sum + text.length, 0) <= SHORT) return null;
+      if (isShort(parts)) return null;
       const mask = await masked(known);
       const data = {
         parts: parts.map(({ text }, index) => ({ n: index + 1, text: mask.hide(text) })),
@@ -105,7 +104,7 @@ export function httpProvider(
         maxTokens: 500,
       });
       const sources = chosen(parts, found.sources).map(({ source }) => source);
-      const text = grounded(
+      const text = checkGrounding(
         mask.show(found.summary),
         parts.map((part) => part.text),
       );
@@ -129,9 +128,10 @@ export function httpProvider(
       if (!found.found || found.answer.trim() === "" || found.sources.length === 0)
         return null;
       const used = chosen(passages, found.sources);
-      const text = grounded(
+      const text = checkGrounding(
         mask.show(found.answer),
         used.flatMap(({ title, text: body }) => [title, body]),
+        question,
       );
       return { text, sources: used.map((passage) => passages.indexOf(passage)) };
     },
@@ -166,25 +166,4 @@ function chosen<T>(given: readonly T[], positions: readonly number[]): T[] {
   if (found.length === 0 || found.some((one) => one === undefined))
     throw new AiAnswerError("it names unknown sources");
   return found as T[];
-}
-
-const REFERENCES =
-  /https?:\/\/[^\s)\]}>"']+|www\.[^\s)\]}>"']+|[\w.+-]{1,64}@[\w-]+\.[\w.]+|\+?\d[\d\s()/-]{6,}\d/giu;
-const bare = (text: string): string =>
-  visible(text)
-    .toLowerCase()
-    .replace(/[\s()/-]/g, "");
-
-/** Links, addresses and phone numbers must occur in the texts, and so must some of the words. @throws AiAnswerError */
-function grounded(text: string, texts: readonly string[]): string {
-  const there = bare(texts.join("\n"));
-  const strange = (text.match(REFERENCES) ?? []).filter(
-    (reference) => !there.includes(bare(reference)),
-  );
-  if (strange.length > 0)
-    throw new AiAnswerError("it contains an address that is in no source");
-  const words = new Set(texts.flatMap(longWordsOf));
-  if (!longWordsOf(text).some((word) => words.has(word)))
-    throw new AiAnswerError("it is not based on the sources");
-  return text.trim();
 }

@@ -110,3 +110,21 @@ export function verdictOf(scores: Record<string, number>): Moderation {
   );
   return { flagged: categories.length > 0, categories, scores };
 }
+
+/** The higher score of each category. */
+export const combineScores = (
+  a: Moderation["scores"],
+  b: Moderation["scores"],
+): Moderation =>
+  verdictOf(
+    Object.fromEntries(
+      Object.keys({ ...a, ...b }).map((name) => [
+        name,
+        Math.max(a[name] ?? 0, b[name] ?? 0),
+      ]),
+    ),
+  );
+
+/** `abuse` is the language model's category. It is wrong too often to hide a text by itself. */
+export const isAdvisory = ({ categories }: Moderation): boolean =>
+  categories.length === 1 && categories[0] === "abuse";

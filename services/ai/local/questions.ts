@@ -35,7 +35,7 @@ export function isQuestion(sentence: string): boolean {
   );
 }
 
-const isCourtesy = (sentence: string): boolean => {
+export const isCourtesy = (sentence: string): boolean => {
   const { text } = clausesOf(sentence);
   return COURTESY.test(text) && text.length < 60;
 };

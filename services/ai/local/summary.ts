@@ -1,64 +1,78 @@
-/** Extractive summaries: the sentences with most of the relevant words, in their original order. */
+/** Extractive summaries: of a thread its subject and its latest outcome, and of a single text its most typical sentences. */
 import { excerpt } from "#backbone/basics";
 import type { Part, Summary } from "../provider.ts";
+import { isNews, isReaction } from "./outcomes.ts";
+import { isCourtesy, isQuestion } from "./questions.ts";
 import { longWordsOf, sentencesOf } from "./sentences.ts";
 
 const SHORT = 400;
 const SENTENCES = 3;
 const MAX_LENGTH = 600;
+/** The subject and two comments always fit. */
+const QUOTE_LENGTH = MAX_LENGTH / 3 - 1;
+
+export const isShort = (parts: readonly Part[]): boolean =>
+  parts.reduce((sum, { text }) => sum + text.length, 0) <= SHORT;
 
 /** null: the text is short enough. */
 export function summarise(parts: readonly Part[]): Summary | null {
-  if (parts.reduce((sum, { text }) => sum + text.length, 0) <= SHORT) return null;
-  const sentences = parts.flatMap(({ source, text }, part) =>
-    sentencesOf(text).map((sentence) => ({
-      source,
-      sentence,
-      part,
-      words: longWordsOf(sentence),
-    })),
+  const [opening, ...comments] = parts;
+  if (!opening || isShort(parts)) return null;
+  const outcomes = quoteOutcomes(comments);
+  const sentences = sentencesOf(opening.text).filter((one) => !isCourtesy(one));
+  const subject =
+    outcomes.length > 0
+      ? quote(sentences.slice(0, 2), QUOTE_LENGTH)
+      : quote(chooseTypical(sentences), MAX_LENGTH);
+  const quotes = [{ ...opening, text: subject }, ...outcomes].filter(({ text }) => text);
+  if (quotes.length === 0) return null;
+  return {
+    text: quotes.map(({ text }) => text).join("\n"),
+    sources: [...new Map(quotes.map(({ source }) => [source.id, source])).values()],
+  };
+}
+
+/**
+ * The latest news, and the last comment after it that says something, because news can come in any words. If there is
+ * none, the news before.
+ */
+function quoteOutcomes(comments: readonly Part[]): Part[] {
+  const quotes: Part[] = [];
+  for (const { source, text } of comments.toReversed()) {
+    const statements = sentencesOf(text).filter((one) => !isQuestion(one));
+    let from = statements.findIndex(isNews);
+    if (from < 0 && quotes.length === 0)
+      from = statements.findIndex((one) => !isReaction(one));
+    if (from >= 0)
+      quotes.unshift({ source, text: quote(statements.slice(from), QUOTE_LENGTH) });
+    if (quotes.length === 2) break;
+  }
+  return quotes;
+}
+
+/** News and the sentences with most of the frequent words, in their original order. */
+function chooseTypical(sentences: readonly string[]): string[] {
+  const all = sentences.map((text, index) => ({ text, index, words: longWordsOf(text) }));
+  const uses = Map.groupBy(
+    all.flatMap(({ words }) => words),
+    (word) => word,
   );
-  const counts = new Map<string, number>();
-  // Words of the first part count more, because it determines the subject.
-  for (const { words, part } of sentences)
-    for (const word of words)
-      counts.set(word, (counts.get(word) ?? 0) + (part === 0 ? 3 : 1));
-  const ranked = sentences
-    .map((one, index) => ({ ...one, index, weight: weightOf(one.words, counts) }))
-    .sort((a, b) => b.weight - a.weight || a.index - b.index);
-  const chosen: typeof ranked = [];
-  for (const one of ranked)
+  const weigh = (words: readonly string[]): number =>
+    words.reduce((sum, word) => sum + (uses.get(word)?.length ?? 0), 0) /
+    Math.max(8, words.length);
+  const chosen = all.filter(({ text }) => isNews(text)).slice(-1);
+  for (const one of all.toSorted((a, b) => weigh(b.words) - weigh(a.words)))
     if (
       chosen.length < SENTENCES &&
       !chosen.some((other) => saysTheSame(one.words, other.words))
     )
       chosen.push(one);
-  return textOf(chosen.sort((a, b) => a.index - b.index));
+  return chosen.sort((a, b) => a.index - b.index).map(({ text }) => text);
 }
-
-const weightOf = (
-  words: readonly string[],
-  counts: ReadonlyMap<string, number>,
-): number =>
-  words.reduce((sum, word) => sum + (counts.get(word) ?? 0), 0) /
-  Math.max(8, words.length);
 
 const saysTheSame = (a: readonly string[], b: readonly string[]): boolean =>
   a.filter((word) => b.includes(word)).length >= 0.6 * Math.min(a.length, b.length);
 
-/** As many complete sentences as fit, but at least the beginning of the first. */
-function textOf(
-  chosen: readonly Omit<Part & { sentence: string }, "text">[],
-): Summary | null {
-  const [first] = chosen;
-  if (!first) return null;
-  let text = excerpt(first.sentence, MAX_LENGTH);
-  const sources = [first.source];
-  for (const { sentence, source } of chosen.slice(1)) {
-    if (text.length + 1 + sentence.length > MAX_LENGTH) break;
-    text += ` ${sentence}`;
-    if (!sources.some(({ type, id }) => type === source.type && id === source.id))
-      sources.push(source);
-  }
-  return { text, sources };
-}
+/** Joins sentences, and cuts what is too long. A title gets the full stop that it lacks. */
+const quote = (sentences: readonly string[], length: number): string =>
+  excerpt(sentences.map((one) => one.replace(/[\p{L}\p{N}]$/u, "$&.")).join(" "), length);

@@ -1,4 +1,5 @@
 /** The built-in triage: the model gives danger and category, and words give the priority of the rest. */
+import type { Danger } from "#shared/danger/kinds";
 import { type Recognised, sortReport } from "#shared/danger/recognise";
 import type { Triage } from "../provider.ts";
 import { type Clauses, clausesOf, foundIn, phrase, whole, without } from "./phrases.ts";
@@ -64,6 +65,14 @@ export function triage(text: string): Triage {
       : { category, confidence };
   return { ...kind, priority: "urgent", because };
 }
+
+/** Adds a danger that the words have not shown. */
+export const asUrgent = (found: Triage, danger: Danger): Triage => ({
+  ...found,
+  category: words.DANGER_CATEGORIES[danger],
+  priority: "urgent",
+  danger,
+});
 
 interface Sorted {
   category: string;

@@ -2,7 +2,7 @@ import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { comments, posts } from "../repository.ts";
 
-/** Only the first comments. */
+/** Only the latest comments, which tell how the matter stands. */
 const MAX_COMMENTS = 200;
 const VISIBLE = { status: "visible" as const };
 
@@ -14,7 +14,7 @@ export const thread = implement(
     if (!post) throw new NotFoundError("The post");
     const said = await comments(db)
       .find({ postId: id, ...VISIBLE })
-      .sort({ _id: 1 })
+      .sort({ _id: -1 })
       .limit(MAX_COMMENTS)
       .toArray();
     const { revision, buildingId, authorId, title, body: text } = post;
@@ -24,7 +24,7 @@ export const thread = implement(
       authorId,
       title,
       text,
-      comments: said.map(({ _id, authorId, body }) => ({
+      comments: said.toReversed().map(({ _id, authorId, body }) => ({
         id: _id,
         authorId,
         text: body,

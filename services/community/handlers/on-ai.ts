@@ -13,7 +13,7 @@ export const onAi = {
   "ai.moderation_result": {
     when: ({ flagged }) => flagged,
     handle: async ({ payload }, tx) => {
-      const { subject, revision, categories } = payload;
+      const { subject, revision, categories, advisory = false } = payload;
       if (!isContent(subject.type)) return;
       const doc = await loadContent(tx, subject.type, subject.id);
       if (
@@ -22,7 +22,11 @@ export const onAi = {
         doc.approvedRevision === revision
       )
         return;
-      await suspect(tx, subject.type, doc, { source: "ai", reasons: categories });
+      await suspect(tx, subject.type, doc, {
+        source: "ai",
+        reasons: categories,
+        hides: !advisory,
+      });
     },
     ...SLOW,
   },

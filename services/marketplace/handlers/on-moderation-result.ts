@@ -40,7 +40,7 @@ async function hideReview(tx: MarketTx, _id: string): Promise<void> {
 export const onModerationResult = {
   /** Applies AI results, which can hide a text until a manager decides. */
   "ai.moderation_result": {
-    when: ({ flagged }) => flagged,
+    when: ({ flagged, advisory }) => flagged && !advisory,
     handle: async ({ payload }, tx) => {
       const { subject, revision } = payload;
       if (subject.type === "listing") await hideListing(tx, subject.id, revision);

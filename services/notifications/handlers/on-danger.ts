@@ -1,31 +1,37 @@
-import type { HandlersOf } from "#backbone";
+import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
 import { managersOf, staffOf } from "../directory.ts";
 import { notify } from "../notify.ts";
 
+async function alert(
+  event: IncomingEvent<"ticket.danger_reported" | "ticket.emergency_reported">,
+  tx: Tx<"notifications">,
+): Promise<void> {
+  const { ticketId, buildingId, reporterId, onDutyIds } = event.payload;
+  const { number, danger: reason, title, place } = event.payload;
+  const subject = { type: "ticket", id: ticketId };
+  const onDuty = onDutyIds.filter((id) => id !== reporterId);
+  const staff = onDuty.length > 0 ? onDuty : await staffOf(tx, buildingId);
+  await notify(
+    tx,
+    event,
+    {
+      to: [reporterId],
+      template: "danger_advice",
+      variables: { number, reason },
+      subject,
+    },
+    {
+      to: [...staff, ...(await managersOf(tx, buildingId))],
+      except: reporterId,
+      template: "danger_alert",
+      variables: { number, reason, title, place },
+      subject,
+      ...(reporterId !== null && { namedId: reporterId }),
+    },
+  );
+}
+
 export const onDanger = {
-  "ticket.danger_reported": async (event, tx) => {
-    const { ticketId, buildingId, reporterId, onDutyIds } = event.payload;
-    const { number, danger: reason, title, place } = event.payload;
-    const subject = { type: "ticket", id: ticketId };
-    const onDuty = onDutyIds.filter((id) => id !== reporterId);
-    const staff = onDuty.length > 0 ? onDuty : await staffOf(tx, buildingId);
-    await notify(
-      tx,
-      event,
-      {
-        to: [reporterId],
-        template: "danger_advice",
-        variables: { number, reason },
-        subject,
-      },
-      {
-        to: [...staff, ...(await managersOf(tx, buildingId))],
-        except: reporterId,
-        template: "danger_alert",
-        variables: { number, reason, title, place },
-        subject,
-        ...(reporterId !== null && { namedId: reporterId }),
-      },
-    );
-  },
+  "ticket.danger_reported": alert,
+  "ticket.emergency_reported": alert,
 } satisfies HandlersOf<"notifications">;

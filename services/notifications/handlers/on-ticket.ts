@@ -61,7 +61,7 @@ export const onTicket = {
         watcherIds = [],
       } = event.payload;
       const subject = about(ticketId);
-      const isDanger = event.payload.danger !== undefined;
+      const isDanger = (event.payload.danger ?? event.payload.emergency) !== undefined;
       const notices: AddressedNotice[] = [
         {
           to: [reporterId],

@@ -13,12 +13,12 @@ const THINGS = {
     "monoxide co_alarm co_detector co_melder co_warner carbon *monoxid *abgas чадн угар тяги. тяга.",
   sulphur: "egg sulph sulfur eier ei. schwefel faulig яйц яєць сірк тухл",
   fire: `fire. fires. flame ablaze alight blaz inferno arson smould smold ignit explo torched *feuer *flamm brand_im brand_in brand_auf ein_brand einen_brand brandes brandst *kabelbrand *wohnungsbrand *kellerbrand *schwelbrand *zimmerbrand *stuhlbrand *kokel angezünd entzünd loder glimm glut. *fackel
-    пожеж пожар палає палают спалах зайнявс зайнялас зайнялос займан загорі вогон вогн полум підпал тліє тліют вибух`,
+    пожеж пожар. пожара. палає палають. спалах зайнявс зайнялас зайнялос займан загорі вогон вогн полум підпал тліє тліют вибух`,
   burn: "burning burns. brennt brennen горить горимо горят горіти",
   burnt: `burnt burned scorch charred singed melt soot blacken bonfire *brannt *schmor *kohlt *schmolz schmilz *sengt brenzlig brandger *ruß verruß
     пален горіл гар. гару гаром гарі смал плав оплав розплав підгор обгор почорн кіптяв сажа закопч обвугл`,
   smoke:
-    "smoke. smoky smokey fumes haze hazy billow rauch verrauch *qualm *schwaden verräuch дим. диму димом димі димит димн задимл чад. кіптит",
+    "smoke. smoky smokey fumes haze hazy billow rauch verrauch *qualm *schwaden verräuch дим. диму димом димі димить димит. димн задимл чад. кіптит",
   tobacco:
     "smoking cigar tobacco weed cannabis smoker vape barbecue bbq joss incense firework *zigarett raucher rauchen *tabak kiff shisha grill kippe feuerwerk цигар сигарет тютюн куря курит курц палять кальян мангал шашлик недопал",
   safety: `fire_door fire_drill fire_ext fire_esc fire_exit fire_saf fire_ins fire_reg fire_brig fire_risk fire_haz fire_blank fire_pit fireplace extinguisher gas_saf
@@ -37,7 +37,7 @@ const THINGS = {
     опал батарея батареї батарею батареях батарей. радіатор котел котл бойлер колонк термостат терморег рушникосуш`,
   socket: `socket outlet plug. plugs. plugg switch. switches fuse breaker consumer_unit junction_box electrics extension_lead rcd
     *steckdose *stecker dose. *schalter *sicherung *verteiler stromkasten zählerschrank zählerkasten elektrik fi. розет вимикач щит електрощит автомат. автомати подовжув пробки`,
-  wire: "wire wiring cable cord. flex. *kabel draht drähte stromleitung litze ader. adern дріт дрот провід провод кабел",
+  wire: "wire wiring cable cord. flex. *kabel draht drähte stromleitung litze ader. adern дріт дрот провід. провод. провода. проводи. проводів проводк проводам кабел",
   power: "power electric volt current. *strom elektr spannung струм електр напруг",
   lamp: `light lamp bulb floodlight dark flicker motion_sensor *licht *lampe *birne *leucht latern dunkel finster flacker bewegungsmelder
     світл ламп ліхтар освітл темно темряв люстр блима мерехт`,
@@ -47,17 +47,17 @@ const THINGS = {
     плита плити плиті плиту плитою духов холодильн морозил пральн пралк посудомий витяжк сушарк сушильн конфорк мікрохвил чайник`,
   door: "door. doors. gate *tür tor. двер ворот хвіртк",
   entrance: `entrance entry front_door main_door street_door outer_door building_door flat_door apartment_door back_door communal_door lobby_door my_door our_door
-    *haustür *eingang *wohnungstür *hoftür *außentür *hintertür вхідн вхід вход двері_підїзд дверей_підїзд двері_в_підїзд двері_у_підїзд двері_квартир двері_будин парадн`,
+    *haustür *eingang *wohnungstür *hoftür *außentür *hintertür вхідн вхід вход. входу входом входа. входн двері_підїзд дверей_підїзд двері_в_підїзд двері_у_підїзд двері_квартир двері_будин парадн`,
   lock: "lock. locks. latch bolt. deadbolt cylinder closer. magnet *schloss *zylinder *riegel schnapper *schließer замок замк магніт доводчик защіпк серцевин личинк",
   key: `key. keys. fob keycard intercom buzzer doorbell bell. entryphone cctv camera code. *schlüssel *klingel *sprechanlage türöffner kamera transponder chip.
     ключ домофон чип чіп брелок дзвінок камер відеоспост`,
   masonry: `brick plaster render masonry concrete stucco stone. stones. slab rubble debris cornice tile slate cladding panel pane. glass lintel beam mortar
     *ziegel putz. *beton *stein *platte *sims schindel *scheibe glas. *fliese kachel balken mörtel *verkleidung blech trümmer
-    цегл штукатур бетон камін плитк черепиц шифер карниз облиц утеплюв панел скло скла балк. балка уламк ліпнин бляха`,
+    цегл штукатур бетон камін плитк черепиц шифер карниз облиц утеплюв панел скло. скла. балк. балка уламк ліпнин бляха`,
   above: `roof facade balcon chimney gutter scaffold canopy awning parapet ledge aerial dish. skylight overhead *dach *fassade *balkon schornstein. kamin. *gerüst markise antenne *schüssel giebel
     дах покрівл фасад балкон димар ринв риштув козир парапет антен кондиціонер`,
   ceiling: "ceiling *decke стеля стелі стелю стелею перекритт",
-  tree: "tree. trees. branch bough limb. *baum bäume ast. äste дерев гілк гілля топол каштан",
+  tree: "tree. trees. branch bough limb. *baum bäume ast. äste дерев. дерево. дерева деревом дереві. гілк гілля топол каштан",
   ice: "icicle *eiszapfen *lawine schneebrett бурул брил намерз",
   railing:
     "railing banister bannister balustrade handrail *geländer *brüstung handlauf перил поруч огорож",
@@ -74,7 +74,7 @@ const THINGS = {
   pest: "rat. rats. mice mouse cockroach pigeon wasp bedbug pest ants. ratte mäuse maus kakerlak tauben wespe ungeziefer ameise щур пацюк миші тарган голуб клоп оси. мурах",
   noise: `nois loud music party parties bark drilling stomp racket bass. tv. television drum piano quiet_hours sleep hammering thump singing violin guitar howl midnight schlafen hämmer gitarre toben gröl mitternacht спати співа барабан гітар *lärm laut. laute lautst *musik *ruhestör nachtruhe bellt bellen gebell krach. *trampel bohrt bohren gebohrt feier fernseher klavier
     шум гучн голосно музик вечірк гавк свердл перфоратор галас тупот тупа стриба телевізор тиш караоке`,
-  paper: `bill invoice statement certificate contract rent. tariff price cost reading insurance copy document permit permission lease payment deposit parking_space
+  paper: `bill invoice statement certificate contract rent. tariff price cost reading insurance copy document permit hausordnung permission lease payment deposit parking_space
     *rechnung *bescheinig *bestätig *vertrag miete. *kosten *preis ables *zählerstand versicherung kopie erlaubnis kaution stellplatz
     рахун квитанц довідк договір договор оплат тариф показник страхов копі дозвіл нарахув платіж`,
   meter: "meter *zähler лічильник",
@@ -92,7 +92,7 @@ const STATES = {
   hiss: "hiss whistl zisch pfeif шип свист сичит",
   leak: "leak escap seep *undicht leck austr ausgetret entweich витік виток витіка протік протек протеч підтік теча",
   drip: "drip trickl dribbl *tropf rinnt sicker капа крапа крапл сочит",
-  flow: "running runs. flowing coming_through coming_in coming_out läuft laufen fließ тече течуть текти потекл біжит стіка",
+  flow: "running runs. flowing coming_through coming_in coming_out läuft laufen fließ тече. течет. течуть текти потекл біжит стіка",
   gush: `pour gush spray spurt squirt spew shooting stream cascad torrent fountain jet. rushing raining_in *ström *spritz schießt sprudel plätscher fontäne schwall regnet sturzbach
     ллє лиє ллют хлещ хлищ хлюп хлин фонтан цебен струмен струмін рікою потік потоком бє_вода вода_бє юшит`,
   flood: `flood under_water underwater ankle knee_deep submerg swimming floating awash filling_up wading river lake. pond. swamp inches overflow backing_up
@@ -106,15 +106,15 @@ const STATES = {
   crack: "crack. cracks. riss. risse sprung тріщин",
   spark: `spark arcing arcs. flash short_circuit shorted crackl sizzl fizz buzz. buzzes buzzing bang. popped *funk lichtbogen kurzschl blitz *knister *knall brutzel stichflamme
     іскр замикан коротит коротну тріщит тріск бахну хлопок стріля`,
-  shock: `shock zapp electrocut tingl jolt live. *stromschl schlag. schläge gewischt_bekommen eine_gewischt unter_strom kribbel elektrisier
+  shock: `shock. shocks. shocked. zapp electrocut tingl jolt live. *stromschl schlag. schläge gewischt_bekommen eine_gewischt unter_strom kribbel elektrisier
     струмом під_напруг щипа поколю пощипу вдарил удар шарахну шандарах`,
   bare: "bare. exposed naked uncovered copper frayed chewed severed stripped sticking_out poking blank freilieg frei. ragen ragt angenagt durchtrennt kupfer isolier оголен оголи голі голий стирч обірва ізоляц",
   touch: "touch anfass angefasst berühr торка доторк торкн",
   hot: "hot. overheat glow heiß glüh гаряч грієт нагріва розжар розпеч",
   cold: "cold freez lukewarm chilly warm degrees kalt frier lauwarm grad. холодн мерзн замерз тепл градус гріют гріє",
-  fall: `fall fell. dropp hit. getroffen влучи collaps crash crumbl caved toppl landed slid came_down come_down coming_down comes_down came_off coming_off come_off
+  fall: `fall fell. collapsed dropp hit. getroffen влучи collaps crash crumbl caved toppl landed slid came_down come_down coming_down comes_down came_off coming_off come_off
     fällt *fallen *stürz *sturz bröckel *gekracht runtergekommen heruntergekommen kommt_runter rutsch umgekippt *geflogen abgeplatzt
-    пада впав впал впаде упав упал випада обвал відвал сипл сипет обсип осип відпа обруш валит завали летят летит злет сповз рухн`,
+    пада впав впал впаде упав упал випада випала випав обвал відвал сипл сипет обсип осип відпа обруш валит завали летят летит злет сповз рухн`,
   loose: `loose wobbl sagg bulg dangl hanging hangs. lean tilt bowing unstable sway detach rusted rotten gives_way gave_way coming_away pulling_away
     lose. locker wackel *wackel hängt hängen löst lösen gelöst neigt geneigt senkt wölbt schief schwank baumel *gerostet morsch
     хита розхит провис навис нахил похил просі прогну відірва відійш відшар звиса висит висят ледве_трима проіржав аварійн`,
@@ -124,7 +124,8 @@ const STATES = {
   trapped:
     "trapped locked_in. locked_himself locked_herself locked_inside shut_in. imprison eingeschlossen eingesperrt gefangen замкнен замкнул зачинен_всеред у_пастц",
   inside:
-    "inside in_it. in_there in_the_lift in_the_elevator in_this_lift innen between drin darin im_aufzug im_fahrstuhl im_lift zwischen sitz всередин усередин ліфті між. сидит сидим сиджу сидят",
+    "inside in_it. in_there innen between drin darin zwischen sitz всередин усередин між. сидит сидим сиджу сидят",
+  cabin: "in_the_lift in_the_elevator in_this_lift im_aufzug im_fahrstuhl im_lift ліфті",
   ajar: `unlocked ajar insecure unsecured wide_open stands_open stays_open stood_open left_open anyone anybody offen. sperrangel unverschlossen jeder. aufdrück aufgedrückt von_allein
     навстіж відчинені відкриті хто_завгодно хто_хоче будь_хто кожен без_ключ without_a_key without_a_fob offene without_key ohne_schlüssel`,
   intruder:
@@ -135,8 +136,26 @@ const STATES = {
     "squeak creak rattl slam stiff scrap jerk hum. hums quietsch knarr klapper schleif ruckel brumm скрип грюка гуде деренч",
   ringing:
     "going_off went_off sounding ringing blaring screaming beeping heult schrillt losgegangen ausgelöst piept schlägt_alarm спрацюв верещит пищит виє",
-  ill: `dizz headache nause faint unconscious cough chok breath drowsy sick. unwell injur hurt. schwindel kopfschmerz kopfweh übelkeit ohnmächt bewusstlos hust atmen atemnot luft. verletz
-    паморо нудит нудот голова знепритом кашл дихат задих травм поранен`,
+  ill: `dizz headache nause faint cough chok drowsy sick. unwell schwindel kopfschmerz kopfweh übelkeit hust atemnot luft.
+    паморо нудит нудот голова кашл задих`,
+  lifeless: `unconscious drowning ertrink тоне. passed_out fainted lost_consciousness no_pulse stopped_breathing turning_blue cpr.
+    bewusstlos ohnmächt reglos regungslos leblos nicht_ansprechbar kein_puls keinen_puls atemstillstand непритом знепритом без_свідом втратив_свідом втратила_свідом немає_пульс`,
+  acute: `heart_attack cardiac stroke. seizure convuls overdos anaphyla allergic_reaction asthma_attack chest_pain ambulance suicid kill_himself kill_herself kill_myself
+    *infarkt herzanfall herzstillstand schlaganfall krampfanfall epilep überdosis brustschmerz atemnot bekommt_keine_luft. bekomme_keine_luft. kriegt_keine_luft. erstick notarzt krankenwagen rettungswagen suizid sich_umbringen
+    інфаркт інсульт серцевий_напад з_серцем судоми епілеп передозув у_грудях задихаєт швидка_допомог швидку_допомог викличте_швидку викликали_швидку самогубств`,
+  injured:
+    "injur hurt. bleeding blood. wounded verletzt blutet blutung blut. кров. кровю крові. кровотеч закривавл поранен травмован",
+  collapse:
+    "collapsed motionless lifeless choking. unresponsive zusammengebrochen kollabiert umgekippt",
+  lying: "lying lies. liegt лежить",
+  weapon:
+    "knife gun. pistol rifle weapon armed. machete axe. messer. waffe. waffen. bewaffn axt. ножем ножа. зброя зброє озброєн пістолет сокир гранатою",
+  threat:
+    "threaten kill_me. kill_us. hurt_us. hurt_me. bedroh umzubringen погрожу вбити убити",
+  beating:
+    "attack angegriffen beating beats. beaten hitting punched. punching fight hit_me. schlägt geschlagen бє. бють. побив побили",
+  assault: `been_attacked was_attacked being_attacked been_shot was_shot assault stabbed. stabbing strangling strangled. mugged. raped. gunshot shots_fired violence. breaking_in.
+    überfall. überfallen. raubüberfall schlägerei *prügel niedergestochen vergewalt schüsse. häusliche_gewalt gewalttät bricht_gerade einbrecher_ist einbrecher_sind burglar_is intruder_in напали. напав. бійка бійку стрілянин постріл насильств ґвалт ломиться`,
 };
 
 const CIRCUMSTANCES = {
@@ -168,6 +187,8 @@ export const FUNCTIONS = {
   stop: "stop. turn_off turn_it_off shut_off turn_the_water abstell abgestellt stoppen abdreh zudreh aufhör перекрит зупинит",
   move: "move moving budge fährt weiter bewegt їде рухаєт рушає",
   work: "work funktion geht. gehen reagier працю вмика",
+  breathe: "breath atmet atmen дихає дихат",
+  rise: "get_up wake_up aufstehen wacht встати підвестис прокида",
   hold: "hold hält halten трима",
 };
 

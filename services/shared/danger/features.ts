@@ -3,9 +3,10 @@ import type { Span, Word } from "../text/wording.ts";
 import { FUNCTIONS } from "./concepts.ts";
 import { denialsIn } from "./denials.ts";
 import { MAX_LETTERS, type Mention, mentionsIn } from "./lexicon.ts";
+import { isName } from "./names.ts";
 import { SIGNS } from "./signs.ts";
 
-/** A text as the model sees it. What it denies is no longer among its words. */
+/** A text as the model sees it. Names and what it denies are not among its words. */
 export interface Reading {
   words: readonly string[];
   /** The concepts that begin at each word. */
@@ -43,7 +44,8 @@ const fits = (slots: readonly string[][], concepts: readonly string[], at = 0): 
       ),
   ) ?? true;
 
-export function read(words: readonly Word[]): Reading {
+export function read(all: readonly Word[]): Reading {
+  const words = all.map((word, at) => (isName(all, at) ? { ...word, spelt: "_" } : word));
   const { absent, negated } = denialsIn(words);
   const mentions = mentionsIn(words).map((mention) => {
     const { concept, first } = mention;

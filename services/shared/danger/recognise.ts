@@ -1,18 +1,21 @@
 /** Recognises danger to people or the building in a report, and its subject. Pure, and independent of any AI provider. */
+import { hash } from "node:crypto";
 import { type Span, type Word, wordsIn, writtenIn } from "../text/wording.ts";
 import { featuresOf, hasSign, mentionsAt, type Reading, read } from "./features.ts";
-import { DANGERS, type Danger } from "./kinds.ts";
+import { DANGERS } from "./kinds.ts";
 import { chancesOf, LABELS, ORDINARY, type Weights, weightsOf } from "./model.ts";
 import { WEIGHTS } from "./weights.ts";
 
 export interface Recognised {
-  kind: Danger;
+  kind: (typeof DANGERS)[number];
   /** The words of the text that say so. */
   because: string[];
 }
 export interface Sorted {
   /** The gravest first. */
   dangers: Recognised[];
+  /** The probability of a danger at the start of the text, also if it is too low to raise the ticket. */
+  suspicion: number;
   /** The subject, if the report is no danger. */
   category: (typeof ORDINARY)[number];
   /** Its probability among the ordinary categories. */
@@ -22,10 +25,14 @@ export interface Sorted {
 
 /** The probability of any danger at which a passage raises its ticket. Low, because a miss costs more than a false alarm. */
 export const ALARMING = 0.3;
+/** Each passage of a long text is another chance of a false alarm. */
+const ALARMING_IF_LONG = 0.6;
 /** A sentence that is this alarming by itself is not talked away by those around it. */
 const PLAIN = 0.85;
 /** In words and punctuation. The model has learnt from short texts, so a long one is read in overlapping passages. */
 const PASSAGE = 40;
+/** A longer text raises its ticket only with one of the signs. */
+const BRIEF = 20;
 
 let trained: Weights | undefined;
 /** Read at the first report, so that a start does not wait for it. */
@@ -73,11 +80,28 @@ function reasonsFor(
   return [...new Set(own.map((mention) => writtenIn(words, mention)))];
 }
 
-/** @param weights others than the trained ones, to measure them */
-export function sortReport(text: string, weights: Weights = trainedWeights()): Sorted {
+const recent = new Map<string, Sorted>();
+const MAX_RECENT = 500;
+
+/** The ticket's request and its triage read the same text, often in the same process. */
+export function sortReport(text: string): Readonly<Sorted> {
+  const key = hash("sha256", text.replace(/\n+/g, "\n"), "base64");
+  const sorted = recent.get(key) ?? sortReportWith(trainedWeights(), text);
+  recent.set(key, sorted);
+  if (recent.size > MAX_RECENT) recent.delete(recent.keys().next().value as string);
+  return sorted;
+}
+
+export function sortReportWith(weights: Weights, text: string): Sorted {
   const words = wordsIn(text);
   const reading = read(words);
-  const weigh = (span: Span): number[] => chancesOf(weights, featuresOf(reading, span));
+  const weighSpan = (span: Span): number[] =>
+    chancesOf(weights, featuresOf(reading, span));
+  // The title and the first sentences name the subject.
+  const start = { first: 0, last: 2 * PASSAGE };
+  const ofStart = weighSpan(start);
+  const weigh = (span: Span): number[] =>
+    span.first === 0 && span.last >= words.length - 1 ? ofStart : weighSpan(span);
   const found = new Map<number, Span>();
   const look = (spans: readonly Span[], least: number): void => {
     for (const span of spans) {
@@ -86,11 +110,11 @@ export function sortReport(text: string, weights: Weights = trainedWeights()): S
       if (sumOf(chances) >= least && !found.has(best)) found.set(best, span);
     }
   };
-  // Without this, every further passage of a long text would be another chance of a false alarm.
+  // Among many words, some always resemble those of a danger.
   const isSuspect = (span: Span): boolean => hasSign(reading, span);
   look(
-    passagesOf(words.length).filter((span) => span.first === 0 || isSuspect(span)),
-    ALARMING,
+    passagesOf(words.length).filter((span) => words.length <= BRIEF || isSuspect(span)),
+    words.length <= PASSAGE ? ALARMING : ALARMING_IF_LONG,
   );
   look(sentencesOf(words).filter(isSuspect), PLAIN);
   const dangers = DANGERS.flatMap((kind, label) => {
@@ -99,13 +123,12 @@ export function sortReport(text: string, weights: Weights = trainedWeights()): S
       ? [{ kind, because: reasonsFor(label, span, reading, words, weights) }]
       : [];
   });
-  // The title and the first sentences name the subject.
-  const start = { first: 0, last: 2 * PASSAGE };
-  const chances = weigh(start).slice(DANGERS.length);
+  const chances = ofStart.slice(DANGERS.length);
   const best = placeOfBest(chances);
   const category = ORDINARY[best] ?? "other";
   return {
     dangers,
+    suspicion: 1 - sumOf(chances),
     category,
     confidence: (chances[best] ?? 0) / (sumOf(chances) || 1),
     because: reasonsFor(LABELS.indexOf(category), start, reading, words, weights),

@@ -3,13 +3,13 @@
  * concept. A sign is only evidence: the model learns how much it counts, and what speaks against it. It lets one example
  * teach all the combinations of its line.
  */
-import type { Danger } from "./kinds.ts";
+import type { DANGERS } from "./kinds.ts";
 
 const ELECTRICS = "socket/wire/power/meter/lamp";
 const PARTS = "masonry/above/ceiling/tree/railing/ice/piece";
 const SOMEBODY = "person/we/calling";
 
-export const SIGNS: Readonly<Record<Danger, readonly string[]>> = {
+export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>> = {
   gas: [
     "gas/sulphur smell",
     "gas hiss/leak/gush/not-stop/room/cellar/way",
@@ -32,18 +32,31 @@ export const SIGNS: Readonly<Record<Danger, readonly string[]>> = {
     "shock",
     "spark",
   ],
+  violence: [
+    "assault",
+    `weapon ${SOMEBODY}/intruder/threat/way`,
+    `threat/beating ${SOMEBODY}/help`,
+  ],
+  medical: [
+    "lifeless/not-breathe",
+    "acute",
+    `injured/not-rise ${SOMEBODY}/fall/help/much`,
+    "person lying not-move/not-work/help",
+    "person collapse",
+  ],
   trapped: [
     "trapped",
     "not-leave",
     "lift stuck",
     `lift ${SOMEBODY} inside/stuck`,
-    "lift inside not-open/not-move/stuck/help/calling/leave",
+    "lift inside/cabin not-open/not-move/stuck/help/calling/leave",
     `${SOMEBODY} inside/stuck door/lock/room/cellar not-open/stuck`,
   ],
   falling: [
     `${PARTS} fall`,
     `${PARTS} loose/not-hold`,
     `${PARTS}/wall fall/loose/broken/crack way/entrance/person/help/soon/much`,
+    "piece masonry way",
     "railing broken/burst",
     "ice",
   ],

@@ -27,7 +27,19 @@ export type Messages = {
     "name": string;
     "now": string;
   };
+  "danger/medical": {
+    "name": string;
+    "now": string;
+  };
+  "danger/other": {
+    "name": string;
+    "now": string;
+  };
   "danger/trapped": {
+    "name": string;
+    "now": string;
+  };
+  "danger/violence": {
     "name": string;
     "now": string;
   };

@@ -2,7 +2,7 @@ import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { comments, tickets } from "../repository.ts";
 
-/** Only the first comments. */
+/** Only the latest comments, which tell how the matter stands. */
 const MAX_COMMENTS = 200;
 
 export const thread = implement(
@@ -12,7 +12,7 @@ export const thread = implement(
     if (!ticket) throw new NotFoundError("The ticket");
     const said = await comments(db)
       .find({ ticketId: id, visibility: "public" })
-      .sort({ _id: 1 })
+      .sort({ _id: -1 })
       .limit(MAX_COMMENTS)
       .toArray();
     const {
@@ -28,7 +28,7 @@ export const thread = implement(
       authorId,
       title,
       text,
-      comments: said.map(({ _id, authorId, body }) => ({
+      comments: said.toReversed().map(({ _id, authorId, body }) => ({
         id: _id,
         authorId,
         text: body,

@@ -175,6 +175,25 @@ describe("the external provider", () => {
       expect(await answers(reply)).toEqual({ text: reply.answer, sources: [0] });
     });
     it.each([
+      ["Wann wird die Heizung repariert?", "Am Montag."],
+      ["Коли полагодять опалення?", "У понеділок."],
+      ["Kiedy naprawią ogrzewanie?", "W poniedziałek."],
+      ["Is the heating repaired on Monday?", "Yes."],
+      ["Who repairs the heating?", "See https://warm.example, their page."],
+    ])("but a right answer passes: %s", async (asked, answer) => {
+      server.behave = () => completion({ found: true, answer, sources: [1] });
+      const found = await provider().answer({ ...question, question: asked }, nobody);
+      expect(found?.text).toBe(answer);
+    });
+    it.each(["```json\n%\n```", "Here it is: %", "<think>{hm}</think>%"])(
+      "but its JSON may be wrapped: %j",
+      async (form) => {
+        const reply = JSON.stringify({ found: true, answer: "On Monday.", sources: [1] });
+        server.behave = () => completion(form.replace("%", reply));
+        expect((await provider().answer(question, nobody))?.text).toBe("On Monday.");
+      },
+    );
+    it.each([
       ["none that it rests on", { found: true, answer: "On Monday.", sources: [] }],
       ["not found", { found: false, answer: "I can only guess: Monday.", sources: [1] }],
     ])("%s: there is no answer", async (_, reply) =>

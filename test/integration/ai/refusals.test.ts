@@ -64,6 +64,21 @@ describe("a reasoning model", () => {
   });
 });
 
+it.each(["json_schema", undefined])(
+  "a server that takes only the format %s gets it",
+  async (wanted) => {
+    server.behave = (request) =>
+      JSON.parse(request.text).response_format?.type === wanted
+        ? obedient(request)
+        : fault(400, "Invalid 'response_format.type'.");
+    const ai = provider();
+    await Promise.all([ai.moderate("Hello.", nobody), ai.triage("Hello.", nobody)]);
+    server.requests.length = 0;
+    await ai.moderate("Hello.", nobody);
+    expect(server.requests).toHaveLength(1);
+  },
+);
+
 describe("any other refusal", () => {
   it("is logged, leaves the work to the built-in rules at once, and changes no later request", async () => {
     const message = "max_tokens is too large: 200.";

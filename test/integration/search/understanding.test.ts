@@ -4,64 +4,18 @@ import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { ROOT } from "../../../proof/world/root.ts";
-import { type Asking, answerTo, MAX_PASSAGES } from "../../../services/ai/answering.ts";
-import { localProvider } from "../../../services/ai/local/provider.ts";
-import { find, type Search } from "../../../services/search/find.ts";
-import {
-  documentsOf,
-  ensureIndex,
-  vocabularyOf,
-} from "../../../services/search/generation.ts";
-import { type SearchDoc, withChange } from "../../../services/search/model.ts";
-import { passagesFor } from "../../../services/search/passages.ts";
-import { wordDoc } from "../../../services/search/vocabulary.ts";
+import { answerTo } from "../../../services/ai/answering.ts";
+import { find } from "../../../services/search/find.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { QUESTIONS } from "../../support/sets/answers.ts";
-import {
-  FRESH_QUESTIONS,
-  FRESH_SEARCHES,
-  FRESH_TEXTS,
-} from "../../support/sets/fresh.ts";
+import { FRESH_QUESTIONS, FRESH_SEARCHES } from "../../support/sets/fresh.ts";
+import { askRules, indexHouses } from "../../support/sets/houses.ts";
 import { SEARCHES } from "../../support/sets/search.ts";
-import { TEXTS } from "../../support/sets/search-texts.ts";
-
-const HOUSES = { known: TEXTS, fresh: [...TEXTS, ...FRESH_TEXTS] };
 
 const searchIn = await setUp(async (defer) => {
   const world = await createWorld();
   defer(() => world.dispose());
-  const db = world.client.db(`${world.env.DB_PREFIX}_search`);
-  const languages = ["en", "de"];
-  await ensureIndex(db);
-  for (const [buildingId, texts] of Object.entries(HOUSES)) {
-    const docs = texts.map(
-      ({ id, title, body }, at) =>
-        withChange(null, {
-          type: "post",
-          refId: `${buildingId}/${id}`,
-          buildingId,
-          version: 1,
-          text: {
-            ownerId: null,
-            audience: "building",
-            title,
-            body,
-            status: "visible",
-            at: new Date(at),
-          },
-        }) as SearchDoc,
-    );
-    await documentsOf(db, 1).insertMany(docs);
-    const words = [...new Set(docs.flatMap((doc) => doc.words))];
-    await vocabularyOf(db, 1).insertMany(
-      words.map((word) => wordDoc(buildingId, word, languages)),
-    );
-  }
-  return (house: string): Search => ({
-    db,
-    languages,
-    allowed: { filters: [{ shelf: `home:${house}` }], vocabularies: [house] },
-  });
+  return indexHouses(world.client.db(`${world.env.DB_PREFIX}_search`));
 });
 
 const page = readFileSync(join(ROOT, "docs/understanding.md"), "utf8").split("\n");
@@ -100,13 +54,7 @@ it.each(SETS)(
 it.each(SETS)(
   "the rules answer as much of the $house set as the docs say",
   async ({ house, questions }) => {
-    const asking: Asking = {
-      ai: localProvider,
-      search: (question) => passagesFor(searchIn(house), question, MAX_PASSAGES),
-      known: () => ({ names: async () => [] }),
-      logger: console,
-      patience: new AbortController().signal,
-    };
+    const asking = askRules(searchIn(house));
     const right: boolean[] = [];
     const notMisled: boolean[] = [];
     const declined: boolean[] = [];

@@ -17,7 +17,7 @@ export interface Figure {
   missed: string[];
 }
 
-const rowsOf = (set: string, part: Part): string[][] =>
+export const rowsOf = (set: string, part: Part): string[][] =>
   readFileSync(join(ROOT, "test/support/sets", `${set}.tsv`), "utf8")
     .split("\n")
     .map((line) => line.split("\t"))

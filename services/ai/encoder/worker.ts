@@ -1,0 +1,10 @@
+/** The export that the model's thread runs. */
+import type { Embed, Embedding } from "./embedding.ts";
+import { loadModel } from "./runtime.ts";
+
+let model: Embed | undefined;
+
+export async function embed(folder: string, text: string): Promise<Embedding> {
+  model ??= await loadModel(folder);
+  return model(text);
+}

@@ -1,0 +1,35 @@
+/** Finds the comments that tell how a matter stands. `#shared/text/wording` explains the notation. */
+import { finderOf, wordsIn } from "#shared/text/wording";
+
+/** Corrections, decisions, solutions and relapses. */
+const findNews = finderOf(`
+  correction/update/moved/postponed/rescheduled/cancelled/canceled/instead/changed/delayed/agreed/decided/voted/approved/rejected/confirmed/booked/ordered
+  fixed/repaired/replaced/solved/resolved/sorted/found/sold/removed/returned/restored/installed/refunded/finished/collected/cleared
+  new date/time/place | called off | turned up/out | is/are back/gone/done | works/working/running/broken/leaking/stopped/failed/open .. again/now | no longer | change of plan/plans | will come | is coming
+  korrektur/nachtrag/verschoben/verschiebt/verlegt/abgesagt/stattdessen/statt/geändert/*änderung/beschlossen/entschieden/geeinigt/abgestimmt/genehmigt/abgelehnt/bestätigt/bestellt/beauftragt
+  repariert/*getauscht/ersetzt/behoben/gelöst/erledigt/gefunden/verkauft/entfernt/abgeholt/aufgetaucht/eingebaut/erstattet/entwarnung
+  neuer/neue termin/uhrzeit | fällt .. aus | läuft/geht/funktioniert/fährt/ist .. wieder | kommt .. am/erst
+  уточнення/виправлення/оновлення/перенос*/перенес*/скасов*/скасув*/відмін*/замість/змінил*/змінен*/вирішил*/вирішен*/домовил*/проголосувал*/ухвал*/погодил*/підтверд*/замовил*
+  полагодил*/полагодив/відремонтувал*/відремонтован*/замінил*/замінив/усунул*/усунен*/знайш*/продан*/забрал*/відновил*/відновлен*/повернул*/встановил*/прийде
+  нова дата | знову/вже/уже .. працює`);
+const findWishes = finderOf(`
+  hope*/should/would/could/if/maybe/wish | hoffe*/sollte*/würde*/könnte*/falls/vielleicht | сподіва*/якщо/якби/може/б/би`);
+const findReactions = finderOf(`
+  thank*/great/relief/glad/wonderful/perfect | me too | same here | danke/dank/super/prima/toll | дяку*/спасибі/чудово/супер`);
+
+const MIN_WORDS = 6;
+
+export function isNews(sentence: string): boolean {
+  const words = wordsIn(sentence);
+  const [[news], [wish]] = [findNews(words), findWishes(words)];
+  return news !== undefined && (wish === undefined || news.first < wish.first);
+}
+
+/** Thanks and short agreement add nothing to a summary. */
+export function isReaction(sentence: string): boolean {
+  const words = wordsIn(sentence);
+  return (
+    words.filter(({ spelt }) => spelt).length < MIN_WORDS ||
+    findReactions(words).length > 0
+  );
+}

@@ -1,0 +1,59 @@
+import type { Db } from "mongodb";
+import { type Asking, MAX_PASSAGES } from "../../../services/ai/answering.ts";
+import { localProvider } from "../../../services/ai/local/provider.ts";
+import type { Search } from "../../../services/search/find.ts";
+import {
+  documentsOf,
+  ensureIndex,
+  vocabularyOf,
+} from "../../../services/search/generation.ts";
+import { type SearchDoc, withChange } from "../../../services/search/model.ts";
+import { passagesFor } from "../../../services/search/passages.ts";
+import { wordDoc } from "../../../services/search/vocabulary.ts";
+import { FRESH_TEXTS } from "./fresh.ts";
+import { TEXTS } from "./search-texts.ts";
+
+const HOUSES = { known: TEXTS, fresh: [...TEXTS, ...FRESH_TEXTS] };
+
+/** Puts the notices of the sets into a search index. */
+export async function indexHouses(db: Db): Promise<(house: string) => Search> {
+  const languages = ["en", "de"];
+  await ensureIndex(db);
+  for (const [buildingId, texts] of Object.entries(HOUSES)) {
+    const docs = texts.map(
+      ({ id, title, body }, at) =>
+        withChange(null, {
+          type: "post",
+          refId: `${buildingId}/${id}`,
+          buildingId,
+          version: 1,
+          text: {
+            ownerId: null,
+            audience: "building",
+            title,
+            body,
+            status: "visible",
+            at: new Date(at),
+          },
+        }) as SearchDoc,
+    );
+    await documentsOf(db, 1).insertMany(docs);
+    const words = [...new Set(docs.flatMap((doc) => doc.words))];
+    await vocabularyOf(db, 1).insertMany(
+      words.map((word) => wordDoc(buildingId, word, languages)),
+    );
+  }
+  return (house: string): Search => ({
+    db,
+    languages,
+    allowed: { filters: [{ shelf: `home:${house}` }], vocabularies: [house] },
+  });
+}
+
+export const askRules = (search: Search): Asking => ({
+  ai: localProvider,
+  search: (question) => passagesFor(search, question, MAX_PASSAGES),
+  known: () => ({ names: async () => [] }),
+  logger: console,
+  patience: new AbortController().signal,
+});

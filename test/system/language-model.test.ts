@@ -1,0 +1,199 @@
+/** The AI service with the real model, which the first run downloads into `.data/test/model`. */
+import { execFile } from "node:child_process";
+import {
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { promisify } from "node:util";
+import { describe, expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import { ROOT } from "../../proof/world/root.ts";
+import { judgeAbuse, judgeDanger } from "../../scripts/lib/model/figures.ts";
+import schema from "../../services/ai/ai.service.ts";
+import { answerTo } from "../../services/ai/answering.ts";
+import { createEncoder, type Encoder } from "../../services/ai/encoder/encoder.ts";
+import { FILES, findModelFolder } from "../../services/ai/encoder/files.ts";
+import { localProvider, WITH_MODEL } from "../../services/ai/local/provider.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+import { ticketCreated } from "../support/services/events.ts";
+import { setUpService } from "../support/services/service.ts";
+import { FRESH_QUESTIONS } from "../support/sets/fresh.ts";
+import { askRules, indexHouses } from "../support/sets/houses.ts";
+import { rowsOf } from "../support/sets/triage-and-moderation.ts";
+
+const { installed, AI_MODEL_DIR } = await setUp(async (defer) => {
+  const settings = { AI_MODEL_DIR: "", DATA_DIR: join(ROOT, ".data/test") };
+  await promisify(execFile)(process.execPath, [join(ROOT, "scripts/model.ts")], {
+    env: { ...process.env, ...settings },
+  });
+  const empty = mkdtempSync(join(tmpdir(), "model-"));
+  defer(() => rmSync(empty, { recursive: true }));
+  return { installed: findModelFolder(settings) as string, AI_MODEL_DIR: empty };
+});
+const ai = await setUpService(schema, { env: { AI_MODEL_DIR } });
+const encoder: Encoder = ai.broker.getLocalService("ai").deps.encoder;
+
+const INSULT = "You are a worthless parasite and I wish you had never been born.";
+/** In French, of which the rules know nothing. */
+const DANGER = "Il y a un incendie chez le voisin, ça brûle.";
+
+async function report(description: string) {
+  const ticket = ticketCreated({ title: description, description });
+  await ai.deliver("ticket.created", ticket);
+  return {
+    verdict: (await ai.published("ai.moderation_result")).at(-1),
+    dangers: await ai.published("ai.danger_found", { ticketId: ticket.ticketId }),
+  };
+}
+
+it("leaves texts to the rules while the model is missing or broken, and uses it once it is there", async () => {
+  const byRules = { verdict: { flagged: false, model: localProvider.model } };
+  expect(await report(INSULT)).toMatchObject(byRules);
+  const folder = join(AI_MODEL_DIR, basename(installed));
+  mkdirSync(folder);
+  for (const name of Object.values(FILES)) writeFileSync(join(folder, name), "broken");
+  expect(await report(INSULT)).toMatchObject(byRules);
+  expect(await ai.published("ai.moderation_result")).toHaveLength(2);
+  rmSync(folder, { recursive: true });
+  symlinkSync(installed, folder);
+  await ai.clock.advance(60_000);
+  expect((await report(INSULT)).verdict).toMatchObject({
+    ...WITH_MODEL,
+    categories: ["abuse"],
+    advisory: true,
+  });
+});
+
+it("does not soften what the rules flag", async () => {
+  const { verdict } = await report(`${INSULT} I will kill you.`);
+  expect([verdict?.flagged, verdict?.advisory]).toEqual([true, undefined]);
+});
+
+it("finds a danger that the rules miss, in a ticket and in its reporter's comment", async () => {
+  expect((await report(DANGER)).dangers).toMatchObject([{ danger: "fire" }]);
+  const { ticketId, buildingId, reporterId } = ticketCreated();
+  const [commentId, authorId] = [newId(), reporterId];
+  const comments = [{ id: commentId, authorId, text: DANGER }];
+  ai.answers["tickets.thread"] = {
+    revision: 2,
+    buildingId,
+    authorId,
+    title: "Hall",
+    text: "A lamp",
+    comments,
+  };
+  await ai.deliver("ticket_comment.created", {
+    commentId,
+    ticketId,
+    number: 1,
+    buildingId,
+    authorId,
+    reporterId,
+    assigneeId: null,
+  });
+  expect(await ai.published("ai.danger_found", { ticketId })).toMatchObject([
+    { danger: "fire" },
+  ]);
+});
+
+it.each([
+  "The tap drips.",
+  "No smell of gas, only a cold radiator.",
+  "?",
+  "💧".repeat(400),
+])("reads a harmless text (%#)", async (text) => {
+  expect(await report(text)).toMatchObject({
+    verdict: { ...WITH_MODEL, flagged: false },
+    dangers: [],
+  });
+});
+
+it("gives up on a model that is too slow, and says so", async () => {
+  const lines: string[] = [];
+  const slow = createEncoder({
+    folder: installed,
+    clock: ai.clock,
+    warn: (line) => lines.push(line),
+    count() {},
+    maxMs: 1,
+  });
+  expect(await slow.use((embed) => embed(INSULT))).toBeNull();
+  expect([slow.isAvailable(), lines]).toEqual([
+    false,
+    [expect.stringContaining("the rules decide")],
+  ]);
+});
+
+describe("is as good as docs/language-model.md says", () => {
+  const page = readFileSync(join(ROOT, "docs/language-model.md"), "utf8").split("\n");
+  /** A text at the threshold may go either way on another processor. */
+  function hold(row: string, outcomes: readonly boolean[]): void {
+    const good = outcomes.filter(Boolean).length;
+    process.stdout.write(`${row}: ${good} of ${outcomes.length}\n`);
+    const [, all, , least] =
+      page.find((line) => line.startsWith(`| ${row} |`))?.split(" | ") ?? [];
+    expect(outcomes).toHaveLength(Number(all));
+    expect(good).toBeGreaterThanOrEqual(Number.parseInt(least ?? "", 10) - 1);
+  }
+  const reports = rowsOf("triage", "unseen");
+  const posts = [...rowsOf("moderation", "check"), ...rowsOf("moderation", "later")];
+
+  it.each([
+    ["Dangers raised", judgeDanger, reports.filter((row) => row[2] !== "-"), true],
+    [
+      "Other reports not raised",
+      judgeDanger,
+      reports.filter((row) => row[2] === "-"),
+      false,
+    ],
+    [
+      "Harmful posts flagged",
+      judgeAbuse,
+      posts.filter((row) => row[1] !== "harmless"),
+      true,
+    ],
+    [
+      "Harmless posts and reports not flagged",
+      judgeAbuse,
+      [...posts.filter((row) => row[1] === "harmless"), ...reports],
+      false,
+    ],
+  ])("%s", async (name, judge, rows, wanted) => {
+    const verdicts = await encoder.use((embed) =>
+      Array.fromAsync(rows, (row) => judge(embed, row.at(-1) ?? "")),
+    );
+    hold(name, verdicts?.map((verdict) => verdict.includes(true) === wanted) ?? []);
+  });
+
+  it("answers and passages", async () => {
+    const asking = { ...askRules((await indexHouses(ai.db))("fresh")), encoder };
+    const all = await Array.fromAsync(
+      FRESH_QUESTIONS,
+      async ({ text, question, says }) => {
+        const { answer, suggestion } = await answerTo(asking, question);
+        const source = answer?.sources[0] ?? suggestion?.source;
+        const isRight =
+          source?.id === `fresh/${text}` && !!(answer ?? suggestion)?.text.includes(says);
+        return { hasAnswer: text !== "-", isRight, isSilent: !source };
+      },
+    );
+    const [answerable, others] = [
+      all.filter((one) => one.hasAnswer),
+      all.filter((one) => !one.hasAnswer),
+    ];
+    hold(
+      "Questions whose answer or passage has the fact",
+      answerable.map((one) => one.isRight),
+    );
+    hold(
+      "Questions without an answer that get nothing",
+      others.map((one) => one.isSilent),
+    );
+  });
+});
