@@ -3,6 +3,7 @@ import { useLocation } from "preact-iso/router";
 import { api, type ModerationCaseInQueue as Case } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { ago } from "../language/format.ts";
+import { texts } from "../language/texts.ts";
 import { reasons } from "../posts/words.ts";
 import { useBuilding } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
@@ -13,6 +14,8 @@ import { Badge, Card, Page, Tabs } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { Silence, Silenced } from "./silences.tsx";
 import { explain, t } from "./words.ts";
+
+const found = texts("moderation/found");
 
 export default function Cases(): VNode {
   const status = useLocation().query.all ? undefined : "pending";
@@ -38,7 +41,7 @@ export default function Cases(): VNode {
 
 function Entry({ of }: { of: Case }): VNode {
   const { content, contentType, status } = of;
-  const named: Readonly<Record<string, string>> = reasons;
+  const named: Readonly<Record<string, string>> = { ...reasons, ...found };
   return (
     <Card>
       <h2 class="h6">

@@ -5,6 +5,7 @@ import { patchChanges } from "../api/patch-changes.ts";
 import { ago } from "../language/format.ts";
 import type { Shown } from "../photos/gallery.tsx";
 import { manages, usePerson } from "../shell/person.ts";
+import { ThreadSummary } from "../summary/summary.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
@@ -23,6 +24,7 @@ export function Comments({ post: { id, expired } }: { post: Post }): VNode {
   const filesOf = useFiles(comments.data);
   return (
     <Card title={t.comments}>
+      <ThreadSummary type="post" id={id} comments={comments.data} />
       <Earlier more={comments.more} />
       <Loaded from={comments}>
         {(items) =>

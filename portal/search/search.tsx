@@ -128,10 +128,11 @@ function Answer(body: { question: string; buildingId: string }): VNode {
   return (
     <Card title={t.answer}>
       <Loaded from={asked}>
-        {({ found, answer, sources }) => (
+        {({ found, answer, sources, suggestion }) => (
           <>
-            <p class="prose">{found ? answer : t.noAnswer}</p>
-            {sources.map((source) => (
+            {suggestion && <p class="text-body-secondary mb-1">{t.mayHelp}</p>}
+            <p class="prose">{found ? answer : (suggestion?.text ?? t.noAnswer)}</p>
+            {(suggestion ? [suggestion.source] : sources).map((source) => (
               <div key={source.id} class="small">
                 {t.source}: <a href={hrefOf(source)}>{source.title}</a>
               </div>

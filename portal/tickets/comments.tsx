@@ -3,6 +3,7 @@ import { api, type Ticket } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { ago } from "../language/format.ts";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
+import { ThreadSummary } from "../summary/summary.tsx";
 import { Check, TextArea } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
 import { Loaded } from "../ui/loaded.tsx";
@@ -39,6 +40,7 @@ export function Comments({
 
   return (
     <Card title={t.comments}>
+      <ThreadSummary type="ticket" id={ticket.id} comments={comments.data} />
       {comments.more && (
         <button
           type="button"

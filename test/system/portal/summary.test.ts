@@ -1,0 +1,35 @@
+/** Summaries of long threads. */
+import { expect, it } from "@jest/globals";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
+import { look, setUpPortal } from "../../support/fixtures/portal.ts";
+
+const { rest, buildingId, unitId, manager, logIn } = await setUpPortal();
+
+const title = "Garage door";
+const text =
+  "The garage door gets a new motor on Monday, so please park in the street that day.";
+const COMMENTS = [
+  "Will the <b>old remote controls</b> still work afterwards, or do we need new ones?",
+  "The old ones will work, and the fitter can programme spare ones for you.",
+  "Is there any way to get a bicycle out while they are working on it?",
+  "The side door by the bins stays open for bicycles and prams all day.",
+  "The motor has not arrived, so the work is postponed to Wednesday.",
+];
+
+describeInChromium("a long thread", () => {
+  it.each([
+    ["posts", { buildingId, title, body: text }],
+    ["tickets", { unitId, category: "other", title, description: text }],
+  ])("of %s begins with its latest outcome", async (kind, sent) => {
+    const { id } = (await rest.ok(201, rest.as(manager).post(`/${kind}`, sent))).body;
+    for (const body of COMMENTS)
+      await rest.ok(201, rest.as(manager).post(`/${kind}/${id}/comments`, { body }));
+    const page = await logIn(manager, `/app/${kind}/${id}`);
+    const summary = page.getByRole("region", { name: "In short" });
+    expect(await summary.textContent()).toMatch(/Garage door.*Wednesday/s);
+    await page.locator("textarea[name=body]").fill("Correction: it is <b>Friday</b>.");
+    await page.getByRole("button", { name: "Send", exact: true }).click();
+    await summary.getByText("<b>Friday</b>").waitFor();
+    await look(page, `summary-${kind}`);
+  });
+});
