@@ -172,7 +172,13 @@ it("gives each unit its own fees, and counts the rest of a payer's debt for one 
   const { id, asManager, plan, occupancy, sendBalances } = await openHouse();
   const unitIds = occupancy.units.map((unit) => unit.id);
   const list = async () =>
-    (await billing.call("billing.listUnitFigures", { buildingId: id, unitIds })).units;
+    (
+      await billing.call("billing.listUnitFigures", {
+        buildingId: id,
+        unitIds,
+        inOrder: unitIds,
+      })
+    ).units;
   await asManager("billing.putFeeUnits", {
     id,
     units: [{ unitId: unitIds[1], area: 7250 }],

@@ -10,7 +10,8 @@ export const unitFigureActions = {
     access: "internal",
     params: {
       buildingId: Id,
-      unitIds: Type.Array(Type.String({ maxLength: 36 }), {
+      unitIds: Type.Array(Id, { maxItems: 500 }),
+      inOrder: Type.Array(Type.String({ maxLength: 36 }), {
         maxItems: 100_000,
         description: "All active units, in the order of their names.",
       }),

@@ -53,7 +53,7 @@ export const listHouseholds = implement(
         .batchSize(PIECE)
         .toArray(),
       totalsOf(db, buildingId, today),
-      params.billing ? loadFigures(call, buildingId, all) : undefined,
+      params.billing ? loadFigures(call, buildingId, items, all) : undefined,
     ]);
     const accounts = await accountsOf(
       call,
@@ -84,11 +84,17 @@ export const listHouseholds = implement(
 async function loadFigures(
   call: Call,
   buildingId: string,
+  shown: readonly Unit[],
   all: readonly Unit[],
 ): Promise<Map<string | undefined, { billing: UnitFigures }>> {
-  const unitIds = all.map(({ _id }) => _id);
+  const unitIds = shown.map(({ _id }) => _id);
+  const inOrder = all.map(({ _id }) => _id);
   try {
-    const answer = await call("billing.listUnitFigures", { buildingId, unitIds });
+    const answer = await call("billing.listUnitFigures", {
+      buildingId,
+      unitIds,
+      inOrder,
+    });
     return new Map(answer.units.map((billing, at) => [unitIds[at], { billing }]));
   } catch (error) {
     if (isAppError(error) && error.status === 503) return new Map();

@@ -28,15 +28,18 @@ const ONE_BATCH = { batchSize: 2_000 };
 
 export const listUnitFigures = implement(
   "billing.listUnitFigures",
-  async ({ params: { buildingId, unitIds }, store: { db } }) => {
+  async ({ params: { buildingId, unitIds, inOrder }, store: { db } }) => {
     const [open, measured] = await Promise.all([
-      loadOpenAmounts(db, buildingId),
+      loadOpenAmounts(db, buildingId, unitIds),
       feeUnits(db)
-        .find({ buildingId }, { projection: { area: 1, share: 1 }, ...ONE_BATCH })
+        .find(
+          { _id: { $in: unitIds } },
+          { projection: { area: 1, share: 1 }, ...ONE_BATCH },
+        )
         .toArray(),
     ]);
     const unplaced = open.flatMap(({ _id }) => (_id.unitId ? [] : _id.accountId));
-    const firstUnits = await findFirstUnits(db, unplaced, unitIds);
+    const firstUnits = await findFirstUnits(db, unplaced, inOrder);
     const owed = Map.groupBy(
       open,
       ({ _id }) => _id.unitId ?? firstUnits.get(_id.accountId),
@@ -52,8 +55,13 @@ export const listUnitFigures = implement(
   },
 );
 
-async function loadOpenAmounts(db: Db, buildingId: string): Promise<OpenAmount[]> {
-  const owed = { buildingId, accountId: { $exists: true }, ...OWED };
+async function loadOpenAmounts(
+  db: Db,
+  buildingId: string,
+  unitIds: string[],
+): Promise<OpenAmount[]> {
+  const unitId = { $in: [...unitIds, null] };
+  const owed = { buildingId, unitId, accountId: { $exists: true }, ...OWED };
   const sums = await Promise.all([
     invoices(db)
       .aggregate<OpenAmount>([{ $match: owed }, { $group: SUM_INVOICES }], ONE_BATCH)
