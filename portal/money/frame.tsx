@@ -69,5 +69,3 @@ export const WithCurrency = (props: {
     }
   </Loaded>
 );
-
-export { Heading } from "../ui/page.tsx";

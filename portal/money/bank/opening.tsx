@@ -11,7 +11,7 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { Field } from "../../ui/fields.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { CurrencyField } from "../../ui/number-field.tsx";
-import { Heading } from "../frame.tsx";
+import { Heading } from "../../ui/page.tsx";
 import { explain, t } from "./words.ts";
 
 /** Minor units. An account may be overdrawn. */

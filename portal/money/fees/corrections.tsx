@@ -6,9 +6,8 @@ import { day, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
-import { Row, Rows } from "../../ui/page.tsx";
+import { Heading, Row, Rows } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
-import { Heading } from "../frame.tsx";
 import { explain, t } from "./words.ts";
 
 type Charge = Answer<

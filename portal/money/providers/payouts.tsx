@@ -9,8 +9,7 @@ import { useBuilding } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Listed } from "../../ui/loaded.tsx";
-import { Row, Rows } from "../../ui/page.tsx";
-import { Heading } from "../frame.tsx";
+import { Heading, Row, Rows } from "../../ui/page.tsx";
 import { JobRow } from "./job-row.tsx";
 import { explain, t, ways } from "./words.ts";
 
