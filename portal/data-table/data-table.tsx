@@ -28,7 +28,12 @@ interface Props<Row> {
   /** A column's id, after a minus for descending order. */
   initialSort?: string;
   /** The rows are one page of a list that the API filters, sorts and exports. */
-  remote?: { count: string; sortable: readonly string[]; exportAll: () => Promise<void> };
+  remote?: {
+    count: string;
+    sortable: readonly string[];
+    exportAll: () => Promise<void>;
+    hasFilter?: true;
+  };
 }
 
 const cellClass = <Row,>({ numeric, currency, wideOnly }: Column<Row>): string =>
@@ -62,7 +67,7 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
   return (
     <div class="data-table card mb-3">
       <div class="data-table-bar d-flex flex-wrap align-items-center gap-2 p-2 border-bottom">
-        {!remote && (
+        {(!remote || remote.hasFilter) && (
           <input
             class="form-control form-control-sm"
             type="search"

@@ -1,13 +1,14 @@
-/** The table of flats. */
+/** The table of flats. It opens with one page, and loads all flats to sort, filter or export them. */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import type { Household } from "../api/api.ts";
 import { type Column, DataTable } from "../data-table/data-table.tsx";
+import { saveCsv } from "../data-table/save-csv.ts";
 import { withQuery } from "../shell/address.ts";
 import { useBuilding } from "../shell/person.ts";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { AddFlat, EnterAreas, fromHundredths } from "./flat-forms.tsx";
-import { type Households, useHouseholds } from "./households.ts";
+import { type Households, loadHouseholds, useFlatRows } from "./households.ts";
 import { InviteAll, PrintCodes } from "./joining.tsx";
 import { flatHref, nameOf, type Occupant, PeoplePage, StatusBadge } from "./parts.tsx";
 import { t } from "./words.ts";
@@ -26,7 +27,8 @@ const FILTER_NAMES = Object.keys(FILTERS) as (keyof typeof FILTERS)[];
 
 export default function Flats(): VNode {
   const { id } = useBuilding();
-  const found = useHouseholds(id, { billing: true });
+  const { q, sort, show } = useLocation().query;
+  const found = useFlatRows(id, !!(q || sort || show));
   const totals = found.data?.totals;
   const actions = (
     <>
@@ -60,11 +62,26 @@ export default function Flats(): VNode {
   );
 }
 
-function Table({ of: { items, totals } }: { of: Households }): VNode {
+function Table({ of: { items, totals, nextCursor } }: { of: Households }): VNode {
   const { id } = useBuilding();
   const { path, query, route } = useLocation();
   const show = FILTER_NAMES.find((name) => name === query.show) ?? "allFlats";
   const { claims, joined, invited, toInvite, withoutEmail } = totals;
+  const columns = listColumns(id, items);
+  const firstPage = {
+    count: t.firstFlats({ count: items.length, all: totals.units }),
+    sortable: columns.map((column) => column.id),
+    hasFilter: true as const,
+    async exportAll(): Promise<void> {
+      const all = (await loadHouseholds(id, true)).items;
+      saveCsv(t.flats, listColumns(id, all), all);
+    },
+  };
+  const showAll = nextCursor && (
+    <a class="btn btn-secondary mb-3" href={withQuery(path, { ...query, show })}>
+      {t.showAll}
+    </a>
+  );
   const toolbar = (
     <>
       <select
@@ -95,7 +112,8 @@ function Table({ of: { items, totals } }: { of: Households }): VNode {
         label={t.flats}
         rows={items.filter(FILTERS[show])}
         rowId={({ unitId }) => unitId}
-        columns={listColumns(id, items)}
+        columns={columns}
+        {...(nextCursor ? { remote: firstPage } : {})}
         toolbar={toolbar}
         actions={(selected) => (
           <>
@@ -108,6 +126,7 @@ function Table({ of: { items, totals } }: { of: Households }): VNode {
           </>
         )}
       />
+      {showAll}
       <p class="small text-body-secondary mb-2">
         {t.joined({ count: joined, all: joined + invited + toInvite + withoutEmail })} ·{" "}
         {t.invited}: {invited} · {t.toInvite}: {toInvite} · {t.withoutEmail}:{" "}

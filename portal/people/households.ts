@@ -1,10 +1,10 @@
-import { useQuery } from "@tanstack/preact-query";
+import { keepPreviousData, useQuery } from "@tanstack/preact-query";
 import { type Answer, api } from "../api/api.ts";
 import type { Loadable } from "../api/hooks.ts";
 
 export type Households = Answer<"get", "/buildings/{id}/people">;
 
-async function loadHouseholds(
+export async function loadHouseholds(
   id: string,
   billing: boolean,
   cursor?: string,
@@ -19,11 +19,19 @@ async function loadHouseholds(
 }
 
 /** All flats of a building with their people, with one request for every 500. */
-export const useHouseholds = (
-  id: string,
-  { billing = false } = {},
-): Loadable<Households> =>
+export const useHouseholds = (id: string): Loadable<Households> =>
+  useQuery({ queryKey: ["households", id], queryFn: () => loadHouseholds(id, false) });
+
+/** With their balances. The first page stays in view while all are loading. */
+export const useFlatRows = (id: string, needsAll: boolean): Loadable<Households> =>
   useQuery({
-    queryKey: ["households", id, billing],
-    queryFn: () => loadHouseholds(id, billing),
+    queryKey: ["flat rows", id, needsAll],
+    queryFn: () =>
+      needsAll
+        ? loadHouseholds(id, true)
+        : api.get("/buildings/{id}/people", {
+            path: { id },
+            query: { limit: 50, billing: true },
+          }),
+    placeholderData: keepPreviousData,
   });

@@ -70,7 +70,7 @@ export const portal: Bench = {
     limit(RESIDENT, "size", 120),
   ],
   limit:
-    "The overview sums up the unpaid invoices and those of six months; the table reads every flat with its people and its unpaid invoices. The time is that of all reads of a view, without the login's renewal and the stream.",
+    "The overview sums up the unpaid invoices and those of six months; the table opens with 50 flats, but orders all names and goes through all unpaid invoices. Sorting or filtering it loads every flat. The time is that of all reads of a view, without the login's renewal and the stream.",
   async open() {
     const executablePath = chromiumPath();
     if (!executablePath) throw new Error("This benchmark needs Chromium.");

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
+import { download } from "../../support/fixtures/portal-steps.ts";
 import { soon } from "../../support/fixtures/product.ts";
 import { workbook } from "../../support/xlsx.ts";
 
@@ -215,9 +216,9 @@ describeInChromium("a manager's first day", () => {
     await office.getByText("500 neu").first().waitFor();
     await look(office, "import-de");
     await button(office, "Importieren").click();
-    await button(office, "Mehr anzeigen").waitFor();
-    expect(await office.locator("tbody tr").count()).toBe(100);
-    await office.getByRole("searchbox").fill("Person 499");
+    await office.getByText("Die ersten 50 von 501").waitFor();
+    expect((await download(office, "Exportieren")).trim().split("\n")).toHaveLength(502);
+    await office.getByRole("main").getByRole("searchbox").pressSequentially("Person 499");
     await link(office, "W 499").waitFor();
     await look(office, "people-de");
   });
