@@ -57,7 +57,7 @@ export default function OneInvoice({ id }: { id: string }): VNode {
               {isManaged && <Managing of={one} />}
             </Card>
             {isManaged && one.kind === "invoice" && one.number && (
-              <CardPayments subjectId={one.subject.id} zone={findZone(one.buildingId)} />
+              <CardPayments of={one} zone={findZone(one.buildingId)} />
             )}
             {isOwed(one) && one.payerId === me.id && <HowToPay of={one} />}
           </>

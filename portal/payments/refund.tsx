@@ -1,9 +1,8 @@
 /** A manager sends a card payment back, whole or in part. */
 
 import type { VNode } from "preact";
-import { useEffect } from "preact/hooks";
-import { api, type Payment } from "../api/api.ts";
-import { readAgain, useAll, useApi } from "../api/hooks.ts";
+import { api, type Invoice, type Payment } from "../api/api.ts";
+import { useAll, useApi } from "../api/hooks.ts";
 import { AmountField } from "../invoices/fields.tsx";
 import { minorUnits, moment, money } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
@@ -45,8 +44,8 @@ export function RefundButton({ of }: { of: Payment }): VNode | null {
   );
 }
 
-/** A refund is sent in the background, and its credit note is issued meanwhile. */
-function Refunds({ id }: { id: string }): VNode {
+/** Reads the refunds and the invoice again until the money is sent and the credit note is issued. */
+function Refunds({ id, invoiceId }: { id: string; invoiceId: string }): VNode {
   const isPatient = usePatience(true);
   const { items = [] } =
     useApi(
@@ -57,10 +56,14 @@ function Refunds({ id }: { id: string }): VNode {
           isPatient && page.items.some(({ status }) => status === "pending"),
       },
     ).data ?? {};
-  const progress = items.map(({ status }) => status).join();
-  useEffect(() => {
-    if (progress) void readAgain();
-  }, [progress]);
+  useApi(
+    "/invoices/{id}",
+    { path: { id: invoiceId } },
+    {
+      pollWhile: ({ updatedAt }) =>
+        isPatient && items.some(({ createdAt }) => createdAt > updatedAt),
+    },
+  );
   return (
     <>
       {items.map((one) => (
@@ -73,14 +76,18 @@ function Refunds({ id }: { id: string }): VNode {
 }
 
 export function CardPayments({
-  subjectId,
+  of,
   zone,
 }: {
-  subjectId: string;
+  of: Invoice;
   zone: string | undefined;
 }): VNode {
   return (
-    <Loaded from={useAll("/payments", { query: { subjectId, status: "succeeded" } })}>
+    <Loaded
+      from={useAll("/payments", {
+        query: { subjectId: of.subject.id, status: "succeeded" },
+      })}
+    >
       {(items) =>
         items.length > 0 && (
           <>
@@ -98,7 +105,7 @@ export function CardPayments({
                 >
                   {moment(one.paidAt ?? one.createdAt, zone)}
                   {one.refundedAmount > 0 && (
-                    <Refunds key={one.refundedAmount} id={one.id} />
+                    <Refunds key={one.refundedAmount} id={one.id} invoiceId={of.id} />
                   )}
                 </Row>
               ))}

@@ -257,6 +257,7 @@ describeInChromium("a manager", () => {
     const page = await open(`/invoices/${id}`);
     await submit(page, "Refund", { Amount: "23,80" });
     await page.getByText("€23.80 refunded").waitFor();
+    await page.getByRole("row", { name: "Credited -€23.80" }).waitFor();
     await look(page, "jobs-refunded");
     await expectAudit("payment_refunded");
     expect(await get(`/invoices/${id}`)).toMatchObject({ credited: 2_380, rest: 0 });
