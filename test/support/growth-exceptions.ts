@@ -93,6 +93,24 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "A filter goes through the person's own invoices or earnings, which are a few a month.",
   },
   {
+    asked: /^\/invoices\?q /,
+    reads: "billing.invoices",
+    growsWith: ["years"],
+    why: "A manager looks for a part of a number or name among all invoices of the building.",
+  },
+  {
+    asked: /^\/buildings\/\{id\}\/payout-preview /,
+    reads: "billing.",
+    growsWith: ["years"],
+    why: "It reads the earnings that are due, at most 300, and the history pays none out.",
+  },
+  {
+    asked: /^\/buildings\/\{id\}\/payer-links /,
+    reads: "billing.payer_accounts",
+    growsWith: ["years"],
+    why: "It compares the building's accounts with its logins, and every month of the history opens one.",
+  },
+  {
     asked: /^\/buildings\/\{id\}\/balances\?date /,
     reads: "billing.balances",
     growsWith: ["years"],
