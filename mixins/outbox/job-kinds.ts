@@ -30,7 +30,7 @@ export function warnOfUnknownKind(db: Db, kind: string): void {
 }
 
 const readKinds = (db: Db): Promise<KindDoc[]> =>
-  ownCollection<KindDoc>(db, JOB_KINDS).find().toArray();
+  ownCollection<KindDoc>(db, JOB_KINDS).find().sort({ _id: 1 }).toArray();
 
 const nameFor = ({ _id, services }: KindDoc, service: string): string =>
   services.indexOf(service) > 0 ? `${service}:${_id}` : _id;
