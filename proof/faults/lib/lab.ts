@@ -66,6 +66,12 @@ const SETTINGS = {
 /** The services of a single process that runs the whole probe world. */
 export const ALL = ["gateway", "probe", "relay", "alpha", "beta"];
 
+/** A relay that sweeps only at its start. Its delivery check would mend a loss that the scenario is there to find. */
+export const RELAY_WITHOUT_CHECK: NodeOptions = {
+  services: ["relay"],
+  env: { RELAY_SWEEP_MS: "600000" },
+};
+
 export interface LabOptions {
   domain: Domain;
   /** Consumers that share a database. */

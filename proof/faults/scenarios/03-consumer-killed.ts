@@ -1,5 +1,5 @@
 /** A consumer is killed mid-handler, and between commit and ack. Another one takes over within a second. */
-import type { Lab } from "../lib/lab.ts";
+import { type Lab, RELAY_WITHOUT_CHECK } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 import { EFFECTS, type EffectDoc } from "../probe/documents.ts";
 
@@ -9,7 +9,7 @@ export default scenario({
   fault: "SIGKILL of a consumer mid-handler, and between commit and ack",
   short: "alone",
   async run(lab) {
-    await lab.start("relay", { services: ["relay"] });
+    await lab.start("relay", RELAY_WITHOUT_CHECK);
     await lab.start("steady", { services: ["alpha", "beta"] });
     const midHandler = await killAt(lab, "consumer.mid-handler");
     const beforeAck = await killAt(lab, "consumer.before-ack");

@@ -1,5 +1,6 @@
 /** The broker is killed under load, the relay is killed while it is away, and both come back. */
 import { waitFor } from "../../world/waits.ts";
+import { RELAY_WITHOUT_CHECK } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const PER_SECOND = 25;
@@ -12,7 +13,7 @@ export default scenario({
   short: "beside",
   async run(lab) {
     const front = await lab.start("front", { services: ["gateway", "probe"] });
-    const relay = await lab.start("relay", { services: ["relay"] });
+    const relay = await lab.start("relay", RELAY_WITHOUT_CHECK);
     await lab.start("work", { services: ["alpha", "beta"] });
     const load = lab.load(PER_SECOND, () => lab.rest.write(front.url));
     await waitFor(() => lab.rest.answers.length > PER_SECOND, {
