@@ -187,8 +187,8 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "services/billing/invoicing/number.ts",
-        find: "  const counter = await tx\n    .collection<CounterDoc>(COUNTERS)",
-        replace: "  const counter = await tx.db\n    .collection<CounterDoc>(COUNTERS)",
+        find: "tx.collection<CounterDoc>(COUNTERS)",
+        replace: "tx.db.collection<CounterDoc>(COUNTERS)",
       },
       {
         file: "services/billing/invoicing/number.ts",
