@@ -2,6 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { connect } from "amqplib";
 import { AMQP_TLS, amqpUrls, hintOfTls, tlsFault, tlsFilesOf } from "#backbone/support";
+import { parseLogin } from "#shared/node/amqp-login";
 import { StartError, warnOnce } from "./say.ts";
 
 const RETRY_MS = 2_000;
@@ -16,7 +17,11 @@ export async function checkRabbit(
   for (let turn = 0; ; turn++) {
     const url = urls[turn % urls.length] as string;
     try {
-      const connection = await connect(url, { timeout: 3_000, ...tlsFilesOf(url) });
+      const connection = await connect(url, {
+        timeout: 3_000,
+        ...tlsFilesOf(url),
+        ...parseLogin(url),
+      });
       connection.on("error", () => {});
       await connection.close();
       return connection.connection.serverProperties.version;

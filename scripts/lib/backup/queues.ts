@@ -9,6 +9,7 @@ import {
   readIdentity,
 } from "#backbone/operations";
 import { amqpUrls, tlsFilesOf } from "#backbone/support";
+import { parseLogin } from "#shared/node/amqp-login";
 import { contracts } from "../../../services/contracts.ts";
 
 const TIMEOUT_MS = 5_000;
@@ -69,7 +70,11 @@ async function connected<R>(
   let last: unknown;
   for (const url of amqpUrls(amqpUrl)) {
     try {
-      const connection = await connect(url, { timeout: TIMEOUT_MS, ...tlsFilesOf(url) });
+      const connection = await connect(url, {
+        timeout: TIMEOUT_MS,
+        ...tlsFilesOf(url),
+        ...parseLogin(url),
+      });
       connection.on("error", () => {});
       return await work(connection).finally(() => connection.close().catch(() => {}));
     } catch (error) {

@@ -10,6 +10,7 @@ import { type ServiceBroker, Transporters } from "moleculer";
 import type { Logger } from "#backbone";
 import { closeChannel } from "#backbone/operations";
 import { AMQP_TLS, classOf, tlsFault, tlsFilesOf } from "#backbone/support";
+import { parseLogin } from "./amqp-login.ts";
 
 interface Topic {
   cmd: string;
@@ -24,6 +25,8 @@ interface Base {
   connection: ChannelModel | null;
   channel: Channel | null;
   connectionCount: number;
+  /** Moleculer chooses the next URL by it. */
+  connectAttempt?: number;
   opts: { url: string[]; socketOptions: object; queueOptions: Options.AssertQueue };
   connect(onError: (error: Error) => void): Promise<void>;
   getTopicName(command: string, nodeID: string): string;
@@ -58,7 +61,10 @@ export class RequestsOnce extends AmqpTransporter {
 
   /** Tries every host once before Moleculer's pause of 5 s. A TLS error ends the start with an explanation. */
   override async connect(onError: (error: Error) => void): Promise<void> {
-    for (let left = this.opts.url.length; ; left--) {
+    const { url: urls, socketOptions } = this.opts;
+    for (let left = urls.length; ; left--) {
+      const next = urls[(this.connectAttempt ?? 0) % urls.length] as string;
+      Object.assign(socketOptions, parseLogin(next));
       try {
         return await super.connect(onError);
       } catch (error) {

@@ -10,6 +10,7 @@ import { type ChannelModel, connect } from "amqplib";
 import type { Middleware, ServiceBroker } from "moleculer";
 import type { Logger } from "#backbone";
 import { middlewareOf, tlsFilesOf } from "#backbone/support";
+import { parseLogin } from "./amqp-login.ts";
 
 export interface WatchdogOptions {
   /** Milliseconds without any packet before the process exits. 0 disables it. */
@@ -177,7 +178,11 @@ const isAnyReachable = async (urls: readonly string[]): Promise<boolean> =>
 
 async function isReachable(url: string): Promise<boolean> {
   try {
-    const connection = await connect(url, { timeout: REACH_MS, ...tlsFilesOf(url) });
+    const connection = await connect(url, {
+      timeout: REACH_MS,
+      ...tlsFilesOf(url),
+      ...parseLogin(url),
+    });
     connection.on("error", () => {});
     await connection.close();
     return true;
