@@ -7,19 +7,12 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
 import { toEntryFile } from "./library-entries.ts";
+import { findBundledPackages, renderLicences } from "./licences.ts";
 
 interface Manifest {
   exports: Record<string, unknown>;
   peerDependencies: Record<string, string>;
 }
-
-/** Of all that the build contains. */
-const LICENCES = {
-  "@residents/backbone": "LICENSE",
-  typebox: "node_modules/typebox/license",
-  "lit-html": "node_modules/lit-html/LICENSE",
-  uuid: "node_modules/uuid/LICENSE.md",
-};
 
 /** Replaces the folder `to` with the build of the library in the checkout `root`. */
 export async function buildLibrary(root: string, to: string): Promise<void> {
@@ -37,7 +30,7 @@ export async function buildLibrary(root: string, to: string): Promise<void> {
     platform: "node",
     cwd: root,
   });
-  await bundle.write({
+  const { output } = await bundle.write({
     dir: to,
     format: "cjs",
     strict: true,
@@ -50,11 +43,14 @@ export async function buildLibrary(root: string, to: string): Promise<void> {
     recursive: true,
     filter: (file) => !file.endsWith(".ts"),
   });
-  cpSync(join(root, "node_modules/lit-html/lit-html.js"), join(to, "pages/lit-html.js"));
-  const licences = Object.entries(LICENCES).map(
-    ([name, file]) => `${name}\n\n${readFileSync(join(root, file), "utf8")}`,
+  const litHtml = join(root, "node_modules/lit-html/lit-html.js");
+  cpSync(litHtml, join(to, "pages/lit-html.js"));
+  const modules = output.flatMap((one) => (one.type === "chunk" ? one.moduleIds : []));
+  const own = `@residents/backbone\n\n${readFileSync(join(root, "LICENSE"), "utf8")}`;
+  writeFileSync(
+    join(to, "LICENSES.txt"),
+    renderLicences(own, findBundledPackages([...modules, litHtml])),
   );
-  writeFileSync(join(to, "LICENSES.txt"), licences.join("\n\n"));
   const types = ["-p", from, "--outDir", join(to, "types")];
   execFileSync(join(root, "node_modules/.bin/tsc"), types, { stdio: ["ignore", 2, 2] });
 }

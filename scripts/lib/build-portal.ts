@@ -8,12 +8,16 @@ import sharp from "sharp";
 import { parseCatalog } from "#shared/catalog-files";
 import { LANGUAGE_CODES } from "#shared/languages";
 import { ROOT } from "./folders.ts";
+import { findBundledPackages, renderLicences } from "./licences.ts";
 
 type Files = Map<string, string | Buffer>;
 
 const SOURCE = join(ROOT, "portal");
 const BUILT = join(SOURCE, "built");
 const PARSER = "@formatjs/icu-messageformat-parser";
+const BOOTSTRAP = fileURLToPath(
+  import.meta.resolve("bootstrap/dist/css/bootstrap.min.css"),
+);
 const ICON_SIZES = [192, 512];
 
 export async function buildPortal(): Promise<void> {
@@ -25,8 +29,13 @@ export async function buildPortal(): Promise<void> {
     styleSheet(),
   ]);
   const files: Files = new Map();
-  for (const { fileName, code } of [...chunks, worker as OutputChunk])
-    files.set(fileName, code);
+  const scripts = [...chunks, worker as OutputChunk];
+  for (const { fileName, code } of scripts) files.set(fileName, code);
+  const modules = [BOOTSTRAP, ...scripts.flatMap(({ moduleIds }) => moduleIds)];
+  files.set(
+    "LICENSES.txt",
+    renderLicences("The portal contains this software.", findBundledPackages(modules)),
+  );
   for (const [name, json] of texts) files.set(`texts.${name}.${textsHash}.json`, json);
   const hash = shortHash(style);
   files.set(`style.${hash}.css`, style);
@@ -97,10 +106,7 @@ async function styleSheet(): Promise<string> {
   const own = (await readdir(SOURCE, { recursive: true }))
     .filter((name) => name.endsWith("/style.css"))
     .sort();
-  const sheets = [
-    fileURLToPath(import.meta.resolve("bootstrap/dist/css/bootstrap.min.css")),
-    ...["theme.css", ...own].map((name) => join(SOURCE, name)),
-  ];
+  const sheets = [BOOTSTRAP, ...["theme.css", ...own].map((name) => join(SOURCE, name))];
   const texts = await Promise.all(sheets.map((file) => readFile(file, "utf8")));
   return texts.join("\n").replace("/*# sourceMappingURL=bootstrap.min.css.map */", "");
 }

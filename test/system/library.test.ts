@@ -157,6 +157,17 @@ describe("the package", () => {
     for (const { added } of apps) expect(added - 1).toBeLessThanOrEqual(5);
   });
 
+  it("has the licences of what it bundles", () => {
+    const file = join(
+      newest.folder,
+      "node_modules/@residents/backbone/dist/LICENSES.txt",
+    );
+    for (const name of ["typebox", "uuid", "lit-html"])
+      expect(readFileSync(file, "utf8")).toMatch(
+        new RegExp(`^${name} \\d[^=]+Copyright`, "m"),
+      );
+  });
+
   it("satisfies publint and arethetypeswrong", async () => {
     const tool = (name, ...args) =>
       run(newest, process.execPath, join(ROOT, "node_modules/.bin", name), ...args).catch(

@@ -96,6 +96,9 @@ describe("the package", () => {
           /(^|\/)(test|proof|lib\/testing)\/|\.test\.|\.ts$/.test(file),
         ),
       ).toEqual([]);
+      expect(files).toEqual(
+        expect.arrayContaining(["dist/LICENSES.txt", "dist/portal/built/LICENSES.txt"]),
+      );
       spoilOtherDrivers(cwd);
 
       const prefix = uniquePrefix();

@@ -1,0 +1,53 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it } from "@jest/globals";
+import { ROOT } from "../../scripts/lib/folders.ts";
+import {
+  findBundledPackages,
+  renderLicences,
+  renderProductLicences,
+} from "../../scripts/lib/licences.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
+
+const defer = deferPerTest();
+const read = (path: string): string => readFileSync(join(ROOT, path), "utf8").trim();
+
+it("the product's notices cover its dependencies, with fonts, data and native libraries", () => {
+  const notices = renderProductLicences(ROOT);
+  const { dependencies } = JSON.parse(read("package.json"));
+  const wanted = [
+    ...Object.entries(dependencies).map(([name, version]) => `\n${name} ${version}\n`),
+    read("LICENSE"),
+    read("node_modules/dejavu-fonts-ttf/LICENSE"),
+    read("node_modules/@fontsource-variable/noto-emoji/LICENSE"),
+    read("node_modules/date-holidays/LICENSE"),
+    read("node_modules/swagger-ui-dist/NOTICE"),
+    "| librsvg",
+    "GNU LESSER GENERAL PUBLIC LICENSE",
+    "Contains PDF.js",
+  ];
+  expect(wanted.filter((text) => !notices.includes(text))).toEqual([]);
+  expect(notices.includes("\njest ")).toBe(false);
+});
+
+it("a bundled module belongs to the innermost package", () => {
+  const modules = [
+    "/a/node_modules/b/node_modules/@c/d/e/f.js",
+    "/a/own.ts",
+    "\0runtime",
+  ];
+  expect(findBundledPackages(modules)).toEqual(["/a/node_modules/b/node_modules/@c/d"]);
+});
+
+it("a package without a licence file gets the standard text, or fails the build", () => {
+  const folder = mkdtempSync(join(tmpdir(), "residents-licence-"));
+  defer(() => rmSync(folder, { recursive: true }));
+  function render(license: string): string {
+    const manifest = { name: "bare", version: "1.0.0", author: "Ann", license };
+    writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
+    return renderLicences("", [folder]);
+  }
+  expect(render("MIT")).toMatch(/Author: Ann.*Permission is hereby granted/s);
+  expect(() => render("UNLICENSED")).toThrow("bare has no licence file");
+});
