@@ -3,6 +3,7 @@
 import { join, resolve } from "node:path";
 import { MongoClient } from "mongodb";
 import { mongoFilesOf } from "#backbone/support";
+import { loadFirm } from "#shared/firm";
 import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
 import { homeUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
@@ -41,6 +42,7 @@ const runsProductionServers = ({ NODE_ENV }: Env): boolean =>
 run(async () => {
   const since = performance.now();
   const env = loadSettings(WORK_DIR);
+  await loadFirm(env);
   const dataDir = resolve(WORK_DIR, env.DATA_DIR);
   if (runsProductionServers(env)) refuseRoot();
   refuseSecondStart(dataDir);

@@ -5,6 +5,7 @@ import { useLocation } from "preact-iso/router";
 import { type Answer, api } from "../api/api.ts";
 import { beginSession, isLoggedIn } from "../api/session.ts";
 import { Field } from "../ui/fields.tsx";
+import { PrivacyHint } from "../ui/firm.tsx";
 import { Form, type Values } from "../ui/form.tsx";
 import { Loading } from "../ui/loaded.tsx";
 import { Problem } from "../ui/problem.tsx";
@@ -74,6 +75,7 @@ function Accept(props: { token: string; invitation: Invitation }): VNode {
       />
       {!hasAccount && <Name initial={invitation.name ?? undefined} />}
       {!hasAccount && <NewPassword />}
+      {!hasAccount && <PrivacyHint />}
     </Form>
   );
 }

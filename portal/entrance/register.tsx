@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api } from "../api/api.ts";
+import { PrivacyHint } from "../ui/firm.tsx";
 import { Form, type Values } from "../ui/form.tsx";
 import { Done, Door, Email, here, Name, NewPassword } from "./parts.tsx";
 import { explain, t } from "./words.ts";
@@ -23,6 +24,7 @@ export default function Register(): VNode {
           <Name />
           <Email />
           <NewPassword />
+          <PrivacyHint />
         </Form>
       )}
     </Door>

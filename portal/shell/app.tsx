@@ -6,6 +6,7 @@ import { queries } from "../api/hooks.ts";
 import { isLoggedIn } from "../api/session.ts";
 import { entrance, LOGIN } from "../entrance/index.ts";
 import { language } from "../language/language.ts";
+import { FirmFooter, firm, Logo } from "../ui/firm.tsx";
 import { Toasts } from "../ui/toast.tsx";
 import { Inside } from "./inside.tsx";
 import { Lazy } from "./lazy.tsx";
@@ -48,14 +49,12 @@ function Current(): VNode {
   const found = open ?? { view: LOGIN, params: {} };
   return (
     <main class="entrance mx-auto px-3 pt-5">
-      <img
-        class="rounded mb-3"
-        src="/app/assets/icon.svg"
-        alt=""
-        width={48}
-        height={48}
-      />
+      <div class="d-flex flex-wrap align-items-center gap-2 fw-semibold mb-3">
+        <Logo height={48} />
+        {firm.name}
+      </div>
       <Lazy key={`${found.view.path} ${language()}`} {...found} />
+      <FirmFooter />
     </main>
   );
 }

@@ -12,6 +12,7 @@ import { setLocale } from "../language/texts.ts";
 import { renewPush } from "../settings/push.ts";
 import { SetupPrompt } from "../setup/prompt.tsx";
 import { draftsBelongTo } from "../ui/drafts.ts";
+import { FirmFooter, Logo, SITE_NAME } from "../ui/firm.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { tell } from "../ui/toast.tsx";
@@ -80,6 +81,7 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
           </header>
           <main id="content" class="px-3 pt-3 px-lg-4 pt-lg-4">
             <CurrentView />
+            <FirmFooter />
           </main>
         </div>
       </div>
@@ -100,9 +102,9 @@ function Place(): VNode {
   }
   return (
     <div class="d-flex align-items-center gap-2 fw-semibold">
-      <img class="rounded" src="/app/assets/icon.svg" alt="" width={32} height={32} />
+      <Logo height={32} />
       {buildings.length < 2 ? (
-        (building?.name ?? "Residents")
+        (building?.name ?? SITE_NAME)
       ) : (
         <select
           class="form-select form-select-sm"

@@ -3,6 +3,7 @@ import { ChevronLeft } from "lucide-preact";
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
+import { SITE_NAME } from "./firm.tsx";
 import { common } from "./words.ts";
 
 interface PageProps {
@@ -19,7 +20,7 @@ interface PageProps {
 export function Page({ title, back, actions, wide, children }: PageProps): VNode {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    document.title = `${title} · Residents`;
+    document.title = `${title} · ${SITE_NAME}`;
   }, [title]);
   // Screen readers announce the new view, and Tab goes on from its start.
   useEffect(() => {

@@ -5,6 +5,7 @@ const HEAD = [
   "# All settings with their defaults. Copy this file to .env and change what you need. An invalid value prevents the start.",
   "# Times are in milliseconds unless the name says otherwise. Put values that contain # in quotes.",
   "# Any setting can be read from a file: ADMIN_PASSWORD_FILE=/run/secrets/admin-password instead of ADMIN_PASSWORD.",
+  "# A URL that names only its user takes the password, unencoded, from a setting such as SMTP_URL_PASSWORD.",
 ];
 
 export function envExample(): string {

@@ -9,6 +9,7 @@ import compression from "compression";
 import type { CallingOptions, Context, Service } from "moleculer";
 import ApiGateway from "moleculer-web";
 import { activeSpan, serviceOf, startStep, withLogContext } from "#backbone/support";
+import { loadFirm } from "#shared/firm";
 import { SESSION_CHANGED } from "../iam/contract.ts";
 import { ENTRIES_ADDED } from "../stream/contract.ts";
 import { type PathHandler, pathHandler } from "./api.ts";
@@ -121,6 +122,7 @@ export default serviceOf("api", {
     broker.middlewares.add({ name: "GatewayDrain", stopping: () => drainOf(this) });
   },
   async started(this: GatewayService) {
+    await loadFirm(this.broker.backbone.env);
     await startStep(this.broker, () => this.limiter.start());
   },
   async stopped(this: GatewayService) {

@@ -3,7 +3,9 @@ import { readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname } from "node:path";
 import { NotFoundError } from "#backbone/basics";
+import { loadFirm } from "#shared/firm";
 import type { Env } from "#shared/settings/env";
+import { brandFile } from "./branding.ts";
 import { listDemoLogins } from "./demo-logins.ts";
 import { HTML, sendBody, sendJson } from "./respond.ts";
 
@@ -16,6 +18,8 @@ const TYPES: Readonly<Record<string, string>> = {
   ".json": "application/json; charset=utf-8",
   ".svg": "image/svg+xml",
   ".png": "image/png",
+  ".webp": "image/webp",
+  ".txt": "text/plain; charset=utf-8",
   ".webmanifest": "application/manifest+json",
 };
 const FILE_NAME = /^\w[\w.-]{0,99}$/;
@@ -26,8 +30,10 @@ const MOVED = ["/verify-email", "/reset-password", "/confirm-email", "/join"];
 /** By path pattern; the more exact come first. */
 export function portalPages(env: Env): [string, Page][] {
   const policy = policyOf(env);
+  const readBranded = async (name: string) =>
+    brandFile(await loadFirm(env), name, await read(name));
   const start: Page = async (req, res) => {
-    const page = await read("index.html");
+    const page = await readBranded("index.html");
     if (!page) throw new NotFoundError("The portal's build (`npm run portal` makes it)");
     res.setHeader("Content-Security-Policy", policy);
     res.setHeader("Cache-Control", "no-cache");
@@ -37,7 +43,7 @@ export function portalPages(env: Env): [string, Page][] {
     const name =
       new URL(req.url ?? "/", "http://gateway").pathname.split("/").at(-1) ?? "";
     const type = TYPES[extname(name)];
-    const content = type && FILE_NAME.test(name) ? await read(name) : undefined;
+    const content = type && FILE_NAME.test(name) ? await readBranded(name) : undefined;
     if (!type || !content) throw new NotFoundError("A file with that name");
     res.setHeader("Content-Security-Policy", policy);
     res.setHeader("Service-Worker-Allowed", "/app/");
@@ -49,6 +55,8 @@ export function portalPages(env: Env): [string, Page][] {
   };
   return [
     ["/", redirect("/app/")],
+    // Outside /app, where the service worker takes every page for the portal.
+    ["/LICENSES.txt", asset],
     ...MOVED.map((path): [string, Page] => [path, redirect(`/app${path}`)]),
     ["/app/demo.json", (req, res) => sendJson(req, res, 200, listDemoLogins(env, req))],
     ["/app/assets/:name", asset],

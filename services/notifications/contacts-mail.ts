@@ -4,11 +4,11 @@
  */
 import { createHash } from "node:crypto";
 import { type JobKind, type NewJob, untilDone } from "#backbone";
+import { brandMail } from "./branding.ts";
 import { soon } from "./broadcast.ts";
 import { retryAfter } from "./deliver.ts";
 import { letterFailed } from "./failures.ts";
 import { houseOf } from "./house.ts";
-import { htmlOf } from "./html.ts";
 import { SEND_DEADLINE_MS, within } from "./send-to-addresses.ts";
 import { framed } from "./templates/mail/compose.ts";
 import { catalogueOf, render } from "./templates/render.ts";
@@ -62,7 +62,7 @@ export const listContacts: JobKind<"notifications", EmergencyData> = {
 
 export const mailContact: JobKind<"notifications", ContactMail> = {
   kind: MAIL,
-  async run({ data, attempts, dueAt }, { deps: { senders, read } }) {
+  async run({ data, attempts, dueAt }, { deps: { senders, read, firm } }) {
     const house = await houseOf(read, data.buildingId);
     const { title, body: text } = render(
       "emergency",
@@ -75,10 +75,11 @@ export const mailContact: JobKind<"notifications", ContactMail> = {
       notificationId: `${data.eventId}-${hashOf(data.address)}`,
       userId: "",
       address: { to: data.address },
-      subject: title,
-      text: body,
-      html: htmlOf(title, body, data.locale, [], house),
-      house,
+      ...brandMail(
+        { subject: title, text: body, locale: data.locale, house },
+        await firm(),
+        [],
+      ),
       urgency: "critical",
       unsubscribeUrl: null,
       data: { template: "emergency", subject: null },

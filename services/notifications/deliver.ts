@@ -4,6 +4,7 @@ import type { JobKind, JobTools, Retry } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
 import type { JobDoc } from "#backbone/operations";
 import { codeOf } from "#backbone/support";
+import { brandMail } from "./branding.ts";
 import type { Message } from "./channels/channel.ts";
 import {
   AddressDeadError,
@@ -14,7 +15,6 @@ import {
 } from "./errors.ts";
 import { followJob } from "./follow-job.ts";
 import { houseOf } from "./house.ts";
-import { htmlOf } from "./html.ts";
 import { detailsOf } from "./mail-details.ts";
 import type { NotificationDoc } from "./model.ts";
 import { obsoleteOf } from "./obsolete.ts";
@@ -221,21 +221,19 @@ async function messageOf(
   const unsubscribeUrl = canEnd
     ? await tools.deps.unsubscribeUrl(person._id, topic)
     : null;
-  const { links } = tools.deps;
+  const { links, firm } = tools.deps;
   const link = links.subject(doc.subject) ?? (greets ? undefined : links.app);
   const frame = { name: person.displayName, link, unsubscribeUrl };
   const text = found
     ? framed(doc.template, body, catalogueOf(person.locale), frame)
     : body;
+  const content = { subject: title, text, house };
   return {
     notificationId: doc._id,
     userId: person._id,
-    subject: title,
-    text,
-    ...(doc.channel === "email" && {
-      html: htmlOf(title, text, person.locale, tools.deps.links.bases, house),
-    }),
-    house,
+    ...(doc.channel === "email"
+      ? brandMail({ ...content, locale: person.locale }, await firm(), links.bases)
+      : content),
     urgency: TOPICS[topic].urgency,
     unsubscribeUrl,
     data: { template: doc.template, subject: doc.subject ?? null, link: link ?? null },

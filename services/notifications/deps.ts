@@ -5,6 +5,7 @@ import type { Backbone, Call, PoolOptions } from "#backbone";
 import { type Clock, tableOf } from "#backbone/basics";
 import { callOf, RateGate } from "#backbone/support";
 import type { Actor } from "#shared/actor";
+import { type Firm, loadFirm } from "#shared/firm";
 import { appUrl, homeUrl } from "#shared/settings/addresses";
 import { BROADCAST_LANES } from "./broadcast.ts";
 import { OUTSIDE, type OutsideChannel } from "./channels/schemas.ts";
@@ -28,6 +29,7 @@ export interface NotificationDeps {
   secret: () => Promise<Buffer>;
   unsubscribeUrl: UnsubscribeUrl;
   links: Links;
+  firm: () => Promise<Firm>;
   /** Empty: push is disabled. */
   pushKey: string;
   /** Permitted push services. */
@@ -97,6 +99,7 @@ export function createDeps(broker: ServiceBroker): NotificationDeps {
     unsubscribeUrl: async (userId, topic) =>
       `${home}/api/v1/notifications/unsubscribe?token=${unsubscribeToken(await secret(), userId, topic)}`,
     links: linksOf(appUrl(env), home),
+    firm: () => loadFirm(env),
     pushKey: env.VAPID_PUBLIC_KEY,
     pushHosts: env.PUSH_HOSTS,
   };

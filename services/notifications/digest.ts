@@ -3,11 +3,11 @@ import { createHash } from "node:crypto";
 import type { JobKind, NewJob, Settle } from "#backbone";
 import type { JobDoc } from "#backbone/operations";
 import { codeOf } from "#backbone/support";
+import { brandMail } from "./branding.ts";
 import type { Message } from "./channels/channel.ts";
 import { DELIVER, type DeliverData, type DeliverTools, retryAfter } from "./deliver.ts";
 import { AddressDeadError, ThrottledError } from "./errors.ts";
 import { houseOf } from "./house.ts";
-import { htmlOf } from "./html.ts";
 import { detailsOf } from "./mail-details.ts";
 import type { NotificationDoc } from "./model.ts";
 import { obsoleteOf } from "./obsolete.ts";
@@ -132,11 +132,12 @@ async function attempt(
       notificationId: idOf(ids),
       userId: person._id,
       address: { to },
-      subject,
-      text,
+      ...brandMail(
+        { subject, text, locale: person.locale, house },
+        await tools.deps.firm(),
+        tools.deps.links.bases,
+      ),
       unsubscribeUrl,
-      html: htmlOf(subject, text, person.locale, tools.deps.links.bases, house),
-      house,
       urgency,
       data: { template: DIGEST, subject: null },
       namedId: null,

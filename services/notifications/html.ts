@@ -5,14 +5,16 @@ import { localeShown } from "./templates/render.ts";
 
 const STYLE =
   "font-family:system-ui,sans-serif;font-size:16px;line-height:1.5;max-width:36em;margin:1em auto;padding:0 1em;overflow-wrap:anywhere";
+const FOOTER = "color:#555;font-size:14px;border-top:1px solid #ccc;padding-top:1em";
 
-/** @param locale of the reader @param bases of our own links; other addresses remain text */
+/** @param locale of the reader @param bases of our own links; other addresses remain text @param footer HTML */
 export function htmlOf(
   title: string,
   text: string,
   locale: string,
   bases: readonly string[] = [],
   house: House | null = null,
+  footer = "",
 ): string {
   const paragraphs = text
     .split(/\n{2,}/)
@@ -23,7 +25,7 @@ export function htmlOf(
 <head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title></head>
 <body dir="auto" style="${STYLE}">
 ${house ? head(house) : ""}<h1 style="font-size:1.25em">${escapeHtml(title)}</h1>
-${paragraphs}
+${paragraphs}${footer && `\n<p style="${FOOTER}">${footer}</p>`}
 </body>
 </html>
 `;
@@ -32,7 +34,7 @@ ${paragraphs}
 /** The building's name and logo. The logo is attached, so nothing is loaded from elsewhere. */
 function head({ name, logo }: House): string {
   const shown = escapeHtml(name);
-  const picture = `<img src="cid:${LOGO_ID}" alt="" height="48" style="vertical-align:middle"> `;
+  const picture = `<img src="cid:${LOGO_ID}" alt="" height="48" style="vertical-align:middle;max-width:100%"> `;
   return `<p style="color:#555">${logo ? picture : ""}${shown}</p>\n`;
 }
 

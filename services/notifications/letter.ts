@@ -1,7 +1,8 @@
 /** An e-mail to an address that does not belong to a person in the directory. The address exists only in the job. */
+
+import { brandMail } from "./branding.ts";
 import type { House } from "./channels/channel.ts";
 import type { DeliverTools } from "./deliver.ts";
-import { htmlOf } from "./html.ts";
 import { SEND_DEADLINE_MS, within } from "./send-to-addresses.ts";
 import type { Template } from "./templates/templates.ts";
 
@@ -17,8 +18,8 @@ export interface Letter {
   house?: House | null;
 }
 
-export function sendLetter(
-  { deps: { senders, links } }: Pick<DeliverTools, "deps">,
+export async function sendLetter(
+  { deps: { senders, links, firm } }: Pick<DeliverTools, "deps">,
   { id, template, email, title, body, locale, house = null }: Letter,
   { attempts, dueAt }: { attempts: number; dueAt: Date },
 ): Promise<void> {
@@ -26,10 +27,11 @@ export function sendLetter(
     notificationId: id,
     userId: "",
     address: { to: email },
-    subject: title,
-    text: body,
-    html: htmlOf(title, body, locale, links.bases, house),
-    house,
+    ...brandMail(
+      { subject: title, text: body, locale, house },
+      await firm(),
+      links.bases,
+    ),
     urgency: "normal",
     unsubscribeUrl: null,
     data: { template, subject: null },

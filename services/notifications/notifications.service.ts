@@ -1,4 +1,5 @@
 import { domain } from "#shared/domain/domain";
+import { loadFirm } from "#shared/firm";
 import * as actions from "./actions/index.ts";
 import { tellPortion } from "./broadcast.ts";
 import { listContacts, mailContact } from "./contacts-mail.ts";
@@ -46,6 +47,7 @@ export default domain(notifications, {
   indexes: (db, { env }) => ensureIndexes(db, env.NOTIFICATION_RETENTION_DAYS),
   migrations: [lowerRoleIds],
   async prepare(backbone) {
+    await loadFirm(backbone.env);
     await sampleFailures(backbone);
     await planMissedWithdrawals(backbone);
   },

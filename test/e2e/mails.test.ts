@@ -3,6 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
 import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { createFirmSettings } from "../support/fixtures/firm.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { headerOf, type Mail, SmtpPeer } from "../support/peers/smtp.ts";
 
@@ -11,7 +12,9 @@ const { rest, peer, manager, buildingId } = await setUp(async (defer) => {
   defer(() => peer.close());
   const world = await createProductWorld({
     SMTP_URL: peer.url,
-    SMTP_FROM: "Residents <no-reply@example.com>",
+    SMTP_FROM: "no-reply@example.com",
+    ...createFirmSettings(defer),
+    FIRM_NAME: "Miller Homes",
     APP_URL: "https://app.example.com",
   });
   defer(() => world.dispose());
@@ -32,6 +35,20 @@ describe("e-mails", () => {
     waitFor(() => peer.mails.find(({ raw }) => raw.includes(`Subject: ${subject}`)), {
       message: `the mail ${subject}`,
     });
+
+  it("about an account have the firm's name, logo and legal pages", async () => {
+    const email = "nina@example.com";
+    const person = { email, displayName: "Nina", password: "plum kettle orbit window" };
+    await rest.as(manager).post("/auth/register", person);
+    const mail = await waitFor(() => peer.mails.find(({ to }) => to === email), {
+      message: "the mail to Nina",
+    });
+    expect(headerOf(mail, "From")).toBe("Miller Homes <no-reply@example.com>");
+    expect(mail.raw).toContain("Content-ID: <logo>");
+    expect(mail.raw.replaceAll("=\r\n", "")).toContain(
+      "Imprint: https://example.com/imprint",
+    );
+  });
 
   it("of a building have its name, its logo and its sender, and link to what they speak of", async () => {
     const as = rest.as(manager);

@@ -3,7 +3,7 @@ import { Binary } from "mongodb";
 import { checkVersion, MalformedUploadError, NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { smallPicture } from "#shared/files/pictures";
+import { LOGO_BOX, smallPicture } from "#shared/files/pictures";
 import { readAll } from "#shared/files/stream";
 import { APPEARANCES, type AppearanceDoc } from "../appearance.ts";
 import { viewAppearance } from "../house.ts";
@@ -52,13 +52,12 @@ export const putAppearance = implement("notifications.putAppearance", (context) 
   change(context, (old) => ({ ...old, senderName: context.params.senderName })),
 );
 
-/** Twice the display size, for high-resolution screens. */
-const LOGO = { width: 600, height: 96 };
-
 export const putLogo = implement("notifications.putLogo", async (context) => {
   checkManager(context);
   if (!context.upload) throw new MalformedUploadError();
-  const logo = new Binary(await smallPicture(await readAll(context.upload), LOGO, "png"));
+  const logo = new Binary(
+    await smallPicture(await readAll(context.upload), LOGO_BOX, "png"),
+  );
   return change(context, (old) => ({ ...old, logo }));
 });
 

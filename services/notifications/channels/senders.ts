@@ -18,6 +18,7 @@ export function sendersOf(
     ? smtpSender({
         url: env.SMTP_URL,
         from: env.SMTP_FROM,
+        defaultName: env.FIRM_NAME,
         perSecond: env.SMTP_PER_SECOND,
       })
     : embeddedSender(db, "email");

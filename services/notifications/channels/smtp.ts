@@ -12,6 +12,8 @@ export interface SmtpSettings {
   /** smtp:// or smtps:// */
   url: string;
   from: string;
+  /** The sender's name if `from` is a bare address. */
+  defaultName?: string;
   perSecond: number;
 }
 
@@ -48,7 +50,7 @@ export function createSmtpTransport(url: string, from: string) {
   );
 }
 
-export function smtpSender({ url, from, perSecond }: SmtpSettings): Sender {
+export function smtpSender({ url, from, defaultName, perSecond }: SmtpSettings): Sender {
   const transport = createSmtpTransport(url, from);
   const domain = domainOf(from);
   return {
@@ -67,13 +69,12 @@ export function smtpSender({ url, from, perSecond }: SmtpSettings): Sender {
           contentType: "image/png",
           content: house?.logo ?? "",
         };
+        const name = house?.senderName || (!from.includes("<") && defaultName);
         const parts = {
           subject,
           text,
           ...(html !== undefined && { html }),
-          ...(house?.senderName && {
-            from: { name: house.senderName, address: addressIn(from) },
-          }),
+          ...(name && { from: { name, address: addressIn(from) } }),
           ...(house?.logo && { attachments: [logo] }),
         };
         await transport.sendMail({

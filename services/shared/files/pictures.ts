@@ -64,6 +64,21 @@ export async function smallPicture(
   return small;
 }
 
+/** Twice the size at which a logo is shown. */
+export const LOGO_BOX: Box = { width: 600, height: 96 };
+
+/** A PNG on white, so that dark letters can be read in dark mode. @throws PictureUnreadableError */
+export async function convertLogo(content: Buffer): Promise<Buffer> {
+  const logo = await converted(content, (picture) =>
+    picture
+      .resize({ ...LOGO_BOX, fit: "inside" })
+      .flatten({ background: "white" })
+      .png(),
+  );
+  if (!logo) throw new PictureUnreadableError(MAX_PIXELS);
+  return logo;
+}
+
 /** Formats of phones. They can't be re-encoded, because the HEIC encoder is not freely licensed. */
 const HEIF = ["image/heic", "image/heif", "image/avif"];
 const EXIF_HEAD = Buffer.from("Exif\0\0");
@@ -80,7 +95,7 @@ function held(orientation: number): Buffer {
 }
 
 /** Reads the header only, so even huge pictures are not decompressed. */
-const metadataOf = (content: Buffer): Promise<Metadata> =>
+const metadataOf = async (content: Buffer): Promise<Metadata> =>
   loadSharp()(content, { limitInputPixels: false }).metadata();
 
 /**

@@ -131,6 +131,8 @@ export type Messages = {
     "priority": (values: { priority: string | number }) => string;
     "open": string;
     "unsubscribe": (values: { url: string | number }) => string;
+    "imprint": string;
+    "privacy": string;
   };
   "mail/digest": {
     "title": (values: { count: number }) => string;

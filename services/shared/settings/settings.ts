@@ -3,9 +3,11 @@
  * own with its contract. `npm run docs` generates .env.example from all of them.
  */
 import { hostname } from "node:os";
+import { isAbsolute } from "node:path";
 import { originOf } from "#backbone/basics";
 import { amqpFault, mongoFault } from "#backbone/support";
 import {
+  checked,
   flag,
   host,
   integer,
@@ -31,6 +33,13 @@ export interface Setting<T = unknown> {
 }
 
 const DEFAULT_AMQP_URL = "amqp://guest:guest@127.0.0.1:5672";
+
+const publicPage = checked(
+  "",
+  (given) =>
+    given === "" || (/^https?:\/\/[^\s/@]+(\/\S*)?$/.test(given) && URL.canParse(given)),
+  "the whole address of a public page, without blanks, such as https://example.com/legal",
+);
 
 export const SETTINGS = {
   NODE_ENV: {
@@ -175,6 +184,30 @@ export const SETTINGS = {
     read: url("", ["https:", "http:"]),
     help: "Public address without a path, for links in e-mails (https in production with SMTP_URL). Default: http://127.0.0.1:PORT.",
     example: "https://api.example.com",
+  },
+  FIRM_NAME: {
+    read: pattern("", /^\P{Cc}{0,120}$/u, "one line of at most 120 characters"),
+    begins: true,
+    help: "The firm that runs this installation, as the portal and e-mails show it.",
+    example: '"Miller Property Management"',
+  },
+  FIRM_LOGO: {
+    read: checked(
+      "",
+      (given) => given === "" || isAbsolute(given),
+      "the absolute path of a picture, such as /srv/residents/logo.png",
+    ),
+    help: "Its logo, shown on white: a PNG, JPEG, WebP or SVG file. The nodes of gateway and notifications read it at their start.",
+    example: "/srv/residents/logo.png",
+  },
+  FIRM_IMPRINT_URL: {
+    read: publicPage,
+    help: "Its imprint and privacy notice, linked at registration, below every view and in every e-mail.",
+    example: "https://example.com/imprint",
+  },
+  FIRM_PRIVACY_URL: {
+    read: publicPage,
+    example: "https://example.com/privacy",
   },
   RELAY_LEASE_MS: {
     read: integer(5_000, 500, 60_000),

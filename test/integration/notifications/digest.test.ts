@@ -4,6 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS } from "#backbone/operations";
 import { callOf, RateGate } from "#backbone/support";
+import { loadFirm } from "#shared/firm";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -86,6 +87,7 @@ describe("the digest", () => {
       secret: async () => Buffer.alloc(32),
       unsubscribeUrl: async () => "https://example.com/end",
       links: linksOf("https://example.com/app", "https://example.com"),
+      firm: () => loadFirm(backbone.env),
       pushKey: "",
       pushHosts: [],
     };

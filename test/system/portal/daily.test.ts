@@ -3,6 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import type { Locator, Page, Request } from "playwright-core";
 import sharp from "sharp";
 import { newId } from "#backbone/basics";
+import { MAX_LOGO_BYTES } from "#shared/firm";
 import { line } from "../../../proof/world/market.ts";
 import type { Body, Person } from "../../../proof/world/product.ts";
 import { tickets } from "../../../services/tickets/repository.ts";
@@ -293,7 +294,7 @@ describeInChromium("everyday work in the portal", () => {
         "/users/me",
       ]);
       expect(bytes).toBeGreaterThan(50_000);
-      expect(bytes).toBeLessThanOrEqual(120_000);
+      expect(bytes).toBeLessThanOrEqual(120_000 - MAX_LOGO_BYTES);
       await sees(page, "The window does not close");
       await sees(page, "Answer the offer");
       await look(page, "start-resident");

@@ -11,6 +11,7 @@ import { createVhost, testServers, uniquePrefix } from "../../../proof/world/ser
 import { mongoVerdict } from "../../../scripts/lib/mongo-check.ts";
 import { freePort } from "../../../scripts/lib/ports.ts";
 import { startServer, stopProcess } from "../../../scripts/lib/processes.ts";
+import { createFirmSettings } from "../../support/fixtures/firm.ts";
 import { guardedMongod, PASSWORD } from "../../support/fixtures/guarded-mongod.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
@@ -52,6 +53,11 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
       "AMQP_URL must be a URL, or not set: it contains only spaces",
     );
     expect(started.output()).not.toContain("short");
+  });
+
+  it("says that the logo is no picture", async () => {
+    const started = start({ ...given(), ...createFirmSettings(afterTest, "a text") });
+    await expectClearStop(started, /FIRM_LOGO must be an undamaged picture: save/);
   });
 
   it("says that an address to listen on is not of this machine", async () => {

@@ -1,0 +1,34 @@
+/** The firm's name, logo and legal pages, from the settings to the screen. */
+import { expect, it } from "@jest/globals";
+import { ADMIN } from "../../../proof/world/product.ts";
+import { createFirmSettings } from "../../support/fixtures/firm.ts";
+import { look, setUpPortal } from "../../support/fixtures/portal.ts";
+import { link, sees } from "../../support/fixtures/portal-steps.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const firm = await setUp(async (defer) => createFirmSettings(defer));
+const { rest, open, logIn } = await setUpPortal(firm);
+
+it("the registration shows the firm, and its privacy notice within the form", async () => {
+  const page = await open("/app/register");
+  const notice = page.locator("form").getByRole("link", { name: "Privacy notice" });
+  expect(await notice.getAttribute("href")).toBe(firm.FIRM_PRIVACY_URL);
+  await sees(page, firm.FIRM_NAME);
+  await page.locator("img.logo").evaluate((logo: HTMLImageElement) => logo.decode());
+  await look(page, "firm-register");
+  expect(await page.title()).toContain(firm.FIRM_NAME);
+});
+
+it("views after the login link to the imprint, and the installed app has the firm's name", async () => {
+  const page = await logIn(ADMIN);
+  expect(await link(page, "Imprint").getAttribute("href")).toBe(firm.FIRM_IMPRINT_URL);
+  await look(page, "firm-inside");
+  const manifest = await fetch(`${rest.url}/app/assets/app.webmanifest`);
+  expect(await manifest.json()).toMatchObject({ name: firm.FIRM_NAME, scope: "/app/" });
+});
+
+it("the portal comes with the licences of what it bundles", async () => {
+  const notices = await (await fetch(`${rest.url}/LICENSES.txt`)).text();
+  for (const name of ["preact", "bootstrap", "lucide-preact", "@tanstack/query-core"])
+    expect(notices).toMatch(new RegExp(`^${name} \\d[^=]+Copyright`, "m"));
+});
