@@ -10,7 +10,7 @@ FROM packages AS build
 # The portal is built from development packages.
 RUN npm ci --ignore-scripts
 COPY . .
-# The same build as in the package.
+# The same build as in the package, with the third-party notices in LICENSES.txt.
 RUN node --disable-warning=ExperimentalWarning scripts/build.ts
 # Operators' jobs name the tools as a checkout does: node scripts/backup.ts.
 RUN cd dist/scripts && for tool in *.js; do ln -s "$tool" "${tool%.js}.ts"; done && ln -s residents.mjs residents
@@ -23,7 +23,8 @@ WORKDIR /app
 COPY --from=packages /app/node_modules node_modules
 COPY --from=build /app/dist .
 ENV NODE_COMPILE_CACHE=/app/.compile-cache
-RUN install -d -o node .compile-cache
+# A new volume for the language model gets the owner of its folder.
+RUN install -d -o node .compile-cache .data .data/model
 USER node
 # Compiled once, here, by the user who runs it (the cache is one for each), so that a node starts sooner.
 # V8's options are part of the cache's key, so they must be the same as in CMD.

@@ -3,6 +3,7 @@
  * passwords.
  *
  *   MONGO_ROOT_URL, RABBITMQ_ROOT_URL (management API, with login): the administrator's access
+ *   MONGO_ROOT_URL_PASSWORD, RABBITMQ_ROOT_URL_PASSWORD: the unencoded password, if the URL names only its user
  *   MONGO_NODE_PASSWORD, EVENTS_PASSWORD, TRANSPORTER_PASSWORD: passwords for the nodes' users
  *   DB_PREFIX: default app. If a root URL is not set, its server is skipped.
  *   ACCOUNT_SUFFIX: added to the users' names, such as -b, to change passwords without downtime
@@ -29,8 +30,10 @@ const { source, faults } = fromFiles(process.env, [
 ]);
 if (faults.length > 0) fail(`Invalid settings: ${faults.join("; ")}.`);
 const settingOf = (name) => source[name]?.trim();
+// Blanks are a part of a password.
 const required = (name) =>
-  settingOf(name) || fail(`${name} is not set; remedy: set it, see deploy/users.mjs.`);
+  source[name]?.replace(/\r?\n$/, "") ||
+  fail(`${name} is not set; remedy: set it, see deploy/users.mjs.`);
 const prefix = settingOf("DB_PREFIX") || "app";
 const suffix = settingOf("ACCOUNT_SUFFIX") || "";
 

@@ -152,3 +152,34 @@ describe("production without TLS", () => {
     expect(faultsOf({ ...given, NODE_ENV: "development" })).toEqual([]);
   });
 });
+
+describe("NAME_URL_PASSWORD", () => {
+  it.each([
+    ["amqp://ann@a,b:5673/events", "amqp://ann:%20%2F%40%2541%23%24%26@a,b:5673/events"],
+    ["amqp://ann:own@a/events", "amqp://ann:own@a/events"],
+    ["amqp://a/events", "amqp://a/events"],
+  ])("makes %s into %s", (AMQP_URL, expected) => {
+    expect(readEnv({ AMQP_URL, AMQP_URL_PASSWORD: " /@%41#$&" }).AMQP_URL).toBe(expected);
+  });
+
+  it("goes into each URL of a list", () => {
+    const env = readEnv({
+      AMQP_URL: "amqp://ann@a, amqp://ann@b",
+      AMQP_URL_PASSWORD: "x",
+    });
+    expect(env.AMQP_URL).toBe("amqp://ann:x@a, amqp://ann:x@b");
+  });
+
+  it("can be read from a file", () => {
+    const SMTP_URL_PASSWORD_FILE = fileOf("smtp", "a/b\n");
+    const env = readEnv({
+      SMTP_URL: "smtp://ann@example.com@host",
+      SMTP_URL_PASSWORD_FILE,
+    });
+    expect(new URL(env.SMTP_URL)).toMatchObject({
+      username: "ann%40example.com",
+      password: "a%2Fb",
+      host: "host",
+    });
+  });
+});

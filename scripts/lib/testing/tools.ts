@@ -14,6 +14,7 @@ const fromCondaForge = (name: string, version: string) => ({
 
 const TOOLS = {
   kustomize: fromCondaForge("kustomize", "5.8.1"),
+  "docker-compose": fromCondaForge("docker-compose", "5.5.1"),
   caddy: fromCondaForge("caddy", "2.11.2"),
   nginx: fromCondaForge("nginx", "1.31.1"),
   "stripe-mock": {

@@ -22,8 +22,8 @@ const COMMAND: string[] = JSON.parse(/^CMD (.+)$/m.exec(dockerfile)?.[1] ?? "");
 const prefix = uniquePrefix();
 const vhosts = { EVENTS_VHOST: `${prefix}e`, TRANSPORTER_VHOST: `${prefix}t` };
 const passwords = {
-  EVENTS_PASSWORD: "events secret",
-  TRANSPORTER_PASSWORD: "t-secret",
+  EVENTS_PASSWORD: " events/@%41#: ü€ ",
+  TRANSPORTER_PASSWORD: "t/@%41#: ü€",
   MONGO_NODE_PASSWORD: "m-secret",
 };
 
@@ -140,14 +140,16 @@ describe("containers", () => {
   it("two containers with these users are one cluster: a request crosses it, and a fact travels", async () => {
     const port = await freePort(3_400);
     const amqp = new URL(testServers().amqpUrl);
-    const url = (vhost: string, password: string): string =>
-      `amqp://residents-${vhost}:${encodeURIComponent(password)}@${amqp.host}/${vhost}`;
+    const url = (vhost: string): string =>
+      `amqp://residents-${vhost}@${amqp.host}/${vhost}`;
     const env = {
       NODE_ENV: "production",
       DB_PREFIX: prefix,
       MONGO_URL: testServers().mongoUrl,
-      AMQP_URL: url(vhosts.EVENTS_VHOST, passwords.EVENTS_PASSWORD),
-      TRANSPORTER_URL: url(vhosts.TRANSPORTER_VHOST, passwords.TRANSPORTER_PASSWORD),
+      AMQP_URL: url(vhosts.EVENTS_VHOST),
+      AMQP_URL_PASSWORD: passwords.EVENTS_PASSWORD,
+      TRANSPORTER_URL: url(vhosts.TRANSPORTER_VHOST),
+      TRANSPORTER_URL_PASSWORD: passwords.TRANSPORTER_PASSWORD,
       ADMIN_PASSWORD: "correct horse battery",
       PORT: String(port),
     };

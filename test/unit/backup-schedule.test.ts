@@ -1,0 +1,17 @@
+import { expect, it } from "@jest/globals";
+import { nameOf } from "../../scripts/lib/backup/choose.ts";
+import { isBackupDue } from "../../scripts/lib/backup/schedule.ts";
+
+it.each([
+  ["02-28T04:15", "03-01T04:14", false],
+  ["02-28T04:15", "03-01T04:15", true],
+  ["03-01T04:15", "03-01T23:59", false],
+  ["02-27T04:15", "03-01T01:00", true],
+])("after a backup at %s, one is due at %s: %s", (last, now, expected) => {
+  const names = [nameOf(new Date(`2030-${last}`).toISOString())];
+  expect(isBackupDue(names, new Date(`2030-${now}`))).toBe(expected);
+});
+
+it("an unfinished backup does not count", () => {
+  expect(isBackupDue(["unfinished-backup-7"], new Date())).toBe(true);
+});
