@@ -29,8 +29,9 @@ export function describeReadiness(readiness: Health | undefined): string {
   const faults = [...Object.entries(servers), ...Object.entries(services)]
     .filter(([, { state }]) => state !== "up")
     .map(([name, { state }]) => `${name} is ${state}`);
-  if (servers.relay.streamFault) faults.push(servers.relay.streamFault);
-  return faults.join(", ") || readiness.status;
+  const summary = faults.join(", ") || readiness.status;
+  const { streamFault } = servers.relay;
+  return streamFault ? `${summary} (${streamFault})` : summary;
 }
 
 /**
