@@ -1,0 +1,258 @@
+/** The first section of docs/deployment.md. The tests are its steps, and build on each other. */
+import { chmodSync, cpSync, existsSync, realpathSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { parseEnv } from "node:util";
+import { expect, it } from "@jest/globals";
+import { MongoClient } from "mongodb";
+import { DAY_MS, earlier } from "#backbone/basics";
+import { READY_MS } from "../../proof/world/node-process.ts";
+import type { Started } from "../../proof/world/npm-start.ts";
+import { type Person, Rest } from "../../proof/world/product.ts";
+import { waitFor } from "../../proof/world/waits.ts";
+import { BIN_DIR } from "../../scripts/lib/folders.ts";
+import { prepareLogin } from "../../scripts/lib/mongod-login.ts";
+import { freePort, randomPort } from "../../scripts/lib/ports.ts";
+import type { RunFile } from "../../scripts/lib/run-file.ts";
+import { contracts } from "../../services/contracts.ts";
+import { makeCertificates } from "../support/certificates.ts";
+import { openChromium } from "../support/fixtures/chromium.ts";
+import { newServer, stop } from "../support/fixtures/one-server.ts";
+import { shell, tarball } from "../support/fixtures/package.ts";
+import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
+import { SmtpPeer } from "../support/peers/smtp.ts";
+
+const SLOW_MS = 900_000;
+const ADMIN = "ida@example.com";
+const defer = deferPerTest();
+const { home, read, run, startUnit, startProxy, smtp, newPage } = await setUp(
+  async (defer) => {
+    const smtp = await SmtpPeer.start();
+    defer(() => smtp.close());
+    return { smtp, ...newServer(defer), newPage: await openChromium(defer) };
+  },
+);
+const publicPort = await randomPort();
+// Not claimed here, because the start claims it itself.
+const port = await freePort(publicPort - 1_000);
+const publicUrl = `https://127.0.0.1:${publicPort}`;
+const rest = new Rest(`http://127.0.0.1:${port}`);
+const residents = (line: string) =>
+  run([join(home, "node_modules/.bin/residents"), ...line.split(" ")], {
+    NODE_EXTRA_CA_CERTS: join(home, "ca.pem"),
+  });
+const running = (): RunFile => JSON.parse(read(".data/run.json"));
+const withoutLogin = (url: string): string => url.replace(/\w+:\w+@/, "");
+
+async function succeed(command: ReturnType<typeof run>): Promise<string> {
+  const { code, output } = await command;
+  if (code !== 0) throw new Error(output);
+  return output;
+}
+
+let service: Started;
+let admin: Person;
+let resident: Person;
+let unitId: string;
+
+async function startService(): Promise<void> {
+  service = startUnit("residents.service");
+  await service.said(/^ready /m, READY_MS);
+}
+
+async function moveIn(): Promise<void> {
+  const [email, password] = ["olga@example.com", "seven quiet owls in a barn"];
+  await rest.ok(
+    201,
+    rest.post("/auth/register", { email, password, displayName: "Olga" }),
+  );
+  const { raw } = await waitFor(() => smtp.to(email)[0], {
+    message: "her e-mail",
+  });
+  const text = raw.replaceAll("=\r\n", "");
+  expect(text).toContain(`${publicUrl}/app/verify-email`);
+  await rest.ok(
+    200,
+    rest.post("/auth/verify-email", { token: /^eyJ\S+/m.exec(text)?.[0] }),
+  );
+  resident = await rest.login(email, password);
+  const create = async (path: string, body = {}) =>
+    (await rest.ok(201, rest.as(admin).post(path, body))).body;
+  const { id } = await create("/buildings", {
+    name: "Elm Court",
+    address: "1 Elm Street",
+    timeZone: "Europe/Berlin",
+  });
+  unitId = (await create(`/buildings/${id}/units`, { name: "1a", floor: 1 })).id;
+  await rest.moveIn(resident, admin, unitId);
+}
+
+it(
+  "installs the package, and init writes units that systemd accepts",
+  async () => {
+    cpSync(await tarball(defer), join(home, "residents.tgz"));
+    const registry = (await shell(home, "npm config get registry")).trim();
+    const { NODE_EXTRA_CA_CERTS } = process.env;
+    await succeed(
+      run(
+        ["sh", "-ec", "npm init -y; npm install --no-audit ./residents.tgz; mkdir .data"],
+        { NODE_EXTRA_CA_CERTS, npm_config_registry: registry, DO_NOT_TRACK: "1" },
+      ),
+    );
+    // The servers that the tests had to download.
+    if (existsSync(BIN_DIR)) symlinkSync(realpathSync(BIN_DIR), join(home, ".data/bin"));
+    makeCertificates(home, ["server"]);
+    chmodSync(join(home, "server.key"), 0o644);
+    await succeed(
+      residents(
+        `init --url ${publicUrl} --admin ${ADMIN} --smtp ${smtp.url} --from office@example.com --port ${port} --listen 127.0.0.1 --certificate server.pem --key server.key`,
+      ),
+    );
+    const remarks = await shell(home, "systemd-analyze verify etc/systemd/* 2>&1");
+    // systemd dislikes the user that this test borrows.
+    expect(remarks.replace(/^.*Special user nobody.*$/gm, "")).not.toContain("residents");
+
+    const written = () => [".env", "etc/nginx.conf"].map(read);
+    const before = written();
+    await succeed(residents("init"));
+    expect((await residents("init --admin other@example.com")).output).toContain(
+      "never overwritten",
+    );
+    expect(written()).toEqual(before);
+  },
+  SLOW_MS,
+);
+
+it(
+  "starts with the unit's command, on a MongoDB that demands a login",
+  async () => {
+    await startService();
+    const stranger = new MongoClient(withoutLogin(running().mongoUrl));
+    defer(() => stranger.close());
+    await expect(stranger.db("app_iam").collection("users").findOne()).rejects.toThrow(
+      "authentication",
+    );
+    admin = await rest.login(ADMIN, String(parseEnv(read(".env")).ADMIN_PASSWORD));
+    await moveIn();
+  },
+  SLOW_MS,
+);
+
+it.each([
+  ["nginx", "etc/nginx.conf"],
+  ["caddy", "etc/Caddyfile"],
+] as const)(
+  "behind %s, a resident logs in and sees a live change, and doctor finds no fault",
+  async (name, file) => {
+    const proxy = await startProxy(name, read(file), publicPort);
+    defer(() => stop(proxy));
+    const ticket = {
+      unitId,
+      category: "heating",
+      title: `Cold behind ${name}`,
+      description: "Since Monday.",
+    };
+    const { body } = await rest.ok(201, rest.as(resident).post("/tickets", ticket));
+    const page = await newPage({ ignoreHTTPSErrors: true, serviceWorkers: "block" });
+    await page.goto(`${publicUrl}/app/tickets/${body.id}`);
+    await page.locator("[name=email]").fill(resident.email);
+    await page.locator("[name=password]").fill(resident.password);
+    await Promise.all([
+      page.waitForResponse(/api\/v1\/stream/),
+      page.waitForResponse(/comments/),
+      page.keyboard.press("Enter"),
+    ]);
+    await rest.ok(
+      201,
+      rest.as(admin).post(`/tickets/${body.id}/comments`, { body: "We come at noon." }),
+    );
+    await page.getByText("We come at noon.").first().waitFor();
+
+    const output = await succeed(residents(`doctor --mail-to ${name}@example.com`));
+    expect(output).toMatch(/✓ rights.+✓ events.+✓ streams.+✓ client address.+✓ uploads/s);
+    expect(output).not.toContain("does not offer HTTP/2");
+    expect(smtp.mails.map(({ to }) => to)).toContain(`${name}@example.com`);
+  },
+);
+
+it(
+  "takes the nightly backup, which passes a drill beside the running service",
+  async () => {
+    expect(await startUnit("residents-backup.service").exited(SLOW_MS)).toBe(0);
+    expect(await succeed(residents("restore --from backups --drill"))).toMatch(
+      /✓ accounts +2,.+passed the drill/s,
+    );
+    expect(existsSync(join(home, ".data/drill"))).toBe(false);
+  },
+  SLOW_MS,
+);
+
+it(
+  "is restored and gets a new password while it is stopped, and starts without ADMIN_PASSWORD",
+  async () => {
+    expect(await stop(service)).toBe(0);
+    expect((await residents("doctor")).output).toMatch(
+      /✗ service +Nothing is running.+✗ TLS/s,
+    );
+    expect(await succeed(residents("restore --from backups --replace"))).toContain(
+      "numbers continue",
+    );
+    const output = await succeed(residents(`admin ${ADMIN} --reset`));
+    await succeed(run(["sed", "-i", "/^ADMIN_/d", ".env"]));
+    await startService();
+    admin = await rest.login(ADMIN, String(/^ +password (\S+)$/m.exec(output)?.[1]));
+  },
+  SLOW_MS,
+);
+
+it(
+  "has a doctor that finds eight planted faults, each with a remedy",
+  async () => {
+    const { mongoUrl, metricsUrl } = running();
+    chmodSync(join(home, ".env"), 0o644);
+    smtp.onRecipient = () => ({ code: 554, text: "5.7.1 Relay access denied" });
+    const careless = read("etc/nginx.conf")
+      .replace(/client_max_body_size.+/, "")
+      .replace(
+        /proxy_set_header X-Forwarded-For.+/,
+        "proxy_ignore_headers X-Accel-Buffering;",
+      );
+    await startProxy("nginx", careless, publicPort);
+    const mongo = new MongoClient(
+      withoutLogin(mongoUrl),
+      prepareLogin(join(home, ".data"), true)?.asMember,
+    );
+    defer(() => mongo.close());
+    await mongo
+      .db("app_ops")
+      .collection("backups")
+      .updateOne({}, { $set: { at: earlier(new Date(), 3 * DAY_MS) } });
+    await rest.post("/auth/forgot-password", { email: resident.email });
+    await service.said("SMTP 554 5.7.1 RCPT TO: relay");
+    const roles = contracts.map(({ service }) => ({
+      role: "dbOwner",
+      db: `app_${service}`,
+    }));
+    await mongo.db("admin").command({ updateUser: "residents", roles });
+    const validator = { eventType: { $ne: "checkup.started" } };
+    await mongo.db("app_analytics").command({ collMod: "events", validator });
+
+    const { code, output } = await residents(`doctor --mail-to ${ADMIN}`);
+    for (const finding of [
+      "settings +Other users may open",
+      "rights +MongoDB refuses the relay's change stream",
+      "events +A test event has not arrived",
+      "backup +No backup",
+      "mail .+Relay access denied",
+      "streams +The proxy holds streams back",
+      "client address +The proxy does not name the client",
+      "uploads +The proxy refuses files",
+    ])
+      expect(output).toMatch(new RegExp(`^✗ ${finding}.*; remedy: `, "m"));
+    expect(code).toBe(1);
+    const age = /^residents_backup_age_seconds\S* (\S+)/m.exec(
+      await (await fetch(metricsUrl)).text(),
+    );
+    expect(Number(age?.[1])).toBeGreaterThan((3 * DAY_MS) / 1_000);
+  },
+  SLOW_MS,
+);
