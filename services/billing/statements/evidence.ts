@@ -1,4 +1,4 @@
-/** Weighs the signs of whose money a credit is (docs/payer-accounts.md). Pure. */
+/** Weighs the signs of whose money a credit is (docs/bank-files.md). Pure. */
 
 type AccountIds = readonly string[];
 
