@@ -10,6 +10,7 @@ import type { Env } from "#shared/settings/env";
 import { needsFirstAdmin } from "../services/iam/first-admin.ts";
 import { commandLine } from "./lib/command-line.ts";
 import { demoAccounts, demoPassword, seedDemo } from "./lib/demo.ts";
+import { PENDING_FILE, scheduleHistory, seedHistory } from "./lib/demo-history.ts";
 import { BIN_DIR, IS_BUILT, ROOT, WORK_DIR } from "./lib/folders.ts";
 import { addressOf, portOf, refuseForeignAddresses } from "./lib/listen.ts";
 import { loadSettings } from "./lib/load-settings.ts";
@@ -138,6 +139,7 @@ run(async () => {
         [...payments, ...demo],
         since,
       );
+      await completeDemo(env, url, dataDir, stopped.promise);
     }
     await stopped.promise;
     say("stopping");
@@ -243,10 +245,12 @@ async function demoOf(
       admin: { email: env.ADMIN_EMAIL, password: adminPassword },
       password,
     });
-    if (made)
+    if (made) {
+      scheduleHistory(dataDir);
       say(
-        "demo building: created, with residents, tickets and bookings (SEED_DEMO=false disables it)",
+        "demo building: created; more flats, tickets and fees follow (SEED_DEMO=false disables it)",
       );
+    }
   } catch (error) {
     warn(
       `The demo building could not be created: ${error instanceof Error ? error.message : String(error)}`,
@@ -257,6 +261,23 @@ async function demoOf(
     `demo ${role}`,
     `${email}  password ${password}`,
   ]);
+}
+
+async function completeDemo(
+  env: Env,
+  url: string,
+  dataDir: string,
+  stopped: Promise<void>,
+): Promise<void> {
+  if (!hasDemo(env)) return;
+  try {
+    if (await Promise.race([seedHistory(url, demoPassword(dataDir), dataDir), stopped]))
+      say("demo building: complete, with 20 flats and three months of fees and payments");
+  } catch (error) {
+    warn(
+      `The demo building is incomplete. The next start continues it, unless you delete ${join(dataDir, PENDING_FILE)}. ${String(error)}`,
+    );
+  }
 }
 
 function printLinks(

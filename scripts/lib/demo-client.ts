@@ -72,12 +72,13 @@ async function mailedToken(root: Account, email: string): Promise<string> {
   });
 }
 
-/** Repeats the request until it succeeds. @throws Error after 10 s */
+/** Repeats the request until it succeeds. @throws Error after `seconds` */
 export async function eventually<T>(
   what: string,
   ask: () => Promise<T | undefined>,
+  seconds = 10,
 ): Promise<T> {
-  for (let tries = 0; tries < 100; tries++) {
+  for (let tries = 0; tries < seconds * 10; tries++) {
     const answer = await ask();
     if (answer !== undefined) return answer;
     await delay(100);

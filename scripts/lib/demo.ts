@@ -17,7 +17,7 @@ export interface DemoAccount {
   email: string;
 }
 
-const PEOPLE = {
+export const PEOPLE = {
   manager: { email: "mara.manager@example.com", displayName: "Mara Manager" },
   staff: { email: "sam.staff@example.com", displayName: "Sam Staff" },
   resident: { email: "rita.resident@example.com", displayName: "Rita Resident" },

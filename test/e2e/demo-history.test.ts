@@ -1,0 +1,56 @@
+/** What `npm start` adds to the demo building after `ready`. */
+import { mkdtempDisposableSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, jest } from "@jest/globals";
+import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
+import { seedDemo } from "../../scripts/lib/demo.ts";
+import { scheduleHistory, seedHistory } from "../../scripts/lib/demo-history.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+import { allowServerErrors } from "../support/server-errors.ts";
+
+// There is no payment provider, which the demo finds out by trying to pay.
+allowServerErrors(503);
+
+const password = "a password of the demo";
+
+const { rest } = await setUp(async (defer) => {
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  const { rest } = await startProduct(world);
+  await seedDemo({ url: rest.url, admin: ADMIN, password });
+  return { rest };
+});
+
+it("a demo gets its history only if it is new, and once, however often that is interrupted", async () => {
+  using dataDir = mkdtempDisposableSync(join(tmpdir(), "residents-demo-"));
+  const resume = () => seedHistory(rest.url, password, dataDir.path);
+  expect(await resume()).toBe(false);
+
+  scheduleHistory(dataDir.path);
+  const send = fetch;
+  for (const last of ["/transitions", "/issue", "/statements?name"]) {
+    using _ = jest.spyOn(globalThis, "fetch").mockImplementation(async (url, init) => {
+      const response = await send(url, init);
+      if (String(url).includes(last)) throw new Error("Stopped");
+      return response;
+    });
+    await expect(resume()).rejects.toThrow("Stopped");
+  }
+  expect([await resume(), await resume()]).toEqual([true, false]);
+
+  await rest.settled();
+  const manager = rest.as(await rest.login("mara.manager@example.com", password));
+  const list = async (path: string) => (await rest.ok(200, manager.get(path))).body.items;
+  const [{ id }] = await list("/buildings");
+  const building = `/buildings/${id}`;
+  expect(await list(`${building}/units?limit=100`)).toHaveLength(20);
+  expect(await list("/tickets?limit=100")).toHaveLength(20);
+  expect(await list(`/invoices?buildingId=${id}&limit=100`)).toHaveLength(60);
+  expect(await list(`${building}/statements`)).toHaveLength(3);
+  expect(await list(`${building}/transfers?status=open`)).toHaveLength(2);
+  expect((await manager.get(`${building}/bank-account`)).body.differences).toEqual([]);
+  const [debtor, ...others] = await list(`${building}/debtors`);
+  expect(debtor).toMatchObject({ name: "Dieter Falk", open: 104_500, overdue: 41_800 });
+  expect(others).toHaveLength(3);
+}, 120_000);
