@@ -5,9 +5,9 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db } from "mongodb";
-import { oncePerTurn } from "../mongo/per-turn.ts";
 import { type AnswerDoc, answers, ERASED_ANSWER, readAnswer } from "./answer.ts";
 import { KeyInUseError } from "./errors.ts";
+import { markFinished } from "./finished.ts";
 
 const HEARTBEAT_MS = 1_000;
 const POLL_MS = 50;
@@ -16,17 +16,6 @@ const POLLS = 100;
 
 /** The change is committed, so a failure to record the end must not look like a failure of the action. */
 const ignore = (): void => {};
-
-const markFinished = oncePerTurn((db, ids: string[]) =>
-  answers(db)
-    .updateMany(
-      { _id: { $in: ids }, state: "running" },
-      { $set: { state: "finished" } },
-      // If this is lost, a repeat waits for the heartbeats and then gets the same answer.
-      { writeConcern: { w: 1, journal: false } },
-    )
-    .then(ignore, ignore),
-);
 
 /** From the commit of an action to its end. Its methods never reject. */
 export class Progress {
@@ -50,7 +39,7 @@ export class Progress {
   /** An erased answer stays erased. */
   async finish(answer: string): Promise<void> {
     clearInterval(this.#heartbeat);
-    if (answer === this.#stored) return void markFinished(this.#db, this.#id);
+    if (answer === this.#stored) return markFinished(this.#db, this.#id);
     const unlessErased = {
       $cond: [{ $eq: ["$answer", ERASED_ANSWER] }, "$answer", { $literal: answer }],
     };
@@ -80,6 +69,6 @@ export async function waitForEnd(db: Db, first: AnswerDoc): Promise<AnswerDoc> {
     if (doc.state !== "running") return doc;
     if (doc.heartbeats !== first.heartbeats) throw new KeyInUseError();
   }
-  await markFinished(db, first._id);
+  markFinished(db, first._id);
   return first;
 }

@@ -7,6 +7,7 @@ import type {
   ServiceBroker,
 } from "moleculer";
 import { type Backbone, createBackbone } from "../backbone.ts";
+import { flushFinished } from "../idempotency/finished.ts";
 import { endOrphans } from "../mongo/orphans.ts";
 import { waitForMongo } from "../mongo/wait.ts";
 import type { BackboneOptions } from "../options.ts";
@@ -95,5 +96,6 @@ async function disconnect({ backbone }: ServiceBroker): Promise<void> {
   backbone.record.stop();
   await backbone.consuming.stop();
   await backbone.connection.stop();
+  await flushFinished();
   await backbone.client.close();
 }

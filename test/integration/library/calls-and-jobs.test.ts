@@ -43,11 +43,12 @@ const basket = {
     },
   },
 };
-const { one, two, gateway, all } = await setUp(async (defer) => {
+const { one, two, gateway, all, start } = await setUp(async (defer) => {
   const { start, all } = await libraryGround(defer);
   const remote = { transporter: "Fake", namespace: crypto.randomUUID() };
   return {
     all,
+    start,
     one: await start(
       [orders, basket],
       { amqpUrl: false },
@@ -178,6 +179,19 @@ describe("a repeat", () => {
     await place(one, "died");
     await answers.updateOne(await lastAnswer(), { $set: { state: "running" } });
     expect([await place(two, "died"), await count("died")]).toEqual(["system", 1]);
+  });
+
+  it("need not wait for a node that has stopped right after its answer", async () => {
+    const node = await start(
+      [orders],
+      { amqpUrl: false },
+      { registry: { stopDelay: 0 } },
+    );
+    await place(node, "stopped", { user: { id: "stella" } });
+    await node.stop();
+    expect(await answers.findOne({ actorId: "stella" })).toMatchObject({
+      state: "finished",
+    });
   });
 
   it("does not run again if 1.0.0 has stored its user's answer as that of system", async () => {
