@@ -10,6 +10,7 @@ const CHECKS = [
   ["types", "tsc", "--noEmit"],
   ["types of the console", "tsc", "-p", "services/gateway/console"],
   ["types of the API", "node", "scripts/build-client.ts", "--types"],
+  ["types of the texts", "node", "scripts/message-types.ts", "portal"],
   ["types of the portal", "tsc", "-p", "portal"],
   ["types of its service worker", "tsc", "-p", "portal/worker"],
 ] as const;
