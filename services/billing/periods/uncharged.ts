@@ -80,10 +80,12 @@ export async function findUncharged(
   until: string,
 ): Promise<Uncharged> {
   const calendar = await readCalendar(db, buildingId);
-  const all = await runs(db).find({ buildingId }).toArray();
   const drafted = await invoices(db).distinct("runId", { buildingId, status: "draft" });
-  const found: Uncharged = all
-    .filter(({ _id, imported }) => imported && drafted.includes(_id))
+  const withDrafts = await runs(db)
+    .find({ _id: { $in: drafted.flatMap((id) => id ?? []) } })
+    .toArray();
+  const found: Uncharged = withDrafts
+    .filter(({ imported }) => imported)
     .filter(({ createdAt }) => dayIn(createdAt, calendar.timeZone) <= until)
     .map(({ _id, period }) => ({
       planId: null,
@@ -101,8 +103,7 @@ export async function findUncharged(
     const { _id: planId, name } = plan;
     const units = occupancy.unitsFor(plan.payer);
     for (const period of listPeriods(plan, calendar, until)) {
-      const run =
-        all.find((one) => one.planId === planId && one.period === period) ?? null;
+      const run = await runs(db).findOne({ planId, period });
       const issued = (await standingIn(invoices(db), run)).filter(
         ({ number }) => number !== null,
       );
