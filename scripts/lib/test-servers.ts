@@ -13,6 +13,7 @@ import { join } from "node:path";
 import { BIN_DIR, ROOT } from "./folders.ts";
 import { mongoFolder } from "./mongod.ts";
 import { isAlive } from "./processes.ts";
+import { rabbitFolder } from "./rabbitmq.ts";
 import { startServers } from "./servers.ts";
 
 const dataDir = join(ROOT, ".data", "test");
@@ -46,10 +47,11 @@ export async function startTestServers({
   if (kept) return { ...kept, stop: async () => {} };
   clear();
   mkdirSync(dataDir, { recursive: true });
-  if (hasRoomInMemory()) {
-    mkdirSync(inMemory, { mode: 0o700 });
-    symlinkSync(inMemory, mongoFolder(dataDir));
-  }
+  if (hasRoomInMemory())
+    for (const folder of [mongoFolder, rabbitFolder]) {
+      mkdirSync(folder(inMemory), { recursive: true, mode: 0o700 });
+      symlinkSync(folder(inMemory), folder(dataDir));
+    }
   const servers = await startServers({
     dataDir,
     binDir: BIN_DIR,
@@ -78,8 +80,8 @@ function clear(): void {
 }
 
 /**
- * Every test file creates and drops about 200 collections, and each waits for the disk several times. The data are
- * temporary, so they are kept in memory if there is enough (about 0.4 GB, plus up to 1.2 GB of oplog).
+ * Every test file creates and drops about 200 collections and 85 queues, and each waits for the disk several times. The data
+ * are temporary, so they are kept in memory if there is enough (about 1 GB, plus up to 1.2 GB of oplog).
  */
 function hasRoomInMemory(): boolean {
   try {

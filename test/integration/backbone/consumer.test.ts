@@ -22,6 +22,9 @@ const {
   publish,
 } = await setUpConsumer();
 
+const withState = (awaited: string) => () =>
+  `${awaited}; ${consumer().busy() ?? "idle"}, ${JSON.stringify(consumer().counts)}`;
+
 describe("a consumer", () => {
   it("does one thing once when the same event is delivered 100 times at once", async () => {
     const event = envelope(1);
@@ -243,7 +246,7 @@ describe("a consumer", () => {
     for (const event of [...neighbours.slice(5), body, ...neighbours.slice(0, 5)])
       publish(event);
     await waitFor(async () => (await effects().countDocuments({ n: 16 })) === 10, {
-      message: "the neighbours",
+      message: withState("the neighbours"),
     });
     unanswered.delete(17);
     await waitFor(
@@ -261,7 +264,7 @@ describe("a consumer", () => {
         publish(event);
         return effects().findOne({ _id: event.eventId });
       },
-      { message: "an effect after the queue came back" },
+      { message: withState("an effect after the queue came back") },
     );
   });
 });
