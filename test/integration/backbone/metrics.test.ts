@@ -75,6 +75,7 @@ describe("metrics", () => {
       "webhooks.total",
       "channel.attempts.total",
       "ai.requests.total",
+      "ai.model.texts.total",
     ]);
   });
 

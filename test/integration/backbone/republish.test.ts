@@ -51,7 +51,10 @@ describe("republishing", () => {
     await restartConsumer();
 
     expect(await ask({ from, to, dryRun: true })).toEqual({
-      items: [{ service: "tickets", found: 7, republished: 0 }],
+      items: [
+        { service: "tickets", found: 7, republished: 0 },
+        { service: "ops", found: 0, republished: 0 },
+      ],
       to,
       remaining: 0,
       // The consumer runs on another broker, which no transporter connects.
@@ -60,7 +63,7 @@ describe("republishing", () => {
     expect(await outbox().countDocuments({ republish: { $exists: true } })).toBe(0);
     expect(await ask({ from, to, eventType: "ticket.closed" })).toMatchObject({
       remaining: 0,
-      items: [{ found: 0 }],
+      items: [{ found: 0 }, { found: 0 }],
     });
     expect(await ask({ from, to, service: "tickets" })).toEqual({
       items: [{ service: "tickets", found: 7, republished: 7 }],
@@ -73,7 +76,9 @@ describe("republishing", () => {
       message: "eight effects",
     });
     await waitFor(() => published(all), { message: "eight marks" });
-    expect(await ask({ from, to })).toMatchObject({ items: [{ found: 0 }] });
+    expect(await ask({ from, to })).toMatchObject({
+      items: [{ found: 0 }, { found: 0 }],
+    });
     // The queue must be empty before the counts can show that duplicates had no effect.
     await waitFor(async () => (await channel.checkQueue("search.q")).messageCount === 0, {
       message: "an empty queue",
@@ -105,7 +110,7 @@ describe("republishing", () => {
       .collection<{ _id: string }>("inbox")
       .deleteMany({ _id: { $in: since.map((id) => inboxKey("search", id)) } });
     expect(await ask({ from, to })).toMatchObject({
-      items: [{ found: 3, republished: 3 }],
+      items: [{ found: 3, republished: 3 }, { found: 0 }],
       remaining: 0,
     });
     await waitFor(async () => (await handled(since)).length === 3, {
