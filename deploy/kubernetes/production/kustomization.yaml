@@ -16,7 +16,7 @@ resources:
 images:
   - name: residents
     newName: registry.example.com/residents
-    newTag: "1.0.0"
+    newTag: "1.1.0"
 configMapGenerator:
   - name: residents-settings
     behavior: merge
