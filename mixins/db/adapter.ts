@@ -1,6 +1,7 @@
 /**
  * moleculer-db's MongoDB adapter on the backbone's client: every change of an entity and its event are one transaction.
  * Moleculer clones adapters with the schema, which loses `#private` members.
+ * The generic overloads let it pass as moleculer-db's `DbAdapter`, whose results are never null, and whose `clear` has none.
  */
 import type { Service, ServiceBroker } from "moleculer";
 import MongoDbAdapter from "moleculer-db-adapter-mongo";
@@ -10,6 +11,7 @@ import {
   type Db,
   type Document,
   type Filter,
+  type FindCursor,
   type MongoClient,
   ObjectId,
   type Sort,
@@ -25,15 +27,7 @@ import {
   type DbService,
   pickChanged,
 } from "./entity-events.ts";
-
-/** What moleculer-db passes to `find` and `count`. */
-interface Search {
-  query?: Document;
-  search?: string;
-  sort?: string | string[];
-  offset?: number;
-  limit?: number | null;
-}
+import type { Search } from "./search.ts";
 
 /** What the official adapter does the same way for driver 7. Its own types describe driver 3. */
 interface Official {
@@ -41,6 +35,10 @@ interface Official {
   collection: Collection;
   init(broker: ServiceBroker, service: Service): void;
   transformSort(sort: string | string[]): Sort;
+  createCursor(search?: Search): FindCursor;
+  entityToObject(entity: Document): Document;
+  beforeSaveTransformID(entity: Document, idField: string): Document;
+  afterRetrieveTransformID(entity: Document, idField: string): Document;
 }
 const Official = MongoDbAdapter as unknown as new (uri: string) => Official;
 
@@ -65,6 +63,11 @@ export class OutboxAdapter extends Official {
 
   constructor(options?: AdapterOptions) {
     super("");
+    if (typeof options === "string")
+      warnOnce(
+        "BACKBONE_ADAPTER_URI",
+        "OutboxAdapter ignores its URI, and looks for entities in the service's database; remedy: leave the URI out, and name your database with backbone({ database }).",
+      );
     this.dropIn = options?.dropIn;
   }
 
@@ -93,17 +96,21 @@ export class OutboxAdapter extends Official {
         ...(search
           ? { projection: score, sort: score }
           : sort && { sort: this.transformSort(sort) }),
-        ...(offset && { skip: offset }),
-        ...(limit && { limit }),
+        ...(offset && { skip: Number(offset) }),
+        ...(limit && { limit: Number(limit) }),
       })
       .toArray();
   }
   count(search: Search = {}): Promise<number> {
     return this.collection.countDocuments(filterOf(search), sessionOf(this));
   }
+  findOne(query: Document): Promise<Document | null>;
+  findOne<T>(query: Document): Promise<T>;
   findOne(query: Document): Promise<Document | null> {
     return this.collection.findOne(query, sessionOf(this));
   }
+  findById(id: unknown): Promise<Document | null>;
+  findById<T>(id: unknown): Promise<T>;
   findById(id: unknown): Promise<Document | null> {
     return this.findOne(byId(this, id));
   }
@@ -113,6 +120,8 @@ export class OutboxAdapter extends Official {
     });
   }
 
+  insert(entity: Document): Promise<Document | undefined>;
+  insert<T>(entity: Document): Promise<T>;
   async insert(entity: Document): Promise<Document | undefined> {
     return (await this.insertMany([entity]))[0];
   }
@@ -123,6 +132,8 @@ export class OutboxAdapter extends Official {
       return docs;
     });
   }
+  updateById(id: unknown, update: Document): Promise<Document | null>;
+  updateById<T>(id: unknown, update: Document): Promise<T>;
   updateById(id: unknown, update: Document): Promise<Document | null> {
     return changeEntity(this.service, "updated", id, (session) =>
       this.collection.findOneAndUpdate(byId(this, id), update, {
@@ -165,6 +176,8 @@ export class OutboxAdapter extends Official {
     });
     return docs.length;
   }
+  clear(): Promise<number>;
+  clear<T>(): Promise<T>;
   clear(): Promise<number> {
     return this.removeMany({});
   }

@@ -4,6 +4,7 @@ import { expect, it, jest } from "@jest/globals";
 import { ServiceBroker } from "moleculer";
 import DbService from "moleculer-db";
 import { backbone, consumerMixin, idempotencyMixin, outboxMixin } from "#backbone";
+import { mongooseTransactions } from "../../mixins/entries/mongoose.ts";
 
 const urls = {
   mongoUrl: "mongodb://localhost/?replicaSet=rs0",
@@ -94,6 +95,16 @@ it("a handler that its contract does not bind, and two versions of a service on 
   expect(() => broker.createService(shipping({ "order.paid": handle }, 2))).toThrow(
     "would share the queue shipping.q",
   );
+});
+
+it.each([
+  [
+    { connection: { base: { version: "5.8.11" } } },
+    "install one of them instead of 5.8.11",
+  ],
+  [{}, "pass it the default export"],
+])("wrong Mongoose %#", (mongoose, remedy) => {
+  expect(() => mongooseTransactions(mongoose)).toThrow(`Remedy: ${remedy}`);
 });
 
 it("the README describes every option", () => {

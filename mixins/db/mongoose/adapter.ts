@@ -1,6 +1,7 @@
 /**
  * An adapter of moleculer-db for a Mongoose model: every change of an entity and its event are one transaction. Moleculer
  * clones adapters with the schema, which loses `#private` members.
+ * The generic overloads let it pass as moleculer-db's `DbAdapter`, whose results are never null, and whose `clear` has none.
  */
 import type { Service, ServiceBroker } from "moleculer";
 import type { Document } from "mongodb";
@@ -14,18 +15,15 @@ import {
   type DbService,
   pickChanged,
 } from "../entity-events.ts";
+import type { Search } from "../search.ts";
 import { takesPart } from "./middleware.ts";
-import { type Connection, DISCONNECTED, type Entity, type Model } from "./types.ts";
-
-/** What moleculer-db passes to `find` and `count`. */
-interface Search {
-  query?: Document;
-  search?: string;
-  searchFields?: string[];
-  sort?: string | string[];
-  offset?: number;
-  limit?: number | null;
-}
+import {
+  type Connection,
+  DISCONNECTED,
+  type Entity,
+  type Model,
+  type Query,
+} from "./types.ts";
 
 /** The connections that an adapter has opened, with their users. The last one closes it. */
 const opened = new WeakMap<Connection, Set<object>>();
@@ -81,25 +79,30 @@ export class MongooseOutboxAdapter {
     await db.close();
   }
 
-  find(search: Search = {}): Promise<Entity[]> {
+  createCursor(search: Search = {}): Query<Entity[]> {
     const { sort, offset, limit } = search;
     const filter = buildFilter(search);
     const score = filter.$text ? { _score: { $meta: "textScore" } } : null;
     const order = sort ? [sort].flat().join(" ").replaceAll(",", " ") : score;
-    return this.model
-      .find(filter, score, {
-        ...(order && { sort: order }),
-        ...(offset && { skip: offset }),
-        ...(limit && { limit }),
-      })
-      .exec();
+    return this.model.find(filter, score, {
+      ...(order && { sort: order }),
+      ...(offset && { skip: Number(offset) }),
+      ...(limit && { limit: Number(limit) }),
+    });
+  }
+  find(search?: Search): Promise<Entity[]> {
+    return this.createCursor(search).exec();
   }
   count(search: Search = {}): Promise<number> {
     return this.model.countDocuments(buildFilter(search)).exec();
   }
+  findOne(query: Document): Promise<Entity | null>;
+  findOne<T>(query: Document): Promise<T>;
   findOne(query: Document): Promise<Entity | null> {
     return this.model.findOne(query).exec();
   }
+  findById(id: unknown): Promise<Entity | null>;
+  findById<T>(id: unknown): Promise<T>;
   findById(id: unknown): Promise<Entity | null> {
     return this.findOne(byId(id));
   }
@@ -107,6 +110,8 @@ export class MongooseOutboxAdapter {
     return this.find({ query: { _id: { $in: ids } } });
   }
 
+  insert(entity: Document): Promise<Entity | undefined>;
+  insert<T>(entity: Document): Promise<T>;
   async insert(entity: Document): Promise<Entity | undefined> {
     return (await this.insertMany([entity]))[0];
   }
@@ -115,6 +120,8 @@ export class MongooseOutboxAdapter {
       this.model.create(entities, { ordered: true }),
     );
   }
+  updateById(id: unknown, update: Document): Promise<Entity | null>;
+  updateById<T>(id: unknown, update: Document): Promise<T>;
   updateById(id: unknown, update: Document): Promise<Entity | null> {
     return changeEntity(this.service, "updated", id, () =>
       this.model.findOneAndUpdate(byId(id), update, { returnDocument: "after" }).exec(),
@@ -152,6 +159,8 @@ export class MongooseOutboxAdapter {
     });
     return removed.length;
   }
+  clear(): Promise<number>;
+  clear<T>(): Promise<T>;
   clear(): Promise<number> {
     return this.removeMany({});
   }
@@ -181,5 +190,7 @@ function buildFilter({ query = {}, search, searchFields }: Search): Document {
   if (!search) return query;
   if (!searchFields?.length) return { ...query, $text: { $search: search } };
   const pattern = new RegExp(search.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"), "i");
-  return { $and: [query, { $or: searchFields.map((field) => ({ [field]: pattern })) }] };
+  const fields =
+    typeof searchFields === "string" ? searchFields.split(" ") : searchFields;
+  return { $and: [query, { $or: fields.map((field) => ({ [field]: pattern })) }] };
 }

@@ -37,7 +37,9 @@ export function mongooseTransactions(instance: { version: string }): Middleware 
   if (!mongoose || !/^[89]\./.test(mongoose.version))
     throw new SetupError(
       "mongooseTransactions() needs Mongoose 8 or 9",
-      'pass it the default export of "mongoose"',
+      mongoose
+        ? `install one of them instead of ${mongoose.version}`
+        : 'pass it the default export of "mongoose"',
     );
   instances.add(mongoose);
   if (!wrapped.has(mongoose.Model)) {

@@ -46,7 +46,7 @@ export interface Entity extends Document {
   toJSON(): Document;
 }
 
-interface Query<R> {
+export interface Query<R> {
   exec(): Promise<R>;
 }
 

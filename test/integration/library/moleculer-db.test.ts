@@ -222,3 +222,12 @@ it("entity events wait an hour for their first consumer, and other events for ev
   await ground.settled();
   expect(await listWaiting()).toEqual(["note.read"]);
 });
+
+it("the URI of the adapter that it replaces gets a warning, without its password", () => {
+  const warn = mock.method(process, "emitWarning", () => {});
+  defer(() => warn.mock.restore());
+  new OutboxAdapter("mongodb://me:secret@db.invalid/shop");
+  expect(warn.mock.calls.map((call) => call.arguments[0])).toEqual([
+    expect.stringMatching(/^(?!.*secret).*ignores its URI.*backbone\(\{ database/),
+  ]);
+});
