@@ -392,6 +392,7 @@ describe.each(apps)("the example applications with the $name peers", (app) => {
     });
     for (const topicId of ["tea", "milk", "milk"]) await api("replies", { topicId });
     await until(async () => (await api("topics/tea")).replies === 5);
+    expect((await fetch(`${url}/health`)).status).toBe(200);
     expect((await fetch(`${url}/console`)).status).toBe(401);
     if (!chromiumPath()) return;
 

@@ -1,5 +1,5 @@
 const { hash, timingSafeEqual } = require("node:crypto");
-const { consoleRoute } = require("@residents/backbone/operations");
+const { checkHealth, consoleRoute } = require("@residents/backbone/operations");
 const ApiGateway = require("moleculer-web");
 
 const { CONSOLE_PASSWORD } = process.env;
@@ -14,6 +14,11 @@ function authorize(req, res) {
   res.setHeader("WWW-Authenticate", 'Basic realm="Console"');
 }
 
+async function answerHealth(_, res) {
+  const { status } = await checkHealth(this.broker);
+  res.writeHead(status === "unavailable" ? 503 : 200).end(status);
+}
+
 module.exports = {
   name: "api",
   mixins: [ApiGateway],
@@ -25,6 +30,7 @@ module.exports = {
         mappingPolicy: "restrict",
         aliases: { "REST topics": "topics", "POST replies": "replies.create" },
       },
+      { path: "/health", mappingPolicy: "restrict", aliases: { "GET /": answerHealth } },
       consoleRoute({ authorize }),
     ],
   },
