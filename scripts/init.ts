@@ -2,7 +2,7 @@
  * `residents init`: writes what production on one server needs. It overwrites nothing: run again, it writes the missing
  * files for the existing `.env`.
  */
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { userInfo } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import type { Env, Source } from "#shared/settings/env";
@@ -20,6 +20,7 @@ import {
 } from "./lib/init/questions.ts";
 import { createSettings, renderSettings } from "./lib/init/settings.ts";
 import { BACKUP_TIMER, renderBackupService, renderService } from "./lib/init/systemd.ts";
+import { checkUserAndFolder, SERVICE_UNIT } from "./lib/installation.ts";
 import { addressOf } from "./lib/listen.ts";
 import { loadSettings, readCommandSettings } from "./lib/load-settings.ts";
 import { makeFolder } from "./lib/make-folder.ts";
@@ -37,6 +38,7 @@ const SPECIAL = /["'`$%{}\\\n]/;
 run(async () => {
   const options = parseOptions(process.argv.slice(2));
   refuseRoot();
+  checkUserAndFolder(WORK_DIR);
   const ask = process.stdin.isTTY ? askAtTerminal : undefined;
   const isNew = !existsSync(join(WORK_DIR, ".env"));
   if (isNew && !options["keep-data"]) refuseTrialData();
@@ -47,7 +49,7 @@ run(async () => {
   makeFolder(plan.backups);
   await findServers(settings ?? process.env);
   if (settings) writeNew(".env", renderSettings(settings), 0o600);
-  writeNew("etc/systemd/residents.service", renderService(plan));
+  writeNew(SERVICE_UNIT, renderService(plan));
   writeNew("etc/systemd/residents-backup.service", renderBackupService(plan));
   writeNew("etc/systemd/residents-backup.timer", BACKUP_TIMER);
   writeNew("etc/Caddyfile", renderCaddyfile(plan));
@@ -123,7 +125,12 @@ function writeNew(name: string, content: string, mode = 0o644): void {
   const exists = existsSync(file);
   makeFolder(dirname(file));
   if (!exists) writeFileSync(file, content, { mode, flag: "wx", flush: true });
-  say(`${name}: ${exists ? "exists, and is left as it is" : "written"}`);
+  if (readFileSync(file, "utf8") === content)
+    say(`${name}: ${exists ? "up to date" : "written"}`);
+  else
+    warn(
+      `${name} is left as it is, but differs from these options and settings; to apply them, delete it and run this again`,
+    );
 }
 
 /** A download or a missing program is better met here than in the journal. */

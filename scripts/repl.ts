@@ -6,7 +6,7 @@ import { resolve } from "node:path";
 import { ServiceBroker } from "moleculer";
 import { onlyWatch } from "../repl/command.ts";
 import { openRepl } from "../repl/open.ts";
-import { commandLine } from "./lib/command-line.ts";
+import { serviceCommand } from "./lib/command-line.ts";
 import { WORK_DIR } from "./lib/folders.ts";
 import { loadSettings } from "./lib/load-settings.ts";
 import { readRunFile } from "./lib/run-file.ts";
@@ -18,7 +18,7 @@ run(async () => {
   if (!running && !process.env.MONGO_URL) {
     throw new StartError(
       "Nothing is running on this data directory",
-      `run ${commandLine("start")} first, or set MONGO_URL and AMQP_URL of another cluster`,
+      `run ${serviceCommand("start")} first, or set MONGO_URL and AMQP_URL of another cluster`,
     );
   }
   if (running) {

@@ -28,7 +28,7 @@ import { claimForRestore, emptyQueues } from "./lib/backup/queues.ts";
 import { type Reached, reachMongo } from "./lib/backup/reach.ts";
 import { type RestoreOptions, restoreServices } from "./lib/backup/restore.ts";
 import { verifyFiles } from "./lib/backup/verify.ts";
-import { commandLine } from "./lib/command-line.ts";
+import { commandLine, serviceCommand } from "./lib/command-line.ts";
 import { stopLeftOver } from "./lib/left-over.ts";
 import { rabbitFolder } from "./lib/rabbitmq.ts";
 import { run, StartError, say } from "./lib/say.ts";
@@ -63,7 +63,7 @@ async function restore(
     if (target.how === "running")
       throw new StartError(
         "The product is running on this data directory; nothing was restored",
-        `stop \`${commandLine("start")}\` first; the restore starts MongoDB itself`,
+        `stop it first (${serviceCommand("stop")}); the restore starts MongoDB itself`,
       );
     // Includes services that were added after the backup.
     const since = only ? [] : await filledServices(target.client, target.prefix);

@@ -4,6 +4,7 @@ import { type Env, SettingsError, type Source } from "#shared/settings/env";
 import { fileSettingOf, fromFiles } from "#shared/settings/setting-files";
 import { readEnv, SETTINGS } from "../../services/settings.ts";
 import { readEnvFile } from "./env-file.ts";
+import { checkUserAndFolder } from "./installation.ts";
 
 const KNOWN = Object.keys(SETTINGS);
 
@@ -29,9 +30,10 @@ export function readCommandSettings(given: Source): Env {
 
 /**
  * Puts these settings into the environment under their own names, for child processes.
- * @throws SettingsError
+ * @throws SettingsError, or StartError for the wrong user or folder
  */
 export function intoEnvironment(root: string, names: readonly string[]): void {
+  checkUserAndFolder(root);
   // The environment takes precedence.
   const given = { ...readEnvFile(join(root, ".env"), KNOWN), ...process.env };
   Object.assign(process.env, given);

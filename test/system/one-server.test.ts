@@ -113,7 +113,9 @@ it(
 
     const written = () => [".env", "etc/nginx.conf"].map(read);
     const before = written();
-    await succeed(residents("init"));
+    expect(await succeed(residents("init --keep 7"))).toMatch(
+      /residents.service: up to date\n! \S+backup.service is left as it is/,
+    );
     expect((await residents("init --admin other@example.com")).output).toContain(
       "never overwritten",
     );
@@ -178,6 +180,10 @@ it(
   "takes the nightly backup, which passes a drill beside the running service",
   async () => {
     expect(await startUnit("residents-backup.service").exited(SLOW_MS)).toBe(0);
+    chmodSync(join(home, "backups"), 0);
+    const { output } = await residents("restore --from backups --drill");
+    chmodSync(join(home, "backups"), 0o700);
+    expect(output).toContain("This user has no access");
     expect(await succeed(residents("restore --from backups --drill"))).toMatch(
       /✓ accounts +2,.+passed the drill/s,
     );
@@ -193,8 +199,8 @@ it(
     expect((await residents("doctor")).output).toMatch(
       /✗ service +Nothing is running.+✗ TLS/s,
     );
-    expect(await succeed(residents("restore --from backups --replace"))).toContain(
-      "numbers continue",
+    expect(await succeed(residents("restore --from backups --replace"))).toMatch(
+      /numbers continue.+sudo systemctl start residents.+npx residents repl/s,
     );
     const output = await succeed(residents(`admin ${ADMIN} --reset`));
     await succeed(run(["sed", "-i", "/^ADMIN_/d", ".env"]));

@@ -4,6 +4,7 @@ import {
   openSync,
   readdirSync,
   readFileSync,
+  writeFileSync,
   writeSync,
 } from "node:fs";
 import { join } from "node:path";
@@ -11,12 +12,15 @@ import { parseEnv } from "node:util";
 import { describe, expect, it, jest } from "@jest/globals";
 import { earlier, HOUR_MS } from "#backbone/basics";
 import { jsonLine, readableLine } from "#shared/node/log";
+import { serviceCommand } from "../../scripts/lib/command-line.ts";
 import { Advice } from "../../scripts/lib/doctor/report.ts";
 import { checkBackup, checkDisk } from "../../scripts/lib/doctor/storage.ts";
 import { getAnswer, parseOptions } from "../../scripts/lib/init/questions.ts";
 import { createSettings, renderSettings } from "../../scripts/lib/init/settings.ts";
+import { checkUserAndFolder, SERVICE_UNIT } from "../../scripts/lib/installation.ts";
 import { readCommandSettings } from "../../scripts/lib/load-settings.ts";
 import { appendLog, isWarning, rotateLog } from "../../scripts/lib/logs.ts";
+import { describeFailure } from "../../scripts/lib/say.ts";
 import { listDemoLogins } from "../../services/gateway/demo-logins.ts";
 import { readEnv } from "../../services/settings.ts";
 import { newFolder } from "../support/fixtures/package.ts";
@@ -63,6 +67,11 @@ describe("init", () => {
     ["--key=a.key", "belong together"],
   ])("refuses %s", (option, fault) => expect(create(option)).rejects.toThrow(fault));
 
+  it("refuses a certificate that is not there", () =>
+    expect(create("--certificate=a.pem", "--key=a.key")).rejects.toThrow(
+      "There is no file a.pem",
+    ));
+
   it("asks again after a wrong answer", async () => {
     const output = captureOutput();
     const answers = ["", "ann", "ann@example.com"];
@@ -70,6 +79,43 @@ describe("init", () => {
       await getAnswer("admin", parseOptions([]), async () => String(answers.shift())),
     ).toBe("ann@example.com");
     expect(output()).toMatch(/is needed.+must be an e-mail address/s);
+  });
+});
+
+describe("a command", () => {
+  function prepare(uid: number, files = [".env", SERVICE_UNIT]): string {
+    const getuid = jest
+      .spyOn(process as { getuid(): number }, "getuid")
+      .mockReturnValue(uid);
+    defer(() => getuid.mockRestore());
+    const home = newFolder(defer);
+    mkdirSync(join(home, "etc/systemd"), { recursive: true });
+    for (const name of files) writeFileSync(join(home, name), "");
+    return home;
+  }
+
+  it("refuses root only where init has run", () => {
+    expect(() => checkUserAndFolder(prepare(0))).toThrow("sudo -iu residents");
+    expect(() => checkUserAndFolder(prepare(0, [".env"]))).not.toThrow();
+  });
+
+  it("refuses a subfolder of the installation, unless that has its own settings", () => {
+    const home = prepare(1_000);
+    const below = join(home, "etc/systemd");
+    expect(() => checkUserAndFolder(home)).not.toThrow();
+    expect(() => checkUserAndFolder(below)).toThrow(`run this in ${home}.`);
+    writeFileSync(join(below, ".env"), "");
+    expect(() => checkUserAndFolder(below)).not.toThrow();
+  });
+
+  it("names systemctl only where init has run", () => {
+    expect(serviceCommand("stop", prepare(1_000))).toBe("sudo systemctl stop residents");
+    expect(serviceCommand("start", prepare(1_000, [".env"]))).toBe("npm start");
+  });
+
+  it("has a remedy for a file of another user", () => {
+    const error = Object.assign(new Error("denied"), { code: "EACCES", path: "/a/.env" });
+    expect(describeFailure(error)).toMatch(/no access to \/a\/.env; remedy: .+chown/);
   });
 });
 

@@ -96,7 +96,8 @@ export function readManifest(folder: string): Manifest | undefined {
 function textOf(path: string): string | undefined {
   try {
     return readFileSync(path, "utf8");
-  } catch {
+  } catch (error) {
+    if (partOf(error, "code") === "EACCES") throw error;
     return undefined;
   }
 }

@@ -1,6 +1,6 @@
 /** The steps after a restore, as described in docs/backup.md. */
 import { DAY_MS, earlier, HOUR_MS } from "#backbone/basics";
-import { commandLine } from "../command-line.ts";
+import { commandLine, serviceCommand } from "../command-line.ts";
 
 export interface Restored {
   /** Time of the backup. */
@@ -54,7 +54,7 @@ export function nextSteps(restored: Restored): string[] {
   const nodes = services ? `the nodes with ${services.join(", ")}` : "the nodes";
   return [
     gone,
-    `Start ${nodes} (${commandLine("start")}), and wait until they are ready.`,
+    `Start ${nodes} (${serviceCommand("start")}), and wait until they are ready.`,
     ...republishing(restored),
     ...OUTSIDE.flatMap(([service, step]) =>
       !services || services.includes(service) ? step : [],

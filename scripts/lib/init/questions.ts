@@ -1,7 +1,9 @@
 /** The options of `init`. At a terminal, it asks for those that are missing. */
+import { statSync } from "node:fs";
 import { isIP } from "node:net";
 import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
+import { partOf } from "#backbone/basics";
 import { SettingsError, type Source } from "#shared/settings/env";
 import { readEnv } from "../../../services/settings.ts";
 import { StartError, warn } from "../say.ts";
@@ -51,7 +53,19 @@ export function parseOptions(args: string[]) {
       "--certificate and --key belong together",
       "give both or neither",
     );
+  for (const file of [certificate, key])
+    if (file && isMissing(file))
+      throw new StartError(`There is no file ${file}`, "correct it; nothing was written");
   return values;
+}
+
+/** A key is often in a folder that only the proxy may open. */
+function isMissing(file: string): boolean {
+  try {
+    return !statSync(file).isFile();
+  } catch (error) {
+    return partOf(error, "code") !== "EACCES";
+  }
 }
 
 function findFault(settings: Source): string | undefined {

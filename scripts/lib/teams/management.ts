@@ -1,6 +1,6 @@
 /** RabbitMQ's management API for the vhost of events, with an administrator's login. */
 import { messageOfError } from "#backbone/support";
-import { commandLine } from "../command-line.ts";
+import { serviceCommand } from "../command-line.ts";
 import { readRunFile } from "../run-file.ts";
 import { StartError } from "../say.ts";
 
@@ -54,7 +54,7 @@ export class Management {
     ).catch((error: Error) => {
       throw new StartError(
         `RabbitMQ's management API at ${this.#origin} does not answer (${messageOfError(error.cause ?? error)})`,
-        `run \`${commandLine("start")}\`, or correct RABBITMQ_ROOT_URL`,
+        `run \`${serviceCommand("start")}\`, or correct RABBITMQ_ROOT_URL`,
       );
     });
     const text = await answer.text();
@@ -84,7 +84,7 @@ export function managementOf(
   if (!address?.protocol.startsWith("http"))
     throw new StartError(
       "no management API of RabbitMQ is known",
-      `run \`${commandLine("start")}\`, or ${SETTINGS_REMEDY}`,
+      `run \`${serviceCommand("start")}\`, or ${SETTINGS_REMEDY}`,
     );
   return new Management(
     address,
