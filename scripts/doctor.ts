@@ -15,6 +15,7 @@ import { checkProxy } from "./lib/doctor/proxy.ts";
 import { Advice, Report } from "./lib/doctor/report.ts";
 import { checkBackup, checkDisk } from "./lib/doctor/storage.ts";
 import { WORK_DIR } from "./lib/folders.ts";
+import { isInstallation } from "./lib/installation.ts";
 import { addressOf } from "./lib/listen.ts";
 import { loadSettings } from "./lib/load-settings.ts";
 import { checkMongo } from "./lib/mongo-check.ts";
@@ -24,6 +25,8 @@ import { findRunning, findStartTime, type RunFile } from "./lib/run-file.ts";
 import { run, StartError, say } from "./lib/say.ts";
 
 const CHECK_MS = 60_000;
+/** A start loads its code before it leaves any trace in the data directory. */
+const LAUNCH_MS = 5_000;
 const AT_ONCE = { waits: false };
 const LOGS = "journalctl -u residents";
 
@@ -52,6 +55,8 @@ run(async () => {
 
 /** `systemctl start` returns long before the servers answer. */
 async function waitForStart(dataDir: string): Promise<void> {
+  if (isInstallation(WORK_DIR))
+    await becomesReady(LAUNCH_MS, async () => findStartTime(dataDir) !== undefined);
   const isOver = async (): Promise<boolean> => {
     const age = Date.now() - (findStartTime(dataDir)?.getTime() ?? 0);
     if (age > READY_MS) return true;
