@@ -152,7 +152,11 @@ function listColumns(
       id: "flat",
       header: t.flat,
       value: (flat) => flat.unitName,
-      cell: (flat) => <a href={href(flat)}>{flat.unitName}</a>,
+      cell: (flat) => (
+        <a class="text-nowrap" href={href(flat)}>
+          {flat.unitName}
+        </a>
+      ),
     },
     {
       id: "people",
