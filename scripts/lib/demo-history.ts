@@ -62,7 +62,7 @@ export async function seedHistory(
     }),
   }));
   await manager.call("POST", `/buildings/${id}/import`, { rows });
-  await seedTickets(manager, staff, id);
+  await seedTickets(manager, staff, id, rows);
   const today = DateTime.fromISO(readFileSync(file, "utf8"), { zone: timeZone });
   await seedMoney(manager, id, today);
   rmSync(file);

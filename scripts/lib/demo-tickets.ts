@@ -106,7 +106,7 @@ const REPORTS: readonly Report[] = [
   {
     place: "A 3.01",
     category: "electrical",
-    title: "Intercom crackles",
+    title: "Intercom is too quiet",
     description: "Visitors are hard to understand.",
     status: "in_progress",
   },
@@ -154,6 +154,7 @@ export async function seedTickets(
   manager: Account,
   staff: Account,
   buildingId: string,
+  owners: readonly { unit: string; name: string }[],
 ): Promise<void> {
   const places = await ensurePlaces(manager, `/buildings/${buildingId}`);
   const { items } = await manager.call(
@@ -161,12 +162,13 @@ export async function seedTickets(
     `/tickets?buildingId=${buildingId}&limit=100`,
   );
   for (const { place, status, resolution, ...report } of REPORTS) {
+    const owner = owners.find(({ unit }) => unit === place);
     const ticket =
       items.find(({ title }: Report) => title === report.title) ??
       (await manager.call("POST", "/tickets", {
         ...report,
         unitId: places.get(place),
-        source: "phone",
+        ...(owner && { caller: { name: owner.name } }),
       }));
     const reached = STATUSES.indexOf(ticket.status);
     // Somebody has deferred or cancelled it.
