@@ -18,7 +18,7 @@ interface Picture {
 
 const PICTURES: readonly Picture[] = [
   { name: "resident", as: "Resident", path: "/", width: 390, height: 760 },
-  { name: "overview", path: "/overview", height: 760 },
+  { name: "overview", path: "/overview", height: 820 },
   { name: "setup", path: "/setup", height: 760 },
   { name: "people", path: "/people", height: 600 },
   { name: "desk", path: "/desk", height: 760 },
@@ -52,7 +52,7 @@ run(async () => {
   if (!executablePath) throw new StartError("There is no Chromium", "install it");
   const browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
   try {
-    for (const { name, path, height, width = 1280, as = "Manager", press } of PICTURES) {
+    for (const { name, path, height, width = 1440, as = "Manager", press } of PICTURES) {
       const page = await browser.newPage({
         viewport: { width, height },
         locale: "en-GB",
@@ -71,7 +71,7 @@ run(async () => {
       await page.mouse.move(0, 0);
       const file = join("docs", `portal-${name}.png`);
       await sharp(await page.screenshot())
-        .png({ palette: true })
+        .png({ palette: true, dither: 0, quality: 70 })
         .toFile(join(ROOT, file));
       await page.close();
       say(`written: ${file}`);
