@@ -1,6 +1,7 @@
 /** One MongoClient per process with explicit concerns: majority and journaled writes, majority reads. */
 import { MongoClient, ReadConcern, type TransactionOptions } from "mongodb";
 import { mongoFilesOf } from "../util/servers/server-urls.ts";
+import { chooseRuntimeOptions } from "./runtime.ts";
 
 /** Default deadline for reads of a service's database, in milliseconds of MongoDB's execution time. */
 export const MAX_TIME_MS = 10_000;
@@ -22,6 +23,7 @@ export const DRIVER_NAME = "moleculer-backbone";
 export function createMongoClient(url: string, appName: string): MongoClient {
   return new MongoClient(url, {
     ...mongoFilesOf(url),
+    ...chooseRuntimeOptions(url),
     appName,
     driverInfo: { name: DRIVER_NAME },
     ...CONCERNS,

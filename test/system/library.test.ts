@@ -282,6 +282,28 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
     ).toBe(1);
   });
 
+  it("isolates a service in jest's CommonJS mode", async () => {
+    writeFileSync(
+      join(folder, "isolate.test.js"),
+      `const { consumerMixin } = require("@residents/backbone");
+      const { isolate } = require("@residents/backbone/testing");
+      test("ships", async () => {
+        const schema = { name: "shipping", mixins: [consumerMixin()], consumes: { "order.placed"() {} } };
+        const shipping = await isolate(schema, { mongoUrl: process.env.MONGO_URL });
+        expect(await shipping.deliver("order.placed", {})).toBe("handled");
+        await shipping.stop();
+      }, 30_000);`,
+    );
+    const jest = join(ROOT, "node_modules/jest/bin/jest.js");
+    const started = (await emptyServers(app))([jest, "--forceExit", "isolate.test.js"], {
+      NODE_OPTIONS: "",
+    });
+    expect([await started.ended, started.output()]).toEqual([
+      0,
+      expect.stringContaining("1 passed"),
+    ]);
+  });
+
   it("keeps its guarantees for Mongoose models, alone and under moleculer-db", async () => {
     cpSync(join(ROOT, "test/support/mongoose-program.mjs"), join(folder, "models.mjs"));
     const started = (await emptyServers(app))(["--test-reporter=tap", "models.mjs"], {
