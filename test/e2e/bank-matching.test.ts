@@ -73,6 +73,7 @@ describe("a credit", () => {
       {
         accountId: otto.accountId,
         name: "Otto Müller",
+        unitIds: [],
         open: 700,
         invoiceId: otto.id,
         reasons: ["name", "amount"],
@@ -88,6 +89,15 @@ describe("a credit", () => {
     await post(assign, { parts: parts(500) });
     expect(await balanceOf(otto)).toMatchObject({ balance: -500, credit: 500 });
     expect(await ledger()).toMatchObject({ bank: 2_900, unallocated: -700 });
+  });
+
+  it("that fits several invoices is suggested for the oldest", async () => {
+    const { owe, upload } = await house();
+    const [, oldest] = [await owe(900), await owe(500), await owe(500), await owe(500)];
+    const [{ id }] = await upload(entry(5, { text: "House fee" }));
+    expect((await get(`/transfers/${id}/suggestions`)).accounts).toMatchObject([
+      { invoiceId: oldest.id },
+    ]);
   });
 
   it("on a shared bank account pays in one building only", async () => {

@@ -1,4 +1,5 @@
 /** What a transfer is. Nothing is chosen beforehand, so a double click can't decide the next one too. */
+
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { type Answer, api, type BankTransfer } from "../../api/api.ts";
@@ -10,6 +11,7 @@ import { Form, type Values } from "../../ui/form.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { tell } from "../../ui/toast.tsx";
+import { listNames, useFlats } from "../flats.tsx";
 import { t as all } from "../words.ts";
 import { explain, reasons, recordedKinds, t } from "./words.ts";
 
@@ -28,6 +30,9 @@ export function Decision({ of }: { of: BankTransfer }): VNode {
       onChange={() => setChosen(value)}
     />
   );
+  const flats = useFlats();
+  const namePayer = ({ name, unitIds }: Suggestions["accounts"][number]): string =>
+    [name, listNames(flats.find(unitIds))].filter(Boolean).join(" · ");
   const sum = (amount: number): string => money(amount, of.currency);
   return (
     <Loaded from={useApi("/transfers/{id}/suggestions", { path: { id: of.id } })}>
@@ -75,7 +80,7 @@ export function Decision({ of }: { of: BankTransfer }): VNode {
             {found.accounts.map((one) =>
               option(
                 `account ${one.accountId}`,
-                `${of.amount > 0 ? `${one.name} · ${t.owes({ sum: sum(one.open) })}` : t.paysBack({ name: one.name })} (${one.reasons.map((reason) => reasons[reason]).join(", ")})`,
+                `${of.amount > 0 ? `${namePayer(one)} · ${t.owes({ sum: sum(one.open) })}` : t.paysBack({ name: namePayer(one) })} (${one.reasons.map((reason) => reasons[reason]).join(", ")})`,
               ),
             )}
             {option("parts", of.amount > 0 ? t.otherPayer : t.paysBackOther)}

@@ -237,6 +237,9 @@ export const SuggestionsSchema = Type.Object({
     Type.Object({
       accountId: Id,
       name: Type.String(),
+      unitIds: Type.Array(Id, {
+        description: "The flats for which the payer was charged.",
+      }),
       open: Amount,
       invoiceId: nullable(Id),
       reasons: Type.Array(oneOf("invoice", "iban", "name", "amount")),

@@ -32,11 +32,15 @@ async function accountsFor(
   const { buildingId, amount, currency, iban, text } = transfer;
   const accounts = await tx
     .collection<AccountDoc>(ACCOUNTS)
-    .find({ buildingId }, { projection: { name: 1, ibans: 1 } })
+    .find({ buildingId }, { projection: { name: 1, ibans: 1, unitIds: 1 } })
     .toArray();
   const standings = await standingsOf(tx, { buildingId });
   const invoices = tx.collection<InvoiceDoc>(INVOICES);
-  const options = { projection: { accountId: 1 } };
+  // Monthly fees are equal, and a payment is for the oldest of them.
+  const options = {
+    projection: { accountId: 1 },
+    sort: { issuedAt: 1, _id: 1 },
+  } as const;
   const words = [
     { reference: { $in: referencesOf(transfer) } },
     { number: { $in: findNumbers(text) } },
@@ -52,7 +56,7 @@ async function accountsFor(
     standings.flatMap((one) => (one.currency === currency ? [[one.accountId, one]] : [])),
   );
   const written = new Set(splitName(`${transfer.name ?? ""} ${text}`));
-  const scored = accounts.map(({ _id: accountId, name, ibans }) => {
+  const scored = accounts.map(({ _id: accountId, name, ibans, unitIds }) => {
     const { open = 0, credit = 0 } = standingOf.get(accountId) ?? {};
     const shared = splitName(name).filter((word) => written.has(word)).length;
     const holds: Record<Reason, boolean | undefined> = {
@@ -64,7 +68,15 @@ async function accountsFor(
     const reasons = (Object.keys(holds) as Reason[]).filter((reason) => holds[reason]);
     const [invoice] = named?.get(accountId) ?? fitting?.get(accountId) ?? [];
     const score = reasons.reduce((sum, reason) => sum + WEIGHTS[reason], shared);
-    return { accountId, name, open, reasons, invoiceId: invoice?._id ?? null, score };
+    return {
+      accountId,
+      name,
+      unitIds,
+      open,
+      reasons,
+      invoiceId: invoice?._id ?? null,
+      score,
+    };
   });
   return scored
     .filter(({ score }) => score > 0)

@@ -169,7 +169,7 @@ describeInChromium("a manager's month", () => {
     };
     await choose("B. Brandt");
     await tabTo(
-      page.getByLabel("Bernd Brandt · owes €310.00 (similar name, amount fits)"),
+      page.getByLabel(/Bernd Brandt · .+ · owes €310\.00 \(similar name, amount fits\)/),
     );
     await page.keyboard.press("Space");
     await look(page, "money-transfers");
