@@ -1,7 +1,7 @@
 /** What the views of payers and of managers share. */
 import type { VNode } from "preact";
 import type { Invoice, PayerAccount } from "../api/api.ts";
-import { day, money } from "../language/format.ts";
+import { day, money, withPeriod } from "../language/format.ts";
 import { usePerson } from "../shell/person.ts";
 import { Badge, Facts, Row, Rows, Tabs, type Tone } from "../ui/page.tsx";
 import { lineKinds, statuses, t } from "./words.ts";
@@ -10,6 +10,9 @@ export const UNPAID: Invoice["status"][] = ["issued", "partly_paid", "overdue"];
 
 export const isOwed = ({ kind, status, rest }: Invoice): boolean =>
   kind === "invoice" && UNPAID.includes(status) && rest > 0;
+
+export const getSignedTotal = ({ kind, total }: Invoice): number =>
+  kind === "credit_note" ? -total : total;
 
 export function useZones(): (buildingId: string) => string | undefined {
   const { buildings } = usePerson();
@@ -58,7 +61,7 @@ export function Status({ of }: { of: Invoice }): VNode {
   );
 }
 
-export function InvoiceRows(props: { of: readonly Invoice[]; byPayer?: boolean }): VNode {
+export function InvoiceRows(props: { of: readonly Invoice[] }): VNode {
   const zoneOf = useZones();
   const when = (one: Invoice): string | null =>
     isOwed(one) && one.dueAt
@@ -70,16 +73,17 @@ export function InvoiceRows(props: { of: readonly Invoice[]; byPayer?: boolean }
         <Row
           key={one.id}
           href={`/app/invoices/${one.id}`}
-          title={props.byPayer ? one.buyer.name : one.lines[0]?.text}
+          title={withPeriod(one.lines[0]?.text, one.period)}
           aside={
             <>
               <Status of={one} />
-              <strong>{money(isOwed(one) ? one.rest : one.total, one.currency)}</strong>
+              <strong>
+                {money(isOwed(one) ? one.rest : getSignedTotal(one), one.currency)}
+              </strong>
             </>
           }
         >
           {[
-            props.byPayer && one.lines[0]?.text,
             one.number,
             when(one),
             isOwed(one) &&

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { type AccountStatement, download, type PayerAccount } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { day, money } from "../language/format.ts";
+import { day, money, withPeriod } from "../language/format.ts";
 import { language } from "../language/language.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Choice } from "../ui/choice.tsx";
@@ -127,7 +127,7 @@ const Lines = ({
               {[
                 day(line.day),
                 line.movedOn && t.movedOn({ day: day(line.movedOn) }),
-                line.text,
+                withPeriod(line.text, line.period),
                 line.note,
               ]
                 .filter(Boolean)

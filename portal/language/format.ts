@@ -1,4 +1,5 @@
 /** Dates and money as the reader writes them. */
+import { formatPeriod, type Period } from "./format-period.ts";
 import { locale } from "./language.ts";
 
 const write = (at: string, options: Intl.DateTimeFormatOptions, timeZone?: string) =>
@@ -13,6 +14,12 @@ export const time = (at: string, timeZone?: string): string =>
 
 export const moment = (at: string, timeZone?: string): string =>
   write(at, { dateStyle: "medium", timeStyle: "short" }, timeZone);
+
+/** The invoices of a fee all have the same text, and differ only in their period. */
+export const withPeriod = (
+  text: string | undefined,
+  period: Period | null | undefined,
+): string => [text, period && formatPeriod(period, locale())].filter(Boolean).join(" · ");
 
 /** "5 minutes ago", "in 3 hours"; the day, if it is more than a week away. */
 export function ago(at: string): string {

@@ -5,7 +5,7 @@ import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type BegunPayment, type Payment } from "../api/api.ts";
 import { readAgain, useApi } from "../api/hooks.ts";
-import { moment, money } from "../language/format.ts";
+import { moment, money, withPeriod } from "../language/format.ts";
 import { pathOf } from "../notifications/subjects.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton, Spinner } from "../ui/button.tsx";
@@ -88,7 +88,8 @@ function Subject({ of: { type, id } }: { of: Payment["subject"] }): VNode {
     <p class="text-body-secondary mb-0">
       {booking?.resourceName ??
         quote?.title ??
-        (invoice && `${invoice.lines[0]?.text} · ${invoice.number}`) ??
+        (invoice &&
+          `${withPeriod(invoice.lines[0]?.text, invoice.period)} · ${invoice.number}`) ??
         "\u00a0"}
     </p>
   );

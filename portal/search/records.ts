@@ -1,6 +1,6 @@
 /** What staff find by name or number, beside the texts of the search index. */
 import { useApi } from "../api/hooks.ts";
-import { money } from "../language/format.ts";
+import { money, withPeriod } from "../language/format.ts";
 import { withQuery } from "../shell/address.ts";
 import { useBuilding, usePerson } from "../shell/person.ts";
 import { statuses, terms } from "../tickets/terms.tsx";
@@ -71,11 +71,11 @@ export function useRecords(q: string): RecordGroup[] {
       t.invoices,
       invoices,
       withQuery("/app/money/invoices", { find: q }),
-      ({ id, number, buyer, total, currency }) => ({
+      ({ id, number, buyer, period, total, currency }) => ({
         id,
         href: `/app/invoices/${id}`,
         title: number ?? t.draft,
-        detail: `${buyer.name} · ${money(total, currency)}`,
+        detail: `${withPeriod(buyer.name, period)} · ${money(total, currency)}`,
       }),
     ),
   ].filter(({ rows, error, isLoading }) => rows.length > 0 || error || isLoading);

@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import type { Start } from "../api/api.ts";
-import { day, moment, money } from "../language/format.ts";
+import { day, moment, money, withPeriod } from "../language/format.ts";
 import { pathOf } from "../notifications/subjects.ts";
 import { usePerson } from "../shell/person.ts";
 import { Badge, Row, Rows } from "../ui/page.tsx";
@@ -13,7 +13,7 @@ export function Awaiting({ of }: { of: Start["awaiting"] }): VNode | null {
   return (
     <Section title={t.awaiting}>
       <Rows>
-        {of.map(({ type, id, status, title, until, toPay }) => (
+        {of.map(({ type, id, status, title, period, until, toPay }) => (
           <Row
             key={id}
             title={toDo[status === "delivered" ? status : type]}
@@ -27,7 +27,7 @@ export function Awaiting({ of }: { of: Start["awaiting"] }): VNode | null {
               )
             }
           >
-            {title}
+            {withPeriod(title, period)}
             {until &&
               ` · ${t.until({ when: (type === "invoice" ? day : moment)(until, zone) })}`}
           </Row>

@@ -2,9 +2,15 @@ import type { VNode } from "preact";
 import type { Invoice } from "../../api/api.ts";
 import { type Column, DataTable } from "../../data-table/data-table.tsx";
 import { localDay } from "../../invoices/fields.tsx";
-import { describeStatus, isOwed, Status, useZones } from "../../invoices/parts.tsx";
+import {
+  describeStatus,
+  getSignedTotal,
+  isOwed,
+  Status,
+  useZones,
+} from "../../invoices/parts.tsx";
 import { t as invoices, lineKinds } from "../../invoices/words.ts";
-import { day } from "../../language/format.ts";
+import { day, withPeriod } from "../../language/format.ts";
 import { t as fees } from "../fees/words.ts";
 import { FlatLinks, listNames, useFlats } from "../flats.tsx";
 import { t } from "./words.ts";
@@ -13,10 +19,8 @@ const getName = (one: Invoice): string => one.number ?? describeStatus(one);
 const getCurrency = ({ currency }: Invoice): string => currency;
 
 /** What it adds to the sum: a credit note counts against it, and a discarded draft not at all. */
-function getTotal({ kind, status, number, total }: Invoice): number | null {
-  if (status === "void" && !number) return null;
-  return kind === "credit_note" ? -total : total;
-}
+const getTotal = (one: Invoice): number | null =>
+  one.status === "void" && !one.number ? null : getSignedTotal(one);
 
 export function InvoiceTable(props: {
   of: readonly Invoice[];
@@ -76,7 +80,7 @@ export function InvoiceTable(props: {
       id: "text",
       header: invoices.subject,
       wideOnly: true,
-      value: ({ lines }) => lines[0]?.text,
+      value: ({ lines, period }) => withPeriod(lines[0]?.text, period),
     },
     dayColumn("issuedAt", invoices.date),
     dayColumn("dueAt", invoices.due),

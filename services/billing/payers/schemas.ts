@@ -123,6 +123,12 @@ export const AccountStatementSchema = Type.Object({
       movedOn: Type.Optional(
         described(Day, "The day that it concerns, if that was closed by then."),
       ),
+      period: Type.Optional(
+        Type.Object(
+          { from: Day, to: Day },
+          { description: "The days that its invoice is for." },
+        ),
+      ),
       kind: LineKindSchema,
       corrects: Type.Optional(
         described(CorrectedKindSchema, "What a correction takes back."),

@@ -57,6 +57,7 @@ export function renderAccount(printed: Printed): Promise<Buffer> {
             line.movedOn && day(line.movedOn),
             line.number,
             line.text,
+            line.period && `${day(line.period.from)} – ${day(line.period.to)}`,
           ]
             .filter(Boolean)
             .join(" · "),

@@ -43,7 +43,7 @@ async function documentsOf(db: Db, postings: readonly PostingDoc[]) {
   const found = await invoices(db)
     .find(
       { "subject.id": { $in: subjectIds } },
-      { projection: { kind: 1, number: 1, subject: 1, lines: { $slice: 1 } } },
+      { projection: { kind: 1, number: 1, subject: 1, period: 1, lines: { $slice: 1 } } },
     )
     .batchSize(PIECE)
     .toArray();
@@ -99,6 +99,7 @@ export async function statementOf(
       invoiceId: document?._id ?? null,
       number: document?.number ?? null,
       text: document?.lines[0]?.text ?? "",
+      ...(document?.period && { period: document.period }),
       amount,
       balance,
     };

@@ -14,11 +14,12 @@ const invoices: Part = async ({ list }, payerId) => {
     payerId,
     limit: 10,
   });
-  return unpaid.map(({ id, status, number, lines, dueAt, rest, currency }) => ({
+  return unpaid.map(({ id, status, number, lines, period, dueAt, rest, currency }) => ({
     type: "invoice",
     id,
     status,
     title: lines[0]?.text ?? number ?? "",
+    ...(period && { period }),
     until: dueAt,
     toPay: { amount: rest, currency },
   }));

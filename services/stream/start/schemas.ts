@@ -14,6 +14,12 @@ const AwaitingSchema = Type.Object({
   id: Id,
   status: Type.String(),
   title: Type.String(),
+  period: Type.Optional(
+    Type.Object(
+      { from: Type.String(), to: Type.String() },
+      { description: "The days that an invoice is for." },
+    ),
+  ),
   until: nullable(described(Time, "When it is due, or lapses.")),
   toPay: nullable(Type.Object({ amount: Type.Integer(), currency: Type.String() })),
 });

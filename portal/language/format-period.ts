@@ -1,0 +1,18 @@
+/** First and last day, such as `2027-03-01`. */
+export interface Period {
+  from: string;
+  to: string;
+}
+
+const DAY_MS = 86_400_000;
+
+/** Whole months by their names, and anything else by its days. */
+export function formatPeriod({ from, to }: Period, locale: string): string {
+  const [first, last] = [new Date(from), new Date(to)];
+  const isWholeMonths =
+    first.getUTCDate() === 1 && new Date(last.getTime() + DAY_MS).getUTCDate() === 1;
+  return new Intl.DateTimeFormat(locale, {
+    ...(isWholeMonths ? { month: "long", year: "numeric" } : { dateStyle: "medium" }),
+    timeZone: "UTC",
+  }).formatRange(first, last);
+}
