@@ -3,6 +3,8 @@ import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
 import { readAgain } from "../api/hooks.ts";
 import { arriveIn } from "../entrance/arrive.ts";
+import { here } from "../entrance/parts.tsx";
+import { LANGUAGES, language } from "../language/language.ts";
 import { texts } from "../language/texts.ts";
 import { BuildingFields } from "../people/building-fields.tsx";
 import { addAreas, UsualAreas } from "../people/common-areas.tsx";
@@ -10,6 +12,7 @@ import { listZones } from "../people/time-zone.tsx";
 import { t as people } from "../people/words.ts";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
+import { ActionButton } from "../ui/button.tsx";
 import { Select } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
 import { Card, Page } from "../ui/page.tsx";
@@ -38,7 +41,10 @@ export default function NewBuilding(): VNode {
   }
 
   return (
-    <Page title={building ? t.addBuilding : t.firstBuilding}>
+    <Page
+      title={building ? t.addBuilding : t.firstBuilding}
+      actions={!building && <OtherLanguages />}
+    >
       <p>{t.newBuildingHelp}</p>
       <Card>
         <Form draft="building" submit={t.createBuilding} onSubmit={create}>
@@ -55,3 +61,19 @@ export default function NewBuilding(): VNode {
     </Page>
   );
 }
+
+/** The first administrator's account is made by the server, in English, and the common areas get their names in its language. */
+const OtherLanguages = (): VNode => (
+  <>
+    {Object.entries(LANGUAGES)
+      .filter(([code]) => code !== language())
+      .map(([code, name]) => (
+        <ActionButton
+          key={code}
+          onClick={() => api.patch("/users/me", { body: { ...here(), locale: code } })}
+        >
+          <span lang={code}>{name}</span>
+        </ActionButton>
+      ))}
+  </>
+);

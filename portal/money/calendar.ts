@@ -49,6 +49,18 @@ export function periodsOf(
   return { current: periodOf(interval, nearest), all };
 }
 
+function countMonthsBefore(period: string): number {
+  const [year, part = "1"] = period.split("-");
+  return (
+    Number(year) * 12 +
+    (part.startsWith("Q") ? (Number(part.slice(1)) - 1) * 3 : Number(part) - 1)
+  );
+}
+
+/** The one that begins last. */
+export const findLatestPeriod = (periods: readonly string[]): string | undefined =>
+  [...periods].sort((a, b) => countMonthsBefore(b) - countMonthsBefore(a))[0];
+
 export function periodName(period: string): string {
   const [year = "", part, date] = period.split("-");
   if (date) return day(period);

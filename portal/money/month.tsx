@@ -8,7 +8,7 @@ import { day, money } from "../language/format.ts";
 import { useBuilding } from "../shell/person.ts";
 import { Spinner } from "../ui/button.tsx";
 import { Badge, Row, Rows } from "../ui/page.tsx";
-import { endOfLastMonth, periodName } from "./calendar.ts";
+import { endOfLastMonth, findLatestPeriod, periodName } from "./calendar.ts";
 import { Frame } from "./frame.tsx";
 import { t as linking } from "./payers/link-words.ts";
 import { t as fields } from "./settings/words.ts";
@@ -33,6 +33,8 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
   const debtors = useApi("/buildings/{id}/debtors", { path });
   const periods = useApi("/buildings/{id}/periods", latest);
   const links = useApi("/buildings/{id}/payer-links", { path }).data?.items ?? [];
+  const corrections =
+    useApi("/buildings/{id}/fee-corrections", { path }).data?.corrections ?? [];
   const missing = (["ownerName", "country", "iban", "currency"] as const).filter(
     (name) => !settings[name],
   );
@@ -58,12 +60,15 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
           {({ items }) => {
             const drafts = items.reduce((sum, run) => sum + run.drafts, 0);
             if (drafts > 0) return [t.drafts({ count: drafts }), true];
-            const last = items.find(
-              ({ imported, issued, credited }) => !imported && issued > credited,
+            if (corrections.length > 0) return [t.toCorrect, true];
+            const last = findLatestPeriod(
+              items
+                .filter(
+                  ({ imported, issued, credited }) => !imported && issued > credited,
+                )
+                .map(({ period }) => period),
             );
-            return [
-              last ? t.lastCharged({ period: periodName(last.period) }) : t.neverCharged,
-            ];
+            return [last ? t.lastCharged({ period: periodName(last) }) : t.neverCharged];
           }}
         </Step>
         <Step name="bank" from={statements}>

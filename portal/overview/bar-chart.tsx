@@ -24,13 +24,21 @@ export function BarChart(props: Props): VNode {
   const { title, heading, currency, series, groups } = props;
   const { route } = useLocation();
   const ref = useRef<HTMLDivElement>(null);
+  const hasBars = groups.some(({ amounts }) => amounts.some((amount) => amount > 0));
   useEffect(
-    () => draw(ref.current as HTMLElement, props, route),
+    () => (ref.current ? draw(ref.current, props, route) : undefined),
     [JSON.stringify(props)],
   );
   return (
     <Card title={title}>
-      <div ref={ref} class="chart" style={{ height: `${HEIGHT}px` }} aria-hidden="true" />
+      {hasBars && (
+        <div
+          ref={ref}
+          class="chart"
+          style={{ height: `${HEIGHT}px` }}
+          aria-hidden="true"
+        />
+      )}
       <table class="table table-sm small mb-0" aria-label={title}>
         <thead>
           <tr>
@@ -85,7 +93,7 @@ function draw(
       cursor: { show: false },
       scales: {
         x: { time: false, range: [-0.5, groups.length - 0.5] },
-        y: { range: (_plot, _min, max) => [0, max * 1.05 || 100] },
+        y: { range: (_plot, _min, max) => [0, max * 1.05] },
       },
       axes: [
         {

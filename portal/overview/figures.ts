@@ -39,3 +39,9 @@ export const sumByCurrency = (figures: readonly Figures[]): Sums[] =>
 export const sumOpen = ({ arrears }: Sums): number => sum(arrears, ({ open }) => open);
 export const sumOverdue = ({ arrears }: Sums): number =>
   sum(arrears, ({ age, open }) => (age === "not_due" ? 0 : open));
+
+/** The periods of a plan come in their order, and the first is the one to charge next. */
+export const findNextToCharge = ({
+  money,
+}: Figures): NonNullable<Figures["money"]>["uncharged"] =>
+  money?.uncharged.filter(({ planId }, at, all) => planId !== all[at - 1]?.planId) ?? [];

@@ -12,6 +12,7 @@ import { BarChart } from "./bar-chart.tsx";
 import { BuildingTable } from "./building-table.tsx";
 import {
   type Figures,
+  findNextToCharge,
   type Sums,
   sum,
   sumByCurrency,
@@ -141,8 +142,7 @@ const Tile = (props: {
 
 function ToDo({ of }: { of: Figures }): VNode | null {
   const { uncharged = [], openTransfers = 0 } = of.money ?? {};
-  // The periods of a plan come in their order, and the first is the one to charge next.
-  const next = uncharged.filter(({ planId }, at) => planId !== uncharged[at - 1]?.planId);
+  const next = findNextToCharge(of);
   if (next.length + openTransfers === 0) return null;
   return (
     <section class="alert alert-warning d-grid gap-1">

@@ -1,4 +1,5 @@
 /** Adds and changes flats. An area belongs to billing, and is saved with a request of its own. */
+
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type Household } from "../api/api.ts";
@@ -10,6 +11,7 @@ import type { Values } from "../ui/form.tsx";
 import { NumberField } from "../ui/number-field.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
+import { useHouseholds } from "./households.ts";
 import { flatHref } from "./parts.tsx";
 import { t } from "./words.ts";
 
@@ -40,6 +42,10 @@ const AreaField = ({
 
 function Fields({ of }: { of?: Household }): VNode {
   const feeShare = fromHundredths(of?.billing?.feeShare);
+  // An import may have multiplied the shares, so their scale can differ from the manager's list.
+  const otherShares = useHouseholds(useBuilding().id)
+    .data?.items.filter(({ unitId }) => unitId !== of?.unitId)
+    .reduce((sum, { share }) => sum + (share ?? 0), 0);
   return (
     <>
       <Field name="name" label={t.flatName} initial={of?.unitName} maxLength={120} />
@@ -54,7 +60,7 @@ function Fields({ of }: { of?: Household }): VNode {
       <NumberField
         name="share"
         label={t.share}
-        help={t.shareHelp}
+        help={otherShares ? t.shareScale({ sum: otherShares }) : t.shareHelp}
         initial={of?.share}
         min={1}
         max={100_000_000}

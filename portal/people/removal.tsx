@@ -24,6 +24,7 @@ export function RemoveFlat({ id }: { id: string }): VNode {
   return (
     <DialogButton title={t.removeFlat} kind="danger" explain={explain} onSubmit={remove}>
       <p>{t.removeFlatHelp}</p>
+      <p>{t.removeFlatShare}</p>
       <Affected among="units" id={id} />
     </DialogButton>
   );

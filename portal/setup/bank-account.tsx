@@ -1,4 +1,5 @@
 /** The billing settings that a first invoice needs. */
+
 import type { VNode } from "preact";
 import type { BillingSettings } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
@@ -13,8 +14,18 @@ import { DialogButton } from "../ui/dialog.tsx";
 import { Field, Select } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { common } from "../ui/words.ts";
+import { guessFromIban } from "./guess-from-iban.ts";
 
 const t = texts("setup");
+
+function fillEmptyChoices({ value, form }: HTMLInputElement): void {
+  for (const [name, guess] of Object.entries(guessFromIban(value) ?? {})) {
+    const select = form?.elements.namedItem(name);
+    if (!(select instanceof HTMLSelectElement) || select.value) continue;
+    select.value = guess;
+    select.dispatchEvent(new Event("input", { bubbles: true }));
+  }
+}
 
 export function BankAccount({ of }: { of: BillingSettings }): VNode {
   const { id, name } = useBuilding();
@@ -40,12 +51,18 @@ export function BankAccount({ of }: { of: BillingSettings }): VNode {
       explain={explain}
       onSubmit={save}
     >
-      <Field name="ownerName" label={labels.ownerName} initial={of.ownerName ?? name} />
+      <Field
+        name="ownerName"
+        label={labels.ownerName}
+        help={labels.ownerHelp}
+        initial={of.ownerName ?? name}
+      />
       <Field
         name="iban"
         label={labels.iban}
         initial={grouped(of.iban ?? "")}
         autocomplete="off"
+        onInput={({ currentTarget }) => fillEmptyChoices(currentTarget)}
       />
       <Select
         name="country"

@@ -1,7 +1,9 @@
-/** Leads from the start view into the setup. It asks the API nothing, because every start would pay for that. */
+/** Leads from the start view into the setup. Reading all steps takes five requests, so the browser remembers the result. */
+
 import type { VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
+import { useApi } from "../api/hooks.ts";
 import { texts } from "../language/texts.ts";
 import { isAdmin, usePerson } from "../shell/person.ts";
 
@@ -9,8 +11,7 @@ const t = texts("menu/setup");
 const UNFINISHED = "residents.setup/";
 
 export function rememberSetup(buildingId: string, isUnfinished: boolean): void {
-  if (isUnfinished) localStorage.setItem(UNFINISHED + buildingId, "1");
-  else localStorage.removeItem(UNFINISHED + buildingId);
+  localStorage.setItem(UNFINISHED + buildingId, isUnfinished ? "1" : "0");
 }
 
 export function SetupPrompt(): VNode | null {
@@ -21,13 +22,15 @@ export function SetupPrompt(): VNode | null {
   useLayoutEffect(() => {
     if (isFirstRun) route("/app/admin/buildings/new", true);
   }, [isFirstRun]);
-  if (
-    !building ||
-    !isManager ||
-    isHidden ||
-    !localStorage.getItem(UNFINISHED + building.id)
-  )
-    return null;
+  const remembered = building && localStorage.getItem(UNFINISHED + building.id);
+  // An invited manager has not seen the setup yet.
+  const flats = useApi(
+    "/buildings/{id}/units",
+    { path: { id: building?.id ?? "" }, query: { limit: 1 } },
+    { enabled: isManager && remembered === null },
+  );
+  const isUnfinished = remembered ? remembered === "1" : flats.data?.items.length === 0;
+  if (!building || !isManager || isHidden || !isUnfinished) return null;
   const hide = (): void => {
     rememberSetup(building.id, false);
     setHidden(true);

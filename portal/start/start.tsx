@@ -1,4 +1,4 @@
-/** One request fills this view, because the frame around it needs five. */
+/** One request fills a resident's view, because the frame around it needs five. */
 import { Bell, Wrench } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Start } from "../api/api.ts";

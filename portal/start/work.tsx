@@ -2,6 +2,9 @@
 
 import type { VNode } from "preact";
 import type { Start } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
+import { periodName } from "../money/calendar.ts";
+import { findNextToCharge } from "../overview/figures.ts";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { Empty } from "../ui/loaded.tsx";
@@ -27,7 +30,13 @@ const PRESSING: readonly Entry["kind"][] = ["urgent_tickets", "overdue_tickets"]
 const OF_PROVIDER = ["requests", "jobs"] as const;
 
 export function Work({ of: { work, incomplete } }: { of: Start }): VNode | null {
-  const { me, buildings, isProvider } = usePerson();
+  const { me, building, buildings, isManager, isProvider } = usePerson();
+  const overview = useApi(
+    "/overview",
+    { query: { buildingIds: building ? [building.id] : [] } },
+    { enabled: isManager && Boolean(building) },
+  );
+  const fees = overview.data?.items.flatMap(findNextToCharge) ?? [];
   if (!isProvider && !buildings.some(({ id }) => worksIn(me, id))) return null;
   const idle =
     isProvider && !incomplete
@@ -37,10 +46,12 @@ export function Work({ of: { work, incomplete } }: { of: Start }): VNode | null 
     ...work,
     ...idle.map((kind) => ({ kind, buildingId: null, count: 0, isMore: false })),
   ];
-  if (entries.length === 0 && incomplete) return null;
+  const isEmpty = entries.length + fees.length === 0;
+  if (isEmpty && (incomplete || (isManager && !overview.data?.items[0]?.money)))
+    return null;
   return (
     <Section title={t.work}>
-      {entries.length === 0 ? (
+      {isEmpty ? (
         <Empty>{t.noWork}</Empty>
       ) : (
         <Rows>
@@ -59,6 +70,15 @@ export function Work({ of: { work, incomplete } }: { of: Start }): VNode | null 
             >
               {buildings.length > 1 &&
                 buildings.find(({ id }) => id === buildingId)?.name}
+            </Row>
+          ))}
+          {fees.map(({ planId, name, period }) => (
+            <Row
+              key={planId}
+              title={t.charge({ name, period: periodName(period) })}
+              href={`/app/money/plans/${planId}?period=${period}`}
+            >
+              {buildings.length > 1 && building?.name}
             </Row>
           ))}
         </Rows>

@@ -69,7 +69,10 @@ function ForTicket({ id }: { id: string }): VNode {
             ticket={{
               id,
               category,
-              text: `${title}\n\n${description}`.trim().slice(0, MOST_LETTERS),
+              text: [...new Set([title, description])]
+                .join("\n\n")
+                .trim()
+                .slice(0, MOST_LETTERS),
             }}
             requestId={requestId}
             askedIds={asked.map(({ providerId }) => providerId)}

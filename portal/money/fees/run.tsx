@@ -88,6 +88,9 @@ function Progress({
     { path: { id: planId }, query: { period } },
     { enabled: canIssue && !of.imported },
   );
+  const isLate = invoices.some(
+    ({ status, dueAt }) => status === "draft" && dueAt && Date.parse(dueAt) <= Date.now(),
+  );
   const obstacle = findObstacle(preview.error);
   const isOutdated = canIssue && Boolean(preview.data?.outdated);
   return (
@@ -123,6 +126,7 @@ function Progress({
                 </p>
               )}
               <p>{t.issueHelp}</p>
+              {isLate && <p>{t.dueDayPassed}</p>}
             </DialogButton>
           )}
           {standing > 0 && status !== "issuing" && (
@@ -139,6 +143,14 @@ function Progress({
             >
               {t.letters}
             </ActionButton>
+          )}
+          {!of.imported && (
+            <a
+              class="btn btn-secondary"
+              href={`/app/money/plans/${planId}?period=${period}`}
+            >
+              {t.toPlan}
+            </a>
           )}
           <UndoRun
             of={of}

@@ -28,7 +28,10 @@ export default function Account({ id }: { id: string }): VNode {
       title={found.data?.name ?? tabs.payers}
       back="/app/money/payers"
       actions={
-        found.data && manages(me, found.data.buildingId) && <Contacting of={found.data} />
+        found.data &&
+        manages(me, found.data.buildingId) && (
+          <Contacting unpaid={unpaid.data ?? []} of={found.data} />
+        )
       }
     >
       <Loaded from={found}>

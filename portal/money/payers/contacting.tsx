@@ -1,6 +1,6 @@
 /** How a manager reaches a payer: the addresses, a reminder, a new invoice. */
 import type { VNode } from "preact";
-import { api, type PayerAccount } from "../../api/api.ts";
+import { api, type Invoice, type PayerAccount } from "../../api/api.ts";
 import { patchChanges } from "../../api/patch-changes.ts";
 import { texts } from "../../language/texts.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
@@ -14,11 +14,17 @@ import { t } from "./words.ts";
 
 const explain = texts("money/payers/explain");
 
-export function Contacting({ of }: { of: PayerAccount }): VNode {
+export function Contacting({
+  of,
+  unpaid,
+}: {
+  of: PayerAccount;
+  unpaid: readonly Invoice[];
+}): VNode {
   const path = { id: of.id };
   return (
     <>
-      {of.balances.some(({ overdue }) => overdue > 0) && (
+      {unpaid.some(({ status }) => status === "overdue") && (
         <DialogButton
           title={t.remind}
           explain={explain}

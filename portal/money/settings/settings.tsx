@@ -74,7 +74,12 @@ function Billing({ of }: { of: BillingSettings }): VNode {
       >
         <p class="text-body-secondary">{t.help}</p>
         <div class={TWO_COLUMNS}>
-          <Field name="ownerName" label={t.ownerName} initial={of.ownerName ?? name} />
+          <Field
+            name="ownerName"
+            label={t.ownerName}
+            help={t.ownerHelp}
+            initial={of.ownerName ?? name}
+          />
           <Field
             name="ownerAddress"
             label={t.ownerAddress}

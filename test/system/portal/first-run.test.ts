@@ -30,6 +30,7 @@ const { admin, findInvitation, open, logIn } = await setUp(async (defer) => {
 });
 
 const lastMonth = DateTime.now().setZone("Europe/Berlin").minus({ months: 1 });
+const monthName = lastMonth.setLocale("en").toFormat("LLLL yyyy");
 const on = (day: number): string => lastMonth.set({ day }).toFormat("yyyy-MM-dd");
 
 async function accept(email: string, name: string): Promise<Page> {
@@ -40,8 +41,13 @@ async function accept(email: string, name: string): Promise<Page> {
   return page;
 }
 
-async function setUpBuilding(page: Page): Promise<void> {
+/** @returns the page of the invited manager */
+async function setUpBuilding(page: Page): Promise<Page> {
   await sees(page, "Set up your first building");
+  await button(page, "Deutsch").click();
+  await page.getByLabel("Treppenhaus").waitFor();
+  await button(page, "English").click();
+  await page.getByLabel("Staircase").waitFor();
   await fill(page.getByRole("main"), {
     Name: "Birch House",
     Address: "3 Birch Lane, Berlin",
@@ -49,6 +55,8 @@ async function setUpBuilding(page: Page): Promise<void> {
   await look(page, "setup-building");
   await button(page, "Create the building").click();
   await inDialog(page, "Invite a manager", { "E-mail": "mona@example.com" });
+  const office = await accept("mona@example.com", "Mona");
+  await link(office, "Continue the setup").waitFor();
   await link(page, "Import a list").waitFor();
   await look(page, "setup-flats");
   await link(page, "Import a list").click();
@@ -66,8 +74,6 @@ async function setUpBuilding(page: Page): Promise<void> {
   await look(page, "setup-bank");
   await submitDialog(page, {
     IBAN: "DE89 3704 0044 0532 0130 00",
-    Country: "Germany",
-    Currency: "EUR",
   });
   await button(page, "Add a plan").click();
   await page.locator("[name=basis]").selectOption("share");
@@ -80,6 +86,7 @@ async function setUpBuilding(page: Page): Promise<void> {
   await inDialog(page, "Invite everybody");
   await sees(page, "The building is set up.");
   await look(page, "setup-done");
+  return office;
 }
 
 async function repair(resident: Page, office: Page): Promise<void> {
@@ -104,9 +111,8 @@ async function openMoney(page: Page, tab: string): Promise<void> {
 
 async function chargeAndCorrect(page: Page): Promise<void> {
   const period = lastMonth.toFormat("yyyy-MM");
-  await openMoney(page, "fees");
-  await link(page, "House fee").click();
-  await page.getByLabel("Period", { exact: true }).selectOption(period);
+  await openMenuEntry(page, "Start");
+  await link(page, `To charge: House fee, ${monthName}`).click();
   await sees(page, "2 invoices, €5,000.00 in all.");
   await button(page, "Draft the invoices").click();
   await inDialog(page, "Issue all");
@@ -115,8 +121,7 @@ async function chargeAndCorrect(page: Page): Promise<void> {
 
   await inDialog(page, "Cancel all invoices", { Reason: "A zero too many" });
   await sees(page, "All of this was taken back.");
-  await openMoney(page, "fees");
-  await link(page, /^House fee$/).click();
+  await link(page, "Open the plan").click();
   await button(page, "Change the amount").click();
   await page.getByRole("dialog").locator("[name=amountFrom]").selectOption(period);
   await submitDialog(page, { "Amount (EUR)": "500" });
@@ -130,6 +135,7 @@ async function bookPayment(page: Page): Promise<void> {
   await openMenuEntry(page, "People");
   await row(page, "€300.00").getByRole("link", { name: "1", exact: true }).click();
   const invoice = await row(page, /House fee.*€300\.00/).textContent();
+  expect(invoice).toContain(monthName);
   const number = invoice.match(/[A-Z]+-\d+-\d+/)?.[0];
   await openMoney(page, "bank");
   await uploadCsv(page, [
@@ -142,10 +148,14 @@ async function bookPayment(page: Page): Promise<void> {
 
 describeInChromium("a new firm", () => {
   it("sets up a building, finishes a repair, corrects a mistake and closes the month", async () => {
-    await setUpBuilding(await logIn(admin, "/app/", { viewport: DESK }));
-    const office = await accept("mona@example.com", "Mona");
-    await repair(await accept("anna@example.com", "Anna Albrecht"), office);
+    const office = await setUpBuilding(await logIn(admin, "/app/", { viewport: DESK }));
+    const anna = await accept("anna@example.com", "Anna Albrecht");
+    await repair(anna, office);
     await chargeAndCorrect(office);
+    await anna.goto(new URL("/app/", anna.url()).href);
+    await sees(anna, `House fee, 1 · ${monthName}`);
+    await anna.goto(new URL("/app/invoices/statement", anna.url()).href);
+    await row(anna, new RegExp(`${monthName}.*€300`)).waitFor();
     await bookPayment(office);
 
     await openMoney(office, "books");

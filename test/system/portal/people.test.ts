@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
-import { download } from "../../support/fixtures/portal-steps.ts";
+import { download, inDialog } from "../../support/fixtures/portal-steps.ts";
 import { soon } from "../../support/fixtures/product.ts";
 import { workbook } from "../../support/xlsx.ts";
 
@@ -181,7 +181,7 @@ describeInChromium("a manager's first day", () => {
     expect(await button(page, "Edit").count()).toBe(0);
   });
 
-  it("a caretaker is invited, accepts, and is listed", async () => {
+  it("a caretaker is invited, accepts, is listed, and is removed", async () => {
     const office = await logIn(manager, "/app/people/staff", { viewport: DESK });
     await button(office, "Invite a caretaker").click();
     await office.getByLabel("E-mail").fill("carl@example.com");
@@ -194,7 +194,8 @@ describeInChromium("a manager's first day", () => {
     await carl.keyboard.press("Enter");
     await carl.getByRole("banner").getByText("Lime").waitFor();
     await office.reload();
-    await button(row(office, "Caretaker · carl@"), "Remove").waitFor();
+    await inDialog(row(office, "Caretaker · carl@"), "Remove");
+    await row(office, "carl@").waitFor({ state: "detached" });
   });
 
   it("the questions of a workbook are answered in German, and 500 flats are filtered", async () => {
