@@ -56,6 +56,19 @@ describe("summaries", () => {
     });
   });
 
+  it.each([
+    ["Thursday, then.", "Fine.", "I will bring a cake and some plates."],
+    ["Dann am 14.3. um zehn.", "Gut.", "Ich bringe Kuchen und ein paar Teller mit."],
+    ["Тоді у п'ятницю.", "Переносимо на середу.", "Дякую!"],
+    ["It is moved to Thursday.", "Fine.", "I am away on Friday."],
+  ])("tell the new day among five short comments: %s", (outcome, before, after) => {
+    const parts = ["We meet on Tuesday.", "Yes.", before, outcome, after, after].map(
+      (text) => ({ source: post, text }),
+    );
+    expect(summarise(parts)?.text).toContain(outcome);
+    expect(summarise(parts.slice(0, -1))).toBeNull();
+  });
+
   it("name the comments that they rest on, each once", () => {
     const comments = Array.from({ length: 8 }, (_, n) => ({
       id: newId(),

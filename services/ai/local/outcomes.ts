@@ -16,8 +16,18 @@ const findWishes = finderOf(`
   hope*/should/would/could/if/maybe/wish | hoffe*/sollte*/würde*/könnte*/falls/vielleicht | сподіва*/якщо/якби/може/б/би`);
 const findReactions = finderOf(`
   thank*/great/relief/glad/wonderful/perfect | me too | same here | danke/dank/super/prima/toll | дяку*/спасибі/чудово/супер`);
+const findDays = finderOf(`
+  monday/tuesday/wednesday/thursday/friday/saturday/sunday/tomorrow
+  january/february/march/april/june/july/august/september/october/november/december
+  montag*/dienstag*/mittwoch*/donnerstag*/freitag*/samstag*/sonnabend*/sonntag*/übermorgen
+  januar/februar/märz/mai/juni/juli/oktober/dezember
+  понеділ*/вівтор*/середа/середу/четвер/п'ятниц*/субот*/неділ*/завтра/післязавтра
+  січня/лютого/березня/квітня/травня/червня/липня/серпня/вересня/жовтня/листопада/грудня`);
 
 const MIN_WORDS = 6;
+
+const hasDay = (sentence: string): boolean =>
+  /\b\d{1,2}[./]\d{1,2}\b/.test(sentence) || findDays(wordsIn(sentence)).length > 0;
 
 export function isNews(sentence: string): boolean {
   const words = wordsIn(sentence);
@@ -25,11 +35,12 @@ export function isNews(sentence: string): boolean {
   return news !== undefined && (wish === undefined || news.first < wish.first);
 }
 
-/** Thanks and short agreement add nothing to a summary. */
-export function isReaction(sentence: string): boolean {
+/** Thanks and short agreement add nothing to a summary. "Thursday, then" does. */
+export function saysSomething(sentence: string): boolean {
   const words = wordsIn(sentence);
-  return (
-    words.filter(({ spelt }) => spelt).length < MIN_WORDS ||
-    findReactions(words).length > 0
-  );
+  const isLong = words.filter(({ spelt }) => spelt).length >= MIN_WORDS;
+  return (isLong || hasDay(sentence)) && findReactions(words).length === 0;
 }
+
+export const namesDay = (sentence: string): boolean =>
+  hasDay(sentence) && saysSomething(sentence);

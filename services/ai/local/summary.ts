@@ -1,17 +1,21 @@
 /** Extractive summaries: of a thread its subject and its latest outcome, and of a single text its most typical sentences. */
 import { excerpt } from "#backbone/basics";
+import { lazy } from "#shared/flow/lazy";
 import type { Part, Summary } from "../provider.ts";
-import { isNews, isReaction } from "./outcomes.ts";
+import { isNews, namesDay, saysSomething } from "./outcomes.ts";
 import { isCourtesy, isQuestion } from "./questions.ts";
 import { longWordsOf, sentencesOf } from "./sentences.ts";
 
 const SHORT = 400;
+/** From this many comments on, the portal shows a summary, however short they are. */
+const MANY_COMMENTS = 5;
 const SENTENCES = 3;
 const MAX_LENGTH = 600;
 /** The subject and two comments always fit. */
 const QUOTE_LENGTH = MAX_LENGTH / 3 - 1;
 
 export const isShort = (parts: readonly Part[]): boolean =>
+  parts.length - 1 < MANY_COMMENTS &&
   parts.reduce((sum, { text }) => sum + text.length, 0) <= SHORT;
 
 /** null: the text is short enough. */
@@ -33,21 +37,26 @@ export function summarise(parts: readonly Part[]): Summary | null {
 }
 
 /**
- * The latest news, and the last comment after it that says something, because news can come in any words. If there is
- * none, the news before.
+ * Two comments: the latest news and, because news can come in any words, the last after it that says something or that
+ * names a day. If there is none, the news before.
  */
 function quoteOutcomes(comments: readonly Part[]): Part[] {
-  const quotes: Part[] = [];
-  for (const { source, text } of comments.toReversed()) {
-    const statements = sentencesOf(text).filter((one) => !isQuestion(one));
-    let from = statements.findIndex(isNews);
-    if (from < 0 && quotes.length === 0)
-      from = statements.findIndex((one) => !isReaction(one));
-    if (from >= 0)
-      quotes.unshift({ source, text: quote(statements.slice(from), QUOTE_LENGTH) });
-    if (quotes.length === 2) break;
-  }
-  return quotes;
+  const statements = comments.map(({ text }) =>
+    lazy(() => sentencesOf(text).filter((one) => !isQuestion(one))),
+  );
+  const findLast = (tells: (sentence: string) => boolean, before?: number): number =>
+    statements.slice(0, before).findLastIndex((read) => read().some(tells));
+  const news = findLast(isNews);
+  const later = [findLast(saysSomething), findLast(namesDay)].filter((at) => at > news);
+  const chosen = [...new Set([news, ...later, news > 0 ? findLast(isNews, news) : -1])]
+    .filter((at) => at >= 0)
+    .slice(0, 2);
+  return comments.flatMap(({ source }, at) => {
+    if (!chosen.includes(at)) return [];
+    const own = statements[at]?.() ?? [];
+    const from = own.findIndex(at > news ? saysSomething : isNews);
+    return { source, text: quote(own.slice(from), QUOTE_LENGTH) };
+  });
 }
 
 /** News and the sentences with most of the frequent words, in their original order. */
