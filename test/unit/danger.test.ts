@@ -31,6 +31,11 @@ describe("wordings", () => {
 describe("danger", () => {
   it.each([
     ["Gas in the cellar!", "gas"],
+    ["Sparks from the intercom", "electricity"],
+    ["Water in the cellar", "water"],
+    ["Wasser im Keller", "water"],
+    ["Вода в підвалі", "water"],
+    ["Someone is trying to break my door down", "violence"],
     ["Пахне газом немає світла", "gas"],
     ["Gas leak, can someone install a new valve", "gas"],
     ["About the gas bill: also, it smells of gas here", "gas"],
@@ -61,6 +66,10 @@ describe("danger", () => {
     "The boiler won't fire",
     "Die Wartung ist überfällig",
     "The intercom is unresponsive",
+    "Bikes in the cellar",
+    "Intercom crackles\nVisitors are hard to understand.",
+    "My neighbour one door down has my key",
+    "No water in the cellar",
     "A parcel for Mr. Burns",
     "Frau Rauch braucht ein Namensschild",
     "I am moving to Flood Street",

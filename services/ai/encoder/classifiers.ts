@@ -10,8 +10,8 @@ import { ABUSE_HEAD, DANGER_HEAD } from "./heads.ts";
 /** A row for each class: its weights, then its bias. */
 export type Head = readonly ArrayLike<number>[];
 
-/** Log-odds, chosen with `npm run model:train -- --validate`. */
-const ABUSE_FROM = -0.2;
+/** Log-odds, chosen by cross-validation. `npm run model:train -- --validate` shows their effect. */
+const ABUSE_FROM = 0.2;
 const DANGER_FROM = -0.4;
 /** In characters. The odds of a longer text shrink with its length: it has more passages, and is seldom an emergency. */
 const BRIEF = 140;

@@ -16,7 +16,7 @@ const THINGS = {
     пожеж пожар. пожара. палає палають. спалах зайнявс зайнялас зайнялос займан загорі вогон вогн полум підпал тліє тліют вибух`,
   burn: "burning burns. brennt brennen горить горимо горят горіти",
   burnt: `burnt burned scorch charred singed melt soot blacken bonfire *brannt *schmor *kohlt *schmolz schmilz *sengt brenzlig brandger *ruß verruß
-    пален горіл гар. гару гаром гарі смал плав оплав розплав підгор обгор почорн кіптяв сажа закопч обвугл`,
+    пален горіл гар. гару гаром гарі. смал плав оплав розплав підгор обгор почорн кіптяв сажа закопч обвугл`,
   smoke:
     "smoke. smoky smokey fumes haze hazy billow rauch verrauch *qualm *schwaden verräuch дим. диму димом димі димить димит. димн задимл чад. кіптит",
   tobacco:
@@ -25,6 +25,7 @@ const THINGS = {
     *feuerwehr *feuerlösch *brandschutz fluchtweg пожежн вогнегас`,
   alarm: `alarm detector sensor siren smoke_alarm smoke_det fire_alarm *melder *warner *rauchmelder *rauchwarnmelder *feuermelder *feueralarm sirene датчик датчик_диму сигналіз сирен`,
   water: `water rainwater *wasser вода води воду водою воді водичк окріп окроп кипят`,
+  noWater: "no_water. kein_wasser. немає_води. нема_води.",
   hotWater:
     "hot_water warm_water *warmwasser warmes_wasser гаряча_вод гарячої_вод гарячу_вод",
   sewage:
@@ -36,7 +37,7 @@ const THINGS = {
   heater: `heating heat. heater radiator boiler thermostat furnace underfloor *heiz *therme kessel entlüft durchlauferh
     опал батарея батареї батарею батареях батарей. радіатор котел котл бойлер колонк термостат терморег рушникосуш`,
   socket: `socket outlet plug. plugs. plugg switch. switches fuse breaker consumer_unit junction_box electrics extension_lead rcd
-    *steckdose *stecker dose. *schalter *sicherung *verteiler stromkasten zählerschrank zählerkasten elektrik fi. розет вимикач щит електрощит автомат. автомати подовжув пробки`,
+    *steckdose *stecker dose. *schalter *sicherung *verteiler stromkasten zählerschrank zählerkasten elektrik fi. розет вимикач щит електрощит автомат. автомати. подовжув пробки`,
   wire: "wire wiring cable cord. flex. *kabel draht drähte stromleitung litze ader. adern дріт дрот провід. провод. провода. проводи. проводів проводк проводам кабел",
   power: "power electric volt current. *strom elektr spannung струм електр напруг",
   lamp: `light lamp bulb floodlight dark flicker motion_sensor *licht *lampe *birne *leucht latern dunkel finster flacker bewegungsmelder
@@ -142,7 +143,7 @@ const STATES = {
     bewusstlos ohnmächt reglos regungslos leblos nicht_ansprechbar kein_puls keinen_puls atemstillstand непритом знепритом без_свідом втратив_свідом втратила_свідом немає_пульс`,
   acute: `heart_attack cardiac stroke. seizure convuls overdos anaphyla allergic_reaction asthma_attack chest_pain ambulance suicid kill_himself kill_herself kill_myself
     *infarkt herzanfall herzstillstand schlaganfall krampfanfall epilep überdosis brustschmerz atemnot bekommt_keine_luft. bekomme_keine_luft. kriegt_keine_luft. erstick notarzt krankenwagen rettungswagen suizid sich_umbringen
-    інфаркт інсульт серцевий_напад з_серцем судоми епілеп передозув у_грудях задихаєт швидка_допомог швидку_допомог викличте_швидку викликали_швидку самогубств`,
+    інфаркт інсульт серцевий_напад з_серцем людині_погано судоми епілеп передозув у_грудях задихаєт швидка_допомог швидку_допомог викличте_швидку викликали_швидку самогубств`,
   injured:
     "injur hurt. bleeding blood. wounded verletzt blutet blutung blut. кров. кровю крові. кровотеч закривавл поранен травмован",
   collapse:
@@ -154,13 +155,13 @@ const STATES = {
     "threaten kill_me. kill_us. hurt_us. hurt_me. bedroh umzubringen погрожу вбити убити",
   beating:
     "attack angegriffen beating beats. beaten hitting punched. punching fight hit_me. schlägt geschlagen бє. бють. побив побили",
-  assault: `been_attacked was_attacked being_attacked been_shot was_shot assault stabbed. stabbing strangling strangled. mugged. raped. gunshot shots_fired violence. breaking_in.
-    überfall. überfallen. raubüberfall schlägerei *prügel niedergestochen vergewalt schüsse. häusliche_gewalt gewalttät bricht_gerade einbrecher_ist einbrecher_sind burglar_is intruder_in напали. напав. бійка бійку стрілянин постріл насильств ґвалт ломиться`,
+  assault: `been_attacked was_attacked being_attacked been_shot was_shot assault stabbed. stabbing strangling strangled. mugged. raped. gunshot shots_fired violence. breaking_in. kicking_the_door. my_door_down. our_door_down. burglar_in.
+    überfall. überfallen. raubüberfall schlägerei *prügel niedergestochen vergewalt schüsse. häusliche_gewalt gewalttät bricht_gerade einbrecher_im. einbrecher_ist einbrecher_sind burglar_is intruder_in напали. напав. бійка бійку стрілянин постріл насильств ґвалт ломиться`,
 };
 
 const CIRCUMSTANCES = {
-  person: `someone somebody person people man. woman lady gentleman child kid baby son. daughter mum. mother father dad. wife husband neighbour neighbor courier
-    jemand leute frau. mann. herr kind. kinder. sohn tochter mutter vater oma. opa. nachbar *bote хтось людин люди жінк чоловік дитин діти дітей син. доньк мама бабус дідус сусід`,
+  person: `someone somebody person people man. woman lady gentleman child kid baby son. daughter mum. mother father dad. wife husband neighbour neighbor caretaker courier
+    jemand leute frau. mann. herr kind. kinder. sohn tochter mutter vater oma. opa. nachbar hausmeister *bote хтось людин люди жінк чоловік дитин діти дітей син. доньк мама бабус дідус сусід`,
   we: "im. i_am we. us. me. wir. bin. uns. ми. нас. мене",
   nobody: "nobody noone no_one empty niemand leer. keiner нікого ніхто порожн",
   help: `help urgent emergency asap immediately quick hurry danger unsafe scared 999. 112. 911. hilfe dringend notfall sofort schnell *gefahr gefährlich angst

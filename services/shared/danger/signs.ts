@@ -48,6 +48,7 @@ export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>
     "trapped",
     "not-leave",
     "lift stuck",
+    "person stuck room/cellar",
     `lift ${SOMEBODY} inside/stuck`,
     "lift inside/cabin not-open/not-move/stuck/help/calling/leave",
     `${SOMEBODY} inside/stuck door/lock/room/cellar not-open/stuck`,
