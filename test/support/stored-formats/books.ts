@@ -5,9 +5,9 @@ import { camt } from "../camt.ts";
 import { type House, send } from "./activity.ts";
 import { LINKED, PASSWORD } from "./recording.ts";
 
-const IBAN = "DE75512108001245126199";
+export const IBAN = "DE75512108001245126199";
 
-interface Office extends House {
+export interface Office extends House {
   /** `/buildings/{id}` */
   building: string;
   post(path: string, body?: unknown): Promise<Body>;
@@ -19,7 +19,7 @@ export async function keepBooks(
   house: House,
   sandboxUrl: string,
   quiet: Office["quiet"],
-): Promise<void> {
+): Promise<Office> {
   const { rest, people } = house;
   const { buildingId, unitId, manager } = await rest.newBuilding(people.admin, "Oak");
   const office: Office = {
@@ -41,6 +41,7 @@ export async function keepBooks(
   await chargeFees(office);
   await recordMoney(office);
   await payByCard(office, await joinByName(office), sandboxUrl);
+  return office;
 }
 
 async function chargeFees({ building, unitId, post, quiet }: Office): Promise<void> {

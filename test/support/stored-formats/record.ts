@@ -24,6 +24,7 @@ import {
 } from "./activity.ts";
 import { type Reading, read, readEverything, storedRoutes } from "./answers.ts";
 import { keepBooks } from "./books.ts";
+import { correctBooks } from "./corrections.ts";
 import { dumpDatabases, movePublicationTimes } from "./databases.ts";
 import { effectsOf, replayAll } from "./effects.ts";
 import { putMessages, takeMessages, topologyAt, withChannel } from "./queues.ts";
@@ -75,7 +76,8 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
   const secrets = services.includes("integrations") ? await entrust(house) : undefined;
   const others = services.includes("marketplace") ? ["clara.clean@example.com"] : [];
   if (await release.load("services/billing/payers/contract.ts")) {
-    await keepBooks(house, sandbox.url, () => quiet(world));
+    const office = await keepBooks(house, sandbox.url, () => quiet(world));
+    if (format >= 4) await correctBooks(office);
     others.push(LINKED);
   }
   const links = await mailLinks(world, house);
@@ -240,6 +242,7 @@ async function readAll(
     q: "radiator",
     from: `${year}-01-01`,
     to: `${year}-01-31`,
+    until: `${year - 1}-12-31`,
     period: `${year}-02`,
     year: String(year),
     timeZone: "Europe/Lisbon",
