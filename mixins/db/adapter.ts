@@ -35,7 +35,6 @@ interface Official {
   collection: Collection;
   init(broker: ServiceBroker, service: Service): void;
   transformSort(sort: string | string[]): Sort;
-  createCursor(search?: Search): FindCursor;
   entityToObject(entity: Document): Document;
   beforeSaveTransformID(entity: Document, idField: string): Document;
   afterRetrieveTransformID(entity: Document, idField: string): Document;
@@ -88,18 +87,26 @@ export class OutboxAdapter extends Official {
     return typeof id === "string" && /^[0-9a-f]{24}$/i.test(id) ? new ObjectId(id) : id;
   }
 
-  find({ query, search, sort, offset, limit }: Search = {}): Promise<Document[]> {
+  createCursor(params?: Search, isCounting?: false): FindCursor;
+  createCursor(params: Search | undefined, isCounting: true): Promise<number>;
+  createCursor(params?: Search, isCounting = false): FindCursor | Promise<number> {
+    if (isCounting) return this.count(params ?? {});
+    const { query, search, sort, offset, limit } = params ?? {};
     const score = { _score: { $meta: "textScore" } } as const;
-    return this.collection
-      .find(filterOf({ ...(query && { query }), ...(search && { search }) }), {
+    return this.collection.find(
+      filterOf({ ...(query && { query }), ...(search && { search }) }),
+      {
         ...sessionOf(this),
         ...(search
           ? { projection: score, sort: score }
           : sort && { sort: this.transformSort(sort) }),
         ...(offset && { skip: Number(offset) }),
         ...(limit && { limit: Number(limit) }),
-      })
-      .toArray();
+      },
+    );
+  }
+  find(search: Search = {}): Promise<Document[]> {
+    return this.createCursor(search).toArray();
   }
   count(search: Search = {}): Promise<number> {
     return this.collection.countDocuments(filterOf(search), sessionOf(this));

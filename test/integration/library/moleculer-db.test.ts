@@ -130,6 +130,15 @@ it("the adapter joins the transaction of an action or a handler", async () => {
   );
 });
 
+it("a cursor of the adapter sees the writes of its transaction", async () => {
+  const { adapter } = await products();
+  const seen = await adapter.service.transaction(null, async () => {
+    await adapter.insert({ name: "Lamp" });
+    return [await adapter.createCursor().toArray(), await adapter.createCursor({}, true)];
+  });
+  expect(seen).toMatchObject([[{ name: "Lamp" }], 1]);
+});
+
 it("a create with an idempotency key happens once, and its stored answer has no hidden field", async () => {
   const { call, count, db } = await products();
   const create = () =>
