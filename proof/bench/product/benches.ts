@@ -114,8 +114,8 @@ export const burst: Bench = {
   ],
   limit:
     "What tickets cannot share: the request, and some fifty documents ([decision 15](adr/0015-every-delivery-has-an-inbox-" +
-    "entry.md) lists them), and each of the text's 40 words enters four indexes. Of the node's time, the driver and the " +
-    "sockets take two fifths, reading the text for danger and triage a sixth, and garbage collection a tenth.",
+    "entry.md) lists them). The profile is flat: the node and MongoDB each take about 45 % of the processor time. " +
+    "The indexes over the text's words, and reading it for danger and triage, each take about 5 %.",
   open: (options) =>
     onEachSide(options, async (estate) => {
       let tookMs = Number.NaN;
