@@ -57,6 +57,12 @@ it("sends each service what a deleted binding or queue has lost, and nothing els
   await channel.unbindQueue("unbound.q", "app.events", "order.*");
   await place(2);
   await deadLetter(shop, "failing");
+  // The first check may cover only one of its events, and the next waits until its queue is empty.
+  await waitFor(() => warn.mock.calls.join().includes("sent stopped"), {
+    message: "an event for the stopped service",
+    deadlineMs: 90_000,
+  });
+  await startLater();
   await waitFor(
     async () => !(await receipts.findOne({ "expected.service": { $exists: true } })),
     { message: "the check of all receipts", deadlineMs: 90_000 },
@@ -64,7 +70,6 @@ it("sends each service what a deleted binding or queue has lost, and nothing els
 
   expect(warn.mock.calls.join()).toMatch(/sent unbound 1 events again/);
   expect(warn.mock.calls.join()).not.toMatch(/sent (intact|failing)/);
-  await startLater();
   await ground.settled();
   expect(await Promise.all(["intact", "unbound", "stopped"].map(effects))).toEqual([
     [0, 1, 2],
