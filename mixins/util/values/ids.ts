@@ -30,6 +30,12 @@ export function formatId(id: unknown): string | undefined {
   if (typeof id === "string") return id || undefined;
   if (typeof id === "number" || typeof id === "bigint") return String(id);
   if (Buffer.isBuffer(id)) return id.toString("hex");
-  const text = typeof id === "object" ? id?.toString?.() : undefined;
-  return text === "[object Object]" ? undefined : text;
+  if (typeof id !== "object" || id === null) return undefined;
+  try {
+    const text = String(id);
+    return text === "[object Object]" ? undefined : text;
+  } catch {
+    // JSON can have a field named toString.
+    return undefined;
+  }
 }
