@@ -145,7 +145,7 @@ describe("the package", () => {
       npx.kill("SIGTERM");
       await started.exited(60_000);
       expect(started.run()).toBeUndefined();
-      const other = { DB_PREFIX: `${prefix}r` };
+      const other = { DB_PREFIX: `${prefix}r`, TAKE_OVER_QUEUES: "true" };
       expect(await residents("restore --from before", other)).toContain(
         "Start the nodes (residents start)",
       );
