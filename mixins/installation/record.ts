@@ -118,7 +118,7 @@ export class InstallationRecord {
       },
       DEADLINE,
     );
-    await this.#beat();
+    await this.#beat({ isStart: true });
     // After the start, no other node may still give an event of ours to its wildcard.
     if (services.some((one) => mayOverrideWildcard(one, this.releases)))
       await delay(STALE_MS);
@@ -142,9 +142,10 @@ export class InstallationRecord {
   }
 
   /** Writes whole documents, so that a lost or restored record fills again. */
-  async #beat(): Promise<void> {
+  async #beat({ isStart = false } = {}): Promise<void> {
     const times = {
       since: { $ifNull: ["$since", this.#clock()] },
+      startedAt: isStart ? "$$NOW" : { $ifNull: ["$startedAt", "$$NOW"] },
       runsUntil: { $add: ["$$NOW", GRACE_BEATS * this.#beatMs] },
     };
     const writes = [...this.#own.values()].map((release) => ({

@@ -15,6 +15,8 @@ export interface Release extends Subscriber {
   readonly queuePrefix: string;
   /** Its first start, by the clock that dates the inbox. */
   readonly since: Date;
+  /** The latest start of one of its nodes, by MongoDB's clock. */
+  readonly startedAt: Date;
   /** It counts as running until then, by MongoDB's clock. Its nodes keep extending this. */
   readonly runsUntil: Date;
   /** Not stored, but computed by the read. */

@@ -89,7 +89,7 @@ export class DeliveryCheck {
     if (outboxes.length === 0 || !backbone.record.consumers.includes(service)) return;
     const queue = backbone.settings.queues.main(service);
     const drained = this.#drained.get(service);
-    if (drained) {
+    if (drained && !this.#hasRestarted(service, drained.at)) {
       if (!(await this.#isDue(service, drained.since))) return;
       let sent = 0;
       for (const outbox of outboxes)
@@ -103,6 +103,14 @@ export class DeliveryCheck {
     const { localTime: at } = await db.command({ hello: 1 });
     if (await this.#areEmpty([queue]))
       this.#drained.set(service, { at, since: performance.now() });
+  }
+
+  /** A node that dies returns its messages to the queue. A copy of one that kills its nodes would double the crashes. */
+  #hasRestarted(name: string, after: Date): boolean {
+    return this.#options.backbone.record.releases.some(
+      ({ service, handles, startedAt }) =>
+        service === name && handles && startedAt > after,
+    );
   }
 
   async #isDue(service: string, since: number): Promise<boolean> {
