@@ -276,11 +276,18 @@ describe("npm run team", () => {
     const DATA_DIR = mkdtempSync(join(tmpdir(), "residents-team-"));
     afterTest(() => rmSync(DATA_DIR, { recursive: true }));
     const { AMQP_URL: amqpUrl, MONGO_URL: mongoUrl, DB_PREFIX: vhost } = world.env;
+    // A supervisor is recognised by its command line.
+    const supervisor = spawn(process.execPath, [
+      "-e",
+      "process.stdin.resume()",
+      "scripts/start.ts",
+    ]);
+    afterTest(() => supervisor.kill());
     const running = {
       amqpUrl,
       mongoUrl,
       managementUrl: product.root,
-      pids: { supervisor: process.pid },
+      pids: { supervisor: supervisor.pid },
     };
     writeFileSync(join(DATA_DIR, "run.json"), JSON.stringify(running));
     const started = {
