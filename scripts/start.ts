@@ -126,6 +126,7 @@ run(async () => {
       });
     const isReady = await Promise.race([
       waitUntilReady(url, () => findRelayFault(servers.mongoUrl, plan.flat())),
+      nodes.waitForRefusal(),
       stopped.promise.then(() => false),
     ]);
     if (isReady) {

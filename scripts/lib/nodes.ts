@@ -88,6 +88,7 @@ export const stopLeftOverNodes = (logDir: string, stopMs: number): Promise<void>
 export class Nodes {
   readonly #options: NodesOptions;
   #nodes: ReadonlyMap<string, Kept>;
+  readonly #refusal = Promise.withResolvers<string>();
 
   constructor(options: NodesOptions) {
     this.#options = options;
@@ -97,6 +98,11 @@ export class Nodes {
 
   get pids(): number[] {
     return [...this.#nodes.values()].flatMap(({ pid }) => pid ?? []);
+  }
+
+  /** Rejects with the reason and remedy of the first node that refuses its set-up, which a restart would not cure. */
+  async waitForRefusal(): Promise<never> {
+    throw new Error(await this.#refusal.promise);
   }
 
   start(): void {
@@ -180,7 +186,11 @@ export class Nodes {
         const lines = (rest + chunk).split("\n");
         rest = lines.pop() ?? "";
         appendLog(this.logOf(id), lines.map((line) => `${line}\n`).join(""));
-        for (const line of lines.filter(isWarning)) console.log(`[${id}] ${line}`);
+        for (const line of lines.filter(isWarning)) {
+          console.log(`[${id}] ${line}`);
+          const refusal = line.includes("[Runner]") && line.split("SetupError: ")[1];
+          if (refusal) this.#refusal.resolve(refusal);
+        }
       });
     }
   }

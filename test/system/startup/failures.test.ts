@@ -4,10 +4,12 @@ import { createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
+import { createWorld } from "../../../proof/world/cluster.ts";
 import { READY_MS } from "../../../proof/world/node-process.ts";
 import { npmStart, type Started } from "../../../proof/world/npm-start.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { createVhost, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import { claimForRestore } from "../../../scripts/lib/backup/queues.ts";
 import { mongoVerdict } from "../../../scripts/lib/mongo-check.ts";
 import { freePort } from "../../../scripts/lib/ports.ts";
 import { startServer, stopProcess } from "../../../scripts/lib/processes.ts";
@@ -102,6 +104,18 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     url.password = "wrong";
     const started = start({ ...given(), AMQP_URL: url.href });
     await expectClearStop(started, /RabbitMQ refuses the login of AMQP_URL; remedy/);
+  });
+
+  it("says that the queues are another installation's", async () => {
+    const world = await createWorld();
+    afterTest(() => world.dispose());
+    const { AMQP_URL, DB_PREFIX } = world.env;
+    await claimForRestore(AMQP_URL, world.client.db("original_relay"), false);
+    const started = start({ ...given(), AMQP_URL, DB_PREFIX });
+    await expectClearStop(
+      started,
+      /✗ The queue .+ belongs to another installation .+ Remedy/,
+    );
   });
 
   it("says that the vhost does not exist", async () => {
