@@ -22,8 +22,10 @@ interface Split {
 export function createTokenizer(vocabulary: string): Tokenizer {
   const ids = new Map<string, number>();
   const scores: number[] = [];
-  for (const [, token = "", score] of vocabulary.matchAll(/^([^\t\n]+)\t(.+)$/gm))
-    ids.set(token, scores.push(Number(score)) - 1);
+  for (const line of vocabulary.split("\n")) {
+    const [token, score] = line.split("\t");
+    if (token && score) ids.set(token, scores.push(Number(score)) - 1);
+  }
 
   function findSplits(word: string): Split[] {
     const splits: Split[] = [{ score: 0, from: 0, id: START }];
