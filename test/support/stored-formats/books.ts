@@ -5,13 +5,15 @@ import { camt } from "../camt.ts";
 import { type House, send } from "./activity.ts";
 import { LINKED, PASSWORD } from "./recording.ts";
 
-export const IBAN = "DE75512108001245126199";
+const IBAN = "DE75512108001245126199";
 
 export interface Office extends House {
   /** `/buildings/{id}` */
   building: string;
   post(path: string, body?: unknown): Promise<Body>;
   list(path: string): Promise<Body[]>;
+  /** Imports a bank statement, and waits until it is matched. */
+  upload(name: string, entries: Parameters<typeof camt>[0]): Promise<Body>;
   quiet(): Promise<void>;
 }
 
@@ -30,6 +32,12 @@ export async function keepBooks(
     building: `/buildings/${buildingId}`,
     post: (path, body) => send(house, manager, `POST ${path}`, body),
     list: async (path) => (await rest.ok(200, rest.as(manager).get(path))).body.items,
+    async upload(name, entries) {
+      const path = `${office.building}/statements?name=${name}`;
+      const statement = await office.post(path, Buffer.from(camt(entries, IBAN)));
+      await quiet();
+      return statement;
+    },
     quiet,
   };
   await send(house, manager, `PATCH ${office.building}/billing`, {
@@ -71,7 +79,7 @@ async function chargeFees({ building, unitId, post, quiet }: Office): Promise<vo
 }
 
 /** Cash of a closed and of an open month is corrected in January, and one entry of the bank arrives after the close. */
-async function recordMoney({ building, post, list, quiet }: Office): Promise<void> {
+async function recordMoney({ building, post, list, upload }: Office): Promise<void> {
   const [[carl], [bea]] = [
     await list(`${building}/payer-accounts?q=Carl`),
     await list(`${building}/payer-accounts?q=Bea`),
@@ -79,10 +87,6 @@ async function recordMoney({ building, post, list, quiet }: Office): Promise<voi
   const [invoice] = await list(`/invoices?accountId=${bea.id}`);
   const cash = (day: string, amount: number) =>
     post(`/payer-accounts/${carl.id}/receipts`, { way: "cash", day, amount });
-  const upload = async (name: string, entries: Parameters<typeof camt>[0]) => {
-    await post(`${building}/statements?name=${name}`, Buffer.from(camt(entries, IBAN)));
-    await quiet();
-  };
   await post(`/payer-accounts/${carl.id}/opening-balance`, {
     day: "2079-10-01",
     amount: 7_000,

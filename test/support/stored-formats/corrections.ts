@@ -1,7 +1,6 @@
 /** The bookkeeper's corrections, which releases have from format 4 on. */
-import { camt } from "../camt.ts";
 import { send } from "./activity.ts";
-import { IBAN, type Office } from "./books.ts";
+import type { Office } from "./books.ts";
 
 const day = "2080-01-09";
 const reason = "A mistake";
@@ -20,13 +19,7 @@ export async function correctBooks(office: Office): Promise<void> {
 }
 
 async function correctStatements(office: Office): Promise<void> {
-  const { building, people, post, list, quiet } = office;
-  const upload = async (name: string, entries: Parameters<typeof camt>[0]) => {
-    const file = Buffer.from(camt(entries, IBAN));
-    const statement = await post(`${building}/statements?name=${name}`, file);
-    await quiet();
-    return statement;
-  };
+  const { building, people, post, list, upload } = office;
   await send(office, people.manager, `PUT ${building}/bank-account`, {
     firstDay: "2079-10-01",
     openingBalance: 100_000,
