@@ -101,6 +101,7 @@ export class Chaos {
     return {
       seed,
       minutes,
+      everyMs,
       faults: Object.fromEntries(Object.entries(this.#done)),
       kills: this.#kills,
       tickets: [...residents, guest, dealer, treasurer]

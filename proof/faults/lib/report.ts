@@ -8,6 +8,8 @@ import type { KeptPromise, Result } from "./scenario.ts";
 export interface ChaosResult {
   seed: number;
   minutes: number;
+  /** Mean time between two faults. */
+  everyMs: number;
   /** Fault counts by kind. */
   faults: Record<string, number>;
   kills: number;
@@ -185,17 +187,31 @@ function chaosRuns(chaos: readonly Dated<ChaosResult>[]): string[] {
   };
   return [
     "## Chaos",
-    "`npm run chaos -- --minutes 10 --seed 1` kills or hangs nodes, kills servers and closes connections at random, under load. Every service runs twice. A simulated manager charges fees, records cash, imports statements with reversals and closes periods, while debits bounce; the money is checked at the end.\n" +
-      "A fault comes every 1.5 s. On two cores, the nodes with the domains are then rarely up, so nearly all writes are those of the probe services; `--every 8000` lets many more tickets and payments through.\n" +
+    "`npm run chaos -- --minutes 10 --seed 1 --every 8000` kills or hangs nodes, kills servers and closes connections at random, under load. Every service runs twice. A simulated manager charges fees, records cash, imports statements with reversals and closes periods, while debits bounce; the money is checked at the end.\n" +
+      "`--every` is the mean time between two faults in milliseconds. At its default of 1500, the nodes with the domains are rarely up on two cores, so nearly all writes are those of the probe services.\n" +
       `Measured ${commitOf(chaos)}.`,
     table(
-      ["Seed", "Minutes", "Kills", "Writes accepted", "Events", "Quiet after", "Result"],
+      [
+        "Seed",
+        "A fault every",
+        "Minutes",
+        "Kills",
+        "Writes accepted",
+        "Events",
+        "Quiet after",
+        "Result",
+      ],
       chaos.map((one) => [
         String(one.seed),
+        seconds(one.everyMs),
         ...[one.minutes, one.kills, one.accepted, one.events].map(count),
         seconds(one.healedMs),
         `${one.passed ? "" : "**FAILED**: "}${outcome(one)}`,
       ]),
+    ),
+    ...chaos.map(
+      ({ seed, tickets }) =>
+        `With seed ${seed}, the simulated people got through: ${tickets}.`,
     ),
   ];
 }
