@@ -110,6 +110,19 @@ describeInChromium("a manager", () => {
     await sees(page, "Edit the flat");
   });
 
+  it("reads a large amount on one line in the overview", async () => {
+    const lines = [{ text: "New roof", unitPrice: 88_000_000 }];
+    const { id } = await post("/invoices", { buildingId, payerId: olga.id, lines });
+    await post(`/invoices/${id}/issue`, {}, 200);
+    const page = await open(manager, "/overview");
+    const amount = page.locator(".tiles").getByText("€883,000.00").first();
+    for (const width of [360, 1300]) {
+      await page.setViewportSize({ width, height: 900 });
+      expect((await amount.boundingBox()).height).toBeLessThan(40);
+    }
+    await look(page, "office-overview");
+  });
+
   it("keeps the common areas", async () => {
     const page = await open(manager, "/buildings");
     await inDialog(page, "Add the usual areas");
