@@ -62,7 +62,7 @@ function StepRow({
   isCurrent: boolean;
   next: Step | undefined;
 }): VNode {
-  const { name, result, href, help, actions } = of;
+  const { name, result, href, help, actions, followUp } = of;
   const Icon = result ? CircleCheck : Circle;
   return (
     <li
@@ -83,6 +83,7 @@ function StepRow({
           {result && <span class="visually-hidden"> ({t.done})</span>}
         </h2>
         {result && <div class="small text-body-secondary mt-1">{result}</div>}
+        {result && followUp && <div class="mt-2">{followUp}</div>}
         {isCurrent && (
           <>
             <p class="my-2">{help}</p>

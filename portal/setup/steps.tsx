@@ -23,6 +23,8 @@ export interface Step {
   href: string;
   help?: string;
   actions?: ComponentChildren;
+  /** What may remain to do when the step counts as done. */
+  followUp?: ComponentChildren;
 }
 
 async function loadProgress(id: string) {
@@ -123,6 +125,7 @@ const describeFees = ({ plans, settings: { currency } }: Progress): Step => ({
 
 function describeInvitations({ totals }: Progress, buildingId: string): Step {
   const { invited, joined, toInvite, units, withoutEmail } = totals;
+  const printCodes = <PrintCodes buildingId={buildingId} help={people.codesHelp} />;
   return {
     name: "invitations",
     result:
@@ -140,8 +143,9 @@ function describeInvitations({ totals }: Progress, buildingId: string): Step {
             {t.toFlats}
           </a>
         )}
-        {units > 0 && <PrintCodes buildingId={buildingId} help={people.codesHelp} />}
+        {units > 0 && printCodes}
       </>
     ),
+    followUp: withoutEmail > 0 && printCodes,
   };
 }
