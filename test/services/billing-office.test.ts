@@ -29,6 +29,8 @@ async function openWithPlan(basis = "unit") {
   return {
     ...house,
     flat,
+    plan,
+    check: (until = "2026-03-31") => asManager("billing.checkPeriod", { id, until }),
     preview: () => asManager("billing.previewPlan", asked),
     setAmount: (unitId, amount) =>
       asManager("billing.putUnitAmounts", { ...asked, units: [{ unitId, amount }] }),
@@ -69,16 +71,53 @@ it.each([
 );
 
 it("warns of a flat without a payer before a close, unless it pays nothing", async () => {
-  const { id, asManager, addUnit, draft, issue, setAmount } = await openWithPlan();
+  const { addUnit, check, draft, issue, setAmount } = await openWithPlan();
   const unitId = addUnit("A2", { name: "Tom Tenant", relation: "tenant" });
   await issue(await draft());
-  const check = async () =>
-    (await asManager("billing.checkPeriod", { id, until: "2026-03-31" })).unchargedFees;
-  expect(await check()).toMatchObject([
+  expect((await check()).unchargedFees).toMatchObject([
     { amount: 300, withoutPayer: [{ unitName: "A2", days: 31 }] },
   ]);
   await setAmount(unitId, 0);
-  expect(await check()).toEqual([]);
+  expect((await check()).unchargedFees).toEqual([]);
+});
+
+it("warns before a close of fees that a move has made wrong, until they are corrected", async () => {
+  const { id, asManager, flat, check, draft, issue } = await openWithPlan();
+  await issue(await draft());
+  await issue(await draft("2026-04"));
+  const holders = [
+    { name: "Ann Oak", to: "2026-03-15" },
+    { name: "Ben Ash", from: "2026-03-16" },
+  ];
+  await asManager("billing.putFeeUnits", { id, units: [{ unitId: flat, holders }] });
+  expect(await check("2026-04-30")).toMatchObject({ feeCorrections: 2 });
+  expect(
+    await asManager("billing.closePeriod", { id, until: "2026-03-31" }),
+  ).toMatchObject({
+    warnings: expect.arrayContaining(["fees_wrong"]),
+    feeCorrections: 1,
+  });
+  expect(await check("2026-04-30")).toMatchObject({ feeCorrections: 1 });
+  await asManager("billing.correctFees", { id });
+  expect((await check("2026-04-30")).warnings).not.toContain("fees_wrong");
+});
+
+it("warns before a close of fees that were issued for the time after their plan's end", async () => {
+  const { asManager, plan, check, draft, issue } = await openWithPlan();
+  await issue(await draft("2026-04"));
+  await asManager("billing.updatePlan", { id: plan.id, to: "2026-03-31" });
+  expect(await check("2026-04-30")).toMatchObject({ feeCorrections: 1 });
+});
+
+it("warns before a close of fees that were issued with another amount than the plan's", async () => {
+  const { flat, plan, check, draft, issue, setAmount } = await openWithPlan();
+  await issue(await draft());
+  expect((await check()).warnings).not.toContain("fees_wrong");
+  await setAmount(flat, 30);
+  expect(await check()).toMatchObject({
+    warnings: expect.arrayContaining(["fees_wrong"]),
+    mispricedFees: [{ planId: plan.id, period, invoices: 1 }],
+  });
 });
 
 it("issues a single draft only as its plan has it", async () => {

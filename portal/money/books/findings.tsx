@@ -19,7 +19,7 @@ const StepLink = ({ to }: { to: keyof typeof steps }): VNode => (
 );
 
 export function Findings({ of }: { of: PeriodCheck }): VNode {
-  const { waitingTransfers, unchargedFees } = of;
+  const { waitingTransfers, unchargedFees, mispricedFees, feeCorrections } = of;
   return (
     <div role="status">
       <Bank of={of} />
@@ -55,7 +55,24 @@ export function Findings({ of }: { of: PeriodCheck }): VNode {
           </ul>
         </div>
       )}
-      {waitingTransfers + unchargedFees.length === 0 && (
+      {feeCorrections > 0 && (
+        <div class="alert alert-warning">
+          {all.toCorrect}
+          <StepLink to="fees" />
+        </div>
+      )}
+      {mispricedFees.map(({ planId, name, period, invoices }) => (
+        <div key={planId + period} class="alert alert-warning">
+          {t.mispriced({ some: fees.invoices({ count: invoices }) })}
+          <a
+            class="alert-link d-block mt-1"
+            href={`/app/money/plans/${planId}?period=${period}`}
+          >
+            {name}, {periodName(period)}
+          </a>
+        </div>
+      ))}
+      {of.warnings.every((warning) => warning.startsWith("bank_")) && (
         <p class="alert alert-success">{t.nothingOpen}</p>
       )}
     </div>

@@ -10,10 +10,19 @@ import { Heading, Row, Rows } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { explain, t } from "./words.ts";
 
-type Charge = Answer<
-  "get",
-  "/buildings/{id}/fee-corrections"
->["corrections"][number]["charged"];
+type Correction = Answer<"get", "/buildings/{id}/fee-corrections">["corrections"][number];
+type Charge = Correction["charged"];
+
+/** Warns of what is credited and charged to nobody, as when the next owner is not entered yet. */
+function Unowed({ of, currency }: { of: Correction[]; currency: string }): VNode | null {
+  const sum = (charges: Charge[]): number =>
+    charges.reduce((all, { amount }) => all + amount, 0);
+  const unowed =
+    sum(of.map(({ charged }) => charged)) - sum(of.flatMap(({ recharges }) => recharges));
+  return unowed > 0 ? (
+    <p class="alert alert-warning">{t.unowed({ sum: money(unowed, currency) })}</p>
+  ) : null;
+}
 
 export function Corrections({ currency }: { currency: string }): VNode | null {
   const path = { id: useBuilding().id };
@@ -43,6 +52,7 @@ export function Corrections({ currency }: { currency: string }): VNode | null {
               }}
             >
               <p>{t.correctHelp}</p>
+              <Unowed of={corrections} currency={currency} />
             </DialogButton>
           </Heading>
           <Rows>

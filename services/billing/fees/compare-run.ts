@@ -18,7 +18,7 @@ export interface PlanPeriod {
   knownAs: Occupancy["knownAs"];
 }
 
-interface Comparison extends Charges {
+export interface Comparison extends Charges {
   /** Invoices and drafts with days that are not their payer's. */
   wrong: Standing[];
   /** Drafts with another amount or payer than the plan's. Their days count as missing. */

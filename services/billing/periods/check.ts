@@ -4,14 +4,15 @@ import { findSettings } from "../invoicing/repository.ts";
 import type { TransferDoc } from "../statements/model.ts";
 import { reconcile } from "../statements/reconcile.ts";
 import { TRANSFERS } from "../statements/repository.ts";
+import type { FeeCheck } from "./check-fees.ts";
 import { PERIODS, type PeriodCheck, type PeriodDoc } from "./repository.ts";
 
-/** @param unchargedFees found beforehand, because that asks another service */
+/** @param fees found beforehand, because that asks another service */
 export async function checkUntil(
   tx: Tx<"billing">,
   buildingId: string,
   until: string,
-  unchargedFees: PeriodCheck["unchargedFees"],
+  fees: FeeCheck,
 ): Promise<PeriodCheck> {
   const { iban } = await findSettings(tx, buildingId);
   const last = await tx
@@ -27,6 +28,7 @@ export async function checkUntil(
   if (bank && bank.differences.length > 0) warnings.push("bank_difference");
   if (bank && (bank.balance === null || bank.day < until)) warnings.push("bank_unproven");
   if (waitingTransfers > 0) warnings.push("transfers_waiting");
-  if (unchargedFees.length > 0) warnings.push("fees_uncharged");
-  return { warnings, bank, waitingTransfers, unchargedFees };
+  if (fees.unchargedFees.length > 0) warnings.push("fees_uncharged");
+  if (fees.feeCorrections + fees.mispricedFees.length > 0) warnings.push("fees_wrong");
+  return { warnings, bank, waitingTransfers, ...fees };
 }

@@ -7,15 +7,16 @@ import type { TransferDoc } from "../statements/model.ts";
 import { lockBankAccount, TRANSFERS } from "../statements/repository.ts";
 import { dayAfter, dayIn } from "./calendar.ts";
 import { checkUntil } from "./check.ts";
+import type { FeeCheck } from "./check-fees.ts";
 import { PeriodClosedError, PeriodNotOverError, PeriodUnbookedError } from "./errors.ts";
-import { PERIODS, type PeriodCheck, type PeriodDoc, savePeriod } from "./repository.ts";
+import { PERIODS, type PeriodDoc, savePeriod } from "./repository.ts";
 
 /** Closes all open days up to `until`. @throws PeriodNotOverError, PeriodClosedError, PeriodUnbookedError */
 export async function closeUntil(
   tx: Tx<"billing">,
   buildingId: string,
   until: string,
-  unchargedFees: PeriodCheck["unchargedFees"] = [],
+  fees: FeeCheck,
 ): Promise<PeriodDoc> {
   const { house, accountNumbers = {} } = await findSettings(tx, buildingId);
   const today = dayIn(tx.now, house.timeZone);
@@ -31,7 +32,7 @@ export async function closeUntil(
     .collection<TransferDoc>(TRANSFERS)
     .findOne({ buildingId, status: "new", day: { $lte: until } });
   if (unbooked) throw new PeriodUnbookedError();
-  const check = await checkUntil(tx, buildingId, until, unchargedFees);
+  const check = await checkUntil(tx, buildingId, until, fees);
   const period: PeriodDoc = {
     _id: newId(),
     buildingId,

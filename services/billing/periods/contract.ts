@@ -12,7 +12,13 @@ import { ReconciliationSchema } from "../statements/contract.ts";
 
 export const PeriodCheckSchema = Type.Object({
   warnings: Type.Array(
-    oneOf("bank_difference", "bank_unproven", "transfers_waiting", "fees_uncharged"),
+    oneOf(
+      "bank_difference",
+      "bank_unproven",
+      "transfers_waiting",
+      "fees_uncharged",
+      "fees_wrong",
+    ),
     {
       description:
         "Empty if all is in order. `bank_unproven`: no file gives the bank's balance for the last day.",
@@ -36,11 +42,27 @@ export const PeriodCheckSchema = Type.Object({
       amount: nullable(
         described(
           Amount,
-          "Minor units before tax that are not issued. null: that can't be computed.",
+          "Minor units that are not issued, tax included. null: that can't be computed.",
         ),
       ),
     }),
   ),
+  mispricedFees: Type.Array(
+    Type.Object({
+      planId: Id,
+      name: Type.String(),
+      period: Type.String(),
+      invoices: Type.Integer(),
+    }),
+    {
+      description:
+        "Periods with invoices that were issued with another amount than the plan's.",
+    },
+  ),
+  feeCorrections: Type.Integer({
+    description:
+      "The number of invoices for the open days that charge days which are not their payer's.",
+  }),
 });
 
 export const PeriodSchema = Type.Object({
@@ -68,7 +90,7 @@ export const periodEvents = {
 export const periodActions = {
   checkPeriod: action({
     summary:
-      "What speaks against closing the books up to a day: a difference to the bank, waiting transfers, uncharged fees",
+      "What speaks against closing the books up to a day: a difference to the bank, waiting transfers, uncharged or wrong fees",
     access: "manager",
     params: { id: Id, until: described(Day, "The last day to check.") },
     result: PeriodCheckSchema,

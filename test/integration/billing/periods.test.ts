@@ -52,7 +52,13 @@ const entryOf = (buildingId: string, more: Partial<Entry> = {}): Entry => ({
   ...more,
 });
 const close = (buildingId: string) =>
-  transact((tx) => closeUntil(tx, buildingId, "2026-03-31"));
+  transact((tx) =>
+    closeUntil(tx, buildingId, "2026-03-31", {
+      unchargedFees: [],
+      mispricedFees: [],
+      feeCorrections: 0,
+    }),
+  );
 
 describe("an entry", () => {
   it("has the day of its building, and the caption that it brings", async () => {

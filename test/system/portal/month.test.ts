@@ -280,15 +280,28 @@ describeInChromium("a manager's month", () => {
   });
 
   it("corrects the fee of a flat that was sold", async () => {
-    const holders = [
-      { name: "Anna Albrecht", to: on(15) },
-      { name: "Dora Daub", from: on(16) },
-    ];
-    await rest.ok(
-      200,
-      office.call("PUT", `${building}/fee-units`, { units: [{ unitId, holders }] }),
-    );
-    const page = await open("/fees");
+    const seller = { name: "Anna Albrecht", to: on(15) };
+    const record = (holders) =>
+      rest.ok(
+        200,
+        office.call("PUT", `${building}/fee-units`, { units: [{ unitId, holders }] }),
+      );
+    await record([seller]);
+    const page = await open("");
+    await link(page, "Close the month").click();
+    await button(page, "Close the month").click();
+    const warning = page
+      .getByRole("dialog")
+      .getByText("invoices to correct after a move");
+    await warning.waitFor();
+    await look(page, "money-check-move");
+    await warning.getByRole("link").click();
+    await button(page, "Correct these").click();
+    await page.getByText("will be charged to nobody").waitFor();
+    await look(page, "money-fees-unowed");
+
+    await record([seller, { name: "Dora Daub", from: on(16) }]);
+    await page.reload();
     await page.getByText("Instead: Dora Daub").waitFor();
     await look(page, "money-fees");
     await inDialog(page, "Correct these");

@@ -4,8 +4,8 @@ import { implement } from "#shared/domain/implement";
 import { plans, runs } from "../../fees/repository.ts";
 import { invoices } from "../../invoicing/repository.ts";
 import { type Calendar, dayIn } from "../../periods/calendar.ts";
+import { listPeriods } from "../../periods/check-fees.ts";
 import { readCalendar } from "../../periods/repository.ts";
-import { listPeriods } from "../../periods/uncharged.ts";
 import { transfers } from "../../statements/repository.ts";
 import { AGES, type MoneyOverview } from "../contract.ts";
 import {

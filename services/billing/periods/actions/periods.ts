@@ -5,10 +5,10 @@ import { completePostingsOf } from "../../books/complete-postings.ts";
 import { type Asking, knownSettings } from "../../invoicing/house.ts";
 import { checkManages } from "../../invoicing/repository.ts";
 import { checkUntil } from "../check.ts";
+import { checkFees, type FeeCheck } from "../check-fees.ts";
 import { closeUntil } from "../close.ts";
 import { PeriodSchema } from "../contract.ts";
-import { type PeriodCheck, periods } from "../repository.ts";
-import { findUncharged } from "../uncharged.ts";
+import { periods } from "../repository.ts";
 
 const viewPeriod = viewOf(PeriodSchema);
 
@@ -17,18 +17,18 @@ async function prepareCheck(
   asking: Asking,
   buildingId: string,
   until: string,
-): Promise<PeriodCheck["unchargedFees"]> {
+): Promise<FeeCheck> {
   await knownSettings(asking, buildingId);
   await completePostingsOf(asking.db, buildingId);
-  return findUncharged(asking, buildingId, until);
+  return checkFees(asking, buildingId, until);
 }
 
 export const checkPeriod = implement(
   "billing.checkPeriod",
   async ({ params: { id, until }, actor, store, call, now }) => {
     checkManages(actor, id);
-    const uncharged = await prepareCheck({ db: store.db, call, now }, id, until);
-    return store.inTransaction((tx) => checkUntil(tx, id, until, uncharged));
+    const fees = await prepareCheck({ db: store.db, call, now }, id, until);
+    return store.inTransaction((tx) => checkUntil(tx, id, until, fees));
   },
 );
 
@@ -36,9 +36,9 @@ export const closePeriod = implement(
   "billing.closePeriod",
   async ({ params: { id, until }, actor, store, call, now }) => {
     checkManages(actor, id);
-    const uncharged = await prepareCheck({ db: store.db, call, now }, id, until);
+    const fees = await prepareCheck({ db: store.db, call, now }, id, until);
     return store.inTransaction(
-      async (tx) => viewPeriod(await closeUntil(tx, id, until, uncharged)),
+      async (tx) => viewPeriod(await closeUntil(tx, id, until, fees)),
       {
         group: `periods of ${id}`,
       },

@@ -1,0 +1,144 @@
+/** Compares the invoices of the open days with the plans: what is not issued, and what is issued wrongly. */
+import type { Db } from "mongodb";
+import { isAppError } from "#shared/domain/app-error-regenerator";
+import {
+  dayBefore,
+  periodOf,
+  prorated,
+  type Span,
+  spanOf,
+  without,
+} from "../fees/calendar.ts";
+import { type Comparison, compareRun, type PlanPeriod } from "../fees/compare-run.ts";
+import { correctionsIn } from "../fees/corrections.ts";
+import { type PlanDoc, parsePeriod, type Standing } from "../fees/plan.ts";
+import { plans, runs, standingIn } from "../fees/repository.ts";
+import { occupancyOf } from "../fees/units.ts";
+import type { Asking } from "../invoicing/house.ts";
+import { invoices } from "../invoicing/repository.ts";
+import { sumOf } from "../statements/credit.ts";
+import { type Calendar, dayIn } from "./calendar.ts";
+import { type PeriodCheck, readCalendar } from "./repository.ts";
+
+export type FeeCheck = Pick<
+  PeriodCheck,
+  "unchargedFees" | "mispricedFees" | "feeCorrections"
+>;
+type Uncharged = PeriodCheck["unchargedFees"];
+
+/** Bounds the work for a plan that began long before the first close. */
+const MAX_PERIODS = 24;
+
+/** The plan's last periods that have an open day up to `until`. */
+export function listPeriods(
+  { interval, from, to }: PlanDoc,
+  { closedUntil }: Calendar,
+  until: string,
+): string[] {
+  const periods: string[] = [];
+  let day = to !== null && to < until ? to : until;
+  while (day >= from && day > (closedUntil ?? "") && periods.length < MAX_PERIODS) {
+    const period = periodOf(interval, day);
+    periods.unshift(period);
+    day = dayBefore(spanOf(interval, period)?.from ?? from);
+  }
+  return periods;
+}
+
+/** @returns null if the plan can't be charged, as when a flat lacks its area */
+function tryToCompare(of: PlanPeriod, issued: readonly Standing[]): Comparison | null {
+  try {
+    return compareRun(of, issued);
+  } catch (error) {
+    if (isAppError(error)) return null;
+    throw error;
+  }
+}
+
+function sumMissing(
+  { missing, open, span, prices }: Comparison,
+  whole: Span,
+  issued: readonly Standing[],
+): Pick<Uncharged[number], "amount" | "withoutPayer"> {
+  const covered = Map.groupBy(
+    [...missing, ...issued.map(({ unitId, period: days }) => ({ unitId, days }))],
+    ({ unitId }) => unitId,
+  );
+  const unowed = open
+    .flatMap((unit) =>
+      without(span, covered.get(unit.unitId)?.map(({ days }) => days) ?? []).map(
+        (days) => ({
+          unit,
+          amount: prorated(prices.get(unit.unitId) ?? 0, whole, days),
+        }),
+      ),
+    )
+    .filter(({ amount }) => amount > 0);
+  return {
+    amount: sumOf(missing) + sumOf(unowed),
+    ...(unowed.length > 0 && {
+      withoutPayer: [...new Set(unowed.map(({ unit }) => unit))],
+    }),
+  };
+}
+
+async function findDraftedImports(
+  db: Db,
+  buildingId: string,
+  { timeZone }: Calendar,
+  until: string,
+): Promise<Uncharged> {
+  const drafted = await invoices(db).distinct("runId", { buildingId, status: "draft" });
+  const withDrafts = await runs(db)
+    .find({ _id: { $in: drafted.flatMap((id) => id ?? []) } })
+    .toArray();
+  return withDrafts
+    .filter(({ imported }) => imported)
+    .filter(({ createdAt }) => dayIn(createdAt, timeZone) <= until)
+    .map(({ _id, period }) => ({
+      planId: null,
+      name: null,
+      period,
+      runId: _id,
+      amount: null,
+    }));
+}
+
+const isIssued = ({ number }: Standing): boolean => number !== null;
+
+/** Call this outside a transaction. */
+export async function checkFees(
+  { db, call }: Asking,
+  buildingId: string,
+  until: string,
+): Promise<FeeCheck> {
+  const calendar = await readCalendar(db, buildingId);
+  const unchargedFees = await findDraftedImports(db, buildingId, calendar, until);
+  const mispricedFees: FeeCheck["mispricedFees"] = [];
+  const all = await plans(db).find({ buildingId }).toArray();
+  if (all.length === 0) return { unchargedFees, mispricedFees, feeCorrections: 0 };
+  const occupancy = await occupancyOf(call, db, buildingId, calendar.timeZone);
+  const { knownAs } = occupancy;
+  for (const plan of all) {
+    const { _id: planId, name } = plan;
+    const units = occupancy.unitsFor(plan.payer);
+    for (const period of listPeriods(plan, calendar, until)) {
+      const run = await runs(db).findOne({ planId, period });
+      const issued = (await standingIn(invoices(db), run)).filter(isIssued);
+      const compared = tryToCompare({ plan, period, units, knownAs }, issued);
+      const missing = compared
+        ? sumMissing(compared, parsePeriod(plan, period), issued)
+        : { amount: null };
+      if (missing.amount !== 0)
+        unchargedFees.push({ planId, name, period, runId: run?._id ?? null, ...missing });
+      if (compared?.mispriced.length)
+        mispricedFees.push({ planId, name, period, invoices: compared.mispriced.length });
+    }
+  }
+  const hasOpenDay = ({ from, to }: Span): boolean =>
+    from <= until && to > (calendar.closedUntil ?? "");
+  const corrections = (await correctionsIn(db, buildingId, occupancy)).filter(
+    ({ invoice }) => isIssued(invoice) && hasOpenDay(invoice.period),
+  );
+  return { unchargedFees, mispricedFees, feeCorrections: corrections.length };
+}
