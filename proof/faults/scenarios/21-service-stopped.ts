@@ -1,4 +1,5 @@
 /** One service is down and its queue grows. The others are unaffected, and it drains the backlog when it returns. */
+import { percentile } from "../../world/figures.ts";
 import { waitFor } from "../../world/waits.ts";
 import { BULK_DOMAIN, drained, fill } from "../lib/bulk.ts";
 import type { Lab } from "../lib/lab.ts";
@@ -8,6 +9,8 @@ import { scenario } from "../lib/scenario.ts";
 const BACKLOG = 200_000;
 /** The number of events used to measure the other services' throughput. */
 const SAMPLE = 3_000;
+/** A sample takes seconds, so a single one varies as much as the limit allows. */
+const SAMPLES = 7;
 
 export default scenario({
   row: 21,
@@ -20,9 +23,9 @@ export default scenario({
     await lab.start("others", { services: ["relay", "probe", "alpha", "beta"] });
     // The first measurement is a warm-up.
     await rateOfOthers(lab);
-    const before = await rateOfOthers(lab);
+    const before = await sampleRates(lab);
     await fill(lab, BACKLOG);
-    const during = await rateOfOthers(lab);
+    const during = await sampleRates(lab);
     const since = performance.now();
     const gamma = await lab.start("gamma", { services: ["gamma"] });
     await waitFor(async () => (await drained(lab)) >= BACKLOG, {
@@ -31,17 +34,22 @@ export default scenario({
       everyMs: 500,
     });
     const healedMs = performance.now() - since;
-    lab.promise("rate of the others, to that before", during / before, "", {
-      atLeast: 0.8,
-    });
+    const ratio = percentile(during, 0.5) / percentile(before, 0.5);
+    lab.promise("median rate of the others, to that before", ratio, "", { atLeast: 0.8 });
     lab.promise("exits of the process", gamma.exits.length, "", { atMost: 0 });
     const rate = Math.round(BACKLOG / (healedMs / 1_000));
     return {
-      happened: `it drained ${BACKLOG} messages by itself, ${rate}/s from its start on`,
+      happened: `it drained ${BACKLOG} messages by itself, ${rate}/s from its start on; the others handled ${before.join(", ")} events/s before, and ${during.join(", ")} beside the backlog`,
       healedMs,
     };
   },
 });
+
+async function sampleRates(lab: Lab): Promise<number[]> {
+  const rates: number[] = [];
+  while (rates.length < SAMPLES) rates.push(Math.round(await rateOfOthers(lab)));
+  return rates;
+}
 
 /** Events per second, from the first write to the last effect. */
 async function rateOfOthers(lab: Lab): Promise<number> {
