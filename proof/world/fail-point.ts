@@ -15,6 +15,12 @@ export interface FailCommand {
   appName: string;
 }
 
+/** The commands of a change stream over the whole server. Without the namespace, ordinary reads would fail too. */
+export const CHANGE_STREAM = {
+  failCommands: ["aggregate", "getMore"],
+  namespace: "admin.$cmd.aggregate",
+} as const;
+
 /** Enables the fail point while `work` runs. @param mode as in MongoDB: `alwaysOn`, or a number of commands */
 export async function withFailCommand<T>(
   client: MongoClient,

@@ -1,5 +1,5 @@
 /** The saved resume token is corrupt, and the live change stream fails with non-resumable errors. */
-import { withFailCommand } from "../../world/fail-point.ts";
+import { CHANGE_STREAM, withFailCommand } from "../../world/fail-point.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
 import type { Lab } from "../lib/lab.ts";
 import { allPublished } from "../lib/measure.ts";
@@ -40,7 +40,7 @@ export default scenario({
 /** @returns milliseconds until everything was published */
 async function streamEnds(lab: Lab, errorCode: number): Promise<number> {
   const appName = `${lab.prefix}-relay`;
-  const data = { failCommands: ["getMore", "aggregate"], errorCode, appName };
+  const data = { ...CHANGE_STREAM, errorCode, appName };
   const since = performance.now();
   await withFailCommand(lab.client, { times: 2 }, data, async () => {
     for (let n = 0; n < 50; n++) await lab.facts.write();

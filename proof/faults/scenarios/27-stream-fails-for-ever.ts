@@ -1,10 +1,10 @@
 /** The change stream fails at every position; then one document breaks it on every read. The sweep keeps publishing. */
 import { randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { withFailCommand } from "../../world/fail-point.ts";
+import { CHANGE_STREAM, withFailCommand } from "../../world/fail-point.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
-import { effectTimes, longestGap, noDeadLetters } from "../lib/measure.ts";
+import { allPublished, effectTimes, longestGap, noDeadLetters } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const FAILS_MS = 20_000;
@@ -17,12 +17,12 @@ export default scenario({
   fault:
     "a change stream that fails wherever it is opened, for 20 s; a foreign document whose change event is too large",
   async run(lab) {
-    await lab.start("relay", { services: ["relay"] });
+    const relay = await lab.start("relay", { services: ["relay"] });
     await lab.start("work", { services: ["alpha", "beta"] });
     const load = lab.load(20, () => lab.facts.write());
     const from = Date.now();
     const data = {
-      failCommands: ["aggregate", "getMore"],
+      ...CHANGE_STREAM,
       errorCode: UNKNOWN,
       appName: `${lab.prefix}-relay`,
     };
@@ -38,6 +38,12 @@ export default scenario({
     await load.stop();
     const gapMs = longestGap(await effectTimes(lab, "beta"), from, Date.now());
     lab.promise("longest time without an effect", gapMs / 1_000, "s", { atMost: 15 });
+    await allPublished(lab, 20_000);
+    const swept = [...relay.log.matchAll(/the sweep published (\d+)/g)].reduce(
+      (sum, [, rows]) => sum + Number(rows),
+      0,
+    );
+    lab.promise("rows that the sweep published", swept, "", { atLeast: 200 });
     await noDeadLetters(lab);
     return {
       happened: `the sweep published alone for ${FAILS_MS / 1_000} s; the place of the document was given up`,

@@ -5,7 +5,7 @@ import { Timestamp } from "mongodb";
 import { newId } from "#backbone/basics";
 import { RECEIPTS, type Receipt } from "../../../mixins/outbox/receipts.ts";
 import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
-import { withFailCommand } from "../../../proof/world/fail-point.ts";
+import { CHANGE_STREAM, withFailCommand } from "../../../proof/world/fail-point.ts";
 import { unpublished } from "../../../proof/world/outbox.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
@@ -70,14 +70,18 @@ describe("the relay", () => {
   it("publishes by the sweep what a change stream does not bring that fails for ever", async () => {
     await waitFor(isHolder, { message: "the lease" });
     const failing = {
-      failCommands: ["aggregate", "getMore"],
+      ...CHANGE_STREAM,
       errorCode: 8,
       appName: lab.broker.nodeID,
     };
     await withFailCommand(lab.world.client, "alwaysOn", failing, async () => {
-      const ids = await many(20, lab.create);
-      await waitFor(async () => (await lab.effects(ids)) === 20, {
+      // More than the first batch of a cursor holds by default.
+      const ids = await many(150, lab.create);
+      await waitFor(async () => (await lab.effects(ids)) === 150, {
         message: "the effects",
+      });
+      await waitFor(async () => (await lab.relay.status()).tenure?.unmarked === 0, {
+        message: "the receipts",
       });
       expect((await lab.relay.status()).tenure?.stalled ?? false).toBe(false);
     });
@@ -250,6 +254,7 @@ describe("the relay", () => {
   /** ChangeStreamHistoryLost for the next stream of this node only. */
   const fail286 = (work: () => Promise<void>): Promise<void> => {
     const failing = {
+      ...CHANGE_STREAM,
       failCommands: ["aggregate"],
       errorCode: 286,
       appName: lab.broker.nodeID,
