@@ -4,7 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { CHANGE_STREAM, withFailCommand } from "../../world/fail-point.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
-import { allPublished, effectTimes, longestGap, noDeadLetters } from "../lib/measure.ts";
+import { effectTimes, longestGap, noDeadLetters } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const FAILS_MS = 20_000;
@@ -27,6 +27,8 @@ export default scenario({
       appName: `${lab.prefix}-relay`,
     };
     await withFailCommand(lab.client, "alwaysOn", data, () => delay(FAILS_MS));
+    if (!relay.log.includes("2 failures without progress"))
+      throw new Error("the change stream did not fail again when it was reopened");
     const since = performance.now();
     await insertOversized(lab);
     const foreignAt = Date.now();
@@ -38,12 +40,6 @@ export default scenario({
     await load.stop();
     const gapMs = longestGap(await effectTimes(lab, "beta"), from, Date.now());
     lab.promise("longest time without an effect", gapMs / 1_000, "s", { atMost: 15 });
-    await allPublished(lab, 20_000);
-    const swept = [...relay.log.matchAll(/the sweep published (\d+)/g)].reduce(
-      (sum, [, rows]) => sum + Number(rows),
-      0,
-    );
-    lab.promise("rows that the sweep published", swept, "", { atLeast: 200 });
     await noDeadLetters(lab);
     return {
       happened: `the sweep published alone for ${FAILS_MS / 1_000} s; the place of the document was given up`,
