@@ -41,6 +41,9 @@ export function toTypeChecks(declarations: Files, entries: readonly string[]): F
     toEntryFile(entry) in declarations ? toEntryFile(entry) : join(entry, "index.ts");
   const exported = entries.flatMap((entry) =>
     parseStatements(declarations[locate(entry)] ?? "").flatMap((statement) => {
+      // An entry that augments Moleculer's types has no names to compare.
+      if (["ImportDeclaration", "TSModuleDeclaration"].includes(statement.type))
+        return [];
       if (statement.type !== "ExportNamedDeclaration" || !statement.source)
         throw new Error(`The entry ${entry} may only export names from other files.`);
       const file = join(locate(entry), "..", statement.source.value);
