@@ -10,10 +10,10 @@ import {
   without,
 } from "../fees/calendar.ts";
 import { type Comparison, compareRun, type PlanPeriod } from "../fees/compare-run.ts";
-import { correctionsIn } from "../fees/corrections.ts";
-import { type PlanDoc, parsePeriod, type Standing } from "../fees/plan.ts";
+import { type PlanDoc, parsePeriod, type Standing, windowOf } from "../fees/plan.ts";
 import { plans, runs, standingIn } from "../fees/repository.ts";
 import { occupancyOf } from "../fees/units.ts";
+import { wrongAmong } from "../fees/wrong.ts";
 import type { Asking } from "../invoicing/house.ts";
 import { invoices } from "../invoicing/repository.ts";
 import { sumOf } from "../statements/credit.ts";
@@ -56,10 +56,12 @@ function tryToCompare(of: PlanPeriod, issued: readonly Standing[]): Comparison |
 }
 
 function sumMissing(
-  { missing, open, span, prices }: Comparison,
+  compared: Comparison | null,
   whole: Span,
   issued: readonly Standing[],
 ): Pick<Uncharged[number], "amount" | "withoutPayer"> {
+  if (!compared) return { amount: null };
+  const { missing, open, span, prices } = compared;
   const covered = Map.groupBy(
     [...missing, ...issued.map(({ unitId, period: days }) => ({ unitId, days }))],
     ({ unitId }) => unitId,
@@ -119,26 +121,34 @@ export async function checkFees(
   if (all.length === 0) return { unchargedFees, mispricedFees, feeCorrections: 0 };
   const occupancy = await occupancyOf(call, db, buildingId, calendar.timeZone);
   const { knownAs } = occupancy;
+  const hasOpenDay = ({ period: { from, to } }: Standing): boolean =>
+    from <= until && to > (calendar.closedUntil ?? "");
+  let feeCorrections = 0;
   for (const plan of all) {
     const { _id: planId, name } = plan;
     const units = occupancy.unitsFor(plan.payer);
-    for (const period of listPeriods(plan, calendar, until)) {
+    const due = listPeriods(plan, calendar, until);
+    // A plan may have been ended after its later periods were issued.
+    const recent = listPeriods({ ...plan, to: null }, calendar, until);
+    for (const period of new Set([...due, ...recent])) {
+      const span = parsePeriod(plan, period);
       const run = await runs(db).findOne({ planId, period });
       const issued = (await standingIn(invoices(db), run)).filter(isIssued);
+      const window = windowOf(plan, span);
+      feeCorrections += wrongAmong(
+        issued.filter(hasOpenDay),
+        units,
+        window,
+        knownAs,
+      ).length;
+      if (!due.includes(period)) continue;
       const compared = tryToCompare({ plan, period, units, knownAs }, issued);
-      const missing = compared
-        ? sumMissing(compared, parsePeriod(plan, period), issued)
-        : { amount: null };
+      const missing = sumMissing(compared, span, issued);
       if (missing.amount !== 0)
         unchargedFees.push({ planId, name, period, runId: run?._id ?? null, ...missing });
       if (compared?.mispriced.length)
         mispricedFees.push({ planId, name, period, invoices: compared.mispriced.length });
     }
   }
-  const hasOpenDay = ({ from, to }: Span): boolean =>
-    from <= until && to > (calendar.closedUntil ?? "");
-  const corrections = (await correctionsIn(db, buildingId, occupancy)).filter(
-    ({ invoice }) => isIssued(invoice) && hasOpenDay(invoice.period),
-  );
-  return { unchargedFees, mispricedFees, feeCorrections: corrections.length };
+  return { unchargedFees, mispricedFees, feeCorrections };
 }
