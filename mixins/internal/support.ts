@@ -17,13 +17,14 @@ export { IDEMPOTENCY } from "../idempotency/answer.ts";
 export { blankAnswersWith } from "../idempotency/blank-answers.ts";
 export { commandKey, runOnce } from "../idempotency/command.ts";
 export { RateGate } from "../jobs/gate.ts";
-export { WITHOUT_DEADLINE } from "../mongo/client.ts";
+export { MAX_TIME_MS, WITHOUT_DEADLINE } from "../mongo/client.ts";
 export { dropIndexes } from "../mongo/drop-indexes.ts";
 export { type FindPageOptions, findPage } from "../mongo/find-page.ts";
 export { FOR_EVER_S, lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
 export { type Migration, Migrations } from "../mongo/migrations.ts";
 export { matching, readTogether } from "../mongo/read-together.ts";
 export { type Doc, SessionCollection } from "../mongo/session-collection.ts";
+export { withTransaction } from "../mongo/transaction.ts";
 export { upgradeDocuments } from "../mongo/upgrade.ts";
 export {
   ERASED,

@@ -1,4 +1,5 @@
 import { implement } from "#shared/domain/implement";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { viewConnected } from "../connect/model.ts";
 import { connected } from "../connect/repository.ts";
 import { invoices, ownInvoices } from "../invoicing/repository.ts";
@@ -26,13 +27,18 @@ export const exportPerson = implement(
       { projection: { _id: 0, holder: 1, iban: 1 } },
     );
     const atProvider = await connected(db).find({ _id: userId }).toArray();
-    const kept = await payerAccounts(db).find({ payerId: userId }, options).toArray();
+    const kept = await readSnapshot(db, async (db) =>
+      viewAccounts(
+        { db },
+        await payerAccounts(db).find({ payerId: userId }, options).toArray(),
+      ),
+    );
     const rejected = await payerAccounts(db).find({ rejectedIds: userId }).toArray();
     return {
       payments: own.map(viewPayment),
       refunds: back.map(viewRefund),
       invoices: issued.map(viewInvoice),
-      accounts: await viewAccounts({ db }, kept),
+      accounts: kept,
       rejectedLinks: rejected.map(({ _id, buildingId }) => ({
         buildingId,
         accountId: _id,

@@ -10,6 +10,7 @@ export interface AccountBalance {
   balance: number;
 }
 
+/** @param db from `readSnapshot`, or the lines may not add up to 0 */
 export const balancesOf = (
   db: Db,
   buildingId?: string,

@@ -1,5 +1,6 @@
 /** Samples billing's metrics, at most once a minute because summing the ledger is expensive. */
 import type { Db } from "mongodb";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { unallocated } from "../accounts.ts";
 import type { BillingDeps } from "../deps.ts";
 import { payments, refunds } from "../payments/repository.ts";
@@ -13,7 +14,7 @@ export function sampleBilling(db: Db, deps: BillingDeps): void {
   const { metrics, clock } = deps;
   sampleUnreconciled(db, deps);
   metrics.sampleEvery(EVERY_MS, async () => {
-    const lines = await balancesOf(db);
+    const lines = await readSnapshot(db, balancesOf);
     const imbalance = imbalanceOf(lines).reduce(
       (sum, { amount }) => sum + Math.abs(amount),
       0,

@@ -1,9 +1,10 @@
-/** Defines what the overview counts, for its sums and its rows alike. Pure. */
+/** Defines what the overview counts, for its sums and its rows alike. */
 import { DateTime } from "luxon";
-import type { Document, Filter } from "mongodb";
+import type { Db, Document, Filter } from "mongodb";
 import { DAY_MS } from "#backbone/basics";
 import type { InvoiceDoc } from "../invoicing/model.ts";
-import { IS_OPEN, ITEMS, OWED } from "../payers/repository.ts";
+import { invoices } from "../invoicing/repository.ts";
+import { IS_OPEN, items, OWED } from "../payers/repository.ts";
 import { REST } from "../payers/standing.ts";
 import { AGES, type Receivable } from "./contract.ts";
 
@@ -30,12 +31,16 @@ export const INVOICE_ROW = {
   open: { $max: [0, REST] },
 };
 
-/** A debt that is no invoice has no term, so it is overdue from its day on. */
-export function selectDebts(
-  buildingId: string,
-  timezone: string,
+/**
+ * A debt that is no invoice has no term, so it is overdue from its day on.
+ * @param stages run once for the invoices and once for the other debts
+ */
+export async function aggregateDebts<R extends Document>(
+  db: Db,
+  { buildingId, timezone }: { buildingId: string; timezone: string },
   invoiceFields: Document,
-): Document[] {
+  stages: Document[],
+): Promise<R[]> {
   const charged = { $subtract: ["$amount", "$takenBack"] };
   const itemRow = {
     accountId: 1,
@@ -49,10 +54,17 @@ export function selectDebts(
     { $match: { buildingId, side: "debt", ...IS_OPEN } },
     { $project: itemRow },
   ];
-  return [
+  const ofInvoices = [
     { $match: { buildingId, accountId: { $exists: true }, ...OWED } },
     { $project: invoiceFields },
-    { $unionWith: { coll: ITEMS, pipeline: ofItems } },
+  ];
+  return [
+    ...(await invoices(db)
+      .aggregate<R>([...ofInvoices, ...stages])
+      .toArray()),
+    ...(await items(db)
+      .aggregate<R>([...ofItems, ...stages])
+      .toArray()),
   ];
 }
 

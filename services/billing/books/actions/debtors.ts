@@ -1,4 +1,5 @@
 import { implement } from "#shared/domain/implement";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { checkManages } from "../../invoicing/repository.ts";
 import { balancesOf } from "../../ops/balance.ts";
 import { accounts } from "../../payers/repository.ts";
@@ -11,7 +12,9 @@ export const listDebtors = implement(
   "billing.listDebtors",
   async ({ params: { id: buildingId }, actor, store: { db } }) => {
     checkManages(actor, buildingId);
-    const standings = await standingsOf({ db }, { buildingId });
+    const [standings, lines] = await readSnapshot(db, (db) =>
+      Promise.all([standingsOf({ db }, { buildingId }), balancesOf(db, buildingId)]),
+    );
     const debts = standings.filter(({ open }) => open > 0).sort(worstFirst);
     const found = await accounts(db)
       .find(
@@ -20,9 +23,7 @@ export const listDebtors = implement(
       )
       .toArray();
     const byId = new Map(found.map((account) => [account._id, account]));
-    const receivables = (await balancesOf(db, buildingId)).filter(
-      ({ account }) => account === "receivable",
-    );
+    const receivables = lines.filter(({ account }) => account === "receivable");
     return {
       items: debts.map(({ oldestDueAt, ...debt }) => {
         const {

@@ -1,5 +1,6 @@
 import { PIECE } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { longSheetOf, sheetNumber } from "#shared/text/spreadsheet";
 import { PeriodBackwardsError } from "../../invoicing/errors.ts";
 import { knownSettings } from "../../invoicing/house.ts";
@@ -16,7 +17,7 @@ export const buildingBalances = implement(
   "billing.buildingBalances",
   async ({ params: { id, date }, actor, store }) => {
     checkManages(actor, id);
-    return { lines: await balancesOf(store.db, id, date) };
+    return { lines: await readSnapshot(store.db, (db) => balancesOf(db, id, date)) };
   },
 );
 
@@ -28,18 +29,20 @@ export const exportJournal = implement(
     if (to < from) throw new PeriodBackwardsError();
     const { accountNumbers = {} } = await knownSettings({ db, call, now }, buildingId);
     await completePostingsOf(db, buildingId);
-    const closed = await periods(db)
-      .find({ buildingId, until: { $gte: from } }, { sort: { until: 1 } })
-      .toArray();
-    const postings = await db
-      .collection<PostingDoc>(POSTINGS)
-      .find({ buildingId, day: { $gte: from, $lte: to } })
-      .sort({ day: 1, at: 1, _id: 1 })
-      .limit(MAX_LINES + 1)
-      .batchSize(PIECE)
-      .toArray();
-    if (postings.length > MAX_LINES) throw new JournalTooLongError(MAX_LINES);
-    const paid = await loadPaidDocuments(db, postings, closed);
+    const { closed, postings, paid } = await readSnapshot(db, async (db) => {
+      const closed = await periods(db)
+        .find({ buildingId, until: { $gte: from } }, { sort: { until: 1 } })
+        .toArray();
+      const postings = await db
+        .collection<PostingDoc>(POSTINGS)
+        .find({ buildingId, day: { $gte: from, $lte: to } })
+        .sort({ day: 1, at: 1, _id: 1 })
+        .limit(MAX_LINES + 1)
+        .batchSize(PIECE)
+        .toArray();
+      if (postings.length > MAX_LINES) throw new JournalTooLongError(MAX_LINES);
+      return { closed, postings, paid: await loadPaidDocuments(db, postings, closed) };
+    });
     const rowOf = (posting: PostingDoc) => {
       const period = closed.find(({ until }) => until >= (posting.day ?? ""));
       const row = journalRow(posting, period?.accountNumbers ?? accountNumbers);

@@ -2,6 +2,7 @@ import type { Db } from "mongodb";
 import { DAY_MS, earlier, firstIdAt } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { PAYMENTS, payments, refunds } from "../../payments/repository.ts";
 import { refusalsOf, WEBHOOKS, type WebhookDoc } from "../../payments/webhooks.ts";
 import { balancesOf, imbalanceOf } from "../balance.ts";
@@ -42,7 +43,7 @@ export const billingState = implement(
         refunds(db).countDocuments({ status: "failed" }),
         countBy<string>(db, WEBHOOKS, { receivedAt: { $gte: since } }),
         refusalsOf(db, now),
-        balancesOf(db),
+        readSnapshot(db, balancesOf),
       ],
     );
     return {

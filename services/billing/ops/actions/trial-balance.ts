@@ -1,4 +1,5 @@
 import { implement } from "#shared/domain/implement";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { BALANCES } from "../../balances.ts";
 import { POSTINGS } from "../../ledger.ts";
 import { balancesOf, imbalanceOf } from "../balance.ts";
@@ -7,7 +8,9 @@ import { correctBalances } from "../trial-balance.ts";
 export const trialBalance = implement(
   "billing.trialBalance",
   async ({ params, store }) => {
-    const lines = await balancesOf(store.db, params.buildingId, params.date);
+    const lines = await readSnapshot(store.db, (db) =>
+      balancesOf(db, params.buildingId, params.date),
+    );
     return { lines, balanced: imbalanceOf(lines).length === 0 };
   },
 );

@@ -1,6 +1,7 @@
 import { DateTime } from "luxon";
 import type { Db } from "mongodb";
 import { implement } from "#shared/domain/implement";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { plans, runs } from "../../fees/repository.ts";
 import { invoices } from "../../invoicing/repository.ts";
 import { type Calendar, dayIn } from "../../periods/calendar.ts";
@@ -9,13 +10,13 @@ import { readCalendar } from "../../periods/repository.ts";
 import { transfers } from "../../statements/repository.ts";
 import { AGES, type MoneyOverview } from "../contract.ts";
 import {
+  aggregateDebts,
   CHARGED,
   classifyAge,
   INVOICE_ROW,
   matchMonths,
   RECEIVED,
   STANDS,
-  selectDebts,
 } from "../receivables.ts";
 
 const MONTHS = 6;
@@ -39,9 +40,13 @@ export const getOverview = implement(
       DateTime.fromJSDate(now, { zone })
         .minus({ months: MONTHS - 1 - index })
         .toFormat("yyyy-MM");
-    const [debts, sums, uncharged, openTransfers] = await Promise.all([
-      sumDebts(db, buildingId, zone),
-      sumMonths(db, buildingId, nameMonth(0), zone),
+    const [[debts, sums], uncharged, openTransfers] = await Promise.all([
+      readSnapshot(db, (db) =>
+        Promise.all([
+          sumDebts(db, buildingId, zone),
+          sumMonths(db, buildingId, nameMonth(0), zone),
+        ]),
+      ),
       findUnchargedPeriods(db, buildingId, calendar, dayIn(now, zone)),
       transfers(db).countDocuments({ buildingId, status: "open" }),
     ]);
@@ -68,19 +73,21 @@ export const getOverview = implement(
   },
 );
 
-function sumDebts(db: Db, buildingId: string, zone: string): Promise<DebtSum[]> {
+function sumDebts(db: Db, buildingId: string, timezone: string): Promise<DebtSum[]> {
   const { currency, dueAt, open } = INVOICE_ROW;
-  return invoices(db)
-    .aggregate<DebtSum>([
-      ...selectDebts(buildingId, zone, { currency, dueAt, open }),
+  return aggregateDebts<DebtSum>(
+    db,
+    { buildingId, timezone },
+    { currency, dueAt, open },
+    [
       {
         $group: {
           _id: { currency: "$currency", dueAt: "$dueAt" },
           open: { $sum: "$open" },
         },
       },
-    ])
-    .toArray();
+    ],
+  );
 }
 
 function sumMonths(

@@ -1,9 +1,10 @@
 import { implement } from "#shared/domain/implement";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { checkManages, invoices } from "../../invoicing/repository.ts";
 import { accounts } from "../../payers/repository.ts";
 import { readCalendar } from "../../periods/repository.ts";
 import { MAX_RECEIVABLES, type Receivable } from "../contract.ts";
-import { classifyAge, INVOICE_ROW, matchMonths, selectDebts } from "../receivables.ts";
+import { aggregateDebts, classifyAge, INVOICE_ROW, matchMonths } from "../receivables.ts";
 
 interface Row extends Pick<Receivable, "currency" | "charged" | "received" | "open"> {
   _id: string;
@@ -13,24 +14,32 @@ interface Row extends Pick<Receivable, "currency" | "charged" | "received" | "op
   name?: string;
 }
 
+const OLDEST = [{ $sort: { dueAt: 1, _id: 1 } }, { $limit: MAX_RECEIVABLES + 1 }];
+const oldestFirst = (a: Row, b: Row): number =>
+  a.dueAt.getTime() - b.dueAt.getTime() || (a._id < b._id ? -1 : 1);
+
 export const listReceivables = implement(
   "billing.listReceivables",
   async ({ params: { id: buildingId, month }, actor, store: { db }, now }) => {
     checkManages(actor, buildingId);
     const { timeZone } = await readCalendar(db, buildingId);
-    const selection = month
-      ? [
-          { $match: matchMonths(buildingId, month, 1, timeZone) },
-          { $project: INVOICE_ROW },
-        ]
-      : selectDebts(buildingId, timeZone, INVOICE_ROW);
-    const rows = await invoices(db)
-      .aggregate<Row>([
-        ...selection,
-        { $sort: { dueAt: 1, _id: 1 } },
-        { $limit: MAX_RECEIVABLES + 1 },
-      ])
-      .toArray();
+    const rows = await readSnapshot(db, (db) =>
+      month
+        ? invoices(db)
+            .aggregate<Row>([
+              { $match: matchMonths(buildingId, month, 1, timeZone) },
+              { $project: INVOICE_ROW },
+              ...OLDEST,
+            ])
+            .toArray()
+        : aggregateDebts<Row>(
+            db,
+            { buildingId, timezone: timeZone },
+            INVOICE_ROW,
+            OLDEST,
+          ),
+    );
+    rows.sort(oldestFirst);
     const unnamed = rows.flatMap(({ name, accountId }) =>
       name ? [] : (accountId ?? []),
     );

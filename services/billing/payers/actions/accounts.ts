@@ -5,6 +5,7 @@ import type { PageRequest } from "#backbone/contracts";
 import type { ParamsOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { fold } from "#shared/text/fold";
 import { publishCorrection } from "../../books/audit.ts";
 import { IbanInvalidError, PayerUnknownError } from "../../invoicing/errors.ts";
@@ -48,21 +49,26 @@ async function filterOf(
 
 export const listPayerAccounts = implement(
   "billing.listPayerAccounts",
-  async ({ params, actor, store: { db } }) => {
+  async ({ params, actor, store }) => {
     checkManages(actor, params.id);
-    return pageOf(db, await filterOf(db, params), params);
+    return readSnapshot(store.db, async (db) =>
+      pageOf(db, await filterOf(db, params), params),
+    );
   },
 );
 
 export const listOwnPayerAccounts = implement(
   "billing.listOwnPayerAccounts",
-  ({ params, actor, store }) => pageOf(store.db, { payerId: actor.userId }, params),
+  ({ params, actor, store }) =>
+    readSnapshot(store.db, (db) => pageOf(db, { payerId: actor.userId }, params)),
 );
 
 export const getPayerAccount = implement(
   "billing.getPayerAccount",
-  async ({ params, actor, store: { db } }) =>
-    viewAccount({ db }, await findAccount(db, params.id, actor)),
+  ({ params, actor, store }) =>
+    readSnapshot(store.db, async (db) =>
+      viewAccount({ db }, await findAccount(db, params.id, actor)),
+    ),
 );
 
 /** @throws IbanInvalidError */

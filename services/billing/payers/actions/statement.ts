@@ -1,6 +1,7 @@
 import { Readable } from "node:stream";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { inWorker } from "#shared/workers/pool";
 import { dayIn } from "../../invoicing/days.ts";
 import { knownSettings } from "../../invoicing/house.ts";
@@ -12,10 +13,15 @@ import type { renderAccount } from "../statement-pdf.ts";
 export const getAccountStatement = implement(
   "billing.getAccountStatement",
   async ({ params, actor, store: { db }, call, now }) => {
-    const account = await findAccount(db, params.id, actor);
-    const settings = await knownSettings({ db, call, now }, account.buildingId);
-    const withNotes = isManagerOf(actor, account.buildingId);
-    return statementOf(db, account, settings, { ...params, withNotes });
+    const { buildingId } = await findAccount(db, params.id, actor);
+    const settings = await knownSettings({ db, call, now }, buildingId);
+    const withNotes = isManagerOf(actor, buildingId);
+    return readSnapshot(db, async (db) =>
+      statementOf(db, await findAccount(db, params.id, actor), settings, {
+        ...params,
+        withNotes,
+      }),
+    );
   },
 );
 
@@ -27,10 +33,12 @@ const render = inWorker<typeof renderAccount>(
 export const printAccountStatement = implement(
   "billing.printAccountStatement",
   async ({ params, actor, store: { db }, call, now, sendFile }) => {
-    const account = await findAccount(db, params.id, actor);
-    const settings = await knownSettings({ db, call, now }, account.buildingId);
+    const { buildingId } = await findAccount(db, params.id, actor);
+    const settings = await knownSettings({ db, call, now }, buildingId);
     const pdf = await render({
-      statement: await statementOf(db, account, settings, params),
+      statement: await readSnapshot(db, async (db) =>
+        statementOf(db, await findAccount(db, params.id, actor), settings, params),
+      ),
       seller: sellerOf(settings),
       language: params.language ?? settings.language,
       today: dayIn(now, settings.house.timeZone),

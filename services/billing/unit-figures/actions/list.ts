@@ -1,5 +1,6 @@
 import type { Db } from "mongodb";
 import { implement } from "#shared/domain/implement";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
 import type { UnitFigures } from "#shared/unit-figures";
 import { feeUnits } from "../../fees/repository.ts";
 import { invoices } from "../../invoicing/repository.ts";
@@ -30,7 +31,7 @@ export const listUnitFigures = implement(
   "billing.listUnitFigures",
   async ({ params: { buildingId, unitIds, inOrder }, store: { db } }) => {
     const [open, measured] = await Promise.all([
-      loadOpenAmounts(db, buildingId, unitIds),
+      readSnapshot(db, (db) => loadOpenAmounts(db, buildingId, unitIds)),
       feeUnits(db)
         .find(
           { _id: { $in: unitIds } },

@@ -1,0 +1,107 @@
+/** A report shows the books at one moment, also while money is being booked. */
+import { expect, it } from "@jest/globals";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
+import { ALWAYS, BALANCES, SLOTS } from "../../services/billing/balances.ts";
+import { POSTINGS } from "../../services/billing/ledger.ts";
+import { newActor } from "../support/services/actors.ts";
+import { setUpBilling } from "../support/services/billing.ts";
+
+const billing = await setUpBilling();
+const day = billing.clock().toISOString().slice(0, 10);
+const ROUNDS = 12;
+
+/** Unlike `billing.as`, it does not wait until the service is idle. */
+const ask = (action: string, params = {}, actor = newActor("admin")) =>
+  billing.broker.call(`billing.${action}`, params, { meta: { actor } });
+
+/** Repeats the reads while `write` runs for some rounds. @returns the different answers of each */
+async function readWhile(write, reads) {
+  let isWriting = true;
+  const writing = (async () => {
+    for (let round = 1; round <= ROUNDS; round++) await write(round);
+  })().finally(() => {
+    isWriting = false;
+  });
+  const reading = Object.entries(reads).map(async ([name, read]) => {
+    const answers = new Set();
+    while (isWriting) answers.add(await read());
+    return [name, [...answers]];
+  });
+  const [answers] = await Promise.all([Promise.all(reading), writing]);
+  return Object.fromEntries(answers);
+}
+
+async function openHouse() {
+  const house = await billing.openHouse();
+  const { id, accountId } = await house.charge(100_000);
+  const pay = (amount: number) =>
+    house.asManager("billing.createReceipt", { id, way: "cash", day, amount });
+  return { ...house, accountId, pay };
+}
+
+it("hides a later entry from every kind of read, also from parallel ones", async () => {
+  const { id: buildingId, pay } = await openHouse();
+  const read = (db) => {
+    const postings = db.collection(POSTINGS);
+    return Promise.all([
+      postings.find({ buildingId }).batchSize(1).toArray(),
+      postings.findOne({ buildingId }, { sort: { _id: -1 } }),
+      postings.aggregate([{ $match: { buildingId } }]).toArray(),
+      postings.countDocuments({ buildingId }),
+    ]);
+  };
+  const own = billing.broker.backbone.database("billing");
+  const [before, after] = await readSnapshot(own, async (db) => {
+    const first = await read(db);
+    await pay(100);
+    return [first, await read(db)];
+  });
+  expect(after).toEqual(before);
+  expect([before[3], (await readSnapshot(own, read))[3]]).toEqual([2, 4]);
+});
+
+it("takes no arriving payment for money paid in advance", async () => {
+  const { id, accountId, manager, pay } = await openHouse();
+  const prepaid = await readWhile(pay, {
+    debtors: async () => (await ask("listDebtors", { id }, manager)).totals[0].prepaid,
+    account: async () =>
+      (await ask("getPayerAccount", { id: accountId }, manager)).balances[0].prepaid,
+    accounts: async () =>
+      (await ask("listPayerAccounts", { id }, manager)).items[0].balances[0].prepaid,
+  });
+  expect(prepaid).toEqual({ debtors: [0], account: [0], accounts: [0] });
+});
+
+it("never sees one side of an entry without the other", async () => {
+  const { id, manager, pay } = await openHouse();
+  // MongoDB renews the view of a long read. Many empty balances between the two sides make it a long one.
+  const empty = {
+    buildingId: id,
+    account: "receivable",
+    currency: "EUR",
+    day: ALWAYS,
+    amount: 0,
+  };
+  await billing.db.collection(BALANCES).bulkWrite(
+    Array.from({ length: SLOTS }, (_, slot) => ({
+      updateOne: {
+        filter: { _id: `${id}/receivable/EUR/${ALWAYS}/${slot}` },
+        update: { $setOnInsert: empty },
+        upsert: true,
+      },
+    })),
+  );
+  await billing.db
+    .collection(BALANCES)
+    .insertMany(Array.from({ length: 10_000 }, () => ({ ...empty })));
+  const seen = await readWhile(pay, {
+    balanced: async () => (await ask("trialBalance")).balanced,
+    imbalances: async () => (await ask("billingState")).imbalance.length,
+    sum: async () =>
+      (await ask("buildingBalances", { id }, manager)).lines.reduce(
+        (sum, { balance }) => sum + balance,
+        0,
+      ),
+  });
+  expect(seen).toEqual({ balanced: [true], imbalances: [0], sum: [0] });
+});
