@@ -29,24 +29,35 @@ export async function stopLeftOver(
   await Promise.all(holdersOf(folder).map(({ pid }) => stopProcess(pid, 0, "SIGKILL")));
 }
 
+/** The folders on which the descendants of these processes work. */
+export function findFoldersBelow(pids: readonly number[]): string[] {
+  const children = Map.groupBy(listProcesses(), ({ parent }) => parent);
+  const below = (pid: number): Holder[] =>
+    (children.get(pid) ?? []).flatMap((child) => [child, ...below(child.pid)]);
+  return [...new Set(pids.flatMap(below).flatMap(({ folder }) => folder ?? []))];
+}
+
 interface Holder {
   pid: number;
   parent: number;
+  folder: string | undefined;
 }
 
-function holdersOf(folder: string): Holder[] {
-  const mark = `${NAME}=${folder}`;
+const holdersOf = (folder: string): Holder[] =>
+  listProcesses().filter((one) => one.folder === folder && one.pid !== process.pid);
+
+function listProcesses(): Holder[] {
+  const mark = `${NAME}=`;
   return processIds().flatMap((pid) => {
     try {
-      if (
-        pid === process.pid ||
-        !readFileSync(`/proc/${pid}/environ`, "utf8").split("\0").includes(mark)
-      )
-        return [];
+      const folder = readFileSync(`/proc/${pid}/environ`, "utf8")
+        .split("\0")
+        .find((entry) => entry.startsWith(mark))
+        ?.slice(mark.length);
       const parent = Number(
         /^PPid:\s+(\d+)$/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1],
       );
-      return [{ pid, parent }];
+      return [{ pid, parent, folder }];
     } catch {
       // The process has exited or belongs to another user.
       return [];

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ROOT } from "../folders.ts";
 import { onInterrupt } from "../interrupt.ts";
+import { findFoldersBelow, stopLeftOver } from "../left-over.ts";
 import { stopProcess } from "../processes.ts";
 import { say } from "../say.ts";
 
@@ -22,7 +23,10 @@ function stopAllOnInterrupt(): void {
   onInterrupt(async () => {
     interrupted = true;
     say("interrupted: stopping the running programs");
+    // A test's own servers have their own process groups, and jest ends without running its hooks.
+    const folders = findFoldersBelow([...running]);
     await Promise.all([...running].map((pid) => stopProcess(-pid, END_MS)));
+    await Promise.all(folders.map((folder) => stopLeftOver(folder, 0)));
     await Promise.allSettled([...cleanUps].map((cleanUp) => cleanUp()));
   });
 }

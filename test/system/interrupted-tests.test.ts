@@ -1,0 +1,32 @@
+import { spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { expect, it } from "@jest/globals";
+import { ROOT } from "../../proof/world/root.ts";
+import { holds } from "../../scripts/lib/left-over.ts";
+import { isAlive, stopProcess } from "../../scripts/lib/processes.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
+
+const defer = deferPerTest();
+
+/** Like RabbitMQ, it has its own process group, and starts a daemon. It prints the pids of both. */
+const SERVER = "echo $$ $(sleep 600 >/dev/null & echo $!); exec sleep 600";
+const OPTIONS = {
+  detached: true,
+  stdio: "inherit",
+  env: { PATH: process.env.PATH, ...holds(randomUUID()) },
+};
+const TEST = `require("node:child_process").spawn("sh", ["-c", "${SERVER}"], ${JSON.stringify(OPTIONS)});`;
+const RUN = `import { execute } from "./scripts/lib/testing/programs.ts";
+void execute(process.execPath, ["-e", ${JSON.stringify(TEST)}]);`;
+
+it("Ctrl-C also stops the servers that a test has started", async () => {
+  const run = spawn(process.execPath, ["--input-type=module", "-e", RUN], { cwd: ROOT });
+  const [line] = await once(run.stdout, "data");
+  const pids = String(line).split(" ").map(Number);
+  defer(() => Promise.all(pids.map((pid) => stopProcess(pid))));
+  expect(pids.map(isAlive)).toEqual([true, true]);
+  run.kill("SIGINT");
+  expect(await once(run, "exit")).toEqual([130, null]);
+  expect(pids.map(isAlive)).toEqual([false, false]);
+});
