@@ -2,8 +2,8 @@
 import { parseArgs } from "node:util";
 import { operatorId } from "#backbone/repl";
 import { canonicalEmail, emailFault } from "#shared/formats/email";
-import { hashPassword } from "../services/iam/passwords.ts";
-import { makeAdmin, resetLogin } from "../services/iam/recovery.ts";
+import { makeAdmin, resetLogin } from "../services/iam/accounts/admin-commands.ts";
+import { hashPassword } from "../services/iam/passwords/hash.ts";
 import { users } from "../services/iam/repository.ts";
 import { reachMongo } from "./lib/backup/reach.ts";
 import { commandLine } from "./lib/command-line.ts";

@@ -7,7 +7,7 @@ import { loadFirm } from "#shared/firm";
 import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
 import { homeUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
-import { needsFirstAdmin } from "../services/iam/first-admin.ts";
+import { needsFirstAdmin } from "../services/iam/accounts/first-admin.ts";
 import { commandLine } from "./lib/command-line.ts";
 import { demoAccounts, demoPassword, seedDemo } from "./lib/demo.ts";
 import { PENDING_FILE, scheduleHistory, seedHistory } from "./lib/demo-history.ts";

@@ -2,8 +2,8 @@
 import Type from "typebox";
 import { event, olderVersion, versionedEvent } from "#shared/contract";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
-import { deputyEvents } from "./contract-deputies.ts";
-import { StaffRole } from "./contract-staff.ts";
+import { deputyEvents } from "./deputies/contract.ts";
+import { StaffRole } from "./roles/contract.ts";
 import { RoleSchema } from "./schemas.ts";
 
 const invited = {

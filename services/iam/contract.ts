@@ -13,15 +13,15 @@ import {
   Time,
   TimeZone,
 } from "#shared/fields";
-import { accountActions, loginParams, SessionSchema } from "./contract-account.ts";
-import { avatarActions } from "./contract-avatar.ts";
-import { DeputySchema, deputyActions } from "./contract-deputies.ts";
+import { accountActions, loginParams, SessionSchema } from "./accounts/contract.ts";
+import { avatarActions } from "./avatars/contract.ts";
 import { events } from "./contract-events.ts";
 import { internalActions } from "./contract-internal.ts";
-import { invitationActions } from "./contract-invitations.ts";
-import { PasskeySchema, passkeyActions } from "./contract-passkeys.ts";
 import { settings } from "./contract-settings.ts";
-import { staffActions } from "./contract-staff.ts";
+import { DeputySchema, deputyActions } from "./deputies/contract.ts";
+import { invitationActions } from "./invitations/contract.ts";
+import { PasskeySchema, passkeyActions } from "./passkeys/contract.ts";
+import { staffActions } from "./roles/contract.ts";
 import {
   ActorSchema,
   DisplayName,

@@ -1,10 +1,10 @@
 import type { ServiceBroker } from "moleculer";
-import { ActorCache } from "./actor-cache.ts";
 import { SESSION_CHANGED } from "./contract.ts";
-import { Keyring } from "./keys.ts";
-import { type Party, partyOf } from "./passkeys.ts";
-import { Sealer } from "./sealed.ts";
-import { Tokens } from "./tokens.ts";
+import { type Party, partyOf } from "./passkeys/passkeys.ts";
+import { Sealer } from "./second-factor/sealer.ts";
+import { ActorCache } from "./sessions/actor-cache.ts";
+import { Keyring } from "./sessions/keys.ts";
+import { Tokens } from "./sessions/tokens.ts";
 
 /** Dependencies of iam's actions, created once per broker. */
 export interface IamDeps {

@@ -2,7 +2,7 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { RoleGrant } from "#shared/actor";
 import type { PayloadOf } from "#shared/contract";
-import type { DeputyDoc } from "./deputy.ts";
+import type { DeputyDoc } from "./deputies/deputy.ts";
 import type { UserDoc } from "./model.ts";
 
 export function publishCreated(

@@ -1,19 +1,19 @@
 import { domain } from "#shared/domain/domain";
+import { zonesJob } from "./accounts/correct-time-zones.ts";
+import { deleteAgain } from "./accounts/delete-account.ts";
+import { ensureFirstAdmin } from "./accounts/first-admin.ts";
+import { forgetAddress } from "./accounts/forget-address.ts";
 import * as actions from "./actions/index.ts";
 import { iam, SESSION_CHANGED } from "./contract.ts";
-import { zonesJob } from "./correct-zones.ts";
-import { deleteAgain } from "./delete-account.ts";
 import { createDeps, KEYS_CHANGED } from "./deps.ts";
-import { deputyTimer } from "./deputies.ts";
-import { ensureFirstAdmin } from "./first-admin.ts";
-import { forgetAddress } from "./forget-address.ts";
+import { deputyTimer } from "./deputies/terms.ts";
 import { onBuilding } from "./handlers/on-building.ts";
 import { onProviderUpdated } from "./handlers/on-provider-updated.ts";
 import { onResident } from "./handlers/on-resident.ts";
-import { lowerRoleIds } from "./lower-role-ids.ts";
+import { dropUnbackedInvitations } from "./invitations/staff-invitations.ts";
+import { resetJob } from "./passwords/reset.ts";
 import { ensureIndexes } from "./repository.ts";
-import { resetJob } from "./reset.ts";
-import { dropUnbackedInvitations } from "./staff-invitations.ts";
+import { lowerRoleIds } from "./roles/lower-role-ids.ts";
 
 export default domain(iam, {
   indexes: ensureIndexes,

@@ -2,7 +2,7 @@
 
 import type { Actor, Membership, Role, RoleGrant } from "#shared/actor";
 import { viewOf } from "#shared/view";
-import { SessionSchema } from "./contract-account.ts";
+import { SessionSchema } from "./accounts/contract.ts";
 import { RoleScopeError } from "./errors.ts";
 import { UserSchema } from "./schemas.ts";
 

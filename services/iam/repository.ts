@@ -2,12 +2,12 @@ import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { isDuplicateKey, makeIndexes } from "#backbone/support";
-import { deputies } from "./deputy.ts";
+import { deputies } from "./deputies/deputy.ts";
 import { EmailTakenError, LastAdminError } from "./errors.ts";
+import { staffInvitations } from "./invitations/staff-invitations.ts";
 import type { SessionDoc, UserDoc } from "./model.ts";
-import { challenges, passkeys } from "./passkeys.ts";
-import { staffInvitations } from "./staff-invitations.ts";
-import { tries } from "./tries.ts";
+import { challenges, passkeys } from "./passkeys/passkeys.ts";
+import { tries } from "./sessions/attempt-limits.ts";
 
 export const users = (db: Db) => db.collection<UserDoc>("users");
 export const sessions = (db: Db) => db.collection<SessionDoc>("sessions");

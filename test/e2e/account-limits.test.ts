@@ -3,7 +3,7 @@ import { expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { MOST_FEEDS } from "../../services/booking/feed.ts";
 import { FEEDS } from "../../services/booking/repository.ts";
-import { MOST_PASSKEYS } from "../../services/iam/passkeys.ts";
+import { MOST_PASSKEYS } from "../../services/iam/passkeys/passkeys.ts";
 import { Authenticator } from "../support/authenticator.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { setUpAccountSafety } from "../support/fixtures/account-safety.ts";

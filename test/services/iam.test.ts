@@ -1,11 +1,14 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { ensureFirstAdmin, needsFirstAdmin } from "../../services/iam/first-admin.ts";
+import { makeAdmin, resetLogin } from "../../services/iam/accounts/admin-commands.ts";
+import {
+  ensureFirstAdmin,
+  needsFirstAdmin,
+} from "../../services/iam/accounts/first-admin.ts";
 import schema from "../../services/iam/iam.service.ts";
-import { hashPassword } from "../../services/iam/passwords.ts";
-import { makeAdmin, resetLogin } from "../../services/iam/recovery.ts";
+import { hashPassword } from "../../services/iam/passwords/hash.ts";
 import { findUserByEmail, users } from "../../services/iam/repository.ts";
-import { loginLimits, tries } from "../../services/iam/tries.ts";
+import { loginLimits, tries } from "../../services/iam/sessions/attempt-limits.ts";
 import { residentVerified } from "../support/services/events.ts";
 import { setUpService } from "../support/services/service.ts";
 

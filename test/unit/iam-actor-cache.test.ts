@@ -1,6 +1,6 @@
 import { mock } from "node:test";
 import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
-import { ActorCache } from "../../services/iam/actor-cache.ts";
+import { ActorCache } from "../../services/iam/sessions/actor-cache.ts";
 
 const ann = { userId: "ann" };
 let now = 0;

@@ -4,12 +4,12 @@ import {
   confirmedBy,
   emailTokenOf,
   readEmailToken,
-} from "../../services/iam/email-change.ts";
+} from "../../services/iam/accounts/email-change.ts";
 import {
   invitationTokenOf,
   readInvitationToken,
-} from "../../services/iam/invitation-token.ts";
-import { Sealer } from "../../services/iam/sealed.ts";
+} from "../../services/iam/invitations/token.ts";
+import { Sealer } from "../../services/iam/second-factor/sealer.ts";
 
 const [A, B] = [
   "01932b6e-7c00-7000-8000-000000000001",

@@ -1,7 +1,7 @@
 /** What a drill asks of the restored data. The restore has already counted the documents and built the unique indexes. */
 import type { Db } from "mongodb";
 import { addedUp, imbalanceOf } from "../../../services/billing/ops/balance.ts";
-import { hasAdmin } from "../../../services/iam/first-admin.ts";
+import { hasAdmin } from "../../../services/iam/accounts/first-admin.ts";
 import { users } from "../../../services/iam/repository.ts";
 import type { Report } from "../doctor/report.ts";
 import { StartError } from "../say.ts";

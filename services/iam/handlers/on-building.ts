@@ -1,7 +1,7 @@
 /** residency names the manager of a building; iam grants and revokes the corresponding role. */
 import type { HandlersOf } from "#backbone";
-import { correctZones } from "../correct-zones.ts";
-import { nameManager } from "../managers.ts";
+import { correctZones } from "../accounts/correct-time-zones.ts";
+import { nameManager } from "../roles/managers.ts";
 
 export const onBuilding = {
   "building.created": async (event, tx, { deps }) => {

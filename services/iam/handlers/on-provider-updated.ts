@@ -1,5 +1,5 @@
 import type { HandlersOf } from "#backbone";
-import { placeProvider } from "../providers.ts";
+import { placeProvider } from "../roles/providers.ts";
 
 export const onProviderUpdated = {
   /** Providers have the role in all buildings that have admitted them. */

@@ -5,7 +5,7 @@ import { decodeProtectedHeader } from "jose";
 import type { Db } from "mongodb";
 import type { Person } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { Keyring } from "../../../services/iam/keys.ts";
+import { Keyring } from "../../../services/iam/sessions/keys.ts";
 import {
   forgeries,
   type Good,

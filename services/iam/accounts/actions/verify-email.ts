@@ -1,0 +1,28 @@
+import { implement } from "#shared/domain/implement";
+import { AlreadyVerifiedError, VerificationTokenError } from "../../errors.ts";
+import { publishEmailVerified } from "../../facts.ts";
+import { viewUser } from "../../model.ts";
+import { changeUser } from "../../repository.ts";
+
+export const verifyEmail = implement(
+  "iam.verifyEmail",
+  async ({ deps: { secrets }, params, store, now }) => {
+    const { tokens } = await secrets();
+    const { userId, email, registration } = await tokens.readVerification(
+      params.token,
+      now,
+    );
+    return store.inTransaction(async (tx) => {
+      const user = await changeUser(tx, userId, (found) => {
+        if (found.email !== email) throw new VerificationTokenError();
+        if (found.emailVerifiedAt) throw new AlreadyVerifiedError();
+        // Somebody has registered this address again since; only the latest e-mail is valid.
+        if ((found.registrationId ?? "") !== registration)
+          throw new VerificationTokenError();
+        return { emailVerifiedAt: now };
+      });
+      publishEmailVerified(tx, user);
+      return viewUser(user);
+    });
+  },
+);

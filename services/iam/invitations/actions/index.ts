@@ -1,0 +1,2 @@
+export * from "./invitations.ts";
+export * from "./staff-invitations.ts";

@@ -1,0 +1,61 @@
+/**
+ * Accepting an invitation by e-mail creates an account and a residency. residency stores whom the invitation is for;
+ * iam issues and checks the token in the link.
+ */
+import Type from "typebox";
+import { action } from "#shared/contract";
+import { byId, Id, nullable, Time, TimeZone } from "#shared/fields";
+import { DisplayName, Locale, MailedToken, Password } from "../schemas.ts";
+
+export const invitationActions = {
+  showInvitation: action({
+    summary:
+      "Show an invitation by its token, and whether its address already has an account",
+    access: "public",
+    params: { token: MailedToken },
+    result: Type.Object({
+      email: Type.String(),
+      name: nullable(Type.String({ description: "The name entered by the manager." })),
+      unitName: nullable(
+        Type.String({ description: "null: the invitation is for staff." }),
+      ),
+      buildingName: Type.String(),
+      role: nullable(
+        Type.String({ description: "null: the invitation is for a resident." }),
+      ),
+      hasAccount: Type.Boolean({
+        description: "true: the token is sufficient to accept the invitation.",
+      }),
+      expiresAt: Time,
+    }),
+    rest: { method: "POST", path: "/auth/show-invitation" },
+  }),
+  acceptInvitation: action({
+    summary:
+      "Accept an invitation. With a password and a name, it creates an account with a verified address; an existing account gets the residency or role",
+    access: "public",
+    params: {
+      token: MailedToken,
+      password: Type.Optional(Password),
+      displayName: Type.Optional(DisplayName),
+      locale: Type.Optional(Locale),
+      timeZone: Type.Optional(TimeZone),
+    },
+    result: Type.Object({
+      created: Type.Boolean({ description: "true: a new account was created." }),
+      buildingId: Id,
+      residencyId: nullable(Id),
+      unitId: nullable(Id),
+      status: nullable(Type.String({ description: "Status of the residency." })),
+      role: nullable(Type.String({ description: "The role granted." })),
+    }),
+    rest: { method: "POST", path: "/auth/accept-invitation" },
+  }),
+  invitationToken: action({
+    summary:
+      "Return the token of an invitation. notifications asks for it, so that no event contains it",
+    access: "internal",
+    params: byId,
+    result: Type.Object({ token: Type.String() }),
+  }),
+};

@@ -1,0 +1,2 @@
+export * from "./passkey-login.ts";
+export * from "./passkeys.ts";

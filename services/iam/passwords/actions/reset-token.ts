@@ -1,0 +1,18 @@
+import { later, NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findUser } from "../../repository.ts";
+import { RESET_LIFE_S } from "../../sessions/tokens.ts";
+import { fingerprintOf } from "../hash.ts";
+
+export const resetToken = implement(
+  "iam.resetToken",
+  async ({ deps: { secrets }, params, store, now }) => {
+    const user = await findUser(store.db, params.userId);
+    if (!user) throw new NotFoundError("The user");
+    const { tokens } = await secrets();
+    return {
+      token: await tokens.reset(user._id, fingerprintOf(user.passwordHash), now),
+      expiresAt: later(now, RESET_LIFE_S * 1000).toISOString(),
+    };
+  },
+);

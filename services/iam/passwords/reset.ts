@@ -1,0 +1,23 @@
+/** The job behind "forgot password". Publishes the request if the account exists. */
+import { type JobKind, untilDone } from "#backbone";
+import { newId } from "#backbone/basics";
+import { findUserByEmail } from "../repository.ts";
+
+export const RESET = "reset";
+
+export const resetJob: JobKind<"iam", { email: string }> = {
+  kind: RESET,
+  async run({ data }, { store }) {
+    const user = await findUserByEmail(store.db, data.email);
+    if (!user) return async () => {};
+    return async (tx) => {
+      const resetId = newId();
+      tx.publish(
+        "password_reset.created",
+        { resetId, userId: user._id },
+        { aggregateId: resetId, aggregateVersion: 1 },
+      );
+    };
+  },
+  ...untilDone,
+};

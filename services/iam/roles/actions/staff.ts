@@ -1,0 +1,65 @@
+import { NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { OwnRoleError } from "../../errors.ts";
+import { checkManages, findKnown } from "../../invitations/staff-invitations.ts";
+import { roleGrant, type UserDoc } from "../../model.ts";
+import { users } from "../../repository.ts";
+import { changeRole } from "../change-role.ts";
+
+const viewMember = (buildingId: string) => (user: UserDoc) => ({
+  userId: user._id,
+  displayName: user.displayName,
+  email: user.emailVerifiedAt ? user.email : null,
+  roles: user.roles
+    .filter((grant) => grant.buildingId === buildingId)
+    .map(({ role }) => role),
+});
+
+export const listStaff = implement("iam.listStaff", async ({ params, actor, store }) => {
+  const { id, ...paging } = params;
+  checkManages(actor, id);
+  return findPage(users(store.db), { "roles.buildingId": id }, paging, viewMember(id));
+});
+
+export const appointStaff = implement(
+  "iam.appointStaff",
+  async ({ params, actor, store, deps: { sessionChanged } }) => {
+    const { id, userId, role } = params;
+    checkManages(actor, id);
+    if (userId === actor.userId) throw new OwnRoleError();
+    const member = await store.inTransaction(async (tx) => {
+      await findKnown(tx, actor, userId);
+      await changeRole(tx, userId, {
+        grant: roleGrant(role, id),
+        to: "granted",
+        actorId: actor.userId,
+      });
+      return viewMember(id)(await findKnown(tx, actor, userId));
+    });
+    sessionChanged(userId);
+    return member;
+  },
+);
+
+export const dismissStaff = implement(
+  "iam.dismissStaff",
+  async ({ params, actor, store, deps: { sessionChanged } }) => {
+    const { id, userId } = params;
+    checkManages(actor, id);
+    if (userId === actor.userId) throw new OwnRoleError();
+    await store.inTransaction(async (tx) => {
+      const take = (role: "staff" | "provider") =>
+        changeRole(tx, userId, {
+          grant: roleGrant(role, id),
+          to: "revoked",
+          actorId: actor.userId,
+        });
+      const wasStaff = await take("staff");
+      const wasProvider = await take("provider");
+      if (!wasStaff && !wasProvider) throw new NotFoundError("The member of staff");
+    });
+    sessionChanged(userId);
+    return {};
+  },
+);

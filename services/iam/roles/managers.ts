@@ -1,0 +1,50 @@
+/** The manager named by a building, and the corresponding role. */
+import type { Tx } from "#backbone";
+import type { IamDeps } from "../deps.ts";
+import { endDeputies, keepRole } from "../deputies/terms.ts";
+import { roleGrant } from "../model.ts";
+import { changeRole, type RoleChange } from "./change-role.ts";
+
+export const MANAGERS = "building_managers";
+
+/** The latest state known from residency. */
+export interface ManagerDoc {
+  /** buildingId */
+  _id: string;
+  managerId: string;
+  version: number;
+}
+
+interface Naming {
+  buildingId: string;
+  managerId: string;
+  /** Version of the building, because events may arrive late. */
+  version: number;
+}
+
+export async function nameManager(
+  tx: Tx<"iam">,
+  deps: IamDeps,
+  { buildingId, managerId, version }: Naming,
+  actorId: string,
+): Promise<void> {
+  const managers = tx.collection<ManagerDoc>(MANAGERS);
+  const known = await managers.findOne({ _id: buildingId });
+  if (known && known.version >= version) return;
+  await managers.updateOne(
+    { _id: buildingId },
+    { $set: { managerId, version } },
+    { upsert: true },
+  );
+  if (known?.managerId === managerId) return;
+  const grant = roleGrant("manager", buildingId);
+  const change = async (userId: string, to: RoleChange["to"]): Promise<void> => {
+    if (await changeRole(tx, userId, { grant, to, actorId }))
+      tx.afterCommit(() => deps.sessionChanged(userId));
+  };
+  await keepRole(tx, managerId, buildingId);
+  await change(managerId, "granted");
+  if (!known) return;
+  await change(known.managerId, "revoked");
+  await endDeputies(tx, deps, known.managerId, buildingId, actorId);
+}

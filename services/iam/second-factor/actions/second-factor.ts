@@ -1,0 +1,127 @@
+import type { Tx } from "#backbone";
+import { implement } from "#shared/domain/implement";
+import { SecondFactorWrongError, SessionEndedError } from "../../errors.ts";
+import { publishSecondFactor } from "../../facts.ts";
+import { needsSecondFactor, type SecondFactor, type UserDoc } from "../../model.ts";
+import { changeUser, endSessions, findUser } from "../../repository.ts";
+import { codeLimits, guess } from "../../sessions/attempt-limits.ts";
+import { prove } from "../../sessions/reauthenticate.ts";
+import { newRecoveryCodes, newSecret, stepOf, uriOf } from "../codes.ts";
+
+const readMe = async ({
+  actor,
+  store,
+}: Parameters<typeof prove>[0]): Promise<UserDoc> => {
+  const user = await findUser(store.db, actor.userId);
+  if (!user) throw new SessionEndedError();
+  return user;
+};
+
+export const getSecondFactor = implement("iam.getSecondFactor", async (context) => {
+  const user = await readMe(context);
+  const enabled = Boolean(user.secondFactor?.confirmedAt);
+  const required = context.deps.managersNeedSecondFactor && needsSecondFactor(user);
+  return {
+    enabled,
+    required,
+    recoveryCodesLeft: enabled ? (user.secondFactor?.recovery.length ?? 0) : 0,
+  };
+});
+
+/** An existing second factor remains active until the new one is confirmed. */
+export const beginSecondFactor = implement("iam.beginSecondFactor", async (context) => {
+  const { email, _id } = await prove(context, context.params);
+  const { sealer } = await context.deps.secrets();
+  const secret = newSecret();
+  const begun = { secret: sealer.seal(secret, _id), at: context.now };
+  await context.store.inTransaction((tx) =>
+    changeUser(tx, _id, () => ({ secondFactorBegun: begun })),
+  );
+  return { secret, uri: uriOf(secret, context.deps.issuer, email) };
+});
+
+export const confirmSecondFactor = implement(
+  "iam.confirmSecondFactor",
+  async (context) => {
+    const { params, store, now, clientIp, deps } = context;
+    const { _id, secondFactorBegun: begun } = await readMe(context);
+    const { sealer } = await deps.secrets();
+    let step: number | undefined;
+    const isRight = async () => {
+      step = begun
+        ? await stepOf(
+            sealer,
+            _id,
+            { secret: begun.secret, lastStep: 0 },
+            params.code,
+            now,
+          )
+        : undefined;
+      return step !== undefined;
+    };
+    if (!(await guess(store.db, codeLimits(_id, clientIp), now, isRight)) || !begun)
+      throw new SecondFactorWrongError();
+    const { codes, hashes } = newRecoveryCodes();
+    await store.inTransaction(async (tx) => {
+      const next: SecondFactor = {
+        secret: begun.secret,
+        confirmedAt: now,
+        lastStep: step ?? 0,
+        recovery: hashes,
+      };
+      await setFactor(tx, _id, next, "enabled");
+    });
+    deps.sessionChanged(_id);
+    return { recoveryCodes: codes };
+  },
+);
+
+export const renewRecoveryCodes = implement("iam.renewRecoveryCodes", async (context) => {
+  const { _id } = await prove(context, context.params);
+  const { codes, hashes } = newRecoveryCodes();
+  await context.store.inTransaction(async (tx) => {
+    await changeUser(tx, _id, ({ secondFactor }) => {
+      if (!secondFactor?.confirmedAt) throw new SecondFactorWrongError();
+      return { secondFactor: { ...secondFactor, recovery: hashes } };
+    });
+  });
+  return { recoveryCodes: codes };
+});
+
+export const disableSecondFactor = implement(
+  "iam.disableSecondFactor",
+  async (context) => {
+    const { _id } = await prove(context, context.params);
+    await context.store.inTransaction((tx) => setFactor(tx, _id, null, "disabled"));
+    context.deps.sessionChanged(_id);
+    return {};
+  },
+);
+
+export const resetSecondFactor = implement(
+  "iam.resetSecondFactor",
+  async ({ params: { id }, store, deps: { sessionChanged } }) => {
+    await store.inTransaction(async (tx) => {
+      await setFactor(tx, id, null, "reset");
+      await changeUser(tx, id, ({ sessionVersion }) => ({
+        sessionVersion: sessionVersion + 1,
+      }));
+      await endSessions(tx, id);
+    });
+    sessionChanged(id);
+    return {};
+  },
+);
+
+async function setFactor(
+  tx: Tx<"iam">,
+  userId: string,
+  secondFactor: SecondFactor | null,
+  change: "enabled" | "disabled" | "reset",
+): Promise<void> {
+  const changed = await changeUser(tx, userId, () => ({
+    secondFactor,
+    secondFactorBegun: null,
+  }));
+  publishSecondFactor(tx, changed, change);
+}

@@ -1,0 +1,16 @@
+import { implement } from "#shared/domain/implement";
+import { changeUser, endSessions } from "../../repository.ts";
+
+export const logoutAll = implement(
+  "iam.logoutAll",
+  async ({ deps: { sessionChanged }, actor, store }) => {
+    await store.inTransaction(async (tx) => {
+      await changeUser(tx, actor.userId, (user) => ({
+        sessionVersion: user.sessionVersion + 1,
+      }));
+      await endSessions(tx, actor.userId);
+    });
+    sessionChanged(actor.userId);
+    return {};
+  },
+);
