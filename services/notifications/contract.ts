@@ -12,11 +12,11 @@ import {
   Time,
 } from "#shared/fields";
 import { failedDeliveryActions } from "#shared/operations/failed-deliveries";
-import { addressActions } from "./contract-addresses.ts";
 import { events } from "./contract-events.ts";
-import { houseActions } from "./contract-house.ts";
 import { metrics } from "./contract-metrics.ts";
 import { settings } from "./contract-settings.ts";
+import { addressActions } from "./delivery/contract.ts";
+import { houseActions } from "./mail/contract.ts";
 import {
   asked,
   askedSubscription,

@@ -7,15 +7,19 @@ import { callOf, RateGate } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { type Firm, loadFirm } from "#shared/firm";
 import { appUrl, homeUrl } from "#shared/settings/addresses";
-import { BROADCAST_LANES } from "./broadcast.ts";
 import { OUTSIDE, type OutsideChannel } from "./channels/schemas.ts";
 import { type Senders, sendersOf } from "./channels/senders.ts";
-import { FOLLOW_LANE } from "./follow-job.ts";
-import { type Links, linksOf } from "./links.ts";
-import { counted } from "./metrics.ts";
-import { LANE_WEIGHTS, LANES, laneName } from "./plan.ts";
+import { FOLLOW_LANE } from "./delivery/follow-job.ts";
+import { counted } from "./delivery/metrics.ts";
+import { type Links, linksOf } from "./mail/links.ts";
+import { BROADCAST_LANES } from "./planning/broadcast.ts";
+import { LANE_WEIGHTS, LANES, laneName } from "./planning/plan.ts";
+import {
+  loadSecret,
+  type UnsubscribeUrl,
+  unsubscribeToken,
+} from "./preferences/unsubscribe.ts";
 import { type Reads, readsOf } from "./repository.ts";
-import { loadSecret, type UnsubscribeUrl, unsubscribeToken } from "./unsubscribe.ts";
 
 export interface NotificationDeps {
   senders: Senders;

@@ -1,15 +1,14 @@
 import { domain } from "#shared/domain/domain";
 import { loadFirm } from "#shared/firm";
 import * as actions from "./actions/index.ts";
-import { tellPortion } from "./broadcast.ts";
-import { listContacts, mailContact } from "./contacts-mail.ts";
 import { notifications } from "./contract.ts";
-import { deliver } from "./deliver.ts";
+import { deliver } from "./delivery/deliver.ts";
+import { digest } from "./delivery/digest.ts";
+import { followDelivery } from "./delivery/follow-delivery.ts";
+import { sampleFailures } from "./delivery/metrics.ts";
 import { closeDeps, createDeps, poolsOf } from "./deps.ts";
-import { digest } from "./digest.ts";
-import { mailNewAddress } from "./email-change-mail.ts";
-import { followDelivery } from "./follow-delivery.ts";
-import { forget } from "./forget.ts";
+import { forget } from "./directory/forget.ts";
+import { lowerRoleIds } from "./directory/lower-role-ids.ts";
 import { onAccount } from "./handlers/on-account.ts";
 import { onBooking } from "./handlers/on-booking.ts";
 import { onBuilding } from "./handlers/on-building.ts";
@@ -33,14 +32,15 @@ import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onTicket } from "./handlers/on-ticket.ts";
 import { onUser } from "./handlers/on-user.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
-import { hideAgain } from "./hidden.ts";
-import { mailInvitation } from "./invitation-mail.ts";
-import { mailInvoice } from "./invoice-mail.ts";
-import { lowerRoleIds } from "./lower-role-ids.ts";
-import { sampleFailures } from "./metrics.ts";
-import { notifying } from "./notifying.ts";
+import { mailNewAddress } from "./letters/email-change.ts";
+import { listContacts, mailContact } from "./letters/emergency.ts";
+import { mailInvitation } from "./letters/invitation.ts";
+import { mailInvoice } from "./letters/invoice.ts";
+import { tellPortion } from "./planning/broadcast.ts";
+import { notifying } from "./planning/notifying-handlers.ts";
 import { ensureIndexes, NOTIFICATIONS } from "./repository.ts";
-import { planMissedWithdrawals, withdrawUnreadable } from "./withdraw.ts";
+import { hideAgain } from "./withdrawal/hidden-content.ts";
+import { planMissedWithdrawals, withdrawUnreadable } from "./withdrawal/withdraw.ts";
 
 export default domain(notifications, {
   reads: NOTIFICATIONS,

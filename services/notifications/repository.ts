@@ -3,14 +3,18 @@ import type { Tx } from "#backbone";
 import { checkVersion } from "#backbone/basics";
 import { dropIndexes, lifeOf, makeIndexes } from "#backbone/support";
 import { byId } from "#shared/mongo/by-id";
-import { APPEARANCES, type AppearanceDoc } from "./appearance.ts";
 import { PERSONAL } from "./channels/schemas.ts";
-import { BUILDINGS, type BuildingDoc, ensureDirectoryIndexes } from "./directory.ts";
-import { ensureFailureIndexes } from "./failures.ts";
+import { ensureFailureIndexes } from "./delivery/failures.ts";
+import {
+  BUILDINGS,
+  type BuildingDoc,
+  ensureDirectoryIndexes,
+} from "./directory/directory.ts";
+import type { PersonDoc } from "./directory/people.ts";
+import { APPEARANCES, type AppearanceDoc } from "./mail/appearance.ts";
 import type { DeliveryDoc, NotificationDoc, Reading } from "./model.ts";
-import type { PersonDoc } from "./people.ts";
-import { defaultPreferences, type PreferencesDoc } from "./preferences.ts";
-import type { SubscriptionDoc } from "./push-subscription.ts";
+import { defaultPreferences, type PreferencesDoc } from "./preferences/preferences.ts";
+import type { SubscriptionDoc } from "./preferences/push-subscription.ts";
 
 /** Matches every date with an index. */
 const EVER = new Date(0);

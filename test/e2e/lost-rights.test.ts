@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { dropUnbackedInvitations } from "../../services/iam/invitations/staff-invitations.ts";
-import { planMissedWithdrawals } from "../../services/notifications/withdraw.ts";
+import { planMissedWithdrawals } from "../../services/notifications/withdrawal/withdraw.ts";
 import { newStaff, openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { Receiver } from "../support/receiver.ts";

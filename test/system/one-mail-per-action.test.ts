@@ -6,7 +6,7 @@ import { line, Market, workTime } from "../../proof/world/market.ts";
 import { startTill } from "../../proof/world/paying.ts";
 import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { GATHER_MS } from "../../services/notifications/gather.ts";
+import { GATHER_MS } from "../../services/notifications/planning/gather.ts";
 import { ALWAYS_OPEN } from "../support/bookable.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 

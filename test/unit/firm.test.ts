@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
 import { loadFirm, MAX_LOGO_BYTES } from "#shared/firm";
-import { brandMail } from "../../services/notifications/branding.ts";
+import { brandMail } from "../../services/notifications/mail/branding.ts";
 import { readEnv } from "../../services/settings.ts";
 import { createFirmSettings } from "../support/fixtures/firm.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";

@@ -5,7 +5,11 @@ import { MAX_HOLD_MS } from "../../mixins/jobs/gate.ts";
 import { LEASE_MS } from "../../mixins/jobs/job.ts";
 import { retryAfterMs } from "../../services/notifications/channels/channel.ts";
 import { verdictOf } from "../../services/notifications/channels/smtp-verdict.ts";
-import { MAX_AGE_MS, retryAfter } from "../../services/notifications/deliver.ts";
+import { MAX_AGE_MS, retryAfter } from "../../services/notifications/delivery/deliver.ts";
+import {
+  SEND_DEADLINE_MS,
+  within,
+} from "../../services/notifications/delivery/send-to-addresses.ts";
 import {
   AddressDeadError,
   ChannelAwayError,
@@ -17,12 +21,11 @@ import {
   checkEndpoint,
   checkKeys,
   isTrusted,
-} from "../../services/notifications/push-subscription.ts";
+} from "../../services/notifications/preferences/push-subscription.ts";
 import {
-  SEND_DEADLINE_MS,
-  within,
-} from "../../services/notifications/send-to-addresses.ts";
-import { readToken, unsubscribeToken } from "../../services/notifications/unsubscribe.ts";
+  readToken,
+  unsubscribeToken,
+} from "../../services/notifications/preferences/unsubscribe.ts";
 
 const now = new Date("2030-03-01T12:00:00Z");
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { LANGUAGE_CODES } from "#shared/languages";
-import { htmlOf } from "../../services/notifications/html.ts";
+import { htmlOf } from "../../services/notifications/mail/html.ts";
 import { sampleDetails } from "../../services/notifications/templates/mail/samples.ts";
 import { previewsOf } from "../../services/notifications/templates/preview.ts";
 import { render } from "../../services/notifications/templates/render.ts";

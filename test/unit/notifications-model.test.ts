@@ -1,14 +1,21 @@
 /** Who is notified about what, on which channels and when. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { forgotten, type PersonDoc } from "../../services/notifications/people.ts";
-import { laneOf, planFor, type Recipient } from "../../services/notifications/plan.ts";
+import {
+  forgotten,
+  type PersonDoc,
+} from "../../services/notifications/directory/people.ts";
+import {
+  laneOf,
+  planFor,
+  type Recipient,
+} from "../../services/notifications/planning/plan.ts";
 import {
   choicesOf,
   defaultPreferences,
   type PreferencesDoc,
   wants,
-} from "../../services/notifications/preferences.ts";
+} from "../../services/notifications/preferences/preferences.ts";
 import { OPTIONAL_TOPICS } from "../../services/notifications/topics.ts";
 
 const now = new Date("2030-03-01T12:00:00Z");

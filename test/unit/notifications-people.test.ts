@@ -2,14 +2,17 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { newId } from "#backbone/basics";
-import { managing, type RoleDoc } from "../../services/notifications/directory.ts";
+import {
+  managing,
+  type RoleDoc,
+} from "../../services/notifications/directory/directory.ts";
 import {
   addressOf,
   addressState,
   forgotten,
   type PersonDoc,
   withFields,
-} from "../../services/notifications/people.ts";
+} from "../../services/notifications/directory/people.ts";
 
 const now = new Date("2030-03-01T12:00:00Z");
 

@@ -4,7 +4,7 @@ import { DateTime } from "luxon";
 import {
   afterQuietHours,
   nextLocalTime,
-} from "../../services/notifications/quiet-hours.ts";
+} from "../../services/notifications/preferences/quiet-hours.ts";
 
 const quietUntil = (now: string, from: string, to: string, zone: string) =>
   afterQuietHours(new Date(now), { from, to }, zone).toISOString();

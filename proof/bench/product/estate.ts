@@ -1,7 +1,7 @@
 /** Four buildings with a manager and a resident each, and what these people do. It uses only the REST API. */
 import pLimit from "p-limit";
 import { JOBS } from "#backbone/operations";
-import { DELIVER } from "../../../services/notifications/deliver.ts";
+import { DELIVER } from "../../../services/notifications/delivery/deliver.ts";
 import { documentsName } from "../../../services/search/generation.ts";
 import { atSteadyRate, post } from "../lib/load.ts";
 import { SignedIn } from "../lib/signed-in.ts";

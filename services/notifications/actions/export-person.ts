@@ -1,13 +1,13 @@
 import { implement } from "#shared/domain/implement";
 import { viewDelivery, viewNotification } from "../model.ts";
-import { viewSubscription } from "../push-subscription.ts";
+import { viewSubscription } from "../preferences/push-subscription.ts";
+import { reachOf, viewPreferences } from "../preferences/view.ts";
 import {
   deliveries,
   notifications,
   preferencesOf,
   subscriptionsOf,
 } from "../repository.ts";
-import { reachOf, viewPreferences } from "../view-preferences.ts";
 
 const options = { sort: { _id: 1 } } as const;
 

@@ -8,7 +8,7 @@ import {
   RefusedError,
   ThrottledError,
 } from "../errors.ts";
-import { isTrusted } from "../push-subscription.ts";
+import { isTrusted } from "../preferences/push-subscription.ts";
 import { type Message, retryAfterMs, type Sender } from "./channel.ts";
 
 const TIMEOUT_MS = 10_000;

@@ -1,7 +1,7 @@
 /** Notifications about the security of accounts. */
 import type { HandlersOf } from "#backbone";
-import { newAddressJob } from "../email-change-mail.ts";
-import { notify } from "../notify.ts";
+import { newAddressJob } from "../letters/email-change.ts";
+import { notify } from "../planning/notify.ts";
 import { findPerson } from "../repository.ts";
 
 export const onAccount = {

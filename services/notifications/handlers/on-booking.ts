@@ -1,8 +1,8 @@
 import type { Tx } from "#backbone";
-import { findBuilding, managersOf } from "../directory.ts";
+import { findBuilding, managersOf } from "../directory/directory.ts";
 import type { Subject } from "../model.ts";
-import type { AddressedNotice } from "../notify.ts";
-import type { Rules } from "../notifying.ts";
+import type { AddressedNotice } from "../planning/notify.ts";
+import type { Rules } from "../planning/notifying-handlers.ts";
 import type { Slot } from "../templates/templates.ts";
 
 const about = (bookingId: string) => ({ type: "booking", id: bookingId });

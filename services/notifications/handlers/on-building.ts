@@ -1,7 +1,7 @@
 /** Updates the directory of buildings, and notifies new managers. */
 import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
-import { BUILDINGS, type BuildingDoc, putNewer } from "../directory.ts";
-import { notify } from "../notify.ts";
+import { BUILDINGS, type BuildingDoc, putNewer } from "../directory/directory.ts";
+import { notify } from "../planning/notify.ts";
 
 async function remember(
   tx: Tx<"notifications">,

@@ -1,8 +1,8 @@
 /** Notifications about comments and messages. community already excludes blocked people. */
 import type { HandlersOf, Tx } from "#backbone";
 import { excerpt } from "#backbone/basics";
-import { findBuilding, managersOf } from "../directory.ts";
-import { notify } from "../notify.ts";
+import { findBuilding, managersOf } from "../directory/directory.ts";
+import { notify } from "../planning/notify.ts";
 import { findPerson } from "../repository.ts";
 
 const EXCERPT = 200;

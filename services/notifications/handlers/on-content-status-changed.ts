@@ -1,8 +1,8 @@
 /** Handles hidden and removed texts. Authors are notified if somebody else or a rule made the decision. */
 import type { Handle, HandlersOf } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
-import { type ContentDoc, contentChanged } from "../hidden.ts";
-import { type Notice, notify } from "../notify.ts";
+import { type Notice, notify } from "../planning/notify.ts";
+import { type ContentDoc, contentChanged } from "../withdrawal/hidden-content.ts";
 
 type Changed =
   | "post.status_changed"

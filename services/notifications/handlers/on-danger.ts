@@ -1,6 +1,6 @@
 import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
-import { managersOf, staffOf } from "../directory.ts";
-import { notify } from "../notify.ts";
+import { managersOf, staffOf } from "../directory/directory.ts";
+import { notify } from "../planning/notify.ts";
 
 async function alert(
   event: IncomingEvent<"ticket.danger_reported" | "ticket.emergency_reported">,

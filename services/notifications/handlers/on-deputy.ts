@@ -1,8 +1,8 @@
 /** Tells deputies of managers about their time, and both about its end. */
 import type { Handle, HandlersOf, Tx } from "#backbone";
 import { excerpt } from "#backbone/basics";
-import { BUILDINGS, type BuildingDoc } from "../directory.ts";
-import { notify } from "../notify.ts";
+import { BUILDINGS, type BuildingDoc } from "../directory/directory.ts";
+import { notify } from "../planning/notify.ts";
 import { namesOf } from "../repository.ts";
 
 /** Maximum length of the buildings' names, in characters. */

@@ -1,7 +1,7 @@
 /** Notifies the readers of new documents. */
 import type { HandlersOf, IncomingEvent, Tools, Tx } from "#backbone";
-import { broadcast } from "../broadcast.ts";
-import { audienceOf, findBuilding, managersOf } from "../directory.ts";
+import { audienceOf, findBuilding, managersOf } from "../directory/directory.ts";
+import { broadcast } from "../planning/broadcast.ts";
 
 const EVERYBODY = { type: "building" as const, unitIds: [], roles: [] };
 

@@ -1,7 +1,7 @@
 /** Notifies managers about automatic house fees, and about fees that need correcting. */
 import type { HandlersOf } from "#backbone";
-import { managersOf } from "../directory.ts";
-import { notify } from "../notify.ts";
+import { managersOf } from "../directory/directory.ts";
+import { notify } from "../planning/notify.ts";
 
 export const onFees = {
   "charge_plan.charged": async (event, tx) => {

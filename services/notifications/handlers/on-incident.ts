@@ -1,7 +1,7 @@
 /** Notifies everybody affected when an incident begins and ends. */
 import type { HandlersOf, Tx } from "#backbone";
-import { broadcast } from "../broadcast.ts";
-import { audienceOf, findBuilding } from "../directory.ts";
+import { audienceOf, findBuilding } from "../directory/directory.ts";
+import { broadcast } from "../planning/broadcast.ts";
 
 const about = (incidentId: string) => ({ type: "incident", id: incidentId });
 

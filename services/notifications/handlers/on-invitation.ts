@@ -1,11 +1,11 @@
 /** Notifies people about invitations and offered flats. */
 import type { Handle, HandlersOf, Tx } from "#backbone";
 import { later } from "#backbone/basics";
-import { findBuilding } from "../directory.ts";
-import { invitationJob } from "../invitation-mail.ts";
-import { notify } from "../notify.ts";
-import { hasClaimed, OFFER_WAITS_MS, withdrawOffer } from "../offers.ts";
+import { findBuilding } from "../directory/directory.ts";
+import { invitationJob } from "../letters/invitation.ts";
+import { notify } from "../planning/notify.ts";
 import { findPerson } from "../repository.ts";
+import { hasClaimed, OFFER_WAITS_MS, withdrawOffer } from "../withdrawal/flat-offers.ts";
 
 /** The language chosen by the manager, or the manager's own, because that of the invited person is unknown. */
 const localeFor = async (

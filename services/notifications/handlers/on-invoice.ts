@@ -1,6 +1,6 @@
-import { findBuilding } from "../directory.ts";
-import { invoiceMailJob } from "../invoice-mail.ts";
-import type { Rules } from "../notifying.ts";
+import { findBuilding } from "../directory/directory.ts";
+import { invoiceMailJob } from "../letters/invoice.ts";
+import type { Rules } from "../planning/notifying-handlers.ts";
 
 export const onInvoice = {
   "invoice.created": async ({ eventId, payload }, tx) => {

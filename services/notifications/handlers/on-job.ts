@@ -1,6 +1,6 @@
 import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
-import { findBuilding, managersOf } from "../directory.ts";
-import { type AddressedNotice, notify } from "../notify.ts";
+import { findBuilding, managersOf } from "../directory/directory.ts";
+import { type AddressedNotice, notify } from "../planning/notify.ts";
 import type { WorkTime } from "../templates/market/market.ts";
 
 const about = (jobId: string) => ({ type: "job", id: jobId });

@@ -1,5 +1,5 @@
-import { managersOf } from "../directory.ts";
-import type { Rules } from "../notifying.ts";
+import { managersOf } from "../directory/directory.ts";
+import type { Rules } from "../planning/notifying-handlers.ts";
 
 const about = (paymentId: string) => ({ type: "payment", id: paymentId });
 

@@ -1,8 +1,8 @@
 import type { HandlersOf } from "#backbone";
 import { excerpt } from "#backbone/basics";
-import { broadcast } from "../broadcast.ts";
-import { emergencyJob } from "../contacts-mail.ts";
-import { audienceOf, claimantsOf, findBuilding } from "../directory.ts";
+import { audienceOf, claimantsOf, findBuilding } from "../directory/directory.ts";
+import { emergencyJob } from "../letters/emergency.ts";
+import { broadcast } from "../planning/broadcast.ts";
 import { findPerson } from "../repository.ts";
 
 /** Maximum length of a post in messages, in characters. The app shows the rest. */

@@ -1,7 +1,7 @@
 import type { HandlersOf } from "#backbone";
-import { managersIn, managersOf } from "../directory.ts";
-import { forgetProvider } from "../forget.ts";
-import { notify } from "../notify.ts";
+import { managersIn, managersOf } from "../directory/directory.ts";
+import { forgetProvider } from "../directory/forget.ts";
+import { notify } from "../planning/notify.ts";
 import { findPerson } from "../repository.ts";
 
 const about = (providerId: string) => ({ type: "provider", id: providerId });

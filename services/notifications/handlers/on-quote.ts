@@ -1,7 +1,7 @@
 /** Notifies each side of a quote about the other's actions. */
 import type { HandlersOf } from "#backbone";
 import { excerpt } from "#backbone/basics";
-import { notify } from "../notify.ts";
+import { notify } from "../planning/notify.ts";
 import { workOf } from "./on-job.ts";
 
 const EXCERPT = 1_000;

@@ -1,8 +1,8 @@
 /** Tells people about a job who are not its two sides: those who wait for the visit, and those who must decide a dispute. */
 import type { Call, IncomingEvent, Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
-import { findBuilding, managersOf, staffOf } from "../directory.ts";
-import { type AddressedNotice, notify } from "../notify.ts";
+import { findBuilding, managersOf, staffOf } from "../directory/directory.ts";
+import { type AddressedNotice, notify } from "../planning/notify.ts";
 import type { VisitTemplate } from "../templates/visits.ts";
 import type { onJob } from "./on-job.ts";
 

@@ -1,9 +1,9 @@
 import type { HandlersOf, Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
-import { findBuilding, managersOf, putResident } from "../directory.ts";
-import { notify } from "../notify.ts";
-import { withdrawOffer } from "../offers.ts";
+import { findBuilding, managersOf, putResident } from "../directory/directory.ts";
+import { notify } from "../planning/notify.ts";
 import { namesOf } from "../repository.ts";
+import { withdrawOffer } from "../withdrawal/flat-offers.ts";
 
 const about = (residencyId: string) => ({ type: "residency", id: residencyId });
 

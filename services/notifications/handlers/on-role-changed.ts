@@ -1,6 +1,6 @@
 import type { HandlersOf } from "#backbone";
-import { putRole } from "../directory.ts";
-import { planWithdrawal } from "../withdraw.ts";
+import { putRole } from "../directory/directory.ts";
+import { planWithdrawal } from "../withdrawal/withdraw.ts";
 
 export const onRoleChanged = {
   /** Staff also receive announcements and emergencies. */

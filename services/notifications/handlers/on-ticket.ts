@@ -1,8 +1,13 @@
 import { type HandlersOf, type IncomingEvent, onTogether, type Tx } from "#backbone";
 import { SOON } from "#shared/flow/lingering";
-import { peopleOfTickets } from "../caretakers.ts";
-import { findBuilding, managersOf, staffOf } from "../directory.ts";
-import { type AddressedNotice, type Announcement, notify, notifyAll } from "../notify.ts";
+import { findBuilding, managersOf, staffOf } from "../directory/directory.ts";
+import {
+  type AddressedNotice,
+  type Announcement,
+  notify,
+  notifyAll,
+} from "../planning/notify.ts";
+import { peopleOfTickets } from "../planning/ticket-recipients.ts";
 import { namesOf } from "../repository.ts";
 import { isBookingOfJob } from "./on-repair.ts";
 

@@ -1,7 +1,7 @@
 import type { HandlersOf } from "#backbone";
 import { forgetOnceMore } from "#backbone/support";
-import { forgetPerson } from "../forget.ts";
-import { forgotten, type PersonDoc } from "../people.ts";
+import { forgetPerson } from "../directory/forget.ts";
+import { forgotten, type PersonDoc } from "../directory/people.ts";
 import { PEOPLE } from "../repository.ts";
 
 export const onUserDeleted = {

@@ -1,7 +1,7 @@
 /** Updates the directory of people, and sends account-related notifications. */
 import type { HandlersOf, Tx } from "#backbone";
-import { notify } from "../notify.ts";
-import { type PersonDoc, type PersonFields, withFields } from "../people.ts";
+import { type PersonDoc, type PersonFields, withFields } from "../directory/people.ts";
+import { notify } from "../planning/notify.ts";
 import { findPerson, PEOPLE } from "../repository.ts";
 
 async function remember(

@@ -15,7 +15,7 @@ import {
   RefusedError,
   ThrottledError,
 } from "../../../services/notifications/errors.ts";
-import { htmlOf } from "../../../services/notifications/html.ts";
+import { htmlOf } from "../../../services/notifications/mail/html.ts";
 import { deliveries, ensureIndexes } from "../../../services/notifications/repository.ts";
 import { message } from "../../support/fixtures/channels.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

@@ -10,12 +10,12 @@ import { createWorld } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { embeddedSender } from "../../../services/notifications/channels/embedded.ts";
+import { digest } from "../../../services/notifications/delivery/digest.ts";
 import type { NotificationDeps } from "../../../services/notifications/deps.ts";
-import { digest } from "../../../services/notifications/digest.ts";
-import { linksOf } from "../../../services/notifications/links.ts";
-import { notify } from "../../../services/notifications/notify.ts";
-import { forgotten } from "../../../services/notifications/people.ts";
-import { defaultPreferences } from "../../../services/notifications/preferences.ts";
+import { forgotten } from "../../../services/notifications/directory/people.ts";
+import { linksOf } from "../../../services/notifications/mail/links.ts";
+import { notify } from "../../../services/notifications/planning/notify.ts";
+import { defaultPreferences } from "../../../services/notifications/preferences/preferences.ts";
 import {
   deliveries,
   ensureIndexes,

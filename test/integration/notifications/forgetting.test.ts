@@ -7,12 +7,12 @@ import { createWorld } from "../../../proof/world/cluster.ts";
 import { facts, type Neighbour, neighbours } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
+import { recordOutcome } from "../../../services/notifications/delivery/outcomes.ts";
 import type {
   DeliveryDoc,
   NotificationDoc,
 } from "../../../services/notifications/model.ts";
 import notifications from "../../../services/notifications/notifications.service.ts";
-import { recordOutcome } from "../../../services/notifications/outcomes.ts";
 import relay from "../../../services/relay/relay.service.ts";
 import { findJobs } from "../../support/find-jobs.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

@@ -10,15 +10,15 @@ import {
   neighbours,
 } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
+import type { ResidentDoc } from "../../../services/notifications/directory/directory.ts";
 import {
   BROADCAST,
   type BroadcastData,
-} from "../../../services/notifications/broadcast.ts";
-import type { ResidentDoc } from "../../../services/notifications/directory.ts";
+} from "../../../services/notifications/planning/broadcast.ts";
 import {
   defaultPreferences,
   type PreferencesDoc,
-} from "../../../services/notifications/preferences.ts";
+} from "../../../services/notifications/preferences/preferences.ts";
 import { findJobs } from "../../support/find-jobs.ts";
 import { setUpObsolete } from "../../support/fixtures/obsolete.ts";
 

@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { ADMIN } from "../../../proof/world/product.ts";
-import { letterFailed } from "../../../services/notifications/failures.ts";
+import { letterFailed } from "../../../services/notifications/delivery/failures.ts";
 import { describeInChromium, setUpPages } from "../../support/fixtures/pages.ts";
 
 const { broker, rest, admin, faults, logIn } = await setUpPages();

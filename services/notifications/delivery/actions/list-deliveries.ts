@@ -1,0 +1,18 @@
+import { implement } from "#shared/domain/implement";
+import { canonicalEmail } from "#shared/formats/email";
+import { findPage } from "#shared/mongo/find-page";
+import { viewDelivery } from "../../model.ts";
+import { deliveries } from "../../repository.ts";
+
+export const listDeliveries = implement(
+  "notifications.listDeliveries",
+  ({ params, store }) => {
+    const { channel, to } = params;
+    // E-mail addresses are stored in lower case; endpoints of push services are case-sensitive.
+    const filter = {
+      ...(channel !== undefined && { channel }),
+      ...(to !== undefined && { to: { $in: [to, canonicalEmail(to)] } }),
+    };
+    return findPage(deliveries(store.db), filter, params, viewDelivery);
+  },
+);

@@ -1,0 +1,37 @@
+/** Administrators' actions for addresses that were disabled after failures. */
+import Type from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { command, described, Id, Time } from "#shared/fields";
+import { PersonalSchema } from "../schemas.ts";
+
+const path = "/ops/disabled-addresses/{channel}";
+const selection = {
+  channel: PersonalSchema,
+  userId: Type.Optional(described(Id, "Only the address of this person.")),
+  since: Type.Optional(described(Time, "Only addresses disabled at this time or later.")),
+};
+
+export const addressActions = {
+  listDisabledAddresses: action({
+    summary: "List the addresses of a channel that were disabled after failures",
+    access: "admin",
+    params: { ...selection, ...pagingParams },
+    result: pageOf(
+      Type.Object({
+        userId: Id,
+        address: Type.String(),
+        reason: Type.String(),
+        disabledAt: Time,
+      }),
+    ),
+    rest: { method: "GET", path },
+  }),
+  restoreDisabledAddresses: action({
+    summary: "Use disabled addresses again: one person's, those since a time, or all",
+    access: "admin",
+    params: selection,
+    result: Type.Object({ restored: Type.Integer() }),
+    rest: command(`${path}/restore`),
+  }),
+};

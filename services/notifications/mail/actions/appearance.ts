@@ -1,0 +1,67 @@
+/** The branding of a building's e-mails, set by its managers. */
+import { Binary } from "mongodb";
+import { checkVersion, MalformedUploadError, NotFoundError } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { type ActionContext, implement } from "#shared/domain/implement";
+import { LOGO_BOX, smallPicture } from "#shared/files/pictures";
+import { readAll } from "#shared/files/stream";
+import { APPEARANCES, type AppearanceDoc } from "../appearance.ts";
+import { viewAppearance } from "../building-brand.ts";
+
+type Context = Pick<
+  ActionContext<"notifications.getAppearance">,
+  "params" | "actor" | "store" | "ifMatch"
+>;
+
+const checkManager = ({
+  params: { id },
+  actor,
+}: Pick<Context, "params" | "actor">): void => {
+  if (!isManagerOf(actor, id)) throw new NotFoundError("The building");
+};
+
+function change(context: Context, decide: (old: AppearanceDoc) => AppearanceDoc) {
+  checkManager(context);
+  const { params, store, ifMatch } = context;
+  return store.inTransaction(async (tx) => {
+    const appearances = tx.collection<AppearanceDoc>(APPEARANCES);
+    const fresh = {
+      _id: params.id,
+      senderName: null,
+      version: 0,
+      createdAt: tx.now,
+      updatedAt: tx.now,
+    };
+    const old = (await appearances.findOne({ _id: params.id })) ?? fresh;
+    checkVersion(old, ifMatch);
+    const next = { ...decide(old), version: old.version + 1, updatedAt: tx.now };
+    const { _id, ...fields } = next;
+    const gone = next.logo === undefined && { $unset: { logo: "" as const } };
+    await appearances.updateOne({ _id }, { $set: fields, ...gone }, { upsert: true });
+    return viewAppearance(_id, next);
+  });
+}
+
+export const getAppearance = implement("notifications.getAppearance", async (context) => {
+  checkManager(context);
+  const { id } = context.params;
+  return viewAppearance(id, await context.deps.read.appearance(id));
+});
+
+export const putAppearance = implement("notifications.putAppearance", (context) =>
+  change(context, (old) => ({ ...old, senderName: context.params.senderName })),
+);
+
+export const putLogo = implement("notifications.putLogo", async (context) => {
+  checkManager(context);
+  if (!context.upload) throw new MalformedUploadError();
+  const logo = new Binary(
+    await smallPicture(await readAll(context.upload), LOGO_BOX, "png"),
+  );
+  return change(context, (old) => ({ ...old, logo }));
+});
+
+export const deleteLogo = implement("notifications.deleteLogo", async (context) => {
+  await change(context, ({ logo, ...rest }) => rest);
+  return {};
+});
