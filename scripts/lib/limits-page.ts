@@ -26,7 +26,7 @@ import { MAX_EXPORT_LINES } from "../../services/billing/statements/table/read-e
 import { MAX_DEPTH } from "../../services/gateway/json-guard.ts";
 import { routesOf } from "../../services/gateway/routes.ts";
 import { FILE_REQUEST_MS, RECEIVE_MS } from "../../services/gateway/settings.ts";
-import { MAX_PAGES } from "../../services/residency/codes.ts";
+import { MAX_PAGES } from "../../services/residency/codes/codes.ts";
 import { MAX_TEXT } from "../../services/residency/documents/model.ts";
 import { readEnv } from "../../services/settings.ts";
 import * as tickets from "../../services/tickets/desk/page.ts";

@@ -11,15 +11,14 @@ import {
   nullable,
   text,
 } from "#shared/fields";
-import { buildingActions } from "./contract-buildings.ts";
+import { buildingActions } from "./buildings/contract.ts";
+import { listActions } from "./contacts/contract.ts";
 import { events } from "./contract-events.ts";
 import { internalActions } from "./contract-internal.ts";
-import { listActions } from "./contract-list.ts";
-import { HouseholdSchema, peopleActions } from "./contract-people.ts";
-import { retirementActions } from "./contract-retirement.ts";
-import { timeZoneActions } from "./contract-time-zone.ts";
 import { documentActions } from "./documents/contract.ts";
 import { BuildingDocumentSchema, DocumentRevisionSchema } from "./documents/schemas.ts";
+import { HouseholdSchema, peopleActions } from "./residencies/contract.ts";
+import { retirementActions } from "./retirement/contract.ts";
 import {
   BuildingSchema,
   CodeSchema,
@@ -35,6 +34,7 @@ import {
   UnitSchema,
 } from "./schemas.ts";
 import { residencyStates } from "./states.ts";
+import { timeZoneActions } from "./time-zone/contract.ts";
 
 const Reason = text(500);
 

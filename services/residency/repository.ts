@@ -3,7 +3,7 @@ import type { Tx } from "#backbone";
 import { earlier, NotFoundError, newId, VersionMismatchError } from "#backbone/basics";
 import { isDuplicateKey, makeIndexes } from "#backbone/support";
 import { type Actor, isManagerOf } from "#shared/actor";
-import { type ContactDoc, contactKey, VOUCHED } from "./contacts.ts";
+import { type ContactDoc, contactKey, VOUCHED } from "./contacts/contacts.ts";
 import { ensureDocumentIndexes } from "./documents/store.ts";
 import {
   AlreadyClaimedError,

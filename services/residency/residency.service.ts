@@ -1,18 +1,18 @@
 import { domain } from "#shared/domain/domain";
 import { dropOrphans } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
-import { ensureContactIds } from "./contact-ids.ts";
+import { ensurePlaceWords } from "./buildings/find-building.ts";
+import { ensureContactIds } from "./contacts/contact-ids.ts";
+import { offer } from "./contacts/offers.ts";
 import { residency } from "./contract.ts";
 import { createDeps } from "./deps.ts";
 import { dropDocumentFile, REVISIONS, readDocument } from "./documents/store.ts";
-import { ensurePlaceWords } from "./find-building.ts";
 import { onEmailVerified } from "./handlers/on-email-verified.ts";
 import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
-import { offer } from "./offers.ts";
 import { ensureIndexes, RESIDENCIES } from "./repository.ts";
-import { moveIn, moveOut, remind } from "./timers.ts";
-import { ensureUnitNameIndex, ensureUnitNames } from "./unit-names.ts";
+import { moveIn, moveOut, remind } from "./residencies/timers.ts";
+import { ensureUnitNameIndex, ensureUnitNames } from "./units/unit-names.ts";
 
 export default domain(residency, {
   reads: RESIDENCIES,

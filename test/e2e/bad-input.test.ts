@@ -5,7 +5,7 @@ import { hash } from "@node-rs/argon2";
 import { newId } from "#backbone/basics";
 import { waitFor } from "../../proof/world/waits.ts";
 import type { UnitDoc } from "../../services/residency/model.ts";
-import { ensureUnitNames } from "../../services/residency/unit-names.ts";
+import { ensureUnitNames } from "../../services/residency/units/unit-names.ts";
 import { setUpBadInput } from "../support/fixtures/bad-input.ts";
 
 const { broker, rest, admin, home, elsewhere, resident, neighbour, ticket } =

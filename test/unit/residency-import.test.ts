@@ -1,7 +1,7 @@
 /** What a list does with shares that have decimal places, shared addresses, and people who have joined. */
 import { describe, expect, it } from "@jest/globals";
-import type { Joined } from "../../services/residency/list-stays.ts";
 import { newClaim } from "../../services/residency/model.ts";
+import type { Joined } from "../../services/residency/spreadsheets/list-stays.ts";
 import { contact, house, now, plan, unit } from "../support/fixtures/residency-list.ts";
 
 describe("shares with decimal places", () => {

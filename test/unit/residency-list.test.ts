@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { contactKey } from "../../services/residency/contacts.ts";
-import type { PlacedRow } from "../../services/residency/list-rows.ts";
+import { contactKey } from "../../services/residency/contacts/contacts.ts";
+import type { PlacedRow } from "../../services/residency/spreadsheets/list-rows.ts";
 import { contact, house, plan, unit } from "../support/fixtures/residency-list.ts";
 
 describe("a list", () => {

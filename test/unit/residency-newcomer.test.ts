@@ -1,6 +1,6 @@
 /** The flat that a newcomer names, as people write it. */
 import { describe, expect, it } from "@jest/globals";
-import { unitCalled } from "../../services/residency/unit-of-newcomer.ts";
+import { unitCalled } from "../../services/residency/units/find-named-unit.ts";
 
 const units = ["A 1", "A 10", "12", "1-12", "11-2", "EG links", "C-3", "C 3"].map(
   (name) => ({

@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { sheetOf } from "#shared/text/spreadsheet";
-import { rowsOfHouse } from "../../services/residency/house-rows.ts";
-import { COLUMNS } from "../../services/residency/list-rows.ts";
-import { readList } from "../../services/residency/list-table.ts";
 import { newClaim } from "../../services/residency/model.ts";
+import { rowsOfHouse } from "../../services/residency/spreadsheets/export-rows.ts";
+import { COLUMNS } from "../../services/residency/spreadsheets/list-rows.ts";
+import { readList } from "../../services/residency/spreadsheets/list-table.ts";
 import { contact, house, now, plan, unit } from "../support/fixtures/residency-list.ts";
 
 const rowsOf = async (csv: string) =>

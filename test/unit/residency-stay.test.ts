@@ -6,7 +6,7 @@ import {
   endOf,
   hasBegun,
   isOver,
-} from "../../services/residency/stay.ts";
+} from "../../services/residency/residencies/stay.ts";
 
 describe("a stay", () => {
   it("begins and ends at midnight in the building, also on days of 23 and 25 hours", () => {

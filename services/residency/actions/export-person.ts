@@ -1,7 +1,7 @@
 import { implement } from "#shared/domain/implement";
-import { viewContact } from "../contacts.ts";
+import { placesOf } from "../buildings/places.ts";
+import { viewContact } from "../contacts/contacts.ts";
 import { viewResidency } from "../model.ts";
-import { placesOf } from "../places.ts";
 import { contacts, residencies } from "../repository.ts";
 
 export const exportPerson = implement(

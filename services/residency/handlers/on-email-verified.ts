@@ -1,5 +1,5 @@
 import type { HandlersOf } from "#backbone";
-import { offerAll } from "../offers.ts";
+import { offerAll } from "../contacts/offers.ts";
 
 export const onEmailVerified = {
   /** The event contains no address, so iam is asked for it. */

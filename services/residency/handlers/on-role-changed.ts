@@ -1,6 +1,6 @@
 import type { HandlersOf } from "#backbone";
 import { endsManaging, lostAmong } from "#shared/access/lost-rights";
-import { endWaysIn } from "../lapse.ts";
+import { endWaysIn } from "../contacts/revoke-admissions.ts";
 
 export const onRoleChanged = {
   "user.role_changed": {

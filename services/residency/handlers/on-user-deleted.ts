@@ -1,8 +1,8 @@
 import type { HandlersOf } from "#backbone";
 import { blankAnswersWith } from "#backbone/support";
-import type { ContactDoc } from "../contacts.ts";
+import type { ContactDoc } from "../contacts/contacts.ts";
+import { endWaysIn } from "../contacts/revoke-admissions.ts";
 import { publishUnverified } from "../facts.ts";
-import { endWaysIn } from "../lapse.ts";
 import { type CodeDoc, type ResidencyDoc, step } from "../model.ts";
 import { CODES, CONTACTS, RESIDENCIES, saveResidency } from "../repository.ts";
 

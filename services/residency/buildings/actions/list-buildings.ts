@@ -1,0 +1,18 @@
+import { buildingsOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { viewBuilding } from "../../model.ts";
+import { buildings } from "../../repository.ts";
+
+export const listBuildings = implement(
+  "residency.listBuildings",
+  ({ params, actor, store }) => {
+    const { retired = false, ...paging } = params;
+    const mine = buildingsOf(actor);
+    const filter = {
+      ...(mine !== "all" && { _id: { $in: mine } }),
+      retiredAt: retired ? { $gt: new Date(0) } : null,
+    };
+    return findPage(buildings(store.db), filter, paging, viewBuilding);
+  },
+);

@@ -1,0 +1,52 @@
+import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
+import { isAdmin, isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { compileCheckChanged } from "#shared/domain/or-stored";
+import { residency } from "../../contract.ts";
+import { BuildingRetiredError } from "../../errors.ts";
+import { publishBuildingUpdated } from "../../facts.ts";
+import { type BuildingDoc, checkHours, viewBuilding } from "../../model.ts";
+import { BUILDINGS } from "../../repository.ts";
+import { checkManager } from "../check-manager.ts";
+import { placeWords } from "../find-building.ts";
+
+const checkChanged = compileCheckChanged(residency.actions.updateBuilding.params);
+
+export const updateBuilding = implement(
+  "residency.updateBuilding",
+  async ({ params, actor, call, ifMatch, store }) => {
+    const { id, ...changes } = params;
+    await checkChanged(params, async () =>
+      isManagerOf(actor, id)
+        ? store.db.collection<BuildingDoc>(BUILDINGS).findOne({ _id: id })
+        : null,
+    );
+    if (changes.businessHours) checkHours(changes.businessHours);
+    if (!isManagerOf(actor, id)) throw new NotFoundError("The building");
+    if (changes.managerId !== undefined) {
+      if (!isAdmin(actor))
+        throw new ForbiddenError(
+          "Only administrators can change the manager of a building.",
+        );
+      await checkManager(call, changes.managerId);
+    }
+    return store.inTransaction(async (tx) => {
+      const collection = tx.collection<BuildingDoc>(BUILDINGS);
+      const building = await collection.findOne({ _id: id });
+      if (!building) throw new NotFoundError("The building");
+      if (building.retiredAt) throw new BuildingRetiredError();
+      checkVersion(building, ifMatch);
+      const next = {
+        ...building,
+        ...changes,
+        words: placeWords({ ...building, ...changes }),
+        version: building.version + 1,
+        updatedAt: tx.now,
+      };
+      const { _id, ...fields } = next;
+      await collection.updateOne({ _id }, { $set: fields });
+      publishBuildingUpdated(tx, next, actor.userId, Object.keys(changes));
+      return viewBuilding(next);
+    });
+  },
+);

@@ -1,0 +1,131 @@
+/** Actions for buildings and their units. */
+import Type from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { BusinessHoursSchema } from "#shared/business-time";
+import { action } from "#shared/contract";
+import { orStored } from "#shared/domain/or-stored";
+import { byId, creation, described, Id, nullable, TimeZone } from "#shared/fields";
+import {
+  Address,
+  BuildingSchema,
+  doorParams,
+  Floor,
+  Name,
+  Part,
+  Share,
+  UnitSchema,
+} from "../schemas.ts";
+
+const Retired = Type.Optional(
+  Type.Boolean({
+    description: "true: only retired ones. Default: only active ones.",
+  }),
+);
+
+export const buildingActions = {
+  createBuilding: action({
+    summary: "Create a building",
+    access: "admin",
+    params: {
+      name: Name,
+      address: Address,
+      timeZone: TimeZone,
+      businessHours: Type.Optional(BusinessHoursSchema),
+      managerId: Type.Optional(Id),
+      ...doorParams,
+    },
+    result: BuildingSchema,
+    rest: creation("/buildings", "/buildings/{id}"),
+  }),
+  listBuildings: action({
+    summary:
+      "List the buildings in which the caller lives or works, or which they administer",
+    access: "user",
+    params: { retired: Retired, ...pagingParams },
+    result: pageOf(BuildingSchema),
+    rest: { method: "GET", path: "/buildings" },
+  }),
+  findBuildings: action({
+    summary:
+      "Find a building to move into, by words of its name and address. Returns up to 20, without their residents and units",
+    access: "user",
+    params: {
+      q: Type.Optional(Type.String({ minLength: 3, maxLength: 100 })),
+      ids: Type.Optional(
+        Type.Array(Id, {
+          maxItems: 20,
+          description: "Instead of `q`: buildings that were found before.",
+        }),
+      ),
+    },
+    result: Type.Object({
+      items: Type.Array(
+        Type.Object({
+          id: Id,
+          name: Type.String(),
+          address: Type.String(),
+          contact: nullable(Type.String()),
+        }),
+      ),
+    }),
+    rest: { method: "GET", path: "/buildings/search", perMinute: 20 },
+  }),
+  getBuilding: action({
+    summary: "One building",
+    access: "user",
+    params: byId,
+    result: BuildingSchema,
+    rest: { method: "GET", path: "/buildings/{id}" },
+  }),
+  updateBuilding: action({
+    summary: "Change a building",
+    access: "manager",
+    params: {
+      id: Id,
+      name: Type.Optional(orStored(Name)),
+      address: Type.Optional(orStored(Address)),
+      businessHours: Type.Optional(BusinessHoursSchema),
+      ...doorParams,
+      managerId: Type.Optional(
+        described(
+          Id,
+          "For administrators. Grants the role, and revokes that of the previous manager.",
+        ),
+      ),
+    },
+    result: BuildingSchema,
+    rest: { method: "PATCH", path: "/buildings/{id}" },
+  }),
+  createUnit: action({
+    summary:
+      "Add a unit. Its name must be unique in the building, regardless of case, spaces and hyphens",
+    access: "manager",
+    params: {
+      id: Id,
+      name: Name,
+      floor: Type.Optional(Floor),
+      share: Type.Optional(Share),
+    },
+    result: UnitSchema,
+    rest: creation("/buildings/{id}/units", "/units/{id}"),
+  }),
+  updateUnit: action({
+    summary: "Change a unit",
+    access: "manager",
+    params: {
+      id: Id,
+      name: Type.Optional(Name),
+      floor: Type.Optional(nullable(Floor)),
+      share: Type.Optional(nullable(Share)),
+    },
+    result: UnitSchema,
+    rest: { method: "PATCH", path: "/units/{id}" },
+  }),
+  listUnits: action({
+    summary: "List the units of a building",
+    access: "staff",
+    params: { id: Id, q: Part, retired: Retired, ...pagingParams },
+    result: pageOf(UnitSchema),
+    rest: { method: "GET", path: "/buildings/{id}/units" },
+  }),
+};

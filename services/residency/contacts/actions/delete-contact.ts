@@ -1,0 +1,18 @@
+import { implement } from "#shared/domain/implement";
+import { publishListUpdated } from "../../facts.ts";
+import { CONTACTS, findManagedContact } from "../../repository.ts";
+import type { ContactDoc } from "../contacts.ts";
+
+/** Existing residencies are not affected. */
+export const deleteContact = implement(
+  "residency.deleteContact",
+  async ({ params, actor, store }) => {
+    await store.inTransaction(async (tx) => {
+      const list = tx.collection<ContactDoc>(CONTACTS);
+      const contact = await findManagedContact(list, params.id, actor);
+      await list.deleteOne({ _id: contact._id });
+      publishListUpdated(tx, contact.buildingId, actor.userId, { removed: 1 });
+    });
+    return {};
+  },
+);

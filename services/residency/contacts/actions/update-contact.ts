@@ -1,0 +1,52 @@
+import { implement } from "#shared/domain/implement";
+import { checkPhone } from "#shared/formats/phone";
+import { placesOf } from "../../buildings/places.ts";
+import { ContactEmptyError } from "../../errors.ts";
+import { publishListUpdated } from "../../facts.ts";
+import { CONTACTS, contacts, findManagedContact } from "../../repository.ts";
+import { checkOrder } from "../../residencies/stay.ts";
+import {
+  type ContactDoc,
+  contactKey,
+  refuseTwin,
+  stayOf,
+  viewContact,
+} from "../contacts.ts";
+import { offerJob } from "../offers.ts";
+
+export const updateContact = implement(
+  "residency.updateContact",
+  async ({ params, actor, store }) => {
+    const { id, ...changes } = params;
+    if (changes.phone) await checkPhone(changes.phone);
+    const { buildingId, ...known } = await findManagedContact(
+      contacts(store.db),
+      id,
+      actor,
+    );
+    // The last day may have passed: a move-out is often reported late.
+    if ("from" in changes || "to" in changes)
+      checkOrder(stayOf({ ...known, ...changes }));
+    return store.inTransaction(async (tx) => {
+      const list = tx.collection<ContactDoc>(CONTACTS);
+      const old = await findManagedContact(list, id, actor);
+      const next: ContactDoc = { ...old, ...changes };
+      if (next.email === null && !next.name) throw new ContactEmptyError();
+      next._id = contactKey(next);
+      const isOtherAddress = next.email !== old.email;
+      // Links sent to the old address become invalid. For somebody who was removed, the new address counts as a new
+      // entry.
+      if (isOtherAddress) {
+        delete next.invitation;
+        next.createdAt = tx.now;
+        next.vouchedBy = actor.userId;
+      }
+      await list.deleteOne({ _id: old._id });
+      await list.insertOne(next).catch(refuseTwin);
+      publishListUpdated(tx, buildingId, actor.userId, { changed: 1 });
+      if (isOtherAddress && next.email !== null)
+        await tx.schedule(offerJob(buildingId, tx.now));
+      return viewContact(next, (await placesOf(tx, [next]))(next));
+    });
+  },
+);

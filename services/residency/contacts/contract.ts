@@ -1,0 +1,302 @@
+/** How a manager moves people in: codes, contact list, invitations, and the import of units and people. */
+
+import Type from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import {
+  byId,
+  closed,
+  command,
+  creation,
+  Email,
+  Id,
+  nullable,
+  oneOf,
+  patterned,
+  Time,
+} from "#shared/fields";
+import { LANGUAGE_CODES } from "#shared/languages";
+import {
+  RejectedSchema,
+  tableBody,
+  tableFile,
+  tableOptions,
+  tableResult,
+} from "#shared/tables/schemas";
+import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
+import {
+  CodeSchema,
+  ContactRowSchema,
+  ContactSchema,
+  Floor,
+  MAX_CSV,
+  PersonName,
+  RelationSchema,
+  Share,
+  stayParams,
+} from "../schemas.ts";
+
+const Partial = Type.Optional(
+  Type.Boolean({
+    description:
+      "Import the valid rows and report the others. Otherwise, one invalid row refuses all.",
+  }),
+);
+const Phone = patterned(
+  "^\\+[1-9][0-9]{6,14}$",
+  "must be an E.164 phone number, such as +4930901820",
+  {
+    examples: ["+4930901820"],
+  },
+);
+const Language = Type.Optional(
+  Type.String({
+    minLength: 2,
+    maxLength: 100,
+    format: "locale",
+    description: "Language of the e-mail. Default: the manager's.",
+  }),
+);
+
+const person = {
+  email: Type.Optional(nullable(Email)),
+  name: Type.Optional(nullable(PersonName)),
+  phone: Type.Optional(nullable(Phone)),
+  relation: Type.Optional(RelationSchema),
+  ...stayParams,
+};
+const codeRules = {
+  relation: Type.Optional(RelationSchema),
+  maxUses: Type.Optional(Type.Integer({ minimum: 1, maximum: 50 })),
+  expiresInDays: Type.Optional(Type.Integer({ minimum: 1, maximum: 365 })),
+};
+
+const HouseRowSchema = Type.Object(
+  {
+    ...Type.Partial(ContactRowSchema).properties,
+    unit: Type.String({ maxLength: 200 }),
+    floor: Type.Optional(Floor),
+    share: Type.Optional(Share),
+  },
+  closed,
+);
+const Counts = Type.Object({
+  added: Type.Integer(),
+  changed: Type.Integer(),
+  unchanged: Type.Integer(),
+});
+
+const importOptions = {
+  partial: Partial,
+  dryRun: Type.Optional(
+    Type.Boolean({
+      description: "Return the changes and errors without writing anything.",
+    }),
+  ),
+  ...tableOptions,
+  shareFactor: Type.Optional(
+    Type.Integer({
+      minimum: 1,
+      maximum: 100_000,
+      description:
+        "Multiplies the shares, which are stored as whole numbers: 100 makes 8532 of 85,32. Default: the power of ten that they need.",
+    }),
+  ),
+};
+const importResult = {
+  dryRun: Type.Boolean(),
+  units: Counts,
+  people: Counts,
+  residenciesChanged: Type.Integer({
+    description:
+      "People who have joined, and get another relation, first day or last day.",
+  }),
+  shareFactor: Type.Integer({ description: "By how much the shares were multiplied." }),
+  rejected: RejectedSchema,
+  ...tableResult,
+};
+const importRoute = {
+  method: "POST",
+  query: Object.keys(importOptions),
+  textBody: tableBody(MAX_CSV),
+} as const;
+
+export const listActions = {
+  createCode: action({
+    summary: "Create a code that verifies residents of a unit. It can't be shown again",
+    access: "manager",
+    params: { id: Id, ...codeRules },
+    result: Type.Object({
+      id: Id,
+      unitId: Id,
+      code: Type.String(),
+      expiresAt: Time,
+      maxUses: Type.Integer(),
+    }),
+    rest: creation("/units/{id}/codes", "/units/{unitId}/codes/{id}", {
+      shownOnce: true,
+    }),
+  }),
+  createCodeSheet: action({
+    summary:
+      "Create new codes for all or some units of a building as a PDF: one page per unit, with a QR code",
+    access: "manager",
+    params: {
+      id: Id,
+      unitIds: Type.Optional(Type.Array(Id, { minItems: 1, maxItems: 500 })),
+      language: Type.Optional(oneOf(...LANGUAGE_CODES)),
+      ...codeRules,
+    },
+    result: Type.Unknown(),
+    rest: {
+      method: "POST",
+      path: "/buildings/{id}/code-sheet",
+      download: true,
+      shownOnce: true,
+      perMinute: 6,
+    },
+  }),
+  listCodes: action({
+    summary: "List the codes of a unit, without the codes themselves",
+    access: "manager",
+    params: { id: Id, ...pagingParams },
+    result: pageOf(CodeSchema),
+    rest: { method: "GET", path: "/units/{id}/codes" },
+  }),
+  revokeCode: action({
+    summary: "Revoke a code",
+    access: "manager",
+    params: { id: Id, codeId: Id },
+    rest: { method: "DELETE", path: "/units/{id}/codes/{codeId}", status: 204 },
+  }),
+  importHouse: action({
+    summary:
+      "Import units and people of a building, as JSON, CSV or .xlsx with the columns unit, floor, share, name, email, phone, relation, from, to. Rows add or change data; nothing is deleted",
+    access: "manager",
+    params: {
+      id: Id,
+      ...importOptions,
+      rows: Type.Optional(Type.Array(HouseRowSchema, { minItems: 1, maxItems: 1_000 })),
+      ...tableFile(MAX_CSV),
+    },
+    result: Type.Object(importResult),
+    rest: { ...importRoute, path: "/buildings/{id}/import", perMinute: 20 },
+  }),
+  exportHouse: action({
+    summary:
+      "Export the units and people of a building as a spreadsheet (CSV), which can be edited and imported again",
+    access: "manager",
+    params: { id: Id, ...sheetParams },
+    result: Type.Object({ csv: Type.String() }),
+    rest: {
+      method: "GET",
+      path: "/buildings/{id}/people.csv",
+      headers: sheetHeaders,
+      file: { type: "text/csv", field: "csv", name: "people.csv" },
+      perMinute: 10,
+    },
+  }),
+  importContacts: action({
+    summary:
+      "Add people to the contact list, so that their claims are verified by their e-mail address. JSON, or CSV or .xlsx with the columns email and unit and those of the import",
+    access: "manager",
+    params: {
+      id: Id,
+      ...importOptions,
+      contacts: Type.Optional(
+        Type.Array(ContactRowSchema, { minItems: 1, maxItems: 1_000 }),
+      ),
+      ...tableFile(MAX_CSV),
+    },
+    result: Type.Object({ imported: Type.Integer(), ...importResult }),
+    rest: { ...importRoute, path: "/buildings/{id}/contacts", perMinute: 10 },
+  }),
+  listContacts: action({
+    summary: "List the people on a building's contact list",
+    access: "manager",
+    params: {
+      id: Id,
+      q: Type.Optional(
+        Type.String({
+          minLength: 1,
+          maxLength: 80,
+          format: "line",
+          description: "Part of the name or address.",
+        }),
+      ),
+      unitId: Type.Optional(Id),
+      claimed: Type.Optional(
+        Type.Boolean({
+          description:
+            "true: only people who have joined. false: only those who have not.",
+        }),
+      ),
+      ...pagingParams,
+    },
+    result: pageOf(ContactSchema),
+    rest: { method: "GET", path: "/buildings/{id}/contacts" },
+  }),
+  createContact: action({
+    summary: "Add a person to the contact list of a unit, and optionally invite them",
+    access: "manager",
+    params: {
+      id: Id,
+      ...person,
+      invite: Type.Optional(
+        Type.Boolean({ description: "Send an invitation to the e-mail address." }),
+      ),
+      locale: Language,
+    },
+    result: ContactSchema,
+    rest: creation("/units/{id}/contacts", "/contacts/{id}", { perMinute: 60 }),
+  }),
+  getContact: action({
+    summary: "Show a person on the contact list",
+    access: "manager",
+    params: byId,
+    result: ContactSchema,
+    rest: { method: "GET", path: "/contacts/{id}" },
+  }),
+  updateContact: action({
+    summary:
+      "Change a person on the contact list. A new e-mail address invalidates the invitation sent to the old one",
+    access: "manager",
+    params: { id: Id, ...person },
+    result: ContactSchema,
+    rest: { method: "PATCH", path: "/contacts/{id}" },
+  }),
+  deleteContact: action({
+    summary:
+      "Remove a person and their invitation from the contact list. Residents who have moved in are not affected",
+    access: "manager",
+    params: byId,
+    rest: { method: "DELETE", path: "/contacts/{id}", status: 204 },
+  }),
+  inviteContact: action({
+    summary:
+      "Invite a person on the contact list by e-mail, or repeat the invitation, at most once a day",
+    access: "manager",
+    params: { id: Id, locale: Language },
+    result: ContactSchema,
+    rest: { ...command("/contacts/{id}/invite"), perMinute: 60 },
+  }),
+  inviteAll: action({
+    summary:
+      "Invite everybody on the contact list who has an e-mail address and has not joined, 1,000 at a time",
+    access: "manager",
+    params: {
+      id: Id,
+      again: Type.Optional(
+        Type.Boolean({
+          description: "Include people who were invited more than a day ago.",
+        }),
+      ),
+      locale: Language,
+    },
+    result: Type.Object({
+      invited: Type.Integer(),
+      left: Type.Integer({ description: "People not invited yet: repeat the request." }),
+    }),
+    rest: { ...command("/buildings/{id}/invitations"), perMinute: 10 },
+  }),
+};

@@ -1,0 +1,195 @@
+import type { Db } from "mongodb";
+import type { Call } from "#backbone";
+import { ForbiddenError, inPieces, NotFoundError, PIECE, UUID } from "#backbone/basics";
+import { DEFAULT_LIMIT, decodeCursor, toPage } from "#backbone/contracts";
+import { isKey, isManagerOf } from "#shared/actor";
+import { isAppError } from "#shared/domain/app-error-regenerator";
+import { implement } from "#shared/domain/implement";
+import { nameKey, unitKey } from "#shared/text/name-key";
+import type { UnitFigures } from "#shared/unit-figures";
+import { idOfKey } from "../../contacts/contacts.ts";
+import { awaitedIn } from "../../contacts/invitations.ts";
+import type { UnitDoc } from "../../model.ts";
+import { contacts, findBuilding, residencies, units } from "../../repository.ts";
+import { type Occupant, peopleOf } from "../../spreadsheets/export-rows.ts";
+import { accountsOf } from "../claimants.ts";
+import { dayOf } from "../stay.ts";
+
+type Unit = Pick<UnitDoc, "_id" | "name" | "floor" | "share"> & {
+  key: string;
+  place: string;
+};
+
+const LIST = ".people";
+const PLACE = new RegExp(`^[^]{0,100} ${UUID}$`);
+const JOINED = { $in: ["verified" as const, "upcoming" as const] };
+
+export const listHouseholds = implement(
+  "residency.listHouseholds",
+  async ({ params, actor, call, now, store: { db } }) => {
+    const { id: buildingId, q, unitId, cursor, limit = DEFAULT_LIMIT } = params;
+    if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
+    // The scopes of this route do not cover money.
+    if (params.billing && isKey(actor))
+      throw new ForbiddenError("An API key reads balances from the payer accounts.");
+    const today = dayOf(now, (await findBuilding(db, buildingId)).timeZone);
+    const after = cursor === undefined ? "" : decodeCursor(cursor, PLACE, LIST);
+    const all = await unitsInOrder(db, buildingId);
+    const fits = q === undefined ? () => true : await matcher(db, call, buildingId, q);
+    const { items, nextCursor } = toPage(
+      all.filter(
+        (one) => one.place > after && one._id === (unitId ?? one._id) && fits(one),
+      ),
+      limit,
+      (unit) => unit,
+      "place",
+      LIST,
+    );
+    const shown = { unitId: { $in: items.map(({ _id }) => _id) } };
+    const [listed, residents, totals, figures] = await Promise.all([
+      contacts(db).find(shown).batchSize(PIECE).toArray(),
+      residencies(db)
+        .find({ ...shown, status: JOINED })
+        .batchSize(PIECE)
+        .toArray(),
+      totalsOf(db, buildingId, today),
+      params.billing ? loadFigures(call, buildingId, items, all) : undefined,
+    ]);
+    const accounts = await accountsOf(
+      call,
+      residents.map(({ userId }) => userId),
+    );
+    const entriesOf = Map.groupBy(listed, (one) => one.unitId);
+    const residentsOf = Map.groupBy(residents, (one) => one.unitId);
+    return {
+      items: items.map(({ _id, name, floor, share }) => ({
+        unitId: _id,
+        unitName: name,
+        floor: floor ?? null,
+        share: share ?? null,
+        ...figures?.get(_id),
+        people: peopleOf(
+          entriesOf.get(_id) ?? [],
+          residentsOf.get(_id) ?? [],
+          accounts,
+        ).map((person) => viewPerson(person, today)),
+      })),
+      nextCursor,
+      totals: { units: all.length, ...totals },
+    };
+  },
+);
+
+/** The people are listed without the figures while billing is unavailable. */
+async function loadFigures(
+  call: Call,
+  buildingId: string,
+  shown: readonly Unit[],
+  all: readonly Unit[],
+): Promise<Map<string | undefined, { billing: UnitFigures }>> {
+  const unitIds = shown.map(({ _id }) => _id);
+  const inOrder = all.map(({ _id }) => _id);
+  try {
+    const answer = await call("billing.listUnitFigures", {
+      buildingId,
+      unitIds,
+      inOrder,
+    });
+    return new Map(answer.units.map((billing, at) => [unitIds[at], { billing }]));
+  } catch (error) {
+    if (isAppError(error) && error.status === 503) return new Map();
+    throw error;
+  }
+}
+
+/** `2` comes before `10`. With a collation that does this, MongoDB could not use the index of the building. */
+async function unitsInOrder(db: Db, buildingId: string): Promise<Unit[]> {
+  const found = units(db).find(
+    { buildingId, retiredAt: null },
+    { projection: { name: 1, floor: 1, share: 1 }, batchSize: PIECE },
+  );
+  const all: Unit[] = [];
+  for await (const { _id, name, floor, share = null } of found) {
+    const key = unitKey(name);
+    const padded = key.replace(/\d+/g, (digits) => digits.padStart(6, "0"));
+    all.push({
+      _id,
+      name,
+      floor,
+      share,
+      key,
+      place: `${padded.slice(0, 100).toWellFormed()} ${_id}`,
+    });
+  }
+  return all.sort((a, b) => (a.place < b.place ? -1 : 1));
+}
+
+/** Names are compared by key, and those of accounts are known to iam only. */
+async function matcher(
+  db: Db,
+  call: Call,
+  buildingId: string,
+  q: string,
+): Promise<(unit: Unit) => boolean> {
+  const [listed, residents] = await Promise.all([
+    contacts(db)
+      .find({ buildingId }, { projection: { unitId: 1, name: 1, email: 1 } })
+      .batchSize(PIECE)
+      .toArray(),
+    residencies(db)
+      .find({ buildingId, status: JOINED }, { projection: { unitId: 1, userId: 1 } })
+      .batchSize(PIECE)
+      .toArray(),
+  ]);
+  const accounts = await accountsOf(
+    call,
+    residents.map(({ userId }) => userId),
+  );
+  const joined = residents.map(({ unitId, userId }) => {
+    const account = accounts.get(userId);
+    return { unitId, name: account?.displayName, email: account?.email };
+  });
+  const [ofPerson, ofUnit] = [nameKey(q), unitKey(q)];
+  const found = new Set<string>();
+  for await (const some of inPieces([...listed, ...joined]))
+    for (const { unitId, name, email } of some)
+      if ([name, email].some((text) => nameKey(text ?? "").includes(ofPerson)))
+        found.add(unitId);
+  return ({ _id, key }) => found.has(_id) || key.includes(ofUnit);
+}
+
+async function totalsOf(db: Db, buildingId: string, today: string) {
+  const awaited = (more: object) =>
+    contacts(db).countDocuments({ ...awaitedIn(buildingId, today), ...more });
+  const [claims, joined, invited, toInvite, withoutEmail] = await Promise.all([
+    residencies(db).countDocuments({ buildingId, status: "pending" }),
+    residencies(db).countDocuments({ buildingId, status: JOINED }),
+    awaited({ invitation: { $exists: true } }),
+    awaited({ invitation: { $exists: false }, email: { $ne: null } }),
+    awaited({ email: null }),
+  ]);
+  return { claims, joined, invited, toInvite, withoutEmail };
+}
+
+function statusOf({ entry, residency, row: { to } }: Occupant, today: string) {
+  if (residency) return residency.status === "upcoming" ? "upcoming" : "joined";
+  if (to && to < today) return "left";
+  return entry?.invitation ? "invited" : "listed";
+}
+
+function viewPerson(person: Occupant, today: string) {
+  const { entry, residency, row } = person;
+  return {
+    status: statusOf(person, today),
+    contactId: entry ? (entry.id ?? idOfKey(entry._id)) : null,
+    residencyId: residency?._id ?? null,
+    userId: residency?.userId ?? null,
+    name: row.name ?? null,
+    email: row.email ?? null,
+    phone: row.phone ?? null,
+    relation: row.relation ?? "tenant",
+    from: row.from ?? null,
+    to: row.to ?? null,
+    invitedAt: entry?.invitation?.sentAt.toISOString() ?? null,
+  } as const;
+}

@@ -1,0 +1,28 @@
+import { NotFoundError } from "#backbone/basics";
+import { isKey, isManagerOf, staffBuildingsOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import type { ResidencyDoc } from "../../model.ts";
+import { withClaimants } from "../claimants.ts";
+
+export const listResidencies = implement(
+  "residency.listResidencies",
+  async ({ params, actor, reads, call, store }) => {
+    const { buildingId, unitId, status, ...paging } = params;
+    if (buildingId !== undefined && !isManagerOf(actor, buildingId))
+      throw new NotFoundError("The building");
+    const own = isKey(actor)
+      ? { buildingId: { $in: staffBuildingsOf(actor) } }
+      : { userId: actor.userId };
+    const whose = buildingId === undefined ? own : { buildingId };
+    const filter = {
+      ...whose,
+      ...(status !== undefined && { status }),
+      ...(unitId !== undefined && { unitId }),
+    };
+    const page = await reads.page(filter, paging, (doc: ResidencyDoc) => doc);
+    return {
+      ...page,
+      items: await withClaimants({ db: store.db, call, actor }, page.items),
+    };
+  },
+);

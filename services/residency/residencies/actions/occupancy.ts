@@ -1,0 +1,46 @@
+import { implement } from "#shared/domain/implement";
+import { contacts, residencies, units } from "../../repository.ts";
+import { accountsOf } from "../claimants.ts";
+import { occupantsOf } from "../occupants.ts";
+
+export const occupancy = implement(
+  "residency.occupancy",
+  async ({ params: { buildingId }, store: { db }, call }) => {
+    const [found, residents, listed] = await Promise.all([
+      units(db).find({ buildingId, retiredAt: null }).toArray(),
+      residencies(db)
+        .find({
+          buildingId,
+          $or: [
+            { status: { $in: ["verified", "upcoming", "revoked"] } },
+            // Without a method, it was a claim that its author has withdrawn.
+            { status: "ended", method: { $ne: null } },
+          ],
+        })
+        .toArray(),
+      contacts(db).find({ buildingId }).toArray(),
+    ]);
+    const accounts = await accountsOf(
+      call,
+      residents.map(({ userId }) => userId),
+    );
+    return {
+      units: found.map(({ _id: id, name, share = null }) => ({ id, name, share })),
+      people: occupantsOf(residents, listed, accounts),
+    };
+  },
+);
+
+export const listedAddresses = implement(
+  "residency.listedAddresses",
+  async ({ params: { buildingId, unitIds }, store: { db } }) => {
+    const found = await contacts(db)
+      .find({ buildingId, unitId: { $in: unitIds } })
+      .toArray();
+    return {
+      people: found.flatMap(({ unitId, name, email }) =>
+        name && email ? { unitId, name, email } : [],
+      ),
+    };
+  },
+);

@@ -1,0 +1,2 @@
+export * from "./retire-building.ts";
+export * from "./retire-unit.ts";

@@ -1,0 +1,74 @@
+/** Retiring units and buildings. The caller must confirm who is affected. */
+import Type from "typebox";
+import { action } from "#shared/contract";
+import { byId, closed, command, Id } from "#shared/fields";
+import { BuildingSchema, UnitSchema } from "../schemas.ts";
+
+const count = (description: string) => Type.Integer({ minimum: 0, description });
+const Affected = Type.Object({
+  residents: count("People who will move out."),
+  claims: count("Claims that will be rejected."),
+  codes: count("Codes that will be revoked."),
+  contacts: count("People who will be removed from the contact list."),
+});
+const Preview = Type.Object({
+  affected: Affected,
+  openTickets: count("Open tickets that lose their reporter and stay with the staff."),
+});
+const confirmed = {
+  id: Id,
+  affected: Type.Optional(
+    Type.Object(Type.Partial(Affected).properties, {
+      ...closed,
+      description:
+        "The numbers from the preview. Required if anybody or anything is affected.",
+    }),
+  ),
+};
+
+export const retirementActions = {
+  previewUnitRetirement: action({
+    summary: "Show who and what is affected if this unit is retired",
+    access: "manager",
+    params: byId,
+    result: Preview,
+    rest: { method: "GET", path: "/units/{id}/retirement-preview" },
+  }),
+  retireUnit: action({
+    summary:
+      "Retire a unit: all residents move out, its history remains readable, and its name can be used again",
+    access: "manager",
+    params: confirmed,
+    result: UnitSchema,
+    rest: command("/units/{id}/retire"),
+  }),
+  restoreUnit: action({
+    summary: "Restore a retired unit, without residents",
+    access: "manager",
+    params: byId,
+    result: UnitSchema,
+    rest: command("/units/{id}/restore"),
+  }),
+  previewBuildingRetirement: action({
+    summary: "Show who and what is affected if this building is retired",
+    access: "manager",
+    params: byId,
+    result: Preview,
+    rest: { method: "GET", path: "/buildings/{id}/retirement-preview" },
+  }),
+  retireBuilding: action({
+    summary:
+      "Retire a building: all residents move out, and its managers can still read its history",
+    access: "manager",
+    params: confirmed,
+    result: BuildingSchema,
+    rest: command("/buildings/{id}/retire"),
+  }),
+  restoreBuilding: action({
+    summary: "Restore a retired building, without residents",
+    access: "admin",
+    params: byId,
+    result: BuildingSchema,
+    rest: command("/buildings/{id}/restore"),
+  }),
+};

@@ -1,0 +1,40 @@
+import { PIECE } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { pack } from "#shared/workers/packed";
+import { inWorker } from "#shared/workers/pool";
+import { contacts, findManagedBuilding, residencies, units } from "../../repository.ts";
+import { accountsOf } from "../../residencies/claimants.ts";
+import type { sheetOfHouse } from "../export-sheet.ts";
+import { COLUMNS } from "../list-rows.ts";
+
+const sheetOf = inWorker<typeof sheetOfHouse>(
+  new URL("../export-sheet.ts", import.meta.url),
+  "sheetOfHouse",
+);
+
+export const exportHouse = implement(
+  "residency.exportHouse",
+  async ({ params, actor, call, store: { db } }) => {
+    const { id: buildingId, acceptLanguage } = params;
+    await findManagedBuilding(db, buildingId, actor);
+    const [known, listed, residents] = await Promise.all([
+      units(db).find({ buildingId, retiredAt: null }).batchSize(PIECE).toArray(),
+      contacts(db).find({ buildingId }).batchSize(PIECE).toArray(),
+      residencies(db)
+        .find({ buildingId, status: { $in: ["verified", "upcoming"] } })
+        .batchSize(PIECE)
+        .toArray(),
+    ]);
+    const accounts = await accountsOf(
+      call,
+      residents.map(({ userId }) => userId),
+    );
+    const house = {
+      units: await pack(known),
+      listed: await pack(listed),
+      residents: await pack(residents),
+      accounts,
+    };
+    return { csv: await sheetOf(house, COLUMNS, acceptLanguage) };
+  },
+);

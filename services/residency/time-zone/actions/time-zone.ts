@@ -1,0 +1,76 @@
+/** Corrects the time zone of a building, after showing what it affects. */
+
+import { DateTime } from "luxon";
+import type { Db } from "mongodb";
+import type { Call } from "#backbone";
+import { checkVersion } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { BuildingRetiredError, TimeZoneUnconfirmedError } from "../../errors.ts";
+import { publishBuildingUpdated } from "../../facts.ts";
+import { type BuildingDoc, type ResidencyDoc, viewBuilding } from "../../model.ts";
+import {
+  BUILDINGS,
+  findManagedBuilding,
+  RESIDENCIES,
+  residencies,
+} from "../../repository.ts";
+import { planStay } from "../../residencies/timers.ts";
+import { isConfirmed, openTickets } from "../../retirement/affected.ts";
+
+/** Residencies that begin or end on a planned day. */
+const planned = (buildingId: string) => ({
+  buildingId,
+  $or: [
+    { status: "upcoming" as const },
+    { status: "verified" as const, to: { $gt: "" } },
+  ],
+});
+
+async function affectedBy(db: Db, call: Call, buildingId: string) {
+  const [{ bookings }, stays] = await Promise.all([
+    call("booking.upcoming", { buildingId }),
+    residencies(db).countDocuments(planned(buildingId)),
+  ]);
+  return { bookings, stays };
+}
+
+const clockIn = (timeZone: string, now: Date): string =>
+  DateTime.fromJSDate(now, { zone: timeZone }).toFormat("yyyy-MM-dd'T'HH:mm");
+
+export const previewTimeZone = implement(
+  "residency.previewTimeZone",
+  async ({ params: { id, timeZone }, actor, call, store, now }) => {
+    const building = await findManagedBuilding(store.db, id, actor);
+    return {
+      localTime: clockIn(building.timeZone, now),
+      newLocalTime: clockIn(timeZone, now),
+      affected: await affectedBy(store.db, call, id),
+      openTickets: await openTickets(call, { buildingId: id }),
+    };
+  },
+);
+
+export const changeTimeZone = implement(
+  "residency.changeTimeZone",
+  async ({ params, actor, call, ifMatch, store }) => {
+    const { id, timeZone } = params;
+    await findManagedBuilding(store.db, id, actor);
+    const affected = await affectedBy(store.db, call, id);
+    return store.inTransaction(async (tx) => {
+      const all = tx.collection<BuildingDoc>(BUILDINGS);
+      const old = await all.findOne({ _id: id });
+      if (!old || old.retiredAt) throw new BuildingRetiredError();
+      checkVersion(old, ifMatch);
+      if (old.timeZone === timeZone) return viewBuilding(old);
+      if (!isConfirmed(affected, params.affected))
+        throw new TimeZoneUnconfirmedError(affected);
+      const next = { ...old, timeZone, version: old.version + 1, updatedAt: tx.now };
+      const { _id, ...fields } = next;
+      await all.updateOne({ _id }, { $set: fields });
+      const stays = tx.collection<ResidencyDoc>(RESIDENCIES).find(planned(id));
+      for (const stay of await stays.toArray()) await planStay(tx, stay, timeZone);
+      publishBuildingUpdated(tx, next, actor.userId, ["timeZone"], old.timeZone);
+      return viewBuilding(next);
+    });
+  },
+);

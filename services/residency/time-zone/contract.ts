@@ -1,0 +1,47 @@
+/** Correcting the time zone of a building. The caller must confirm what it affects. */
+import Type from "typebox";
+import { action } from "#shared/contract";
+import { closed, command, Id, TimeZone } from "#shared/fields";
+import { BuildingSchema } from "../schemas.ts";
+
+const count = (description: string) => Type.Integer({ minimum: 0, description });
+const Affected = Type.Object({
+  bookings: count(
+    "Bookings that keep their time on the clock, and so begin at another moment.",
+  ),
+  stays: count("Residencies that begin or end on a planned day."),
+});
+const Clock = (description: string) =>
+  Type.String({ description, examples: ["2026-03-01T14:05"] });
+
+export const timeZoneActions = {
+  previewTimeZone: action({
+    summary: "Show what is affected if the time zone of a building is corrected",
+    access: "manager",
+    params: { id: Id, timeZone: TimeZone },
+    result: Type.Object({
+      localTime: Clock("What the clock shows now in the current time zone."),
+      newLocalTime: Clock("What it shows in the new one."),
+      affected: Affected,
+      openTickets: count("Open tickets whose due dates are calculated again."),
+    }),
+    rest: { method: "GET", path: "/buildings/{id}/time-zone-preview" },
+  }),
+  changeTimeZone: action({
+    summary:
+      "Correct the time zone of a building. Opening hours, bookings and planned days keep their time on the clock; due dates of tickets are calculated again",
+    access: "manager",
+    params: {
+      id: Id,
+      timeZone: TimeZone,
+      affected: Type.Optional(
+        Type.Object(Type.Partial(Affected).properties, {
+          ...closed,
+          description: "The numbers from the preview. Required if anything is affected.",
+        }),
+      ),
+    },
+    result: BuildingSchema,
+    rest: command("/buildings/{id}/time-zone"),
+  }),
+};

@@ -1,0 +1,37 @@
+import { checkVersion } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { unitKey } from "#shared/text/name-key";
+import { publishUnitUpdated } from "../../facts.ts";
+import { type UnitDoc, viewUnit } from "../../model.ts";
+import { findOpenUnit, replaceUnit } from "../../repository.ts";
+import { unitOf } from "../../residencies/decide.ts";
+
+export const updateUnit = implement(
+  "residency.updateUnit",
+  async ({ params, actor, ifMatch, store }) => {
+    const { id, name, ...numbers } = params;
+    await findOpenUnit(store.db, id, actor);
+    return store.inTransaction(async (tx) => {
+      const unit = await unitOf(tx, id);
+      checkVersion(unit, ifMatch);
+      const named = name !== undefined && {
+        name,
+        ...(name !== unit.name && { nameKey: unitKey(name) }),
+      };
+      const next: UnitDoc = {
+        ...unit,
+        ...numbers,
+        ...named,
+        version: unit.version + 1,
+        updatedAt: tx.now,
+      };
+      await replaceUnit(tx, next);
+      const fields = ["name", "floor", "share"] as const;
+      const changed = fields.filter(
+        (field) => (next[field] ?? null) !== (unit[field] ?? null),
+      );
+      publishUnitUpdated(tx, next, actor.userId, changed);
+      return viewUnit(next);
+    });
+  },
+);
