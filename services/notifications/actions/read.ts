@@ -1,7 +1,25 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { type NotificationDoc, viewNotification } from "../model.ts";
-import { NOTIFICATIONS, readingOf } from "../repository.ts";
+import { NOTIFICATIONS, notifications, readingOf } from "../repository.ts";
+
+/** Badges show no higher number, and counting further would become slow. */
+const MOST = 999;
+
+export const countUnread = implement(
+  "notifications.countUnread",
+  async ({ actor, store: { db } }) => {
+    const unread = {
+      userId: actor.userId,
+      channel: "in_app",
+      readAt: null,
+      blank: { $exists: false },
+    } as const;
+    return {
+      notifications: await notifications(db).countDocuments(unread, { limit: MOST }),
+    };
+  },
+);
 
 export const read = implement("notifications.read", async ({ params, actor, store }) => {
   const view = viewNotification(await readingOf(store.db, actor.userId));
@@ -15,3 +33,13 @@ export const read = implement("notifications.read", async ({ params, actor, stor
     return view({ ...doc, readAt: tx.now });
   });
 });
+
+export const readAll = implement("notifications.readAll", ({ actor, store }) =>
+  store.inTransaction(async (tx) => {
+    const unread = { userId: actor.userId, channel: "in_app" as const, readAt: null };
+    const { modifiedCount } = await tx
+      .collection<NotificationDoc>(NOTIFICATIONS)
+      .updateMany(unread, { $set: { readAt: tx.now, updatedAt: tx.now } });
+    return { updated: modifiedCount };
+  }),
+);

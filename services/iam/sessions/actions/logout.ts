@@ -1,10 +1,24 @@
 import { implement } from "#shared/domain/implement";
-import { endSession } from "../../repository.ts";
+import { changeUser, endSession, endSessions } from "../../repository.ts";
 
 export const logout = implement(
   "iam.logout",
   async ({ deps: { sessionChanged }, actor, store }) => {
     await store.inTransaction((tx) => endSession(tx, actor.sessionId));
+    sessionChanged(actor.userId);
+    return {};
+  },
+);
+
+export const logoutAll = implement(
+  "iam.logoutAll",
+  async ({ deps: { sessionChanged }, actor, store }) => {
+    await store.inTransaction(async (tx) => {
+      await changeUser(tx, actor.userId, (user) => ({
+        sessionVersion: user.sessionVersion + 1,
+      }));
+      await endSessions(tx, actor.userId);
+    });
     sessionChanged(actor.userId);
     return {};
   },

@@ -1,4 +1,3 @@
-export * from "./get-preferences.ts";
+export * from "./preferences.ts";
 export * from "./push-subscriptions.ts";
-export * from "./put-preferences.ts";
 export * from "./unsubscribe.ts";

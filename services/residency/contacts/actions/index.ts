@@ -1,5 +1,4 @@
 export * from "./accept-invitation.ts";
-export * from "./contact-of.ts";
 export * from "./create-contact.ts";
 export * from "./delete-contact.ts";
 export * from "./forget-address.ts";
@@ -9,7 +8,6 @@ export * from "./invite-contact.ts";
 export * from "./list-contacts.ts";
 export * from "./list-offers.ts";
 export * from "./listed-as.ts";
-export * from "./listed-names.ts";
+export * from "./lookups.ts";
 export * from "./show-invitation.ts";
-export * from "./unclaimed-contacts.ts";
 export * from "./update-contact.ts";

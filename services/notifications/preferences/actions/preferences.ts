@@ -1,7 +1,19 @@
 import { implement } from "#shared/domain/implement";
-import { changePreferences } from "../../repository.ts";
+import { changePreferences, preferencesOf } from "../../repository.ts";
 import { DEFAULT_DIGEST_AT } from "../preferences.ts";
 import { reachOf, viewPreferences } from "../view.ts";
+
+export const getPreferences = implement(
+  "notifications.getPreferences",
+  async ({ actor, store: { db } }) => {
+    const { userId } = actor;
+    const [doc, reach] = await Promise.all([
+      preferencesOf(db).findOne({ _id: userId }),
+      reachOf(db, userId),
+    ]);
+    return viewPreferences(doc, reach);
+  },
+);
 
 export const putPreferences = implement(
   "notifications.putPreferences",

@@ -1,0 +1,54 @@
+import { NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { compileCheckChanged } from "#shared/domain/or-stored";
+import { checkPhone } from "#shared/formats/phone";
+import { iam } from "../../contract.ts";
+import { SessionEndedError } from "../../errors.ts";
+import { publishUpdated } from "../../facts.ts";
+import { viewUser } from "../../model.ts";
+import { changeUser, findUser } from "../../repository.ts";
+import { deleteAccount } from "../delete-account.ts";
+
+export const getMe = implement("iam.getMe", async ({ actor, store }) => {
+  const user = await findUser(store.db, actor.userId);
+  if (!user) throw new NotFoundError("The account");
+  return viewUser(user);
+});
+
+const checkChanged = compileCheckChanged(iam.actions.updateMe.params);
+
+export const updateMe = implement(
+  "iam.updateMe",
+  async ({ params, actor, ifMatch, store }) => {
+    await checkChanged(params, () => findUser(store.db, actor.userId));
+    if (params.phone) await checkPhone(params.phone);
+    return store.inTransaction(async (tx) => {
+      const user = await changeUser(tx, actor.userId, () => params, ifMatch);
+      publishUpdated(tx, user, params);
+      return viewUser(user);
+    });
+  },
+);
+
+export const deleteMe = implement(
+  "iam.deleteMe",
+  async ({ deps: { sessionChanged }, actor, store, registry }) => {
+    const { userId } = actor;
+    await store.inTransaction(async (tx) => {
+      if (!(await deleteAccount(tx, registry, userId))) throw new SessionEndedError();
+    });
+    sessionChanged(userId);
+    return {};
+  },
+);
+
+export const deleteUser = implement(
+  "iam.deleteUser",
+  async ({ deps: { sessionChanged }, params: { id }, store, registry }) => {
+    await store.inTransaction(async (tx) => {
+      if (!(await deleteAccount(tx, registry, id))) throw new NotFoundError("The user");
+    });
+    sessionChanged(id);
+    return {};
+  },
+);

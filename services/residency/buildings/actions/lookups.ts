@@ -1,0 +1,60 @@
+/** What other services ask about a building. */
+
+import { DEFAULT_HOURS } from "#shared/business-time";
+import { implement } from "#shared/domain/implement";
+import { buildings, findBuilding, units } from "../../repository.ts";
+
+export const addressOf = implement(
+  "residency.addressOf",
+  async ({ params: { buildingId }, store }) => {
+    const { name, address, timeZone } = await findBuilding(store.db, buildingId);
+    return { name, address, timeZone };
+  },
+);
+
+export const buildingName = implement(
+  "residency.buildingName",
+  async ({ params, store }) => {
+    const found = await buildings(store.db).findOne({ _id: params.id });
+    return { name: found?.name ?? null };
+  },
+);
+
+export const hoursOf = implement(
+  "residency.hoursOf",
+  async ({ params: { buildingId }, store }) => {
+    const { timeZone, businessHours = DEFAULT_HOURS } = await findBuilding(
+      store.db,
+      buildingId,
+    );
+    return { timeZone, businessHours };
+  },
+);
+
+const options = { projection: { name: 1, version: 1 } };
+
+export const placeNames = implement(
+  "residency.placeNames",
+  async ({ params, store: { db } }) => {
+    const { unitIds = [], buildingIds = [] } = params;
+    const [someUnits, someBuildings] = await Promise.all([
+      unitIds.length === 0
+        ? []
+        : units(db)
+            .find({ _id: { $in: unitIds } }, options)
+            .toArray(),
+      buildingIds.length === 0
+        ? []
+        : buildings(db)
+            .find({ _id: { $in: buildingIds } }, options)
+            .toArray(),
+    ]);
+    return {
+      names: [...someUnits, ...someBuildings].map(({ _id: id, name, version }) => ({
+        id,
+        name,
+        version,
+      })),
+    };
+  },
+);

@@ -1,0 +1,53 @@
+/** What other services ask about the contact list. */
+import { implement } from "#shared/domain/implement";
+import { buildings, contacts, units } from "../../repository.ts";
+import { accountsOf } from "../../residencies/claimants.ts";
+
+export const contactOf = implement(
+  "residency.contactOf",
+  async ({ params: { userId, buildingId, unitId }, call, store: { db } }) => {
+    const account = (await accountsOf(call, [userId])).get(userId);
+    if (!account) return { contact: null };
+    const { displayName: name, email, phone } = account;
+    const listed = await contacts(db).findOne({
+      userId,
+      buildingId,
+      phone: { $ne: null },
+    });
+    const unit = unitId && (await units(db).findOne({ _id: unitId, buildingId }));
+    return {
+      contact: { name, email, phone: phone ?? listed?.phone ?? null },
+      ...(unit && { unitName: unit.name }),
+    };
+  },
+);
+
+export const listedNames = implement(
+  "residency.listedNames",
+  async ({ params: { buildingId }, store: { db } }) => {
+    const [building, names] = await Promise.all([
+      buildings(db).findOne({ _id: buildingId }),
+      contacts(db).distinct("name", { buildingId }),
+    ]);
+    return {
+      address: building?.address ?? "",
+      names: names.flatMap((name) => name ?? []),
+    };
+  },
+);
+
+/** More than any building has. */
+const MOST = 10_000;
+
+export const unclaimedContacts = implement(
+  "residency.unclaimedContacts",
+  async ({ params: { buildingId }, store }) => {
+    const found = await contacts(store.db)
+      .find(
+        { buildingId, userId: null, email: { $ne: null } },
+        { projection: { email: 1 }, limit: MOST },
+      )
+      .toArray();
+    return { emails: [...new Set(found.flatMap(({ email }) => email ?? []))] };
+  },
+);
