@@ -6,7 +6,7 @@ import { TABLE_LIMITS } from "#shared/tables/limits";
 import {
   MAX_PURPOSE,
   MAX_TRANSFERS,
-} from "../../services/billing/statements/import-file.ts";
+} from "../../services/billing/bank-files/import-file.ts";
 import { MAX_CSV } from "../../services/residency/schemas.ts";
 import { PNG } from "../world/product.ts";
 

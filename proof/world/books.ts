@@ -1,10 +1,13 @@
 /** Reconciles the ledger, payments, refunds and bookings with each other. */
 import type { Db } from "mongodb";
-import { receivable } from "../../services/billing/accounts.ts";
-import { POSTINGS, type PostingDoc } from "../../services/billing/ledger.ts";
-import { addedUp, keptBalances } from "../../services/billing/ops/balance.ts";
-import type { PaymentDoc, RefundDoc } from "../../services/billing/payments/model.ts";
-import { payments, refunds } from "../../services/billing/payments/repository.ts";
+import type {
+  PaymentDoc,
+  RefundDoc,
+} from "../../services/billing/card-payments/model.ts";
+import { payments, refunds } from "../../services/billing/card-payments/repository.ts";
+import { receivable } from "../../services/billing/ledger/accounts.ts";
+import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
+import { addedUp, keptBalances } from "../../services/billing/ledger/trial-balance.ts";
 import { findDailyFaults } from "./daily-books.ts";
 import { accountFaults, readAccounts } from "./payer-accounts.ts";
 

@@ -2,8 +2,8 @@
  * Checks the books of every day. Today's balances are the sums of the documents (payer-accounts.ts). So are those of every
  * earlier day, if each document with all of its corrections has moved the ledger on its own day only. Pure.
  */
-import { groupOf } from "../../services/billing/accounts.ts";
-import type { PostingDoc } from "../../services/billing/ledger.ts";
+import { groupOf } from "../../services/billing/ledger/accounts.ts";
+import type { PostingDoc } from "../../services/billing/ledger/postings.ts";
 
 interface DatedDocument {
   _id: string;

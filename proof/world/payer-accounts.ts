@@ -1,8 +1,10 @@
 /** Reconciles payer accounts with the ledger, and the ledger's bank account with the statements. */
 import type { Db } from "mongodb";
-import { type InvoiceDoc, restOf } from "../../services/billing/invoicing/model.ts";
-import { invoices } from "../../services/billing/invoicing/repository.ts";
-import { POSTINGS, type PostingDoc } from "../../services/billing/ledger.ts";
+import type { TransferDoc } from "../../services/billing/bank-files/model.ts";
+import { transfers } from "../../services/billing/bank-files/repository.ts";
+import { type InvoiceDoc, restOf } from "../../services/billing/invoices/model.ts";
+import { invoices } from "../../services/billing/invoices/repository.ts";
+import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
 import type { AccountDoc } from "../../services/billing/payers/account.ts";
 import type { AllocationDoc, ItemDoc } from "../../services/billing/payers/item.ts";
 import {
@@ -10,8 +12,6 @@ import {
   allocations,
   items,
 } from "../../services/billing/payers/repository.ts";
-import type { TransferDoc } from "../../services/billing/statements/model.ts";
-import { transfers } from "../../services/billing/statements/repository.ts";
 
 export interface Accounts {
   accounts: readonly AccountDoc[];

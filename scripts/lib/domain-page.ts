@@ -1,4 +1,6 @@
 /** Generates `docs/domains/<domain>.md` from the contract of a domain. */
+
+import { existsSync, readFileSync } from "node:fs";
 import type { TObject } from "typebox";
 import { catalogue } from "#backbone/contracts";
 import { deadLetterQueueOf, queueOf } from "#backbone/operations";
@@ -74,6 +76,7 @@ function page(contract: Contract, contracts: Contracts): string {
     MADE,
     `# ${service}`,
     summary,
+    ...section("Folders", folders(contract)),
     ...section("Storage", owned(contract)),
     ...section("States", states(contract)),
     ...section("Published events", published(contract, contracts)),
@@ -82,6 +85,12 @@ function page(contract: Contract, contracts: Contracts): string {
     ...section("REPL calls", calls(contract)),
     "",
   ].join("\n\n");
+}
+
+/** A large domain explains its folders in a README among them. */
+function folders({ service }: Contract): string {
+  const file = new URL(`../../services/${service}/README.md`, import.meta.url);
+  return existsSync(file) ? readFileSync(file, "utf8").trim() : "";
 }
 
 function owned({ service, consumes }: Contract): string {

@@ -8,21 +8,20 @@ import { MAX_TEXT_MS } from "#shared/documents/text-of-pdf";
 import { LARGE_PIXELS, MAX_PIXELS, MAX_SECONDS } from "#shared/files/pictures";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { POOL_LIMITS } from "#shared/workers/pool";
-import { MAX_LINES } from "../../services/billing/books/journal.ts";
-import { MAX_CHARGES } from "../../services/billing/charges/schemas.ts";
-import { MAX_ACCOUNT_LINES } from "../../services/billing/payers/statement.ts";
-import * as earnings from "../../services/billing/payouts/model.ts";
-import { MAX_SHEET_ROWS } from "../../services/billing/sheets/schemas.ts";
 import {
   MAX_ARCHIVE_FILES,
   MAX_UNPACKED_MB,
-} from "../../services/billing/statements/archive.ts";
+} from "../../services/billing/bank-files/archive.ts";
 import {
   MAX_PAYER,
   MAX_PURPOSE,
   MAX_TRANSFERS,
-} from "../../services/billing/statements/import-file.ts";
-import { MAX_EXPORT_LINES } from "../../services/billing/statements/table/read-export.ts";
+} from "../../services/billing/bank-files/import-file.ts";
+import { MAX_EXPORT_LINES } from "../../services/billing/bank-files/table/read-export.ts";
+import { MAX_CHARGES, MAX_SHEET_ROWS } from "../../services/billing/imports/schemas.ts";
+import { MAX_ACCOUNT_LINES } from "../../services/billing/payers/statement.ts";
+import * as earnings from "../../services/billing/payouts/model.ts";
+import { MAX_LINES } from "../../services/billing/reports/journal.ts";
 import { MAX_DEPTH } from "../../services/gateway/json-guard.ts";
 import { routesOf } from "../../services/gateway/routes.ts";
 import { FILE_REQUEST_MS, RECEIVE_MS } from "../../services/gateway/settings.ts";

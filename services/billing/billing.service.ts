@@ -1,55 +1,98 @@
 import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
-import { bills } from "./bills/parts.ts";
-import { completePostings } from "./books/complete-postings.ts";
-import { books } from "./books/parts.ts";
-import { redateReversals } from "./books/redate-reversals.ts";
-import { connect } from "./connect/parts.ts";
+import { ensureStatementIndexes } from "./bank-files/repository.ts";
+import { matchStatement } from "./bank-matching/match-job.ts";
+import { finishWithdrawal } from "./bank-matching/withdraw.ts";
+import { onBooking } from "./bookings-and-jobs/on-booking.ts";
+import { onJob } from "./bookings-and-jobs/on-job.ts";
+import { onQuoteAccepted } from "./bookings-and-jobs/on-quote-accepted.ts";
+import { askAgain } from "./bookings-and-jobs/request-payment.ts";
+import { createDeps } from "./card-payments/deps.ts";
+import { PROVIDER_LANE } from "./card-payments/look.ts";
+import { ensurePaymentIndexes, PAYMENTS } from "./card-payments/repository.ts";
+import { ensureWebhookIndexes } from "./card-payments/webhooks.ts";
+import { creditRefund } from "./card-settlement/credit-refund.ts";
+import { followPayment } from "./card-settlement/follow.ts";
+import { onWebhookReceived } from "./card-settlement/handlers/on-webhook-received.ts";
+import { invoicePayment } from "./card-settlement/invoice-payment.ts";
+import { nameAccount } from "./card-settlement/name-account.ts";
+import { sendRefund } from "./card-settlement/send-refund.ts";
+import { findPayout } from "./connected-accounts/arrival.ts";
+import { bookPayout } from "./connected-accounts/book-payout.ts";
+import { followAccount } from "./connected-accounts/follow-account.ts";
+import { readBalance } from "./connected-accounts/read-balance.ts";
+import { ensureConnectIndexes } from "./connected-accounts/repository.ts";
 import { billing } from "./contract.ts";
-import { createDeps } from "./deps.ts";
-import { onUserDeleted } from "./handlers/on-user-deleted.ts";
-import { invoicing } from "./invoicing/parts.ts";
-import { ensureLedgerIndexes } from "./ledger.ts";
-import { ops } from "./ops/parts.ts";
+import { chargeByItself } from "./house-fees/automatic-runs.ts";
+import { checkRuns, onOccupancy } from "./house-fees/check-runs.ts";
+import { issueRun } from "./house-fees/issue-run.ts";
+import { ensureFeeIndexes } from "./house-fees/repository.ts";
+import { creditRun } from "./house-fees/undo-run.ts";
+import { onBuilding } from "./invoices/handlers/on-building.ts";
+import { ensureInvoiceIndexes } from "./invoices/repository.ts";
+import { dueInvoices } from "./issuing/overdue.ts";
+import { ensureBillIndexes } from "./job-bills/repository.ts";
+import { pairBills } from "./job-bills/settle.ts";
+import { completePostings } from "./ledger/complete-postings.ts";
+import { ensurePeriodIndexes } from "./ledger/periods.ts";
+import { ensureLedgerIndexes } from "./ledger/postings.ts";
+import { redateReversals } from "./ledger/redate-reversals.ts";
+import { onSaga } from "./ops/on-saga.ts";
 import { sampleBilling } from "./ops/sample.ts";
-import { payers } from "./payers/parts.ts";
-import { payments } from "./payments/parts.ts";
-import { PAYMENTS } from "./payments/repository.ts";
-import { payouts } from "./payouts/parts.ts";
-import { ensurePeriodIndexes } from "./periods/repository.ts";
+import { joinAccount, onResident } from "./payer-links/join.ts";
+import { openAccounts } from "./payers/adopt.ts";
+import { ensureBookIndexes } from "./payers/receipts.ts";
+import { ensurePayerIndexes } from "./payers/repository.ts";
+import { onPaymentDisputed } from "./payouts/handlers/on-payment-disputed.ts";
+import { ensurePayoutIndexes } from "./payouts/repository.ts";
+import { sendTransfer } from "./payouts/send-transfer.ts";
+import { onUserDeleted } from "./personal-data/on-user-deleted.ts";
+import { chargeReminder } from "./reminders/charge-fee.ts";
+import { remind, remindAsEarlier } from "./reminders/send.ts";
 
-const parts = [payments, connect, invoicing, payers, books, payouts] as const;
+const INDEXES = [
+  ensurePaymentIndexes,
+  ensureWebhookIndexes,
+  ensureInvoiceIndexes,
+  ensureStatementIndexes,
+  ensureLedgerIndexes,
+  ensurePeriodIndexes,
+  ensurePayerIndexes,
+  ensureBookIndexes,
+  ensureConnectIndexes,
+  ensureFeeIndexes,
+  ensurePayoutIndexes,
+  ensureBillIndexes,
+];
 
 export default domain(billing, {
   reads: PAYMENTS,
   indexes: async (db) => {
-    await Promise.all([
-      ensureLedgerIndexes(db),
-      ensurePeriodIndexes(db),
-      bills.indexes(db),
-      ...parts.map(({ indexes }) => indexes(db)),
-    ]);
+    await Promise.all(INDEXES.map((ensure) => ensure(db)));
   },
   prepare: async ({ database }, _logger, deps) =>
     sampleBilling(database("billing"), deps),
-  migrations: [completePostings, payers.migration, redateReversals],
+  migrations: [completePostings, openAccounts, redateReversals],
   deps: createDeps,
-  pools: () => payments.pools,
+  pools: () => [{ concurrency: 8, lanes: { [PROVIDER_LANE]: 1 } }],
   jobs: [
-    ...payments.jobs,
-    ...connect.jobs,
-    ...invoicing.jobs,
-    ...payers.jobs,
-    ...payouts.jobs,
-    ...bills.jobs,
+    ...[followPayment, sendRefund, invoicePayment, creditRefund, nameAccount],
+    ...[followAccount, readBalance, bookPayout, findPayout, sendTransfer],
+    ...[dueInvoices, remind, remindAsEarlier, chargeReminder],
+    ...[issueRun, creditRun, chargeByItself, checkRuns],
+    ...[matchStatement, finishWithdrawal, pairBills, joinAccount, askAgain],
   ],
   actions,
   handlers: {
     ...onUserDeleted,
-    ...payments.handlers,
-    ...invoicing.handlers,
-    ...payers.handlers,
-    ...payouts.handlers,
-    ...ops.handlers,
+    ...onBooking,
+    ...onWebhookReceived,
+    ...onBuilding,
+    ...onOccupancy,
+    ...onResident,
+    ...onQuoteAccepted,
+    ...onJob,
+    ...onPaymentDisputed,
+    ...onSaga,
   },
 });

@@ -1,37 +1,51 @@
-/** Billing's contract, put together from its parts: payments, invoicing, payouts. */
+/** Billing's contract, put together from those of its folders. */
 
 import Type from "typebox";
 import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
 import { exportPerson } from "#shared/fields";
-import { billActions, billSchemas, billStateMachines } from "./bills/contract.ts";
 import {
-  bookActions,
-  bookEvents,
-  bookSchemas,
-  bookStateMachines,
-} from "./books/contract.ts";
-import { connectActions, connectSchemas } from "./connect/contract.ts";
-import { linkActions, linkEvents } from "./contract-links.ts";
-import { metrics } from "./contract-metrics.ts";
-import { settings } from "./contract-settings.ts";
-import {
-  invoicingActions,
-  invoicingConsumes,
-  invoicingEvents,
-  invoicingSchemas,
-  invoicingStateMachines,
-} from "./invoicing/contract.ts";
-import { opsActions, opsConsumes, opsEvents } from "./ops/contract.ts";
-import { overviewActions } from "./overview/contract.ts";
-import { payerActions, payerConsumes, payerSchemas } from "./payers/contract.ts";
+  statementActions,
+  statementEvents,
+  statementSchemas,
+  statementStateMachines,
+} from "./bank-files/contract.ts";
 import {
   paymentActions,
   paymentConsumes,
   paymentEvents,
   paymentSchemas,
   paymentStateMachines,
-} from "./payments/contract.ts";
-import { PaymentSchema, RefundSchema } from "./payments/schemas.ts";
+} from "./card-payments/contract.ts";
+import { PaymentSchema, RefundSchema } from "./card-payments/schemas.ts";
+import { periodActions, periodEvents, periodSchemas } from "./closing/contract.ts";
+import { connectActions, connectSchemas } from "./connected-accounts/contract.ts";
+import { metrics } from "./contract-metrics.ts";
+import { settings } from "./contract-settings.ts";
+import {
+  feeActions,
+  feeConsumes,
+  feeEvents,
+  feeSchemas,
+  feeStateMachines,
+} from "./house-fees/contract.ts";
+import { chargeActions, sheetActions } from "./imports/contract.ts";
+import {
+  invoicingActions,
+  invoicingConsumes,
+  invoicingEvents,
+  invoicingSchemas,
+  invoicingStateMachines,
+} from "./invoices/contract.ts";
+import { billActions, billSchemas, billStateMachines } from "./job-bills/contract.ts";
+import {
+  manualActions,
+  manualEvents,
+  manualSchemas,
+  manualStateMachines,
+} from "./manual-entries/contract.ts";
+import { opsActions, opsConsumes, opsEvents } from "./ops/contract.ts";
+import { linkActions, linkEvents } from "./payer-links/contract.ts";
+import { payerActions, payerConsumes, payerSchemas } from "./payers/contract.ts";
 import {
   payoutActions,
   payoutConsumes,
@@ -39,10 +53,9 @@ import {
   payoutSchemas,
   payoutStateMachines,
 } from "./payouts/contract.ts";
-import { periodActions, periodEvents, periodSchemas } from "./periods/contract.ts";
-import { unitFigureActions } from "./unit-figures/contract.ts";
+import { reportActions, reportSchemas } from "./reports/contract.ts";
 
-export { MoneyOverviewSchema } from "./overview/contract.ts";
+export { MoneyOverviewSchema } from "./reports/contract.ts";
 
 export const billing = defineContract({
   service: "billing",
@@ -73,7 +86,9 @@ export const billing = defineContract({
   events: {
     ...paymentEvents,
     ...invoicingEvents,
-    ...bookEvents,
+    ...feeEvents,
+    ...statementEvents,
+    ...manualEvents,
     ...payoutEvents,
     ...periodEvents,
     ...opsEvents,
@@ -82,6 +97,7 @@ export const billing = defineContract({
   consumes: [
     ...paymentConsumes,
     ...invoicingConsumes,
+    ...feeConsumes,
     ...payerConsumes,
     ...payoutConsumes,
     ...opsConsumes,
@@ -90,7 +106,10 @@ export const billing = defineContract({
   schemas: {
     ...paymentSchemas,
     ...invoicingSchemas,
-    ...bookSchemas,
+    ...feeSchemas,
+    ...statementSchemas,
+    ...manualSchemas,
+    ...reportSchemas,
     ...periodSchemas,
     ...billSchemas,
     ...payerSchemas,
@@ -100,7 +119,9 @@ export const billing = defineContract({
   states: {
     ...paymentStateMachines,
     ...invoicingStateMachines,
-    ...bookStateMachines,
+    ...feeStateMachines,
+    ...statementStateMachines,
+    ...manualStateMachines,
     ...billStateMachines,
     ...payoutStateMachines,
   },
@@ -108,12 +129,15 @@ export const billing = defineContract({
     ...paymentActions,
     ...opsActions,
     ...invoicingActions,
-    ...bookActions,
+    ...feeActions,
+    ...statementActions,
+    ...chargeActions,
+    ...sheetActions,
+    ...manualActions,
     ...periodActions,
-    ...overviewActions,
+    ...reportActions,
     ...billActions,
     ...payerActions,
-    ...unitFigureActions,
     ...linkActions,
     ...payoutActions,
     ...connectActions,

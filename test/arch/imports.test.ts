@@ -31,7 +31,7 @@ const domainOf = (file: string): string | undefined =>
   /^services\/(?!shared\/)([^/]+)\//.exec(file)?.[1];
 /** Pure data that a contract is made of; a large domain's is put together from those of its parts. */
 const isPartOfContract = (file: string): boolean =>
-  /^services\/[^/]+\/((schemas|states|topics|money|contract-[a-z-]+)|[^/]+\/(contract|schemas|states))\.ts$/.test(
+  /^services\/[^/]+\/((schemas|states|topics|contract-[a-z-]+)|[^/]+\/(contract|schemas|states|money))\.ts$/.test(
     file,
   );
 const isContract = (file: string): boolean =>

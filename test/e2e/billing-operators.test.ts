@@ -8,11 +8,11 @@ import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { billing } from "../../repl/billing.ts";
 import { signatureOf } from "../../sandbox/webhooks.ts";
-import { ALWAYS, BALANCES } from "../../services/billing/balances.ts";
-import { createDeps } from "../../services/billing/deps.ts";
+import { MAX_DECLINES } from "../../services/billing/card-payments/decisions.ts";
+import { createDeps } from "../../services/billing/card-payments/deps.ts";
+import { payments } from "../../services/billing/card-payments/repository.ts";
+import { ALWAYS, BALANCES } from "../../services/billing/ledger/balances.ts";
 import { sampleBilling } from "../../services/billing/ops/sample.ts";
-import { MAX_DECLINES } from "../../services/billing/payments/decisions.ts";
-import { payments } from "../../services/billing/payments/repository.ts";
 import { eventOf, setUpPayments } from "../support/fixtures/payments.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Answer, Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { issueBatch } from "../../services/billing/fees/issue-run.ts";
+import { issueBatch } from "../../services/billing/house-fees/issue-run.ts";
 import { camt } from "../support/camt.ts";
 import { setUpFees } from "../support/fixtures/fees.ts";
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { line } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { dayIn } from "../../services/billing/periods/calendar.ts";
+import { dayIn } from "../../services/billing/ledger/calendar.ts";
 import { BOB, entry, message, payee, payment } from "../support/bank-files.ts";
 import { IBAN } from "../support/camt.ts";
 import { code, HOUR, setUpMarketplace } from "../support/fixtures/marketplace.ts";

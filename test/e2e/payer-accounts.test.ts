@@ -3,12 +3,12 @@ import { afterEach, describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { accountFaults, readAccounts } from "../../proof/world/payer-accounts.ts";
 import type { Body } from "../../proof/world/product.ts";
-import { disputeReserve, receivable } from "../../services/billing/accounts.ts";
-import { credit, debit, postEntry } from "../../services/billing/ledger.ts";
-import { payerHooks } from "../../services/billing/payers/on-paid.ts";
-import type { PaymentDoc } from "../../services/billing/payments/model.ts";
-import { payments } from "../../services/billing/payments/repository.ts";
-import { entryOf } from "../../services/billing/payments/settle.ts";
+import type { PaymentDoc } from "../../services/billing/card-payments/model.ts";
+import { payments } from "../../services/billing/card-payments/repository.ts";
+import { returnCard } from "../../services/billing/card-settlement/payer-items.ts";
+import { disputeReserve, receivable } from "../../services/billing/ledger/accounts.ts";
+import { entryOf } from "../../services/billing/ledger/card-entries.ts";
+import { credit, debit, postEntry } from "../../services/billing/ledger/postings.ts";
 import { ANN } from "../support/bank-files.ts";
 import { download, textOfPdf } from "../support/documents.ts";
 import { day, setUpPayers } from "../support/fixtures/payers.ts";
@@ -234,7 +234,7 @@ describe("a returned card payment", () => {
           credit(disputeReserve, amount),
         ];
         await postEntry(tx, entryOf(payment, `payment.returned/${newId()}`, lines));
-        await payerHooks.returned?.(tx, payment, amount);
+        await returnCard(tx, payment, amount);
       });
     await returned(1_300);
     expect(await get(`/invoices/${invoice.id}`)).toMatchObject({

@@ -4,7 +4,7 @@ import { DAY_MS } from "#backbone/basics";
 import { expectBooksToBalance } from "../../proof/world/court.ts";
 import { CARD } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
-import { payments } from "../../services/billing/payments/repository.ts";
+import { payments } from "../../services/billing/card-payments/repository.ts";
 import { setUpProviderMoney } from "../support/fixtures/provider-money.ts";
 import { allowServerErrors } from "../support/server-errors.ts";
 

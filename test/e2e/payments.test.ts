@@ -6,7 +6,7 @@ import { CARD, SECRET } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { signatureOf } from "../../sandbox/webhooks.ts";
-import { payments } from "../../services/billing/payments/repository.ts";
+import { payments } from "../../services/billing/card-payments/repository.ts";
 import { eventOf, setUpPayments } from "../support/fixtures/payments.ts";
 import { allowServerErrors } from "../support/server-errors.ts";
 

@@ -2,9 +2,9 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Body } from "../../proof/world/product.ts";
-import { bank, revenue } from "../../services/billing/accounts.ts";
-import { BALANCES } from "../../services/billing/balances.ts";
-import { credit, debit, postEntries } from "../../services/billing/ledger.ts";
+import { bank, revenue } from "../../services/billing/ledger/accounts.ts";
+import { BALANCES } from "../../services/billing/ledger/balances.ts";
+import { credit, debit, postEntries } from "../../services/billing/ledger/postings.ts";
 import { openProduct } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 

@@ -1,8 +1,8 @@
 /** Wrong and overlapping statements, returns with a fee, and the proof of the bank account before a close. */
 import { describe, expect, it } from "@jest/globals";
 import type { Body } from "../../proof/world/product.ts";
-import { invoices } from "../../services/billing/invoicing/repository.ts";
-import { POSTINGS, type PostingDoc } from "../../services/billing/ledger.ts";
+import { invoices } from "../../services/billing/invoices/repository.ts";
+import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
 import { ANN, BOB, entry, message, REVERSED } from "../support/bank-files.ts";
 import { IBAN } from "../support/camt.ts";
 import { newActor } from "../support/services/actors.ts";

@@ -2,10 +2,10 @@ import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { findDailyFaults } from "../../proof/world/daily-books.ts";
 import { readAccounts } from "../../proof/world/payer-accounts.ts";
-import { redateReversals } from "../../services/billing/books/redate-reversals.ts";
-import { RUNS, type RunDoc } from "../../services/billing/fees/repository.ts";
-import { POSTINGS, type PostingDoc } from "../../services/billing/ledger.ts";
-import { correctBalances } from "../../services/billing/ops/trial-balance.ts";
+import { RUNS, type RunDoc } from "../../services/billing/house-fees/repository.ts";
+import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
+import { correctBalances } from "../../services/billing/ledger/rebuild-balances.ts";
+import { redateReversals } from "../../services/billing/ledger/redate-reversals.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 import { startAtNoon } from "../support/services/billing-days.ts";
 

@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { DAY_MS } from "#backbone/basics";
-import { POSTINGS, type PostingDoc } from "../../services/billing/ledger.ts";
+import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
 import { receivableOf } from "../../services/billing/payers/account.ts";
 import { accounts } from "../../services/billing/payers/repository.ts";
 import type { Entry } from "../support/camt.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { DAY_MS } from "#backbone/basics";
-import { classifyAge } from "../../services/billing/overview/receivables.ts";
+import { classifyAge } from "../../services/billing/reports/receivables.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 
 const billing = await setUpBilling();

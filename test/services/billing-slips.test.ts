@@ -1,7 +1,7 @@
 /** Corrections that meet each other: back-dated steps, withdrawals, merges, and files that share a day. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
-import { POSTINGS, type PostingDoc } from "../../services/billing/ledger.ts";
+import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
 import { accounts, items } from "../../services/billing/payers/repository.ts";
 import { ANN, balance, entry, message, zip } from "../support/bank-files.ts";
 import { IBAN } from "../support/camt.ts";

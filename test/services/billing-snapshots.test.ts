@@ -1,8 +1,8 @@
 /** A report shows the books at one moment, also while money is being booked. */
 import { expect, it } from "@jest/globals";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
-import { ALWAYS, BALANCES, SLOTS } from "../../services/billing/balances.ts";
-import { POSTINGS } from "../../services/billing/ledger.ts";
+import { ALWAYS, BALANCES, SLOTS } from "../../services/billing/ledger/balances.ts";
+import { POSTINGS } from "../../services/billing/ledger/postings.ts";
 import { newActor } from "../support/services/actors.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 

@@ -12,10 +12,10 @@ import { GroupCommit } from "../../mixins/outbox/group-commit.ts";
 import type { TransactionOptions } from "../../mixins/outbox/transaction.ts";
 import { BackgroundSlots } from "../../mixins/util/process/background-slots.ts";
 import { testServers } from "../../proof/world/servers.ts";
-import { issueBatch } from "../../services/billing/fees/issue-run.ts";
-import { issueAll } from "../../services/billing/invoicing/issue.ts";
-import type { InvoiceDoc } from "../../services/billing/invoicing/model.ts";
-import { findSettings } from "../../services/billing/invoicing/repository.ts";
+import { issueBatch } from "../../services/billing/house-fees/issue-run.ts";
+import type { InvoiceDoc } from "../../services/billing/invoices/model.ts";
+import { findSettings } from "../../services/billing/invoices/repository.ts";
+import { issueAll } from "../../services/billing/issuing/issue.ts";
 import { contracts } from "../../services/contracts.ts";
 
 const [name = "", buildingId = "", mode = "", ...ids] = process.argv.slice(2);

@@ -7,7 +7,7 @@ import { describe, expect, it } from "@jest/globals";
 import { waitFor } from "../../proof/world/waits.ts";
 import { isListening, randomPort } from "../../scripts/lib/ports.ts";
 import { ensureTool } from "../../scripts/lib/testing/tools.ts";
-import { stripeProvider } from "../../services/billing/payments/providers/stripe.ts";
+import { stripeProvider } from "../../services/billing/card-payments/providers/stripe.ts";
 import { type Defer, setUp } from "../support/fixtures/set-up.ts";
 
 const BINARY = process.env.STRIPE_MOCK ?? (await ensureTool("stripe-mock"));

@@ -5,9 +5,9 @@ import {
   findBreaks,
   listBankDays,
   mergeBankDays,
-} from "../../services/billing/statements/chain.ts";
-import { sumOf } from "../../services/billing/statements/credit.ts";
-import { readStatements } from "../../services/billing/statements/read.ts";
+} from "../../services/billing/bank-files/chain.ts";
+import { sumOf } from "../../services/billing/bank-files/credit.ts";
+import { readStatements } from "../../services/billing/bank-files/read.ts";
 import { balance, entry, message, mt940 } from "../support/bank-files.ts";
 
 const day = "2026-03-02";

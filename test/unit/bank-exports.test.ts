@@ -1,9 +1,9 @@
 /** Banks' exports as CSV and .xlsx: their layouts, what is asked, and what is remembered. */
 import { describe, expect, it } from "@jest/globals";
 import { unpack } from "#shared/workers/packed";
-import { transfersInFile } from "../../services/billing/statements/import-file.ts";
-import { readStatements } from "../../services/billing/statements/read.ts";
-import type { ExportSetting } from "../../services/billing/statements/table/read-export.ts";
+import { transfersInFile } from "../../services/billing/bank-files/import-file.ts";
+import { readStatements } from "../../services/billing/bank-files/read.ts";
+import type { ExportSetting } from "../../services/billing/bank-files/table/read-export.ts";
 import { type BankExport, EXPORTS } from "../support/bank-exports.ts";
 import { ANN } from "../support/bank-files.ts";
 import { IBAN } from "../support/camt.ts";

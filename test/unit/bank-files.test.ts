@@ -2,14 +2,14 @@
 import { createHash } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
 import { unpack } from "#shared/workers/packed";
-import { isAccountOf } from "../../services/billing/statements/account.ts";
+import { isAccountOf } from "../../services/billing/bank-files/account.ts";
 import {
   MAX_ARCHIVE_FILES,
   MAX_UNPACKED_MB,
-} from "../../services/billing/statements/archive.ts";
-import { parseCamt } from "../../services/billing/statements/camt.ts";
-import { transfersInFile } from "../../services/billing/statements/import-file.ts";
-import { parseMt940 } from "../../services/billing/statements/mt940.ts";
+} from "../../services/billing/bank-files/archive.ts";
+import { parseCamt } from "../../services/billing/bank-files/camt.ts";
+import { transfersInFile } from "../../services/billing/bank-files/import-file.ts";
+import { parseMt940 } from "../../services/billing/bank-files/mt940.ts";
 import {
   ANN,
   account,

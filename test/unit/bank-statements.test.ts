@@ -1,10 +1,10 @@
 /** Bank statements: what is read of them, and what is refused and where. */
 import { describe, expect, it } from "@jest/globals";
-import { referencesIn } from "../../services/billing/invoicing/reference.ts";
-import { parseCamt } from "../../services/billing/statements/camt.ts";
-import { parseMt940 } from "../../services/billing/statements/mt940.ts";
-import { entriesOnce } from "../../services/billing/statements/overlap.ts";
-import { readStatements } from "../../services/billing/statements/read.ts";
+import { parseCamt } from "../../services/billing/bank-files/camt.ts";
+import { parseMt940 } from "../../services/billing/bank-files/mt940.ts";
+import { entriesOnce } from "../../services/billing/bank-files/overlap.ts";
+import { readStatements } from "../../services/billing/bank-files/read.ts";
+import { referencesIn } from "../../services/billing/basics/reference.ts";
 import { camt, IBAN } from "../support/camt.ts";
 
 const refusal = (read: () => unknown) => {

@@ -3,19 +3,19 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { currencyFault, exponentOf } from "#shared/formats/currency";
 import { decimal, sumText } from "#shared/money";
+import { MAX_AMOUNT, shareOf, split } from "../../services/billing/basics/money.ts";
 import {
   providerClearing,
   receivable,
   revenue,
   tax,
-} from "../../services/billing/accounts.ts";
+} from "../../services/billing/ledger/accounts.ts";
 import {
   balanced,
   credit,
   debit,
   UnbalancedEntryError,
-} from "../../services/billing/ledger.ts";
-import { MAX_AMOUNT, shareOf, split } from "../../services/billing/money.ts";
+} from "../../services/billing/ledger/postings.ts";
 
 const amounts = fc.integer({ min: -MAX_AMOUNT, max: MAX_AMOUNT });
 const rates = fc.integer({ min: 0, max: 10_000 });

@@ -1,7 +1,6 @@
 /** What a payment becomes by what its provider shows, and what a refund may take. Pure. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { differencesOf } from "../../services/billing/ops/reconcile.ts";
 import {
   dropped,
   endOf,
@@ -11,12 +10,16 @@ import {
   MAX_LOOKS,
   nextLook,
   observe,
-} from "../../services/billing/payments/decisions.ts";
-import { divided, stepsOf } from "../../services/billing/payments/dispute.ts";
-import { newPayment, type PaymentDoc } from "../../services/billing/payments/model.ts";
-import type { Seen } from "../../services/billing/payments/provider.ts";
-import { newRefund, restOf } from "../../services/billing/payments/refund.ts";
-import { paymentStates } from "../../services/billing/payments/states.ts";
+} from "../../services/billing/card-payments/decisions.ts";
+import {
+  newPayment,
+  type PaymentDoc,
+} from "../../services/billing/card-payments/model.ts";
+import type { Seen } from "../../services/billing/card-payments/provider.ts";
+import { paymentStates } from "../../services/billing/card-payments/states.ts";
+import { divided, stepsOf } from "../../services/billing/card-settlement/dispute.ts";
+import { newRefund, restOf } from "../../services/billing/card-settlement/refund.ts";
+import { differencesOf } from "../../services/billing/ops/reconcile.ts";
 
 const MINUTE = 60_000;
 const now = new Date("2027-01-01T12:00:00Z");

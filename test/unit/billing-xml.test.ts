@@ -1,7 +1,7 @@
 /** Invoices and payout files are written by one function. A strict parser reads back what people wrote. */
 import { expect, it } from "@jest/globals";
 import sax from "sax";
-import { xmlOf } from "../../services/billing/xml.ts";
+import { xmlOf } from "../../services/billing/basics/xml.ts";
 
 /** The texts and attribute values. @throws Error if the document is not well-formed */
 function textsOf(xml: string): string[] {

@@ -1,8 +1,8 @@
 /** The checker of the fault runs finds each kind of lost, doubled or unexplained money. */
 import { describe, expect, it } from "@jest/globals";
 import { type Books, bookFaults } from "../../proof/world/books.ts";
-import { newPayment } from "../../services/billing/payments/model.ts";
-import { newRefund } from "../../services/billing/payments/refund.ts";
+import { newPayment } from "../../services/billing/card-payments/model.ts";
+import { newRefund } from "../../services/billing/card-settlement/refund.ts";
 
 const now = new Date("2027-01-01T12:00:00Z");
 const subject = { type: "booking" as const, id: "b" };

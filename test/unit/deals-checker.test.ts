@@ -1,7 +1,7 @@
 /** The checker of the marketplace finds each way in which jobs, hours and money can disagree. */
 import { describe, expect, it } from "@jest/globals";
 import { type Deals, dealFaults } from "../../proof/faults/lib/deals.ts";
-import { newPayment } from "../../services/billing/payments/model.ts";
+import { newPayment } from "../../services/billing/card-payments/model.ts";
 import { earningAfter } from "../../services/billing/payouts/model.ts";
 import type { JobDoc } from "../../services/marketplace/jobs/model.ts";
 

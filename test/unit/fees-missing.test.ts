@@ -1,20 +1,20 @@
 /** Runs and corrections: every day of a unit is charged once, and to the one whose day it is. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { daysOf } from "../../services/billing/fees/calendar.ts";
+import { daysOf } from "../../services/billing/house-fees/calendar.ts";
 import {
   type Holder,
   holdersOf,
   type Occupant,
-} from "../../services/billing/fees/holders.ts";
+} from "../../services/billing/house-fees/holders.ts";
 import {
   type Charge,
   chargesOf,
   newPlan,
   type Standing,
   type UnitFacts,
-} from "../../services/billing/fees/plan.ts";
-import { wrongAmong } from "../../services/billing/fees/wrong.ts";
+} from "../../services/billing/house-fees/plan.ts";
+import { wrongAmong } from "../../services/billing/house-fees/wrong-payers.ts";
 
 const MARCH = { from: "2027-03-01", to: "2027-03-31" };
 const day = (number: number): string => `2027-03-${String(number).padStart(2, "0")}`;

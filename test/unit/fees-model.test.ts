@@ -7,19 +7,19 @@ import {
   nextBegin,
   periodOf,
   spanOf,
-} from "../../services/billing/fees/calendar.ts";
+} from "../../services/billing/house-fees/calendar.ts";
 import {
   type Holder,
   holdersOf,
   type Occupant,
   overlap,
-} from "../../services/billing/fees/holders.ts";
+} from "../../services/billing/house-fees/holders.ts";
 import {
   chargesOf,
   newPlan,
   type PlanDoc,
   type UnitFacts,
-} from "../../services/billing/fees/plan.ts";
+} from "../../services/billing/house-fees/plan.ts";
 
 const NOW = new Date("2026-12-18T10:00:00Z");
 const plan = (more: Partial<PlanDoc> = {}): PlanDoc => ({

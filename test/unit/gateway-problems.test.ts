@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { MongoNetworkError } from "mongodb";
 import { InvalidInputError, NotFoundError, RateLimitedError } from "#backbone/basics";
 import { KeyInUseError } from "../../mixins/idempotency/errors.ts";
-import { PaymentsOffError } from "../../services/billing/payments/errors.ts";
+import { PaymentsOffError } from "../../services/billing/card-payments/errors.ts";
 import { problemOf } from "../../services/gateway/problem.ts";
 import {
   bearerOf,

@@ -2,15 +2,15 @@
 import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
 import { issued, line, NOW } from "../../proof/world/invoice.ts";
-import { newCreditNote } from "../../services/billing/invoicing/credit-note.ts";
+import { newCreditNote } from "../../services/billing/invoices/credit-note.ts";
 import {
   type InvoiceDoc,
   issue,
   type Language,
   receive,
-} from "../../services/billing/invoicing/model.ts";
-import { renderPdf } from "../../services/billing/invoicing/pdf/render.ts";
-import { isElectronic, ublOf } from "../../services/billing/invoicing/ubl.ts";
+} from "../../services/billing/invoices/model.ts";
+import { renderPdf } from "../../services/billing/invoices/pdf/render.ts";
+import { isElectronic, ublOf } from "../../services/billing/invoices/ubl.ts";
 import { brokenRules } from "../support/en16931/rules.ts";
 
 const timeZone = "Europe/Berlin";

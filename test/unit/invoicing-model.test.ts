@@ -3,8 +3,13 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import type { Actor } from "#shared/actor";
 import { draft, issued, line, NOW } from "../../proof/world/invoice.ts";
-import { newCreditNote } from "../../services/billing/invoicing/credit-note.ts";
-import { isIban, plainIban } from "../../services/billing/invoicing/iban.ts";
+import { isIban, plainIban } from "../../services/billing/basics/iban.ts";
+import {
+  isReference,
+  referenceOf,
+  referencesIn,
+} from "../../services/billing/basics/reference.ts";
+import { newCreditNote } from "../../services/billing/invoices/credit-note.ts";
 import {
   aged,
   canSee,
@@ -13,15 +18,10 @@ import {
   issue,
   receive,
   restOf,
-} from "../../services/billing/invoicing/model.ts";
-import { numberOf, referenceOfNumber } from "../../services/billing/invoicing/number.ts";
-import {
-  isReference,
-  referenceOf,
-  referencesIn,
-} from "../../services/billing/invoicing/reference.ts";
-import { feeFor } from "../../services/billing/invoicing/reminder-fee.ts";
-import { invoiceStates } from "../../services/billing/invoicing/states.ts";
+} from "../../services/billing/invoices/model.ts";
+import { numberOf, referenceOfNumber } from "../../services/billing/invoices/number.ts";
+import { feeFor } from "../../services/billing/invoices/reminder-fee.ts";
+import { invoiceStates } from "../../services/billing/invoices/states.ts";
 
 const DAY = 24 * 3_600_000;
 const later = (days: number) => new Date(NOW.getTime() + days * DAY);

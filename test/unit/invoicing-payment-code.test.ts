@@ -5,12 +5,12 @@ import { extractText } from "unpdf";
 import { requirePackage } from "#shared/flow/lazy";
 import { pack } from "#shared/workers/packed";
 import { issued, line, NOW } from "../../proof/world/invoice.ts";
-import { type InvoiceDoc, receive } from "../../services/billing/invoicing/model.ts";
+import { type InvoiceDoc, receive } from "../../services/billing/invoices/model.ts";
 import {
   type Letter,
   renderLetters,
   renderPdf,
-} from "../../services/billing/invoicing/pdf/render.ts";
+} from "../../services/billing/invoices/pdf/render.ts";
 
 const jsQR = requirePackage<typeof import("jsqr").default>("jsqr");
 const timeZone = "Europe/Berlin";

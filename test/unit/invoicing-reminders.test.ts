@@ -1,11 +1,11 @@
 /** When an invoice is overdue, and when its payer is reminded. */
 import { describe, expect, it } from "@jest/globals";
 import { draft, line } from "../../proof/world/invoice.ts";
-import { aged, issue, receive } from "../../services/billing/invoicing/model.ts";
+import { aged, issue, receive } from "../../services/billing/invoices/model.ts";
 import {
   nextReminder,
   type Reminded,
-} from "../../services/billing/invoicing/next-reminder.ts";
+} from "../../services/billing/reminders/next-reminder.ts";
 
 const ZONE = "Europe/Berlin";
 const at = (time: string): Date => new Date(time);

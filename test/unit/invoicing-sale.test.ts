@@ -1,11 +1,11 @@
 /** Invoices of jobs: who sells, to whom, with which tax, and what is left where a part has gone back. */
 import { describe, expect, it } from "@jest/globals";
 import { content, NOW } from "../../proof/world/invoice.ts";
-import { entryOf } from "../../services/billing/invoicing/entries.ts";
-import { issue, newDraft, receive } from "../../services/billing/invoicing/model.ts";
-import { linesOf, saleOfJob } from "../../services/billing/invoicing/sale.ts";
-import { newSettings } from "../../services/billing/invoicing/settings.ts";
-import { isElectronic, ublOf } from "../../services/billing/invoicing/ubl.ts";
+import { linesOf, saleOfJob } from "../../services/billing/card-settlement/sale.ts";
+import { issue, newDraft, receive } from "../../services/billing/invoices/model.ts";
+import { newSettings } from "../../services/billing/invoices/settings.ts";
+import { isElectronic, ublOf } from "../../services/billing/invoices/ubl.ts";
+import { entryOf } from "../../services/billing/issuing/entries.ts";
 import { brokenRules } from "../support/en16931/rules.ts";
 
 const timeZone = "Europe/Berlin";

@@ -4,17 +4,17 @@ import fc from "fast-check";
 import { newId } from "#backbone/basics";
 import { issued, line, NOW } from "../../proof/world/invoice.ts";
 import { allocationFaults } from "../../proof/world/payer-accounts.ts";
-import { type InvoiceDoc, restOf } from "../../services/billing/invoicing/model.ts";
-import { referenceOfNumber } from "../../services/billing/invoicing/number.ts";
-import { referencesIn } from "../../services/billing/invoicing/reference.ts";
+import type { TransferDoc } from "../../services/billing/bank-files/model.ts";
+import { partsOf } from "../../services/billing/bank-matching/matching.ts";
+import { namedBy, numbersIn } from "../../services/billing/bank-matching/named.ts";
+import { returnedBy } from "../../services/billing/bank-matching/returns.ts";
+import { referencesIn } from "../../services/billing/basics/reference.ts";
+import { type InvoiceDoc, restOf } from "../../services/billing/invoices/model.ts";
+import { referenceOfNumber } from "../../services/billing/invoices/number.ts";
 import type { Payer } from "../../services/billing/payers/account.ts";
 import { Book, type Debt } from "../../services/billing/payers/book.ts";
 import { accountOf } from "../../services/billing/payers/find.ts";
 import { newItem } from "../../services/billing/payers/item.ts";
-import { partsOf } from "../../services/billing/statements/matching.ts";
-import type { TransferDoc } from "../../services/billing/statements/model.ts";
-import { namedBy, numbersIn } from "../../services/billing/statements/named.ts";
-import { returnedBy } from "../../services/billing/statements/returns.ts";
 
 describe("a book", () => {
   const step = fc.record({

@@ -6,7 +6,7 @@ import {
   MAX_PURPOSE,
   MAX_TRANSFERS,
   transfersInFile,
-} from "../../services/billing/statements/import-file.ts";
+} from "../../services/billing/bank-files/import-file.ts";
 import { camt, IBAN } from "../support/camt.ts";
 
 const about = { _id: newId(), buildingId: newId(), createdAt: new Date("2026-12-31") };

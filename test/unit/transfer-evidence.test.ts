@@ -4,9 +4,9 @@ import {
   type Evidence,
   type Verdict,
   weigh,
-} from "../../services/billing/statements/evidence.ts";
-import { findNumbers } from "../../services/billing/statements/named.ts";
-import { PayerNames } from "../../services/billing/statements/payer-names.ts";
+} from "../../services/billing/bank-matching/evidence.ts";
+import { findNumbers } from "../../services/billing/bank-matching/named.ts";
+import { PayerNames } from "../../services/billing/bank-matching/payer-names.ts";
 
 const [ann, bob, both] = [["ann"], ["bob"], ["ann", "bob"]];
 const sure = { accountIds: ann, isSure: true };

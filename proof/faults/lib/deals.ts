@@ -1,9 +1,9 @@
 /** Checks that marketplace jobs, time slots and money are consistent, in tests and after fault runs. */
 import type { Db } from "mongodb";
-import { payable } from "../../../services/billing/accounts.ts";
-import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger.ts";
-import type { PaymentDoc } from "../../../services/billing/payments/model.ts";
-import { payments } from "../../../services/billing/payments/repository.ts";
+import type { PaymentDoc } from "../../../services/billing/card-payments/model.ts";
+import { payments } from "../../../services/billing/card-payments/repository.ts";
+import { payable } from "../../../services/billing/ledger/accounts.ts";
+import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger/postings.ts";
 import type { EarningDoc } from "../../../services/billing/payouts/model.ts";
 import { earnings } from "../../../services/billing/payouts/repository.ts";
 import { CLAIMS, type ClaimDoc } from "../../../services/marketplace/jobs/claims.ts";

@@ -160,7 +160,7 @@ export const mutants: readonly Mutant[] = [
     what: "a refund is sent without its amount being claimed in the payment",
     edits: [
       {
-        file: "services/billing/payments/refund.ts",
+        file: "services/billing/card-settlement/refund.ts",
         find: "    refundedAmount: payment.refundedAmount + amount,",
         replace: "    refundedAmount: payment.refundedAmount,",
       },
@@ -172,7 +172,7 @@ export const mutants: readonly Mutant[] = [
     what: "a webhook that comes again is taken for a new one",
     edits: [
       {
-        file: "services/billing/payments/webhooks.ts",
+        file: "services/billing/card-payments/webhooks.ts",
         // biome-ignore lint/suspicious/noTemplateCurlyInString: source text
         find: "const _id = `${provider}/${id}`;",
         // biome-ignore lint/suspicious/noTemplateCurlyInString: source text
@@ -186,12 +186,12 @@ export const mutants: readonly Mutant[] = [
     what: "the number of an invoice is taken beside the transaction that issues it",
     edits: [
       {
-        file: "services/billing/invoicing/number.ts",
+        file: "services/billing/invoices/number.ts",
         find: "tx.collection<CounterDoc>(COUNTERS)",
         replace: "tx.db.collection<CounterDoc>(COUNTERS)",
       },
       {
-        file: "services/billing/invoicing/number.ts",
+        file: "services/billing/invoices/number.ts",
         find: "{ upsert: true }",
         replace: '{ upsert: true, returnDocument: "after" }',
       },

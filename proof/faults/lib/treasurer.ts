@@ -3,9 +3,9 @@
  * a debit and a reversal, paying credit back, and closing. Meanwhile the resident pays by a debit, of which some bounce.
  */
 import type { Db } from "mongodb";
-import { bank, cash } from "../../../services/billing/accounts.ts";
-import { invoices } from "../../../services/billing/invoicing/repository.ts";
-import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger.ts";
+import { invoices } from "../../../services/billing/invoices/repository.ts";
+import { bank, cash } from "../../../services/billing/ledger/accounts.ts";
+import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger/postings.ts";
 import { CARD } from "../../world/paying.ts";
 import type { Answer, Body, Rest } from "../../world/product.ts";
 import type { Settled } from "./house.ts";

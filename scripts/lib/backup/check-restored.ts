@@ -1,6 +1,6 @@
 /** What a drill asks of the restored data. The restore has already counted the documents and built the unique indexes. */
 import type { Db } from "mongodb";
-import { addedUp, imbalanceOf } from "../../../services/billing/ops/balance.ts";
+import { addedUp, imbalanceOf } from "../../../services/billing/ledger/trial-balance.ts";
 import { hasAdmin } from "../../../services/iam/accounts/first-admin.ts";
 import { users } from "../../../services/iam/repository.ts";
 import type { Report } from "../doctor/report.ts";

@@ -4,7 +4,7 @@
  */
 import { DAY_MS } from "#backbone/basics";
 import type { IssuedNumbers } from "#shared/mongo/unfinished-restore";
-import { floorId } from "../../../services/billing/invoicing/number.ts";
+import { floorId } from "../../../services/billing/invoices/number.ts";
 import { findLatestBackup } from "../../../services/ops/backups.ts";
 import { say } from "../say.ts";
 import type { Databases } from "../transaction.ts";

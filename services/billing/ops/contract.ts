@@ -3,17 +3,16 @@ import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { command, described, Id, nullable, oneOf, Time, text } from "#shared/fields";
-import { AccountBalanceSchema } from "../books/schemas.ts";
+import { Amount, Currency } from "../basics/schemas.ts";
 import {
-  Amount,
-  Currency,
   PaymentSchema,
   PaymentStatusSchema,
   ProviderNameSchema,
   RefundSchema,
   RefundStatusSchema,
   SubjectSchema,
-} from "../payments/schemas.ts";
+} from "../card-payments/schemas.ts";
+import { AccountBalanceSchema } from "../ledger/schemas.ts";
 
 export const opsConsumes = ["saga.resumed", "saga.compensated"] as const;
 

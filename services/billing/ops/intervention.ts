@@ -2,7 +2,7 @@
 
 import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
-import type { PaymentDoc } from "../payments/model.ts";
+import type { PaymentDoc } from "../card-payments/model.ts";
 
 interface Intervention extends Pick<PayloadOf<"intervention.made">, "step" | "actorId"> {
   reason?: string | undefined;

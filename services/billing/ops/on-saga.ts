@@ -1,15 +1,15 @@
 /** Handles an operator's intervention in a stuck booking, job or invoice, which may be waiting on a payment or refund. */
 import type { HandlersOf, Tx } from "#backbone";
-import { isOver } from "../payments/decisions.ts";
-import { lookAt } from "../payments/look.ts";
+import { isOver } from "../card-payments/decisions.ts";
+import { lookAt } from "../card-payments/look.ts";
 import {
   holdOf,
   type PaymentDoc,
   type RefundDoc,
   type Subject,
-} from "../payments/model.ts";
-import { PAYMENTS, REFUNDS } from "../payments/repository.ts";
-import { withdrawPayment } from "../payments/withdraw.ts";
+} from "../card-payments/model.ts";
+import { PAYMENTS, REFUNDS } from "../card-payments/repository.ts";
+import { withdrawPayment } from "../card-payments/withdraw.ts";
 import { sendAgain } from "./refunds.ts";
 
 /** Polls pending payments immediately and retries failed refunds. */

@@ -1,11 +1,11 @@
 /** Reconciles our payments with the payment provider's records. */
 import type { Db } from "mongodb";
 import pLimit from "p-limit";
-import type { BillingDeps } from "../deps.ts";
-import { PaymentsOffError, ProviderRefusedError } from "../payments/errors.ts";
-import type { PaymentDoc, RefundDoc } from "../payments/model.ts";
-import type { Seen } from "../payments/provider.ts";
-import { REFUNDS } from "../payments/repository.ts";
+import type { BillingDeps } from "../card-payments/deps.ts";
+import { PaymentsOffError, ProviderRefusedError } from "../card-payments/errors.ts";
+import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
+import type { Seen } from "../card-payments/provider.ts";
+import { REFUNDS } from "../card-payments/repository.ts";
 
 /** The maximum number of concurrent requests to the provider. */
 const AT_A_TIME = 5;

@@ -1,8 +1,8 @@
 /** The next step of a refund that has failed. */
 import type { Tx } from "#backbone";
-import type { PaymentDoc, RefundDoc } from "../payments/model.ts";
-import { REFUNDS } from "../payments/repository.ts";
-import { refundJob } from "../payments/send-refund.ts";
+import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
+import { REFUNDS } from "../card-payments/repository.ts";
+import { refundJob } from "../card-settlement/send-refund.ts";
 
 /** Updates a refund, clearing the provider's reference and error from the failed attempt. */
 export async function changed(

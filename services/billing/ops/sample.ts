@@ -1,10 +1,10 @@
 /** Samples billing's metrics, at most once a minute because summing the ledger is expensive. */
 import type { Db } from "mongodb";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
-import { unallocated } from "../accounts.ts";
-import type { BillingDeps } from "../deps.ts";
-import { payments, refunds } from "../payments/repository.ts";
-import { balancesOf, imbalanceOf } from "./balance.ts";
+import type { BillingDeps } from "../card-payments/deps.ts";
+import { payments, refunds } from "../card-payments/repository.ts";
+import { unallocated } from "../ledger/accounts.ts";
+import { balancesOf, imbalanceOf } from "../ledger/trial-balance.ts";
 import { stuckAt } from "./stuck.ts";
 import { sampleUnreconciled } from "./unreconciled.ts";
 

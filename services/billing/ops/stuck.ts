@@ -2,8 +2,8 @@
 import type { Db, Filter } from "mongodb";
 import { DAY_MS, earlier, MINUTE_MS } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
-import { FOLLOW } from "../payments/look.ts";
-import type { PaymentDoc } from "../payments/model.ts";
+import { FOLLOW } from "../card-payments/look.ts";
+import type { PaymentDoc } from "../card-payments/model.ts";
 
 /** The time allowed for cancelling an expired payment at the provider, which normally takes seconds. */
 const GRACE_MS = 2 * MINUTE_MS;

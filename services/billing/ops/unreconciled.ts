@@ -1,8 +1,8 @@
 /** Samples the money on which we and the provider disagree. It is rare and bounded, since providers limit requests. */
 import type { Db } from "mongodb";
 import { DAY_MS, earlier, firstIdAt, HOUR_MS } from "#backbone/basics";
-import type { BillingDeps } from "../deps.ts";
-import { payments } from "../payments/repository.ts";
+import type { BillingDeps } from "../card-payments/deps.ts";
+import { payments } from "../card-payments/repository.ts";
 import { BEGUN, withProviderState } from "./reconcile.ts";
 
 const MOST_PAYMENTS = 100;

@@ -2,7 +2,7 @@
 import type { ResourceDoc } from "#shared/fields";
 import { fold } from "#shared/text/fold";
 import { nameKey } from "#shared/text/name-key";
-import { type Account, receivable } from "../accounts.ts";
+import { type Account, receivable } from "../ledger/accounts.ts";
 
 export interface AccountDoc extends ResourceDoc {
   buildingId: string;

@@ -3,22 +3,22 @@
  * that money already.
  */
 import { type Migration, upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
-import type { ReceiptDoc } from "../books/receipt.ts";
-import { RECEIPTS } from "../books/repository.ts";
-import { dayIn } from "../invoicing/days.ts";
-import { type InvoiceDoc, paymentIdOf, receive, restOf } from "../invoicing/model.ts";
-import { INVOICES, invoices, SETTINGS } from "../invoicing/repository.ts";
-import type { SettingsDoc } from "../invoicing/settings.ts";
-import { inTransaction } from "../migration-transaction.ts";
-import type { PaymentDoc } from "../payments/model.ts";
-import { PAYMENTS } from "../payments/repository.ts";
-import type { TransferDoc } from "../statements/model.ts";
-import { TRANSFERS } from "../statements/repository.ts";
+import type { TransferDoc } from "../bank-files/model.ts";
+import { TRANSFERS } from "../bank-files/repository.ts";
+import { dayIn } from "../basics/days.ts";
+import type { PaymentDoc } from "../card-payments/model.ts";
+import { PAYMENTS } from "../card-payments/repository.ts";
+import { type InvoiceDoc, paymentIdOf, receive, restOf } from "../invoices/model.ts";
+import { INVOICES, invoices, SETTINGS } from "../invoices/repository.ts";
+import type { SettingsDoc } from "../invoices/settings.ts";
+import { inTransaction } from "../ledger/migration-transaction.ts";
 import { changed, union } from "./account.ts";
 import { Book } from "./book.ts";
 import { accountIdsOf, isByName } from "./find.ts";
 import { type AllocationDoc, type ItemDoc, type NewItem, newItem } from "./item.ts";
 import { loadAccounts, loadAllocations, loadInto, replacing, saveBook } from "./load.ts";
+import type { ReceiptDoc } from "./receipt.ts";
+import { RECEIPTS } from "./receipts.ts";
 import { ITEMS, type Writer } from "./repository.ts";
 
 /** Issued by an earlier release, or paid or credited by one of its nodes during an upgrade. */

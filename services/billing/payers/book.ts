@@ -4,7 +4,7 @@
  * same few commands. Pure.
  */
 import { newId } from "#backbone/basics";
-import { credit, type InvoiceDoc, receive, restOf } from "../invoicing/model.ts";
+import { credit, type InvoiceDoc, receive, restOf } from "../invoices/model.ts";
 import type { AccountDoc } from "./account.ts";
 import { type AllocationDoc, type ItemDoc, netOf } from "./item.ts";
 

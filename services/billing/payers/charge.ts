@@ -1,9 +1,9 @@
 /** Puts invoices that are being issued on their payers' accounts. */
 
 import type { Tx } from "#backbone";
-import { dayIn } from "../invoicing/days.ts";
-import { type InvoiceDoc, paymentIdOf } from "../invoicing/model.ts";
-import type { SettingsDoc } from "../invoicing/settings.ts";
+import { dayIn } from "../basics/days.ts";
+import { type InvoiceDoc, paymentIdOf } from "../invoices/model.ts";
+import type { SettingsDoc } from "../invoices/settings.ts";
 import { ledgerOf } from "./account.ts";
 import { Book } from "./book.ts";
 import { accountIdsOf } from "./find.ts";

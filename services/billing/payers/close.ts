@@ -1,12 +1,12 @@
 /** Ends the work on a book. */
 
 import type { Tx } from "#backbone";
-import { saveSettled } from "../invoicing/save-settled.ts";
 import type { Book } from "./book.ts";
 import { offsetEarlierMoney } from "./earlier-money.ts";
 import { loadCredits, loadDebts, saveBook } from "./load.ts";
 import { reallocate } from "./reallocate.ts";
 import { followSales } from "./sales.ts";
+import { saveSettled } from "./save-settled.ts";
 import { trimWriteOffs } from "./write-off.ts";
 
 /** Lets new credit and new debts find each other, and saves everything. */

@@ -4,9 +4,9 @@ import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
 import { byId, command, creation, described, Id, line, oneOf } from "#shared/fields";
-import { WaySchema } from "../books/schemas.ts";
-import { Day, LanguageSchema, Reason } from "../invoicing/schemas.ts";
-import { MAX_AMOUNT } from "../money.ts";
+import { MAX_AMOUNT } from "../basics/money.ts";
+import { Day, Reason } from "../basics/schemas.ts";
+import { LanguageSchema } from "../invoices/schemas.ts";
 import {
   AccountSchema,
   AccountStatementSchema,
@@ -15,6 +15,7 @@ import {
   ItemSchema,
   Separate,
   Sum,
+  WaySchema,
 } from "./schemas.ts";
 
 export const payerSchemas = {

@@ -1,8 +1,8 @@
 /** Says what the corrections in a statement of account take back, and why. */
 import type { Db } from "mongodb";
 import type { Static } from "typebox";
-import type { PostingDoc } from "../ledger.ts";
-import { statements } from "../statements/repository.ts";
+import { statements } from "../bank-files/repository.ts";
+import type { PostingDoc } from "../ledger/postings.ts";
 import { items } from "./repository.ts";
 import type { CorrectedKindSchema } from "./schemas.ts";
 

@@ -5,10 +5,10 @@
  */
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import { dayIn } from "../invoicing/days.ts";
-import type { InvoiceDoc } from "../invoicing/model.ts";
-import { findSettings, INVOICES } from "../invoicing/repository.ts";
-import { type Entry, postEntries } from "../ledger.ts";
+import { dayIn } from "../basics/days.ts";
+import type { InvoiceDoc } from "../invoices/model.ts";
+import { findSettings, INVOICES } from "../invoices/repository.ts";
+import { type Entry, postEntries } from "../ledger/postings.ts";
 import type { Book } from "./book.ts";
 import { entryOfManual, type ItemDoc, netOf, newItem } from "./item.ts";
 import { loadAccounts, loadAllocations, loadItems } from "./load.ts";

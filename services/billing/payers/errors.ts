@@ -71,3 +71,14 @@ export const RemindedTodayError = conflict(
   "REMINDED_TODAY",
   "The payer was already reminded today.",
 );
+
+export const ReceiptAboveRestError = conflict(
+  "RECEIPT_ABOVE_REST",
+  (rest: Money) =>
+    `Only ${decimal(rest)} ${rest.currency} are left to pay of this invoice. Write down no more than that.`,
+);
+
+export const ReceiptReversedError = conflict(
+  "RECEIPT_REVERSED",
+  "This payment was taken back already.",
+);

@@ -1,7 +1,7 @@
 /** Finds the accounts of payers, and opens those that are missing. */
 import { newId } from "#backbone/basics";
 import { nameKey } from "#shared/text/name-key";
-import type { InvoiceDoc } from "../invoicing/model.ts";
+import type { InvoiceDoc } from "../invoices/model.ts";
 import {
   type AccountDoc,
   accountAmong,

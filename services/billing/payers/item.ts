@@ -4,8 +4,8 @@ import type { Static } from "typebox";
 import { type Actor, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
-import { type Account, bank, cash, opening, writtenOff } from "../accounts.ts";
-import { credit, debit, type Entry } from "../ledger.ts";
+import { type Account, bank, cash, opening, writtenOff } from "../ledger/accounts.ts";
+import { credit, debit, type Entry } from "../ledger/postings.ts";
 import { type AccountDoc, receivableOf } from "./account.ts";
 import { AllocationSchema, ItemSchema } from "./schemas.ts";
 

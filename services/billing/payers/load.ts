@@ -1,8 +1,8 @@
 /** Fills a book from the database, and writes back what has changed. */
 import type { AnyBulkWriteOperation, Filter } from "mongodb";
 import { newId } from "#backbone/basics";
-import type { InvoiceDoc } from "../invoicing/model.ts";
-import { INVOICES } from "../invoicing/repository.ts";
+import type { InvoiceDoc } from "../invoices/model.ts";
+import { INVOICES } from "../invoices/repository.ts";
 import type { AccountDoc } from "./account.ts";
 import type { Book, Shelf } from "./book.ts";
 import type { AllocationDoc, ItemDoc } from "./item.ts";

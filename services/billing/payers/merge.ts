@@ -1,10 +1,10 @@
 /** Joins accounts with each other and with logins. No posting moves: an account lists its names in the ledger. */
 
 import type { Tx } from "#backbone";
-import type { InvoiceDoc } from "../invoicing/model.ts";
-import { INVOICES } from "../invoicing/repository.ts";
-import type { TransferDoc } from "../statements/model.ts";
-import { TRANSFERS } from "../statements/repository.ts";
+import type { TransferDoc } from "../bank-files/model.ts";
+import { TRANSFERS } from "../bank-files/repository.ts";
+import type { InvoiceDoc } from "../invoices/model.ts";
+import { INVOICES } from "../invoices/repository.ts";
 import { type AccountDoc, changed, isUnconfirmed, joined, union } from "./account.ts";
 import { Book } from "./book.ts";
 import { closeBook } from "./close.ts";

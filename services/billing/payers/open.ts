@@ -1,5 +1,5 @@
 /** Begins the work on a book. */
-import type { InvoiceDoc } from "../invoicing/model.ts";
+import type { InvoiceDoc } from "../invoices/model.ts";
 import { upToDate } from "./adopt.ts";
 import { Book } from "./book.ts";
 import { loadAccounts, loadAllocations } from "./load.ts";

@@ -2,8 +2,8 @@ import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
-import type { InvoiceDoc } from "../invoicing/model.ts";
-import type { ManagedChange } from "../invoicing/repository.ts";
+import type { InvoiceDoc } from "../invoices/model.ts";
+import type { ManagedChange } from "../invoices/repository.ts";
 import type { AccountDoc } from "./account.ts";
 import type { AllocationDoc, ItemDoc } from "./item.ts";
 

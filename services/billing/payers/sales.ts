@@ -2,8 +2,8 @@
  * The invoice of a provider's sale is on no account. If its payment is returned, the debt is an item of the payer's
  * account, and the invoice is open by as much as that item, so that the payer can pay it again.
  */
-import { type InvoiceDoc, paymentIdOf, receive } from "../invoicing/model.ts";
-import { INVOICES } from "../invoicing/repository.ts";
+import { type InvoiceDoc, paymentIdOf, receive } from "../invoices/model.ts";
+import { INVOICES } from "../invoices/repository.ts";
 import type { Book } from "./book.ts";
 import type { ItemDoc } from "./item.ts";
 import { loadAccounts, loadInto, loadItems } from "./load.ts";

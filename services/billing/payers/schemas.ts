@@ -1,9 +1,8 @@
 /** API schemas of payer accounts. */
 import Type from "typebox";
 import { described, Email, Id, line, nullable, oneOf, resource } from "#shared/fields";
-import { Day } from "../invoicing/schemas.ts";
-import { MAX_AMOUNT } from "../money.ts";
-import { Amount, Currency } from "../payments/schemas.ts";
+import { MAX_AMOUNT } from "../basics/money.ts";
+import { Amount, Currency, Day } from "../basics/schemas.ts";
 
 export const Sum = Type.Integer({
   minimum: 1,
@@ -144,4 +143,23 @@ export const AccountStatementSchema = Type.Object({
     }),
   ),
   closing: Amount,
+});
+
+export const WaySchema = oneOf("cash", "transfer", "cheque");
+
+const ReceiptStatusSchema = oneOf("booked", "reversed");
+
+export const ReceiptSchema = Type.Object({
+  ...resource,
+  invoiceId: Id,
+  buildingId: Id,
+  status: ReceiptStatusSchema,
+  amount: Amount,
+  currency: Currency,
+  way: WaySchema,
+  day: Day,
+  note: nullable(described(Type.String(), "Only managers get it.")),
+  recordedBy: nullable(
+    described(Id, "The user who recorded it; null if they have deleted their account."),
+  ),
 });

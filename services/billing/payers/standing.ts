@@ -2,9 +2,9 @@
 import type { ClientSession, Db, Filter } from "mongodb";
 import type { Static } from "typebox";
 import { viewOf } from "#shared/view";
-import { receivable } from "../accounts.ts";
-import { invoices } from "../invoicing/repository.ts";
-import { POSTINGS, type PostingDoc } from "../ledger.ts";
+import { invoices } from "../invoices/repository.ts";
+import { receivable } from "../ledger/accounts.ts";
+import { POSTINGS, type PostingDoc } from "../ledger/postings.ts";
 import { type AccountDoc, isLinked } from "./account.ts";
 import { IS_OPEN, items, OWED } from "./repository.ts";
 import { AccountSchema, type BalanceSchema } from "./schemas.ts";

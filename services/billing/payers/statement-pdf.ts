@@ -2,7 +2,7 @@
 import { DateTime } from "luxon";
 import { drawPdf } from "#shared/documents/pdf";
 import { sumText } from "#shared/money";
-import type { Language, Seller } from "../invoicing/model.ts";
+import type { Language, Seller } from "../invoices/model.ts";
 import type { AccountStatement } from "./statement.ts";
 import { statementWords } from "./statement-words.ts";
 

@@ -3,11 +3,11 @@
 import type { Db } from "mongodb";
 import type { Static } from "typebox";
 import { PIECE } from "#backbone/basics";
-import { dayIn } from "../invoicing/days.ts";
-import { PeriodBackwardsError } from "../invoicing/errors.ts";
-import { invoices } from "../invoicing/repository.ts";
-import type { SettingsDoc } from "../invoicing/settings.ts";
-import { POSTINGS, type PostingDoc } from "../ledger.ts";
+import { dayIn } from "../basics/days.ts";
+import { PeriodBackwardsError } from "../invoices/errors.ts";
+import { invoices } from "../invoices/repository.ts";
+import type { SettingsDoc } from "../invoices/settings.ts";
+import { POSTINGS, type PostingDoc } from "../ledger/postings.ts";
 import type { AccountDoc } from "./account.ts";
 import { findCorrectedKind, loadReasons } from "./corrected-lines.ts";
 import { AccountStatementTooLongError } from "./errors.ts";

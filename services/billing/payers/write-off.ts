@@ -1,10 +1,10 @@
 /** A write-off settles debts as a receipt does. It is no money, so it never becomes credit. */
 
 import type { Tx } from "#backbone";
-import { dayIn } from "../invoicing/days.ts";
-import { NothingToPayError } from "../invoicing/errors.ts";
-import { POSTINGS, type PostingDoc, postEntries } from "../ledger.ts";
-import { sumByDay } from "../statements/chain.ts";
+import { sumByDay } from "../bank-files/chain.ts";
+import { dayIn } from "../basics/days.ts";
+import { NothingToPayError } from "../invoices/errors.ts";
+import { POSTINGS, type PostingDoc, postEntries } from "../ledger/postings.ts";
 import type { Book, Debt } from "./book.ts";
 import { WriteOffAboveDebtError } from "./errors.ts";
 import { entryOfManual, type ItemDoc, type NewItem, newItem } from "./item.ts";

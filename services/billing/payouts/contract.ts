@@ -6,7 +6,7 @@ import { action, event } from "#shared/contract";
 import { byId, creation, described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { LANGUAGE_CODES } from "#shared/languages";
 import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
-import { Amount, Currency } from "../payments/schemas.ts";
+import { Amount, Currency } from "../basics/schemas.ts";
 import {
   AccountSchema,
   askedAccount,

@@ -1,9 +1,9 @@
 /** Ledger entries for jobs: a customer's payment is split between the provider and the platform. */
 import type { Tx } from "#backbone";
-import { commission, payable, receivable } from "../accounts.ts";
-import { credit, debit, postEntry } from "../ledger.ts";
-import type { PaymentDoc } from "../payments/model.ts";
-import { PAYMENTS } from "../payments/repository.ts";
+import type { PaymentDoc } from "../card-payments/model.ts";
+import { PAYMENTS } from "../card-payments/repository.ts";
+import { commission, payable, receivable } from "../ledger/accounts.ts";
+import { credit, debit, postEntry } from "../ledger/postings.ts";
 import { type EarningDoc, netOf } from "./model.ts";
 
 type Parts = Pick<EarningDoc, "amount" | "commission">;

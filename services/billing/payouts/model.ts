@@ -3,8 +3,8 @@ import { HOUR_MS, later } from "#backbone/basics";
 import type { PayloadOf } from "#shared/contract";
 import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
-import { shareOf } from "../money.ts";
-import type { DisputeStatus, PaymentDoc } from "../payments/model.ts";
+import { shareOf } from "../basics/money.ts";
+import type { DisputeStatus, PaymentDoc } from "../card-payments/model.ts";
 import { EarningSchema } from "./schemas.ts";
 import type { earningStates } from "./states.ts";
 

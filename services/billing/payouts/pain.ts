@@ -1,7 +1,7 @@
 /** Renders a payout run as a SEPA credit transfer file (ISO 20022 pain.001.001.09). Pure. */
 import { excerpt } from "#backbone/basics";
 import { decimal } from "#shared/money";
-import { xmlOf } from "../xml.ts";
+import { xmlOf } from "../basics/xml.ts";
 import { NoBankPayoutsError, NotSepaError } from "./errors.ts";
 import type { Payout, RunDoc } from "./run.ts";
 

@@ -1,7 +1,7 @@
 /** API schemas for service providers' earnings and payouts. */
 import Type from "typebox";
 import { described, Id, line, nullable, oneOf, resource, Time } from "#shared/fields";
-import { Amount, Currency } from "../payments/schemas.ts";
+import { Amount, Currency } from "../basics/schemas.ts";
 
 export const EarningStatusSchema = oneOf(
   "held",

@@ -1,9 +1,9 @@
 /** Decides from where each earning is paid: from where the customer's money is. */
 import type { Tx } from "#backbone";
-import { activeAccounts } from "../connect/accounts.ts";
+import type { PaymentDoc } from "../card-payments/model.ts";
+import { PAYMENTS } from "../card-payments/repository.ts";
+import { activeAccounts } from "../connected-accounts/accounts.ts";
 import { stillOwed } from "../payers/sales.ts";
-import type { PaymentDoc } from "../payments/model.ts";
-import { PAYMENTS } from "../payments/repository.ts";
 import { type EarningDoc, netOf } from "./model.ts";
 
 export interface Sources {

@@ -6,38 +6,41 @@ import { newId } from "#backbone/basics";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { accountFaults, readAccounts } from "../../../proof/world/payer-accounts.ts";
 import { testServers } from "../../../proof/world/servers.ts";
-import {
-  bank,
-  cash,
-  providerClearing,
-  receivable,
-} from "../../../services/billing/accounts.ts";
-import { newCreditNote } from "../../../services/billing/invoicing/credit-note.ts";
-import { entryOf } from "../../../services/billing/invoicing/entries.ts";
+import { transfers } from "../../../services/billing/bank-files/repository.ts";
+import { Desk } from "../../../services/billing/bank-matching/desk.ts";
+import { newCreditNote } from "../../../services/billing/invoices/credit-note.ts";
 import {
   credit as credited,
   type InvoiceDoc,
   issue,
   receive,
   restOf,
-} from "../../../services/billing/invoicing/model.ts";
-import { invoices } from "../../../services/billing/invoicing/repository.ts";
+} from "../../../services/billing/invoices/model.ts";
+import { invoices } from "../../../services/billing/invoices/repository.ts";
+import { entryOf } from "../../../services/billing/issuing/entries.ts";
+import {
+  bank,
+  cash,
+  providerClearing,
+  receivable,
+} from "../../../services/billing/ledger/accounts.ts";
 import {
   credit,
   debit,
   POSTINGS,
   postEntries,
-} from "../../../services/billing/ledger.ts";
-import { balancesOf } from "../../../services/billing/ops/balance.ts";
+} from "../../../services/billing/ledger/postings.ts";
+import { balancesOf } from "../../../services/billing/ledger/trial-balance.ts";
+import {
+  bookManual,
+  reverseManual,
+} from "../../../services/billing/manual-entries/record.ts";
 import { openAccounts } from "../../../services/billing/payers/adopt.ts";
 import { Book } from "../../../services/billing/payers/book.ts";
 import { netOf, newItem } from "../../../services/billing/payers/item.ts";
 import { loadAccounts } from "../../../services/billing/payers/load.ts";
-import { bookManual, reverseManual } from "../../../services/billing/payers/manual.ts";
 import { accounts, items } from "../../../services/billing/payers/repository.ts";
 import { standingsOf, viewAccounts } from "../../../services/billing/payers/standing.ts";
-import { Desk } from "../../../services/billing/statements/desk.ts";
-import { transfers } from "../../../services/billing/statements/repository.ts";
 import { ANN, BOB, entry, REVERSED } from "../../support/bank-files.ts";
 import { billingOn, NOW } from "../../support/fixtures/billing-db.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

@@ -4,10 +4,13 @@ import { newId } from "#backbone/basics";
 import { inTransaction } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { bank, revenue } from "../../../services/billing/accounts.ts";
-import { completePostings } from "../../../services/billing/books/complete-postings.ts";
-import { settingsOf } from "../../../services/billing/invoicing/repository.ts";
-import { newSettings } from "../../../services/billing/invoicing/settings.ts";
+import { TRANSFERS } from "../../../services/billing/bank-files/repository.ts";
+import { closeUntil } from "../../../services/billing/closing/close.ts";
+import { settingsOf } from "../../../services/billing/invoices/repository.ts";
+import { newSettings } from "../../../services/billing/invoices/settings.ts";
+import { bank, revenue } from "../../../services/billing/ledger/accounts.ts";
+import { completePostings } from "../../../services/billing/ledger/complete-postings.ts";
+import { ensurePeriodIndexes } from "../../../services/billing/ledger/periods.ts";
 import {
   credit,
   debit,
@@ -16,11 +19,8 @@ import {
   POSTINGS,
   type PostingDoc,
   postEntry,
-} from "../../../services/billing/ledger.ts";
-import { correctBalances } from "../../../services/billing/ops/trial-balance.ts";
-import { closeUntil } from "../../../services/billing/periods/close.ts";
-import { ensurePeriodIndexes } from "../../../services/billing/periods/repository.ts";
-import { TRANSFERS } from "../../../services/billing/statements/repository.ts";
+} from "../../../services/billing/ledger/postings.ts";
+import { correctBalances } from "../../../services/billing/ledger/rebuild-balances.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

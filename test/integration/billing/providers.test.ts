@@ -5,13 +5,13 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { startSandbox } from "../../../sandbox/server.ts";
 import { signatureOf } from "../../../sandbox/webhooks.ts";
-import { WebhookRefusedError } from "../../../services/billing/payments/errors.ts";
-import { sandboxProvider } from "../../../services/billing/payments/providers/sandbox.ts";
-import { stripeProvider } from "../../../services/billing/payments/providers/stripe.ts";
+import { WebhookRefusedError } from "../../../services/billing/card-payments/errors.ts";
+import { sandboxProvider } from "../../../services/billing/card-payments/providers/sandbox.ts";
+import { stripeProvider } from "../../../services/billing/card-payments/providers/stripe.ts";
 import {
   fromStripe,
   toStripe,
-} from "../../../services/billing/payments/providers/stripe-objects.ts";
+} from "../../../services/billing/card-payments/providers/stripe-objects.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { KEY, StripePeer, signed } from "../../support/peers/stripe.ts";
 

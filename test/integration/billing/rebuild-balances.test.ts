@@ -4,16 +4,16 @@ import { newId } from "#backbone/basics";
 import { inTransaction } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { bank, revenue } from "../../../services/billing/accounts.ts";
-import { BALANCES } from "../../../services/billing/balances.ts";
+import { bank, revenue } from "../../../services/billing/ledger/accounts.ts";
+import { BALANCES } from "../../../services/billing/ledger/balances.ts";
 import {
   credit,
   debit,
   ensureLedgerIndexes,
   postEntries,
-} from "../../../services/billing/ledger.ts";
-import { balancesOf } from "../../../services/billing/ops/balance.ts";
-import { correctBalances } from "../../../services/billing/ops/trial-balance.ts";
+} from "../../../services/billing/ledger/postings.ts";
+import { correctBalances } from "../../../services/billing/ledger/rebuild-balances.ts";
+import { balancesOf } from "../../../services/billing/ledger/trial-balance.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

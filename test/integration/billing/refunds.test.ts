@@ -8,8 +8,11 @@ import { paidAt, SECRET } from "../../../proof/world/paying.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { startSandbox } from "../../../sandbox/server.ts";
 import billing from "../../../services/billing/billing.service.ts";
-import { newPayment, type PaymentDoc } from "../../../services/billing/payments/model.ts";
-import { payments, refunds } from "../../../services/billing/payments/repository.ts";
+import {
+  newPayment,
+  type PaymentDoc,
+} from "../../../services/billing/card-payments/model.ts";
+import { payments, refunds } from "../../../services/billing/card-payments/repository.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

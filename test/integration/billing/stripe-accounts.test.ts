@@ -1,7 +1,7 @@
 /** Connected accounts on platforms that may use only one of Stripe's two APIs for them. */
 import { beforeEach, expect, it } from "@jest/globals";
-import { withFreshKey } from "../../../services/billing/payments/fresh-key.ts";
-import { stripeProvider } from "../../../services/billing/payments/providers/stripe.ts";
+import { withFreshKey } from "../../../services/billing/card-payments/fresh-key.ts";
+import { stripeProvider } from "../../../services/billing/card-payments/providers/stripe.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { HttpPeer } from "../../support/peers/http.ts";
 import { KEY } from "../../support/peers/stripe.ts";

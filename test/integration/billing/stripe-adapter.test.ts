@@ -1,7 +1,7 @@
 /** The Stripe adapter in the cases that Stripe's documentation warns of, against a peer that keeps state. */
 import { describe, expect, it } from "@jest/globals";
-import { withFreshKey } from "../../../services/billing/payments/fresh-key.ts";
-import { stripeProvider } from "../../../services/billing/payments/providers/stripe.ts";
+import { withFreshKey } from "../../../services/billing/card-payments/fresh-key.ts";
+import { stripeProvider } from "../../../services/billing/card-payments/providers/stripe.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { KEY, StripePeer, signed } from "../../support/peers/stripe.ts";
 

@@ -6,7 +6,7 @@ import { begin, operate } from "../../../proof/world/operate.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { takeTurn } from "../../../proof/world/turns.ts";
 import { writeAs } from "../../../scripts/lib/transaction.ts";
-import { nextNumbers } from "../../../services/billing/invoicing/number.ts";
+import { nextNumbers } from "../../../services/billing/invoices/number.ts";
 import { nextNumber } from "../../../services/tickets/repository.ts";
 import { newFolder } from "../../support/fixtures/package.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";

@@ -6,8 +6,8 @@ import { newId } from "#backbone/basics";
 import { unpublished } from "../../../proof/world/outbox.ts";
 import { ADMIN } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { newPayment } from "../../../services/billing/payments/model.ts";
-import { payments } from "../../../services/billing/payments/repository.ts";
+import { newPayment } from "../../../services/billing/card-payments/model.ts";
+import { payments } from "../../../services/billing/card-payments/repository.ts";
 import { describeInChromium, poison, setUpPages } from "../../support/fixtures/pages.ts";
 
 const { world, broker, rest, admin, faults, logIn } = await setUpPages();

@@ -3,7 +3,7 @@
 import { expect, it } from "@jest/globals";
 import { line } from "../../../proof/world/market.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { dayIn } from "../../../services/billing/periods/calendar.ts";
+import { dayIn } from "../../../services/billing/ledger/calendar.ts";
 import { BOB, balance, entry, message } from "../../support/bank-files.ts";
 import { IBAN } from "../../support/camt.ts";
 import { DAY, setUpMarketplace } from "../../support/fixtures/marketplace.ts";

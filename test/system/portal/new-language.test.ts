@@ -40,7 +40,7 @@ const node = async (...args: string[]) =>
 
 it("a new language is offered by the API, and writes e-mails and PDFs", async () => {
   const program = `
-    import { LanguageSchema } from "./services/billing/invoicing/schemas.ts";
+    import { LanguageSchema } from "./services/billing/invoices/schemas.ts";
     import { renderStatement } from "./services/billing/payouts/statement.ts";
     import { previewPage } from "./services/notifications/templates/preview.ts";
     const pdf = await renderStatement({ earnings: [], from: null, to: new Date("2027-03-01T12:00Z"), language: "eo" });

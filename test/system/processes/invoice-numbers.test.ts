@@ -9,15 +9,15 @@ import { newId } from "#backbone/basics";
 import { content, line } from "../../../proof/world/invoice.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { openFile } from "../../../services/billing/invoicing/files.ts";
-import { type InvoiceDoc, newDraft } from "../../../services/billing/invoicing/model.ts";
+import { openFile } from "../../../services/billing/invoices/files.ts";
+import { type InvoiceDoc, newDraft } from "../../../services/billing/invoices/model.ts";
 import {
   ensureInvoiceIndexes,
   invoices,
   settingsOf,
-} from "../../../services/billing/invoicing/repository.ts";
-import { newSettings } from "../../../services/billing/invoicing/settings.ts";
-import { ensureLedgerIndexes } from "../../../services/billing/ledger.ts";
+} from "../../../services/billing/invoices/repository.ts";
+import { newSettings } from "../../../services/billing/invoices/settings.ts";
+import { ensureLedgerIndexes } from "../../../services/billing/ledger/postings.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const SCRIPT = fileURLToPath(

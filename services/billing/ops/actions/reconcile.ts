@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { payments } from "../../payments/repository.ts";
+import { payments } from "../../card-payments/repository.ts";
 import { filterOf } from "../filters.ts";
 import { BEGUN, differencesOf, withProviderState } from "../reconcile.ts";
 

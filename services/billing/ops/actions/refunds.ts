@@ -4,13 +4,17 @@ import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { bank, refundsPending } from "../../accounts.ts";
-import { credit, debit, postEntry } from "../../ledger.ts";
-import { RefundNotFailedError } from "../../payments/errors.ts";
-import { publishRefunded } from "../../payments/facts.ts";
-import { type PaymentDoc, type RefundDoc, viewRefund } from "../../payments/model.ts";
-import { PAYMENTS, REFUNDS, refunds } from "../../payments/repository.ts";
-import { entryOf } from "../../payments/settle.ts";
+import { RefundNotFailedError } from "../../card-payments/errors.ts";
+import { publishRefunded } from "../../card-payments/facts.ts";
+import {
+  type PaymentDoc,
+  type RefundDoc,
+  viewRefund,
+} from "../../card-payments/model.ts";
+import { PAYMENTS, REFUNDS, refunds } from "../../card-payments/repository.ts";
+import { bank, refundsPending } from "../../ledger/accounts.ts";
+import { entryOf } from "../../ledger/card-entries.ts";
+import { credit, debit, postEntry } from "../../ledger/postings.ts";
 import { filterOf } from "../filters.ts";
 import { publishIntervention } from "../intervention.ts";
 import { changed, sendAgain } from "../refunds.ts";

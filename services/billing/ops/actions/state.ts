@@ -3,9 +3,9 @@ import { DAY_MS, earlier, firstIdAt } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
-import { PAYMENTS, payments, refunds } from "../../payments/repository.ts";
-import { refusalsOf, WEBHOOKS, type WebhookDoc } from "../../payments/webhooks.ts";
-import { balancesOf, imbalanceOf } from "../balance.ts";
+import { PAYMENTS, payments, refunds } from "../../card-payments/repository.ts";
+import { refusalsOf, WEBHOOKS, type WebhookDoc } from "../../card-payments/webhooks.ts";
+import { balancesOf, imbalanceOf } from "../../ledger/trial-balance.ts";
 import { filterOf } from "../filters.ts";
 import { stuckAt } from "../stuck.ts";
 

@@ -1,9 +1,9 @@
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
-import { BALANCES } from "../../balances.ts";
-import { POSTINGS } from "../../ledger.ts";
-import { balancesOf, imbalanceOf } from "../balance.ts";
-import { correctBalances } from "../trial-balance.ts";
+import { BALANCES } from "../../ledger/balances.ts";
+import { POSTINGS } from "../../ledger/postings.ts";
+import { correctBalances } from "../../ledger/rebuild-balances.ts";
+import { balancesOf, imbalanceOf } from "../../ledger/trial-balance.ts";
 
 export const trialBalance = implement(
   "billing.trialBalance",

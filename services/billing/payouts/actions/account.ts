@@ -1,8 +1,8 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { viewOf } from "#shared/view";
-import { IbanInvalidError } from "../../invoicing/errors.ts";
-import { isIban, plainIban } from "../../invoicing/iban.ts";
+import { isIban, plainIban } from "../../basics/iban.ts";
+import { IbanInvalidError } from "../../invoices/errors.ts";
 import { ACCOUNTS, accounts } from "../repository.ts";
 import type { AccountDoc } from "../run.ts";
 import { AccountSchema } from "../schemas.ts";

@@ -4,18 +4,18 @@ import { isWriteConflict } from "#backbone/support";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { Serial } from "#shared/flow/serial";
-import { bank, payable } from "../../accounts.ts";
-import { publishCorrection } from "../../books/audit.ts";
-import type { ProviderTransferDoc } from "../../connect/model.ts";
-import { PROVIDER_TRANSFERS } from "../../connect/repository.ts";
-import { transferJob } from "../../connect/send-transfer.ts";
-import { findSettings } from "../../invoicing/repository.ts";
-import { sellerOf } from "../../invoicing/settings.ts";
-import { credit, debit, postEntry } from "../../ledger.ts";
+import { publishCorrection } from "../../basics/audit.ts";
+import type { ProviderTransferDoc } from "../../connected-accounts/model.ts";
+import { PROVIDER_TRANSFERS } from "../../connected-accounts/repository.ts";
+import { findSettings } from "../../invoices/repository.ts";
+import { sellerOf } from "../../invoices/settings.ts";
+import { bank, payable } from "../../ledger/accounts.ts";
+import { credit, debit, postEntry } from "../../ledger/postings.ts";
 import { NothingToPayOutError, PayoutRunBusyError } from "../errors.ts";
 import { type EarningDoc, netOf, viewEarning } from "../model.ts";
 import { ACCOUNTS, EARNINGS, RUNS } from "../repository.ts";
 import { type AccountDoc, newRun, type Payout, type RunDoc, viewRun } from "../run.ts";
+import { transferJob } from "../send-transfer.ts";
 import { bySource, type Sources } from "../sources.ts";
 
 /** The maximum number of jobs per run. The rest go into the next run. */

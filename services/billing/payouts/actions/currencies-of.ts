@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { settingsOf } from "../../invoicing/repository.ts";
+import { settingsOf } from "../../invoices/repository.ts";
 
 /** The default for a building that has not set a currency. */
 const USUAL = "EUR";

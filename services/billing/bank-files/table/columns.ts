@@ -1,0 +1,114 @@
+/** The columns of banks' exports. A column's own name is a heading too. */
+import type { Columns } from "#shared/tables/columns";
+import { isIban } from "../../basics/iban.ts";
+import { isBooked, isPending } from "./words.ts";
+
+const hasDigit = (text: string): boolean => /\d/.test(text);
+
+export const EXPORT = {
+  day: {
+    type: "date",
+    headings: `booking date, date booked, booked at, posting date, posted date, completed date, date completed,
+      date completed (UTC), Buchungstag, Buchungsdatum, Buchung, boekingsdatum, boekdatum, date de comptabilisation,
+      дата проведення, дата проводки`,
+    otherwise: `date, transaction date, Datum, transactiedatum, дата, дата операції, дата і час операції`,
+    vague: "value date, Valuta, Valutadatum, Wertstellung, Abschlussdatum",
+    fits: hasDigit,
+  },
+  amount: {
+    type: "amount",
+    headings:
+      "Betrag, bedrag, montant, сума, сума в валюті картки, сума в валюті рахунку",
+    otherwise: "transaction amount, credit/debit amount, Umsatz, transactiebedrag",
+    vague: "value",
+    fits: (text) => /^[^\d]{0,5}\d[\d,' ]*(?:\.\d\d?)?$/.test(text.slice(0, 30)),
+  },
+  credit: {
+    type: "amount",
+    headings: `credit amount, paid in, money in, paid in (GBP), paid in (EUR), money in (GBP), money in (EUR), Haben,
+      Gutschrift, Gutschrift CHF, Eingang, кредит, надходження`,
+  },
+  debit: {
+    type: "amount",
+    headings: `debit amount, paid out, money out, Soll, Belastung, Belastung CHF, Lastschrift, Ausgang, debet, дебет,
+      списання`,
+  },
+  /** Beside an amount without a sign. */
+  direction: {
+    type: "text",
+    headings:
+      "debit/credit, credit/debit, D/C, Dr/Cr, Soll/Haben, S/H, Soll/Haben-Kennzeichen, Af Bij",
+  },
+  /** Charged on top of the amount. */
+  fee: { type: "amount", headings: "" },
+  balance: {
+    type: "amount",
+    headings: `running balance, balance after transaction, Saldo, Saldo CHF, Saldo nach Buchung, Kontostand, Saldo na trn,
+      Saldo na mutatie, залишок, залишок після операції, залишок на кінець періоду`,
+  },
+  currency: {
+    type: "text",
+    headings: "payment currency, Währung, munt, muntsoort, валюта картки, валюта рахунку",
+    otherwise: "ccy, валюта",
+  },
+  name: {
+    type: "text",
+    headings: `counterparty, counter party, counterparty name, partner name, Name Zahlungsbeteiligter,
+      Begünstigter/Zahlungspflichtiger, Begünstigter/Auftraggeber, Auftraggeber/Begünstigter, Auftraggeber/Empfänger,
+      Empfänger/Auftraggeber, Empfänger/Zahlungspflichtiger, Sender/Empfänger, Naam tegenpartij, Naam/Omschrijving, Partnername,
+      Name Gegenkonto, nom contrepartie, nom de la contrepartie, назва кореспондента, найменування контрагента,
+      кореспондент, контрагент, назва контрагента`,
+    // Beside one of the above, this is the account's holder.
+    otherwise: "name, naam",
+    misfits: isIban,
+  },
+  payer: {
+    type: "text",
+    headings: "payer name, sender name, Zahlungspflichtige*r, Auftraggeber, платник",
+  },
+  payee: {
+    type: "text",
+    headings:
+      "payee name, beneficiary, Zahlungsempfänger*in, Zahlungsempfänger, Empfänger, отримувач",
+  },
+  iban: {
+    type: "text",
+    headings: `counterparty IBAN, partner IBAN, sender account, IBAN Zahlungsbeteiligter, Kontonummer/IBAN, IBAN/Kontonummer,
+      Zahlungsempfänger IBAN, Tegenrekening, Tegenrekening IBAN/BBAN, рахунок кореспондента, рахунок контрагента,
+      counterparty account, IBAN Gegenkonto, rekening tegenpartij, rekeningnummer tegenpartij, compte contrepartie`,
+    otherwise: "IBAN",
+    vague: "Kontonummer, counterparty",
+  },
+  text: {
+    type: "text",
+    headings: `description, transaction description, details, memo, narrative, reference, payment reference, purpose,
+      Verwendungszweck, Vorgang/Verwendungszweck, Zahlungszweck, Beschreibung, Avisierungstext, Mitteilung, omschrijving,
+      mededeling, mededelingen, betalingskenmerk, libellé, призначення платежу, деталі операції, опис операції,
+      VWZ, Verwendungszweckzeile, Zahlungsreferenz, gestructureerde mededeling, vrije mededeling, communication`,
+    several: true,
+    joined: true,
+  },
+  /** The bank's own name for the transaction. It is the text in a table that has no other. */
+  kind: {
+    type: "text",
+    headings: "Buchungstext",
+    otherwise: "transaction type, Umsatzart, mutatiesoort",
+    vague: "type",
+  },
+  /** Filled only in a payment that comes back. */
+  returnReason: { type: "text", headings: "Rückgabegrund, Reden retour" },
+  status: {
+    type: "text",
+    headings: "state, статус",
+    vague: "Info",
+    fits: (text) => isBooked(text) || isPending(text),
+  },
+  ownAccount: {
+    type: "text",
+    headings: `Auftragskonto, IBAN Auftragskonto, IBAN Auftraggeberkonto, IBAN Kontoinhaber, eigene IBAN, eigenes Konto,
+      own IBAN, IBAN/BBAN, rekening, рахунок`,
+    vague: "account, account number",
+    // British banks write their own number here, others the IBAN of the other side or a nickname.
+    fits: (text) => /^[\d -]{6,20}$/.test(text),
+  },
+} as const satisfies Columns;

@@ -1,0 +1,16 @@
+/** The fields that all of billing's schemas share. */
+import Type from "typebox";
+import { described, Id, nullable, text } from "#shared/fields";
+
+export const Amount = Type.Integer({ description: "Minor units of the currency." });
+
+export const Currency = Type.String({ description: "ISO 4217." });
+
+export const PayerId = nullable(described(Id, "null: a former resident."));
+
+export const Day = Type.String({
+  format: "date",
+  description: "A day of the building's calendar, as 2026-01-31.",
+});
+
+export const Reason = text(300);

@@ -1,0 +1,46 @@
+/** Charges and refunds bookings. The booking service decides the amounts, from the terms copied into each booking. */
+import type { HandlersOf } from "#backbone";
+import { whoHasLeft } from "#backbone/support";
+import { holdOf, type PaymentDoc } from "../card-payments/model.ts";
+import { PAYMENTS } from "../card-payments/repository.ts";
+import { startPayment } from "../card-payments/start.ts";
+import { withdrawPayment } from "../card-payments/withdraw.ts";
+import { refundAsPromised } from "../card-settlement/refund.ts";
+
+const about = (id: string) => ({ type: "booking" as const, id });
+
+export const onBooking = {
+  /** A booking with a price is held until it is paid. */
+  "booking.created": async ({ payload }, tx) => {
+    const { bookingId, userId, buildingId, amount, currency, status, holdExpiresAt } =
+      payload;
+    if (status !== "pending_payment" || (await whoHasLeft(tx, [userId])).has(userId))
+      return;
+    const expiresAt = holdExpiresAt === null ? null : new Date(holdExpiresAt);
+    await startPayment(tx, {
+      subject: about(bookingId),
+      payerId: userId,
+      buildingId,
+      amount,
+      currency,
+      expiresAt,
+    });
+  },
+  /** The refund follows the policy that the booking was made under. A pending payment is withdrawn. */
+  "booking.cancelled": async ({ payload }, tx) => {
+    const { bookingId, refundAmount } = payload;
+    const subject = about(bookingId);
+    const paid = await tx
+      .collection<PaymentDoc>(PAYMENTS)
+      .findOne({ "subject.id": bookingId, status: "succeeded" });
+    if (!paid) return withdrawPayment(tx, holdOf(subject));
+    if (refundAmount > 0)
+      await refundAsPromised(tx, paid, `booking/${bookingId}/${paid._id}`, refundAmount);
+  },
+  "booking.refund_due": async ({ payload }, tx) => {
+    const { bookingId, paymentId, amount, isLate } = payload;
+    const paid = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: paymentId });
+    const key = isLate ? `refused/${paymentId}` : `booking/${bookingId}/${paymentId}`;
+    if (paid) await refundAsPromised(tx, paid, key, amount);
+  },
+} satisfies HandlersOf<"billing">;

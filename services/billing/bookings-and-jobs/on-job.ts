@@ -1,0 +1,57 @@
+/** A customer's payment goes to the provider, less commission, when the job is done; otherwise it is refunded. */
+import type { HandlersOf, Tx } from "#backbone";
+import { holdOf, type PaymentDoc } from "../card-payments/model.ts";
+import { PAYMENTS } from "../card-payments/repository.ts";
+import { withdrawPayment } from "../card-payments/withdraw.ts";
+import { invoiceJob } from "../card-settlement/invoice-payment.ts";
+import { refundAsPromised } from "../card-settlement/refund.ts";
+import { followBill } from "../job-bills/follow.ts";
+import { postEarned, postReversed } from "../payouts/entries.ts";
+import {
+  afterRefunds,
+  type EarningDoc,
+  earningAfter,
+  type JobStep,
+} from "../payouts/model.ts";
+import { EARNINGS } from "../payouts/repository.ts";
+
+const paymentOf = (tx: Tx<"billing">, _id: string) =>
+  tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id });
+
+async function follow(tx: Tx<"billing">, step: JobStep): Promise<void> {
+  const earnings = tx.collection<EarningDoc>(EARNINGS);
+  const before = await earnings.findOne({ _id: step.jobId });
+  const next = earningAfter(before, step, tx.now);
+  if (!next) return;
+  const payment = await paymentOf(tx, next.paymentId);
+  const after = payment ? afterRefunds(next, payment, tx.now) : next;
+  const { _id, ...fields } = after;
+  await earnings.updateOne({ _id }, { $set: fields }, { upsert: true });
+  if (before?.status === "payable") await postReversed(tx, before);
+  if (after.status !== "payable") return;
+  await postEarned(tx, after);
+  await tx.schedule(invoiceJob(after.paymentId));
+}
+
+export const onJob = {
+  "job.booked": ({ payload }, tx) =>
+    follow(tx, { ...payload, from: "payment_pending", to: "booked", refundAmount: null }),
+  "job.status_changed": async ({ payload }, tx) => {
+    if (payload.onAccount) return followBill(tx, payload);
+    await follow(tx, payload);
+    const { jobId, quoteId, from, to, paymentId, refundAmount } = payload;
+    if (to !== "cancelled") return;
+    // Withdraw the payment. If it succeeds anyway, `job.refused` refunds it.
+    if (from === "payment_pending")
+      return withdrawPayment(tx, holdOf({ type: "quote", id: quoteId }));
+    const payment = paymentId === null ? null : await paymentOf(tx, paymentId);
+    if (payment && refundAmount)
+      await refundAsPromised(tx, payment, `job/${jobId}`, refundAmount);
+  },
+  /** Refunds a payment for which no job could be booked. */
+  "job.refused": async ({ payload }, tx) => {
+    const { paymentId, amount } = payload;
+    const payment = await paymentOf(tx, paymentId);
+    if (payment) await refundAsPromised(tx, payment, `refused/${paymentId}`, amount);
+  },
+} satisfies HandlersOf<"billing">;

@@ -1,3 +1,0 @@
-export * from "./debtors.ts";
-export * from "./journal.ts";
-export * from "./receipts.ts";

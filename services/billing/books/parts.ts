@@ -1,6 +1,0 @@
-/** The bookkeeping part of the service. */
-import { ensureBookIndexes } from "./repository.ts";
-
-export const books = {
-  indexes: ensureBookIndexes,
-};

@@ -1,0 +1,3 @@
+export * from "./get-payment.ts";
+export * from "./list-payments.ts";
+export * from "./receive-webhook.ts";

@@ -1,0 +1,179 @@
+/** Payments' part of billing's contract. */
+import Type from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
+import {
+  byId,
+  command,
+  creation,
+  described,
+  Id,
+  nullable,
+  Time,
+  text,
+} from "#shared/fields";
+import { MAX_AMOUNT } from "../basics/money.ts";
+import { Amount, Currency, PayerId } from "../basics/schemas.ts";
+import {
+  BegunPaymentSchema,
+  DisputeKindSchema,
+  DisputeStatusSchema,
+  FailureCodeSchema,
+  PaymentSchema,
+  PaymentStatusSchema,
+  ProviderNameSchema,
+  RefundReasonSchema,
+  RefundSchema,
+  SubjectSchema,
+} from "./schemas.ts";
+import { disputeStates, paymentStates, refundStates } from "./states.ts";
+
+const head = {
+  paymentId: Id,
+  subject: SubjectSchema,
+  payerId: PayerId,
+  buildingId: Id,
+  amount: Amount,
+  currency: Currency,
+};
+
+export const paymentEvents = {
+  "payment.initiated": event({
+    ...head,
+    expiresAt: Type.Union([Time, Type.Null()], {
+      description: "null: it does not expire.",
+    }),
+  }),
+  "payment.succeeded": event({ ...head, paidAt: Time }),
+  "payment.failed": event({
+    ...head,
+    code: FailureCodeSchema,
+    reason: Type.String({ description: "A human-readable explanation." }),
+    wasProcessing: Type.Optional(
+      Type.Boolean({ description: "It failed on its way, as a direct debit can." }),
+    ),
+  }),
+  "payment.disputed": event(
+    { ...head, status: DisputeStatusSchema, kind: Type.Optional(DisputeKindSchema) },
+    {},
+  ),
+  /** A bounced debit or a lost dispute has taken `amount` back, and the payer owes it again. */
+  "payment.returned": event({ ...head, kind: DisputeKindSchema }),
+  /** A lost dispute was won after all: `amount` is paid again. */
+  "payment.reinstated": event(head),
+  /** Internal to billing: a payment provider has reported a change, so the payment is polled. */
+  "webhook.received": event({
+    webhookId: Type.String(),
+    provider: ProviderNameSchema,
+    type: Type.String({ description: "The provider's event type." }),
+    paymentId: nullable(Id),
+    ref: nullable(Type.String({ description: "The provider's id for the payment." })),
+    account: Type.Optional(
+      Type.String({ description: "The provider's id for the connected account." }),
+    ),
+    createdAt: described(Time, "When the event was created, by the provider's clock."),
+  }),
+  "refund.issued": event({
+    ...head,
+    refundId: Id,
+    reason: RefundReasonSchema,
+    isPromised: Type.Optional(
+      Type.Boolean({
+        description: "The event that ended the booking or job has announced it.",
+      }),
+    ),
+  }),
+};
+
+export const paymentSchemas = {
+  Payment: PaymentSchema,
+  BegunPayment: BegunPaymentSchema,
+  Refund: RefundSchema,
+};
+
+export const paymentStateMachines = {
+  "a payment": paymentStates,
+  "a refund": refundStates,
+  "a dispute": disputeStates,
+};
+
+export const paymentConsumes = [
+  "booking.created",
+  "booking.cancelled",
+  "booking.refund_due",
+  "webhook.received",
+] as const;
+
+const webhook = (provider: string, header: string) =>
+  action({
+    summary: `Receive a webhook from the payment provider (${provider})`,
+    access: "public",
+    params: {
+      body: Type.String({ description: "The raw body, exactly as it was signed." }),
+      signature: Type.Optional(Type.String({ maxLength: 2_000 })),
+    },
+    result: Type.Object({ received: Type.Boolean() }),
+    rest: {
+      method: "POST",
+      path: `/webhooks/${provider}`,
+      headers: { signature: header },
+      textBody: { types: ["application/json"], field: "body", maxBytes: 256 * 1024 },
+    },
+  });
+
+export const paymentActions = {
+  listPayments: action({
+    summary: "The caller's payments; managers also see those of their buildings",
+    access: "user",
+    params: {
+      buildingId: Type.Optional(Id),
+      subjectId: Type.Optional(Id),
+      status: Type.Optional(PaymentStatusSchema),
+      ...pagingParams,
+    },
+    result: pageOf(PaymentSchema),
+    rest: { method: "GET", path: "/payments" },
+  }),
+  getPayment: action({
+    summary: "One payment",
+    access: "user",
+    params: byId,
+    result: PaymentSchema,
+    rest: { method: "GET", path: "/payments/{id}" },
+  }),
+  confirmPayment: action({
+    summary:
+      "Start paying: the response says where to pay. Card details go only to the payment provider",
+    access: "user",
+    params: byId,
+    result: BegunPaymentSchema,
+    rest: command("/payments/{id}/confirm"),
+  }),
+  createRefund: action({
+    summary: "Refund all or part of a payment's remaining amount",
+    access: "manager",
+    params: {
+      id: Id,
+      amount: Type.Optional(
+        Type.Integer({
+          minimum: 1,
+          maximum: MAX_AMOUNT,
+          description: "Minor units; default: all that is left.",
+        }),
+      ),
+      reason: RefundReasonSchema,
+      note: Type.Optional(text(500)),
+    },
+    result: RefundSchema,
+    rest: creation("/payments/{id}/refunds", "/payments/{paymentId}/refunds"),
+  }),
+  listRefunds: action({
+    summary: "The refunds of a payment, including pending ones",
+    access: "user",
+    params: { id: Id, ...pagingParams },
+    result: pageOf(RefundSchema),
+    rest: { method: "GET", path: "/payments/{id}/refunds" },
+  }),
+  receiveStripeWebhook: webhook("stripe", "stripe-signature"),
+  receiveSandboxWebhook: webhook("sandbox", "sandbox-signature"),
+};

@@ -1,0 +1,99 @@
+/** Schemas of payments and refunds, for clients and other services. */
+import Type from "typebox";
+import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";
+import { Amount, Currency, PayerId } from "../basics/schemas.ts";
+
+export const SubjectTypeSchema = oneOf("booking", "quote", "invoice");
+/** What is paid for. */
+export const SubjectSchema = Type.Object(
+  { type: SubjectTypeSchema, id: Id },
+  { description: "What is paid for." },
+);
+
+export const PaymentStatusSchema = oneOf(
+  "initiated",
+  "requires_action",
+  "processing",
+  "succeeded",
+  "failed",
+  "cancelled",
+);
+export const RefundStatusSchema = oneOf("pending", "succeeded", "failed");
+export const DisputeStatusSchema = oneOf("opened", "won", "lost");
+/** `inquiry`: the bank only asks, and takes no money. `bounce`: a direct debit has come back unpaid. */
+export const DisputeKindSchema = oneOf("inquiry", "chargeback", "bounce");
+export const RefundReasonSchema = oneOf(
+  "cancellation",
+  "duplicate",
+  "error",
+  "goodwill",
+  "dispute",
+);
+export const FailureCodeSchema = oneOf("declined", "expired", "cancelled");
+export const ProviderNameSchema = oneOf("stripe", "sandbox");
+
+export const PaymentSchema = Type.Object({
+  ...resource,
+  subject: SubjectSchema,
+  payerId: PayerId,
+  buildingId: Id,
+  amount: Amount,
+  currency: Currency,
+  status: PaymentStatusSchema,
+  refundedAmount: Type.Integer({
+    description: "The refunded amount in minor units, including pending refunds.",
+  }),
+  returnedAmount: Type.Optional(
+    Type.Integer({
+      description:
+        "What a bounced debit or a lost dispute has taken back, in minor units. The payer owes it again.",
+    }),
+  ),
+  dispute: nullable(DisputeStatusSchema),
+  failure: nullable(
+    Type.Object(
+      {
+        code: FailureCodeSchema,
+        reason: Type.String({ description: "A human-readable explanation." }),
+      },
+      { description: "Why the last attempt, or the payment, has failed." },
+    ),
+  ),
+  expiresAt: nullable(described(Time, "The payment deadline.")),
+  paidAt: nullable(Time),
+});
+
+/** A payment with the checkout URL or client secret needed to pay it. */
+export const BegunPaymentSchema = Type.Object({
+  ...PaymentSchema.properties,
+  payUrl: nullable(
+    Type.String({
+      description:
+        "The sandbox's checkout page, valid until the payment ends. Add `?return_url=` to have the payer sent back.",
+    }),
+  ),
+  clientSecret: nullable(
+    Type.String({ description: "The client secret for Stripe's payment form." }),
+  ),
+  provider: ProviderNameSchema,
+  publishableKey: nullable(
+    Type.String({ description: "The first argument of `Stripe()` in the browser." }),
+  ),
+  connectedAccount: nullable(
+    Type.String({
+      description:
+        "The building's account at the provider: `stripeAccount` of `Stripe()`.",
+    }),
+  ),
+});
+
+export const RefundSchema = Type.Object({
+  ...resource,
+  paymentId: Id,
+  amount: Amount,
+  currency: Currency,
+  status: RefundStatusSchema,
+  reason: RefundReasonSchema,
+  note: nullable(Type.String()),
+  failure: nullable(Type.String({ description: "Why the provider has not sent it." })),
+});

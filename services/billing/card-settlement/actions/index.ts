@@ -1,0 +1,3 @@
+export * from "./confirm-payment.ts";
+export * from "./pay-invoice.ts";
+export * from "./refunds.ts";

@@ -1,0 +1,35 @@
+/** Names an account that a returned payment has opened. A transaction can't ask who the payer is. */
+import { type JobKind, type NewJob, type Settle, untilDone } from "#backbone";
+import { type AccountDoc, changed } from "../payers/account.ts";
+import { replacing } from "../payers/load.ts";
+import { ACCOUNTS } from "../payers/repository.ts";
+
+const KIND = "name-account";
+
+interface Data {
+  accountId: string;
+  userId: string;
+  /** What it is called until then. */
+  placeholder: string;
+}
+
+export const nameJob = (data: Data): NewJob<Data> => ({
+  kind: KIND,
+  key: data.accountId,
+  data,
+});
+
+export const nameAccount: JobKind<"billing", Data> = {
+  kind: KIND,
+  async run({ data }, { call }): Promise<Settle<"billing">> {
+    const { accountId: _id, userId, placeholder } = data;
+    const { displayName: name } = await call("iam.userExists", { userId });
+    return async (tx) => {
+      const accounts = tx.collection<AccountDoc>(ACCOUNTS);
+      const account = await accounts.findOne({ _id, payerId: userId, name: placeholder });
+      if (account && name)
+        await accounts.bulkWrite([replacing(changed(account, { name }, tx.now))]);
+    };
+  },
+  ...untilDone,
+};

@@ -1,0 +1,73 @@
+/** Saves a payment's new state and all its effects in one transaction. */
+import type { Tx } from "#backbone";
+import { isOver } from "../card-payments/decisions.ts";
+import type { BillingDeps } from "../card-payments/deps.ts";
+import { publishFailed, publishSucceeded } from "../card-payments/facts.ts";
+import type { PaymentDoc } from "../card-payments/model.ts";
+import { PAYMENTS } from "../card-payments/repository.ts";
+import { fees, receivable } from "../ledger/accounts.ts";
+import { clearingOf, entryOf, feeCause } from "../ledger/card-entries.ts";
+import { credit, debit, postEntry } from "../ledger/postings.ts";
+import { invoiceJob } from "./invoice-payment.ts";
+import { receiveCard } from "./payer-items.ts";
+
+/**
+ * Whether a payment blocks others for its subject: while it is pending, or paid and not fully refunded. A successful
+ * invoice payment doesn't, since the invoice tracks its own outstanding amount.
+ */
+const holds = ({ status, subject, amount, refundedAmount }: PaymentDoc): boolean =>
+  status === "succeeded"
+    ? subject.type !== "invoice" && refundedAmount < amount
+    : !isOver({ status });
+
+export async function savePayment(tx: Tx<"billing">, payment: PaymentDoc): Promise<void> {
+  const { _id, holds: held, ...fields } = payment;
+  const freed = held !== undefined &&
+    !holds(payment) && { $unset: { holds: "" as const } };
+  await tx
+    .collection<PaymentDoc>(PAYMENTS)
+    .updateOne({ _id }, { $set: fields, ...freed });
+}
+
+/** @param after the new state of `before` */
+export async function settle(
+  tx: Tx<"billing">,
+  { metrics }: Pick<BillingDeps, "metrics">,
+  before: PaymentDoc,
+  after: PaymentDoc,
+): Promise<void> {
+  if (after === before) return;
+  await savePayment(tx, after);
+  if (after.status === before.status) return;
+  const { _id, status, amount, account, provider, failure, paidAt } = after;
+  if (status === "succeeded" && provider && paidAt) {
+    const lines = [
+      debit(clearingOf(provider), amount),
+      credit(receivable(account), amount),
+    ];
+    await postEntry(tx, entryOf(after, `payment.succeeded/${_id}`, lines, paidAt));
+    // A marketplace job is invoiced on completion instead.
+    if (after.subject.type === "booking") await tx.schedule(invoiceJob(_id));
+    if (after.subject.type === "invoice") await receiveCard(tx, after);
+    publishSucceeded(tx, after, paidAt);
+  }
+  if (isOver(after) && failure)
+    publishFailed(tx, after, {
+      ...failure,
+      ...(before.status === "processing" && { wasProcessing: true }),
+    });
+  if (isOver(after))
+    tx.afterCommit(() => metrics.increment("payments.total", { outcome: status }));
+}
+
+/** Posts the provider's fee once, whenever it becomes known. */
+export async function settleFee(
+  tx: Tx<"billing">,
+  payment: PaymentDoc,
+  fee: number | null,
+): Promise<void> {
+  const { _id, status, provider, paidAt } = payment;
+  if (status !== "succeeded" || !provider || !fee) return;
+  const lines = [debit(fees(provider.name), fee), credit(clearingOf(provider), fee)];
+  await postEntry(tx, entryOf(payment, feeCause(_id), lines, paidAt ?? undefined));
+}

@@ -1,0 +1,134 @@
+/** Compares the invoices of the open days with the plans: what is not issued, and what is issued wrongly. */
+import type { Db } from "mongodb";
+import { isAppError } from "#shared/domain/app-error-regenerator";
+import { sumOf } from "../bank-files/credit.ts";
+import { prorated, type Span, without } from "../house-fees/calendar.ts";
+import {
+  type Comparison,
+  compareRun,
+  type PlanPeriod,
+} from "../house-fees/compare-run.ts";
+import { listPeriods } from "../house-fees/open-periods.ts";
+import { parsePeriod, type Standing, windowOf } from "../house-fees/plan.ts";
+import { plans, runs, standingIn } from "../house-fees/repository.ts";
+import { occupancyOf } from "../house-fees/units.ts";
+import { wrongAmong } from "../house-fees/wrong-payers.ts";
+import type { Asking } from "../invoices/load-settings.ts";
+import { invoices } from "../invoices/repository.ts";
+import { type Calendar, dayIn } from "../ledger/calendar.ts";
+import { readCalendar } from "../ledger/periods.ts";
+import type { PeriodCheck } from "./contract.ts";
+
+export type FeeCheck = Pick<
+  PeriodCheck,
+  "unchargedFees" | "mispricedFees" | "feeCorrections"
+>;
+type Uncharged = PeriodCheck["unchargedFees"];
+
+/** @returns null if the plan can't be charged, as when a flat lacks its area */
+function tryToCompare(of: PlanPeriod, issued: readonly Standing[]): Comparison | null {
+  try {
+    return compareRun(of, issued);
+  } catch (error) {
+    if (isAppError(error)) return null;
+    throw error;
+  }
+}
+
+function sumMissing(
+  compared: Comparison | null,
+  whole: Span,
+  issued: readonly Standing[],
+): Pick<Uncharged[number], "amount" | "withoutPayer"> {
+  if (!compared) return { amount: null };
+  const { missing, open, span, prices } = compared;
+  const covered = Map.groupBy(
+    [...missing, ...issued.map(({ unitId, period: days }) => ({ unitId, days }))],
+    ({ unitId }) => unitId,
+  );
+  const unowed = open
+    .flatMap((unit) =>
+      without(span, covered.get(unit.unitId)?.map(({ days }) => days) ?? []).map(
+        (days) => ({
+          unit,
+          amount: prorated(prices.get(unit.unitId) ?? 0, whole, days),
+        }),
+      ),
+    )
+    .filter(({ amount }) => amount > 0);
+  return {
+    amount: sumOf(missing) + sumOf(unowed),
+    ...(unowed.length > 0 && {
+      withoutPayer: [...new Set(unowed.map(({ unit }) => unit))],
+    }),
+  };
+}
+
+async function findDraftedImports(
+  db: Db,
+  buildingId: string,
+  { timeZone }: Calendar,
+  until: string,
+): Promise<Uncharged> {
+  const drafted = await invoices(db).distinct("runId", { buildingId, status: "draft" });
+  const withDrafts = await runs(db)
+    .find({ _id: { $in: drafted.flatMap((id) => id ?? []) } })
+    .toArray();
+  return withDrafts
+    .filter(({ imported }) => imported)
+    .filter(({ createdAt }) => dayIn(createdAt, timeZone) <= until)
+    .map(({ _id, period }) => ({
+      planId: null,
+      name: null,
+      period,
+      runId: _id,
+      amount: null,
+    }));
+}
+
+const isIssued = ({ number }: Standing): boolean => number !== null;
+
+/** Call this outside a transaction. */
+export async function checkFees(
+  { db, call }: Asking,
+  buildingId: string,
+  until: string,
+): Promise<FeeCheck> {
+  const calendar = await readCalendar(db, buildingId);
+  const unchargedFees = await findDraftedImports(db, buildingId, calendar, until);
+  const mispricedFees: FeeCheck["mispricedFees"] = [];
+  const all = await plans(db).find({ buildingId }).toArray();
+  if (all.length === 0) return { unchargedFees, mispricedFees, feeCorrections: 0 };
+  const occupancy = await occupancyOf(call, db, buildingId, calendar.timeZone);
+  const { knownAs } = occupancy;
+  const hasOpenDay = ({ period: { from, to } }: Standing): boolean =>
+    from <= until && to > (calendar.closedUntil ?? "");
+  let feeCorrections = 0;
+  for (const plan of all) {
+    const { _id: planId, name } = plan;
+    const units = occupancy.unitsFor(plan.payer);
+    const due = listPeriods(plan, calendar, until);
+    // A plan may have been ended after its later periods were issued.
+    const recent = listPeriods({ ...plan, to: null }, calendar, until);
+    for (const period of new Set([...due, ...recent])) {
+      const span = parsePeriod(plan, period);
+      const run = await runs(db).findOne({ planId, period });
+      const issued = (await standingIn(invoices(db), run)).filter(isIssued);
+      const window = windowOf(plan, span);
+      feeCorrections += wrongAmong(
+        issued.filter(hasOpenDay),
+        units,
+        window,
+        knownAs,
+      ).length;
+      if (!due.includes(period)) continue;
+      const compared = tryToCompare({ plan, period, units, knownAs }, issued);
+      const missing = sumMissing(compared, span, issued);
+      if (missing.amount !== 0)
+        unchargedFees.push({ planId, name, period, runId: run?._id ?? null, ...missing });
+      if (compared?.mispriced.length)
+        mispricedFees.push({ planId, name, period, invoices: compared.mispriced.length });
+    }
+  }
+  return { unchargedFees, mispricedFees, feeCorrections };
+}

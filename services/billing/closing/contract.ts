@@ -1,0 +1,119 @@
+/** The part of billing's contract for closing the books. */
+
+import Type, { type Static } from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
+import { described, Id, nullable, oneOf, resource } from "#shared/fields";
+import { ReconciliationSchema } from "../bank-files/contract.ts";
+import { Amount, Day } from "../basics/schemas.ts";
+import { OpenUnitSchema } from "../house-fees/schemas.ts";
+import { AccountNumbersSchema } from "../invoices/schemas.ts";
+import { MisdatedSchema } from "../ledger/schemas.ts";
+
+export const PeriodCheckSchema = Type.Object({
+  warnings: Type.Array(
+    oneOf(
+      "bank_difference",
+      "bank_unproven",
+      "transfers_waiting",
+      "fees_uncharged",
+      "fees_wrong",
+    ),
+    {
+      description:
+        "Empty if all is in order. `bank_unproven`: no file gives the bank's balance for the last day.",
+    },
+  ),
+  bank: nullable(
+    described(ReconciliationSchema, "null: the building keeps no bank account."),
+  ),
+  waitingTransfers: Type.Integer({
+    description: "The number of transfers up to the last day that await a decision.",
+  }),
+  unchargedFees: Type.Array(
+    Type.Object({
+      planId: nullable(described(Id, "null: charges from a spreadsheet.")),
+      name: nullable(Type.String()),
+      period: Type.String(),
+      runId: nullable(Id),
+      withoutPayer: Type.Optional(
+        Type.Array(OpenUnitSchema, { description: "Their fees are part of `amount`." }),
+      ),
+      amount: nullable(
+        described(
+          Amount,
+          "Minor units that are not issued, tax included. null: that can't be computed.",
+        ),
+      ),
+    }),
+  ),
+  mispricedFees: Type.Array(
+    Type.Object({
+      planId: Id,
+      name: Type.String(),
+      period: Type.String(),
+      invoices: Type.Integer(),
+    }),
+    {
+      description:
+        "Periods with invoices that were issued with another amount than the plan's.",
+    },
+  ),
+  feeCorrections: Type.Integer({
+    description:
+      "The number of invoices for the open days that charge days which are not their payer's.",
+  }),
+});
+
+export const PeriodSchema = Type.Object({
+  ...resource,
+  buildingId: Id,
+  from: nullable(described(Day, "Its first day. null: it covers all earlier days.")),
+  until: described(Day, "Its last day."),
+  accountNumbers: AccountNumbersSchema,
+  // What the check found at the close. Periods that earlier releases have closed lack it.
+  ...Type.Partial(PeriodCheckSchema).properties,
+  misdated: Type.Optional(MisdatedSchema),
+});
+
+export const periodSchemas = { ClosedPeriod: PeriodSchema };
+
+export const periodEvents = {
+  "period.closed": event({
+    buildingId: Id,
+    periodId: Id,
+    until: Day,
+    warnings: Type.Array(Type.String()),
+  }),
+};
+
+export const periodActions = {
+  checkPeriod: action({
+    summary:
+      "What speaks against closing the books up to a day: a difference to the bank, waiting transfers, uncharged or wrong fees",
+    access: "manager",
+    params: { id: Id, until: described(Day, "The last day to check.") },
+    result: PeriodCheckSchema,
+    rest: { method: "GET", path: "/buildings/{id}/period-check" },
+  }),
+  closePeriod: action({
+    summary:
+      "Close a building's books up to a day, for ever. What arrives later for these days is booked on the first open day",
+    access: "manager",
+    params: {
+      id: Id,
+      until: described(Day, "The last day to close. It must have ended."),
+    },
+    result: PeriodSchema,
+    rest: { method: "POST", path: "/buildings/{id}/periods", status: 201 },
+  }),
+  listPeriods: action({
+    summary: "The closed periods of a building, the latest first",
+    access: "manager",
+    params: { id: Id, ...pagingParams },
+    result: pageOf(PeriodSchema),
+    rest: { method: "GET", path: "/buildings/{id}/periods" },
+  }),
+};
+
+export type PeriodCheck = Static<typeof PeriodCheckSchema>;

@@ -1,0 +1,67 @@
+import { implement } from "#shared/domain/implement";
+import type { Asking } from "../../invoices/load-settings.ts";
+import { checkManages } from "../../invoices/repository.ts";
+import { viewInvoice } from "../../invoices/view.ts";
+import { issuingGroup } from "../../issuing/issue.ts";
+import { houseFor } from "../charge.ts";
+import {
+  CORRECTED_AT_ONCE,
+  type Correction,
+  correct,
+  correctionsIn,
+} from "../corrections.ts";
+import { namesOf } from "../run.ts";
+import { viewCorrection } from "../views.ts";
+
+interface Choice {
+  id: string;
+  unitId?: string;
+  invoiceIds?: string[];
+}
+
+const chosenBy =
+  ({ unitId, invoiceIds }: Choice) =>
+  ({ invoice }: Correction): boolean =>
+    (unitId ?? invoice.unitId) === invoice.unitId &&
+    (invoiceIds?.includes(invoice._id) ?? true);
+
+async function offered(asking: Asking, choice: Choice) {
+  const house = await houseFor(asking, choice.id);
+  const all = await correctionsIn(asking.db, choice.id, house.occupancy);
+  const found = all.filter(chosenBy(choice));
+  const next = found.slice(0, CORRECTED_AT_ONCE);
+  const names = await namesOf(
+    asking.call,
+    next.flatMap(({ recharges }) => recharges),
+  );
+  return { ...house, names, next, left: found.length - next.length };
+}
+
+export const listFeeCorrections = implement(
+  "billing.listFeeCorrections",
+  async ({ params, actor, store: { db }, call, now }) => {
+    checkManages(actor, params.id);
+    const { next, names, left } = await offered({ db, call, now }, params);
+    return { corrections: next.map(viewCorrection(names)), left };
+  },
+);
+
+export const correctFees = implement(
+  "billing.correctFees",
+  async ({ params, actor, store, call, now }) => {
+    checkManages(actor, params.id);
+    const { next, left, ...house } = await offered({ db: store.db, call, now }, params);
+    const invoiceIds = next.map(({ invoice }) => invoice._id);
+    return store.inTransaction(async (tx) => {
+      // Another request may have corrected some since.
+      const still = await correctionsIn(tx, params.id, house.occupancy);
+      const chosen = still.filter(chosenBy({ id: params.id, invoiceIds }));
+      const written = await correct(tx, house, chosen);
+      return {
+        corrections: chosen.map(viewCorrection(house.names)),
+        left,
+        invoices: written.map(viewInvoice),
+      };
+    }, issuingGroup(params.id));
+  },
+);

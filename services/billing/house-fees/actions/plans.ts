@@ -1,0 +1,110 @@
+import { checkVersion, NotFoundError, newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { publishCorrection } from "../../basics/audit.ts";
+import { checkPlausibleDay, checkPlausibleTerm } from "../../basics/plausible-days.ts";
+import { PeriodBackwardsError, TaxRateError } from "../../invoices/errors.ts";
+import { checkManages, findSettings, invoices } from "../../invoices/repository.ts";
+import { chargeNext } from "../automatic-runs.ts";
+import { charge, settingsFor } from "../charge.ts";
+import { compareRun } from "../compare-run.ts";
+import { AmountMissingError } from "../errors.ts";
+import { newPlan, type PlanDoc, parsePeriod, viewPlan } from "../plan.ts";
+import { keepRatesBefore } from "../rates.ts";
+import { findPlan, PLANS, plans, runs, standingIn } from "../repository.ts";
+import { viewCharge } from "../views.ts";
+
+export const createPlan = implement(
+  "billing.createPlan",
+  async ({ params, actor, store, call, now }) => {
+    const { id: buildingId, ...input } = params;
+    checkManages(actor, buildingId);
+    const { settings } = await settingsFor({ db: store.db, call, now }, buildingId);
+    checkPlausibleTerm("", input, now);
+    const plan = newPlan(newId(), input, buildingId, now);
+    if (plan.to !== null && plan.to < plan.from) throw new PeriodBackwardsError();
+    if ((plan.taxCategory === "S") !== plan.taxRate > 0) throw new TaxRateError();
+    return store.inTransaction(async (tx) => {
+      await tx.collection<PlanDoc>(PLANS).insertOne(plan);
+      await chargeNext(tx, plan, settings.house.timeZone);
+      return viewPlan(plan);
+    });
+  },
+);
+
+export const listPlans = implement(
+  "billing.listPlans",
+  async ({ params, actor, store }) => {
+    checkManages(actor, params.id);
+    return findPage(plans(store.db), { buildingId: params.id }, params, viewPlan);
+  },
+);
+
+export const getPlan = implement("billing.getPlan", async ({ params, actor, store }) =>
+  viewPlan(await findPlan(store.db, params.id, actor)),
+);
+
+export const updatePlan = implement(
+  "billing.updatePlan",
+  async ({ params, actor, ifMatch, store, now }) => {
+    const { id, amountFrom, ...changes } = params;
+    await findPlan(store.db, id, actor);
+    checkPlausibleTerm("", changes, now);
+    if (amountFrom) checkPlausibleDay("/amountFrom", amountFrom, now);
+    if (amountFrom && changes.amount === undefined) throw new AmountMissingError();
+    return store.inTransaction(async (tx) => {
+      const collection = tx.collection<PlanDoc>(PLANS);
+      const plan = await collection.findOne({ _id: id });
+      if (!plan) throw new NotFoundError("The charge plan");
+      checkVersion(plan, ifMatch);
+      const day = amountFrom && parsePeriod(plan, amountFrom, "/amountFrom").from;
+      const after = {
+        ...plan,
+        ...changes,
+        ...(day && { earlierRates: keepRatesBefore(plan, day) }),
+        version: plan.version + 1,
+        updatedAt: tx.now,
+      };
+      if (after.to !== null && after.to < after.from) throw new PeriodBackwardsError();
+      const { _id, ...fields } = after;
+      await collection.updateOne({ _id }, { $set: fields });
+      if (after.automatic !== plan.automatic || after.to !== plan.to) {
+        const { house } = await findSettings(tx, plan.buildingId);
+        await chargeNext(tx, after, house.timeZone);
+      }
+      if (day || after.amount !== plan.amount)
+        publishCorrection(tx, "plan_amount_changed", plan, {
+          amount: after.amount,
+          ...(day && { day }),
+        });
+      return viewPlan(after);
+    });
+  },
+);
+
+export const previewPlan = implement(
+  "billing.previewPlan",
+  async ({ params, actor, store: { db }, call, now }) => {
+    const plan = await findPlan(db, params.id, actor);
+    const { period } = params;
+    const charging = await charge({ call, db, now }, plan, period);
+    const { names } = charging;
+    const run = await runs(db).findOne({ planId: plan._id, period });
+    const standing = await standingIn(invoices(db), run);
+    const { span, charges, missing, open, wrong, outdated, mispriced } = compareRun(
+      charging,
+      standing,
+    );
+    return {
+      ...span,
+      total: charges.reduce((sum, { amount }) => sum + amount, 0),
+      charges: charges.map(viewCharge(names)),
+      missing: missing.map(viewCharge(names)),
+      runId: run?._id ?? null,
+      outdated: outdated.length,
+      mispriced: mispriced.length,
+      wrong: wrong.length,
+      open,
+    };
+  },
+);

@@ -1,0 +1,82 @@
+import type { Db } from "mongodb";
+import type { Call } from "#backbone";
+import type { ParamsOf } from "#shared/contract";
+import { implement } from "#shared/domain/implement";
+import { findPage } from "#shared/mongo/find-page";
+import { checkPlausibleTerm } from "../../basics/plausible-days.ts";
+import { PayerUnknownError } from "../../invoices/errors.ts";
+import { checkManages } from "../../invoices/repository.ts";
+import { strangerAmong } from "../../invoices/strangers.ts";
+import { HoldersOverlapError, UnitUnknownError } from "../errors.ts";
+import { overlap } from "../holders.ts";
+import { FEE_UNITS, type FeeUnitDoc, feeUnits } from "../repository.ts";
+
+const NOBODY = { payerId: null, name: null, address: null, from: null, to: null };
+
+/** Payers that are stored already may stay, so that a list can be sent back as it was read. @throws PayerUnknownError */
+async function checkPayers(
+  { db, call }: { db: Db; call: Call },
+  buildingId: string,
+  units: ParamsOf<"billing.putFeeUnits">["units"],
+): Promise<void> {
+  const stored = new Set(await feeUnits(db).distinct("holders.payerId", { buildingId }));
+  const named = units.flatMap(({ holders }, unit) =>
+    (holders ?? []).flatMap(({ payerId }, holder) =>
+      payerId && !stored.has(payerId)
+        ? { payerId, path: `/units/${unit}/holders/${holder}/payerId` }
+        : [],
+    ),
+  );
+  const stranger = await strangerAmong(
+    call,
+    buildingId,
+    named.map(({ payerId }) => payerId),
+  );
+  const refused = named.find(({ payerId }) => payerId === stranger);
+  if (refused) throw new PayerUnknownError(refused.path);
+}
+
+export const putFeeUnits = implement(
+  "billing.putFeeUnits",
+  async ({ params, actor, store, call, now }) => {
+    const { id: buildingId, units } = params;
+    checkManages(actor, buildingId);
+    const house = await call("residency.occupancy", { buildingId });
+    const known = new Set(house.units.map(({ id }) => id));
+    const changes = units.map(({ unitId, holders, ...rest }, index) => {
+      if (!known.has(unitId)) throw new UnitUnknownError(index);
+      const whole = holders?.map((holder) => ({ ...NOBODY, ...holder }));
+      for (const [at, holder] of (whole ?? []).entries())
+        checkPlausibleTerm(`/units/${index}/holders/${at}`, holder, now);
+      const day = whole && overlap(whole);
+      if (day) throw new HoldersOverlapError(index, day);
+      return {
+        unitId,
+        fields: { ...rest, ...(holders !== undefined && { holders: whole ?? null }) },
+      };
+    });
+    await checkPayers({ db: store.db, call }, buildingId, units);
+    return store.inTransaction(async (tx) => {
+      const empty = { share: null, area: null, holders: null };
+      await tx.collection<FeeUnitDoc>(FEE_UNITS).bulkWrite(
+        changes.map(({ unitId, fields }) => {
+          const missing = Object.fromEntries(
+            Object.entries(empty).filter(([name]) => !(name in fields)),
+          );
+          const update = { $set: { ...fields, buildingId }, $setOnInsert: missing };
+          return { updateOne: { filter: { _id: unitId }, update, upsert: true } };
+        }),
+      );
+      return { changed: changes.length };
+    });
+  },
+);
+
+export const listFeeUnits = implement(
+  "billing.listFeeUnits",
+  async ({ params, actor, store }) => {
+    checkManages(actor, params.id);
+    const view = ({ _id: unitId, ...rest }: FeeUnitDoc) => ({ unitId, ...rest });
+    return findPage(feeUnits(store.db), { buildingId: params.id }, params, view);
+  },
+);

@@ -1,0 +1,247 @@
+/** The house-fee part of billing's contract: charge plans, their runs, and what units owe. */
+import Type from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
+import { byId, command, creation, Id, nullable } from "#shared/fields";
+import { Amount, Currency, Reason } from "../basics/schemas.ts";
+import { InvoiceSchema, LanguageSchema } from "../invoices/schemas.ts";
+import {
+  correctionFields,
+  FeeUnitInputSchema,
+  FeeUnitSchema,
+  Period,
+  PlanChangeSchema,
+  PlanInputSchema,
+  PlanSchema,
+  PreviewSchema,
+  RunSchema,
+  UnitAmountInputSchema,
+} from "./schemas.ts";
+import { runStates } from "./states.ts";
+
+/** Resource schemas, keyed by their public names. */
+export const feeSchemas = {
+  ChargePlan: PlanSchema,
+  ChargeRun: RunSchema,
+  FeeUnit: FeeUnitSchema,
+};
+export const feeStateMachines = { "a run of a charge plan": runStates };
+
+const ofPlan = {
+  planId: Id,
+  name: Type.String(),
+  buildingId: Id,
+  period: Type.String({ description: "2027-01, 2027-Q1 or 2027." }),
+};
+/** Only what happens by itself is published: a manager who charges manually already knows the result. */
+export const feeEvents = {
+  "charge_plan.charged": event({
+    ...ofPlan,
+    runId: Id,
+    invoices: Type.Integer(),
+    total: Amount,
+    currency: Currency,
+    isIssued: Type.Boolean({
+      description: "Whether the invoices were issued; otherwise they are drafts.",
+    }),
+    open: Type.Integer({
+      description: "The number of units with days for which no payer is known.",
+    }),
+  }),
+  "charge_run.outdated": event({
+    buildingId: Id,
+    invoices: Type.Integer({
+      description:
+        "The number of invoices and drafts with days that are not their payer's.",
+    }),
+  }),
+  "charge_plan.blocked": event({
+    ...ofPlan,
+    code: Type.String({
+      description: "The error code that a preview of the plan would return.",
+    }),
+  }),
+};
+
+/** After these, a fee may have gone to the wrong payer. */
+export const feeConsumes = [
+  "resident.unverified",
+  "residency.updated",
+  "contact_list.updated",
+] as const;
+
+const forPeriod = { id: Id, period: Period };
+const ofBuilding = { id: Id, ...pagingParams };
+
+export const feeActions = {
+  createPlan: action({
+    summary: "Plan what the units of a building owe every month, quarter or year",
+    access: "manager",
+    params: { id: Id, ...PlanInputSchema.properties },
+    result: PlanSchema,
+    rest: creation("/buildings/{id}/charge-plans", "/charge-plans/{id}"),
+  }),
+  listPlans: action({
+    summary: "The charge plans of a building",
+    access: "manager",
+    params: ofBuilding,
+    result: pageOf(PlanSchema),
+    rest: { method: "GET", path: "/buildings/{id}/charge-plans" },
+  }),
+  getPlan: action({
+    summary: "One charge plan",
+    access: "manager",
+    params: byId,
+    result: PlanSchema,
+    rest: { method: "GET", path: "/charge-plans/{id}" },
+  }),
+  updatePlan: action({
+    summary:
+      "Change a charge plan's name, amount or last day. Issued invoices are not affected",
+    access: "manager",
+    params: { id: Id, ...PlanChangeSchema.properties },
+    result: PlanSchema,
+    rest: { method: "PATCH", path: "/charge-plans/{id}" },
+  }),
+  putUnitAmounts: action({
+    summary:
+      "Give units their own amounts in a plan from a period on. What the other units pay stays as it is",
+    access: "manager",
+    params: {
+      ...forPeriod,
+      units: Type.Array(UnitAmountInputSchema, { minItems: 1, maxItems: 1_000 }),
+    },
+    result: PlanSchema,
+    rest: { method: "PUT", path: "/charge-plans/{id}/unit-amounts" },
+  }),
+  previewPlan: action({
+    summary: "Who would owe what for a period; nothing is written",
+    access: "manager",
+    params: forPeriod,
+    result: PreviewSchema,
+    rest: { method: "GET", path: "/charge-plans/{id}/preview" },
+  }),
+  createRun: action({
+    summary:
+      "Draft the invoices of a period. Repeating it adds missing invoices and replaces outdated drafts",
+    access: "manager",
+    params: forPeriod,
+    result: RunSchema,
+    rest: creation("/charge-plans/{id}/runs", "/charge-runs/{id}", { perMinute: 20 }),
+  }),
+  listRuns: action({
+    summary: "The runs of a building's charge plans",
+    access: "manager",
+    params: ofBuilding,
+    result: pageOf(RunSchema),
+    rest: { method: "GET", path: "/buildings/{id}/charge-runs" },
+  }),
+  getRun: action({
+    summary: "One run and its progress",
+    access: "manager",
+    params: byId,
+    result: RunSchema,
+    rest: { method: "GET", path: "/charge-runs/{id}" },
+  }),
+  issueRun: action({
+    summary:
+      "Issue all drafts of a run in the background, resuming after a crash; the run shows the progress",
+    access: "manager",
+    params: byId,
+    result: RunSchema,
+    rest: command("/charge-runs/{id}/issue"),
+  }),
+  redraftRun: action({
+    summary: "Replace all drafts of a run by what its plan says today",
+    access: "manager",
+    params: byId,
+    result: RunSchema,
+    rest: { ...command("/charge-runs/{id}/redraft"), perMinute: 20 },
+  }),
+  discardRun: action({
+    summary: "Discard all drafts of a run. This also stops a run that is being issued",
+    access: "manager",
+    params: byId,
+    result: RunSchema,
+    rest: command("/charge-runs/{id}/discard"),
+  }),
+  creditRun: action({
+    summary:
+      "Take back a whole run: its drafts are discarded, and its invoices credited in the background. What was paid becomes credit",
+    access: "manager",
+    params: { id: Id, reason: Reason },
+    result: RunSchema,
+    rest: command("/charge-runs/{id}/credit"),
+  }),
+  printRun: action({
+    summary:
+      "One PDF with the issued invoices of a run whose payers have neither a login nor an e-mail address",
+    access: "manager",
+    params: byId,
+    result: Type.Unknown(),
+    rest: {
+      method: "GET",
+      path: "/charge-runs/{id}/letters.pdf",
+      download: true,
+      perMinute: 10,
+    },
+  }),
+  listFeeCorrections: action({
+    summary:
+      "Fees that were charged for days that are not their payer's, and who owes them instead; nothing is written",
+    access: "manager",
+    params: { id: Id, unitId: Type.Optional(Id) },
+    result: Type.Object(correctionFields),
+    rest: { method: "GET", path: "/buildings/{id}/fee-corrections", problems: [409] },
+  }),
+  correctFees: action({
+    summary:
+      "Credit the fees that went to the wrong payer and charge the right ones: all, those of a unit, or the named invoices",
+    access: "manager",
+    params: {
+      id: Id,
+      unitId: Type.Optional(Id),
+      invoiceIds: Type.Optional(Type.Array(Id, { minItems: 1, maxItems: 1_000 })),
+    },
+    result: Type.Object({
+      ...correctionFields,
+      invoices: Type.Array(InvoiceSchema, {
+        description: "The credit notes, and the new invoices and drafts.",
+      }),
+    }),
+    rest: { method: "POST", path: "/buildings/{id}/fee-corrections", perMinute: 20 },
+  }),
+  invoiceAddressee: action({
+    summary:
+      "Where the invoice of a payer without a login is mailed to; null if no address is known",
+    access: "internal",
+    params: byId,
+    result: Type.Object({
+      addressee: nullable(
+        Type.Object({
+          email: Type.String(),
+          name: Type.String(),
+          language: LanguageSchema,
+        }),
+      ),
+    }),
+  }),
+  putFeeUnits: action({
+    summary:
+      "Set shares, areas and payers of units. Units that are not named stay as they are",
+    access: "manager",
+    params: {
+      id: Id,
+      units: Type.Array(FeeUnitInputSchema, { minItems: 1, maxItems: 1_000 }),
+    },
+    result: Type.Object({ changed: Type.Integer() }),
+    rest: { method: "PUT", path: "/buildings/{id}/fee-units" },
+  }),
+  listFeeUnits: action({
+    summary: "Shares, areas and payers of units, where they were set",
+    access: "manager",
+    params: ofBuilding,
+    result: pageOf(FeeUnitSchema),
+    rest: { method: "GET", path: "/buildings/{id}/fee-units" },
+  }),
+};

@@ -1,0 +1,78 @@
+import { at, conflict, invalid } from "#backbone/basics";
+import { pointed } from "../basics/decimals.ts";
+
+export const PeriodUnknownError = invalid(
+  "PERIOD_UNKNOWN",
+  (interval: string, example: string, _path: string) =>
+    `The plan is charged every ${interval}: name a period as ${example}.`,
+  (interval, example, path) => at(path, `must be a ${interval}, as ${example}`),
+);
+export const AmountMissingError = invalid(
+  "PLAN_AMOUNT_MISSING",
+  "Say which amount holds from that period on.",
+  at("/amount", "is required with amountFrom"),
+);
+export const PlanNotDueError = invalid(
+  "PLAN_NOT_DUE",
+  (from: string, to: string | null) =>
+    `The plan is charged from ${from}${to === null ? " on" : ` to ${to}`}; the period has no day of that.`,
+  at("/period", "is before or after the plan"),
+);
+export const PlanWithoutUnitsError = conflict(
+  "PLAN_WITHOUT_UNITS",
+  "The building has no units that could be charged. Add them first.",
+);
+/** `sum` in basis points. */
+export const SharesNotWholeError = conflict(
+  "SHARES_NOT_WHOLE",
+  (sum: number) =>
+    `The shares of all units add up to ${pointed(sum, 2)} %, not to 100 %. Correct the shares of the fee units.`,
+);
+type Units = readonly { unitId: string; name: string }[];
+const MAX_NAMED = 100;
+const nameUnits = (_first: string, units: Units) => ({
+  conflicts: units
+    .slice(0, MAX_NAMED)
+    .map(({ unitId, name }) => ({ unitId, unitName: name })),
+});
+export const ShareMissingError = conflict(
+  "SHARE_MISSING",
+  (unit: string, _all: Units) =>
+    `The plan is charged by shares, and ${unit} has none. Give every unit its share, or its own amount.`,
+  nameUnits,
+);
+export const AreaMissingError = conflict(
+  "AREA_MISSING",
+  (unit: string, _all: Units) =>
+    `The plan is charged by the square metre, and the area of ${unit} is not set. Give every unit its area, or its own amount.`,
+  nameUnits,
+);
+export const HoldersOverlapError = invalid(
+  "HOLDERS_OVERLAP",
+  (_index: number, day: string) =>
+    `Two people of a unit would pay for the same day, ${day}. End the one before the other begins.`,
+  (index, day) => at(`/units/${index}/holders`, `have a day in common: ${day}`),
+);
+export const UnitUnknownError = invalid(
+  "FEE_UNIT_UNKNOWN",
+  (_index: number) => "This is no unit of the building.",
+  (index) => at(`/units/${index}/unitId`, "is no unit of the building"),
+);
+export const RunOutdatedError = conflict(
+  "RUN_OUTDATED",
+  (drafts: number) =>
+    `The plan, the units or their payers have changed, and the preview differs from ${drafts} of the drafts. Nothing was issued. Redraft the run, or discard it.`,
+);
+export const RunBusyError = conflict(
+  "RUN_BUSY",
+  (status: string) =>
+    `The run is still ${status} its invoices. Try again when it has finished.`,
+);
+export const RunIssuedError = conflict(
+  "RUN_ISSUED",
+  "The run is issued and has no drafts. Credit it to take its invoices back.",
+);
+export const RunImportedError = conflict(
+  "RUN_IMPORTED",
+  "Imported charges have no plan to draft them from. Discard the run, and import the corrected file.",
+);

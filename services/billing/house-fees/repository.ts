@@ -1,0 +1,112 @@
+import type { Db, Filter } from "mongodb";
+import type { Static } from "typebox";
+import type { Tx } from "#backbone";
+import { NotFoundError } from "#backbone/basics";
+import { type Actor, isManagerOf } from "#shared/actor";
+import type { ResourceDoc } from "#shared/fields";
+import type { InvoiceDoc } from "../invoices/model.ts";
+import { INVOICES } from "../invoices/repository.ts";
+import type { Charges, PlanDoc, Standing } from "./plan.ts";
+import type { FeeUnitSchema, RunStatusSchema } from "./schemas.ts";
+
+export const PLANS = "charge_plans";
+export const RUNS = "charge_runs";
+export const FEE_UNITS = "fee_units";
+
+/** `_id` is the unit's id. */
+export interface FeeUnitDoc extends Omit<Static<typeof FeeUnitSchema>, "unitId"> {
+  _id: string;
+}
+
+export interface RunDoc extends ResourceDoc {
+  planId: string;
+  buildingId: string;
+  period: string;
+  status: Static<typeof RunStatusSchema>;
+  open: Charges["open"];
+  /** It holds the charges of a spreadsheet. There is no plan, and `planId` is its own id. */
+  imported?: true;
+  /** The wrong invoices of which the managers have been told. */
+  told?: string[];
+  /** The text of its credit notes. */
+  creditReason?: string;
+}
+
+/** Inside or outside a transaction. */
+export interface Finder<D> {
+  find(filter: object, options?: object): { toArray(): Promise<D[]> };
+}
+
+export async function standingIn(
+  invoices: Finder<InvoiceDoc>,
+  run: Pick<RunDoc, "_id"> | null,
+): Promise<Standing[]> {
+  if (!run) return [];
+  const projection = {
+    unitId: 1,
+    period: 1,
+    number: 1,
+    payerId: 1,
+    "buyer.name": 1,
+    total: 1,
+    credited: 1,
+  };
+  const found = await invoices
+    .find({ runId: run._id, status: { $ne: "void" } }, { projection, sort: { _id: 1 } })
+    .toArray();
+  return found.flatMap(({ unitId, period, ...rest }) =>
+    unitId && period ? { ...rest, unitId, period } : [],
+  );
+}
+
+/** @returns the run with its next version */
+export async function saveRun(tx: Tx<"billing">, run: RunDoc): Promise<RunDoc> {
+  const after = { ...run, version: run.version + 1, updatedAt: tx.now };
+  const { _id, ...fields } = after;
+  await tx.collection<RunDoc>(RUNS).updateOne({ _id }, { $set: fields });
+  return after;
+}
+
+/** @returns how many there were */
+export async function discardDrafts(
+  tx: Tx<"billing">,
+  filter: Filter<InvoiceDoc>,
+): Promise<number> {
+  const { modifiedCount } = await tx
+    .collection<InvoiceDoc>(INVOICES)
+    .updateMany(
+      { ...filter, status: "draft" },
+      { $set: { status: "void", updatedAt: tx.now }, $inc: { version: 1 } },
+    );
+  return modifiedCount;
+}
+
+export const plans = (db: Db) => db.collection<PlanDoc>(PLANS);
+export const runs = (db: Db) => db.collection<RunDoc>(RUNS);
+export const feeUnits = (db: Db) => db.collection<FeeUnitDoc>(FEE_UNITS);
+
+export async function ensureFeeIndexes(db: Db): Promise<void> {
+  await Promise.all([
+    plans(db).createIndex({ buildingId: 1, _id: -1 }),
+    runs(db).createIndexes([
+      { key: { planId: 1, period: 1 }, unique: true },
+      { key: { buildingId: 1, _id: -1 } },
+    ]),
+    feeUnits(db).createIndex({ buildingId: 1, _id: -1 }),
+  ]);
+}
+
+/** @throws NotFoundError, also if the actor doesn't manage the building */
+export async function findPlan(db: Db, id: string, actor: Actor): Promise<PlanDoc> {
+  const plan = await plans(db).findOne({ _id: id });
+  if (!plan || !isManagerOf(actor, plan.buildingId))
+    throw new NotFoundError("The charge plan");
+  return plan;
+}
+
+/** @throws NotFoundError, also if the actor doesn't manage the building */
+export async function findRun(db: Db, id: string, actor: Actor): Promise<RunDoc> {
+  const run = await runs(db).findOne({ _id: id });
+  if (!run || !isManagerOf(actor, run.buildingId)) throw new NotFoundError("The run");
+  return run;
+}

@@ -1,0 +1,73 @@
+/** Takes back a run as a whole. Its days are missing again afterwards, and can be charged anew. */
+import type { Filter } from "mongodb";
+import type { Tx } from "#backbone";
+import { publishCorrection } from "../basics/audit.ts";
+import type { InvoiceDoc } from "../invoices/model.ts";
+import { INVOICES } from "../invoices/repository.ts";
+import { issueCredits } from "../issuing/issue-credit.ts";
+import { RunBusyError, RunIssuedError } from "./errors.ts";
+import { discardDrafts, type RunDoc, saveRun } from "./repository.ts";
+import { type Charging, writeRun } from "./run.ts";
+import { BATCH, defineRunJob, newRunJob } from "./run-job.ts";
+
+const KIND = "credit-run";
+const CREDITABLE = { status: { $nin: ["draft", "void"] } } satisfies Filter<InvoiceDoc>;
+
+const countCreditable = (tx: Tx<"billing">, { _id: runId }: RunDoc): Promise<number> =>
+  tx.collection<InvoiceDoc>(INVOICES).countDocuments({ runId, ...CREDITABLE });
+
+const isTakenBack = ({ status }: RunDoc): boolean =>
+  status === "crediting" || status === "cancelled";
+
+/** Replaces all drafts, so that they also get the current names, texts and bank account. @throws RunBusyError, RunIssuedError */
+export async function redraft(
+  tx: Tx<"billing">,
+  run: RunDoc,
+  charging: Charging,
+): Promise<RunDoc> {
+  if (run.status === "issuing" || run.status === "crediting")
+    throw new RunBusyError(run.status);
+  if (run.status === "issued") throw new RunIssuedError();
+  await discardDrafts(tx, { runId: run._id });
+  const written = await writeRun(tx, charging);
+  publishCorrection(tx, "run_redrafted", run, { count: written.added.length });
+  return written.run;
+}
+
+/** Also stops a run that is being issued. @throws RunIssuedError */
+export async function discardAll(tx: Tx<"billing">, run: RunDoc): Promise<RunDoc> {
+  if (isTakenBack(run)) return run;
+  if (run.status === "issued") throw new RunIssuedError();
+  const count = await discardDrafts(tx, { runId: run._id });
+  publishCorrection(tx, "run_discarded", run, { count });
+  const status = (await countCreditable(tx, run)) > 0 ? "issued" : "cancelled";
+  return saveRun(tx, { ...run, status });
+}
+
+/** Discards the drafts, and schedules the job that credits the invoices. Idempotent. */
+export async function beginCrediting(
+  tx: Tx<"billing">,
+  run: RunDoc,
+  creditReason: string,
+): Promise<RunDoc> {
+  if (isTakenBack(run)) return run;
+  await discardDrafts(tx, { runId: run._id });
+  publishCorrection(tx, "run_credited", run, { count: await countCreditable(tx, run) });
+  const after = await saveRun(tx, { ...run, status: "crediting", creditReason });
+  await tx.schedule(newRunJob(KIND, after));
+  return after;
+}
+
+export const creditRun = defineRunJob({
+  kind: KIND,
+  during: "crediting",
+  after: "cancelled",
+  async doBatch(tx, { _id: runId, creditReason: reason = "" }) {
+    const invoices = await tx
+      .collection<InvoiceDoc>(INVOICES)
+      .find({ runId, ...CREDITABLE }, { limit: BATCH })
+      .toArray();
+    await issueCredits(tx, invoices, { reason, isMistake: true });
+    return invoices.length > 0;
+  },
+});

@@ -1,0 +1,100 @@
+import type { Tx } from "#backbone";
+import { implement } from "#shared/domain/implement";
+import { finding } from "#shared/tables/findings";
+import { inWorker } from "#shared/workers/pool";
+import { publishCorrection } from "../../basics/audit.ts";
+import { houseFor } from "../../house-fees/charge.ts";
+import { namesOf } from "../../house-fees/run.ts";
+import { checkManages } from "../../invoices/repository.ts";
+import { checkDay } from "../../invoices/settings.ts";
+import { Book } from "../../payers/book.ts";
+import { signed } from "../../payers/item.ts";
+import { findPayers } from "../opening-payers.ts";
+import { bookOpenings, loadOpenings } from "../openings.ts";
+import type { readBalances } from "../read-amounts.ts";
+import { reportOrRefuse } from "../report.ts";
+
+const read = inWorker<typeof readBalances>(
+  new URL("../read-amounts.ts", import.meta.url),
+  "readBalances",
+);
+
+export const importOpeningBalances = implement(
+  "billing.importOpeningBalances",
+  async ({ params, actor, store, call, now }) => {
+    const {
+      id: buildingId,
+      day,
+      dryRun = false,
+      replace,
+      payer = "owner",
+      positive = "debt",
+      ...sent
+    } = params;
+    checkManages(actor, buildingId);
+    const { settings, currency, occupancy } = await houseFor(
+      { db: store.db, call, now },
+      buildingId,
+    );
+    checkDay(day, settings, now);
+    const { timeZone } = settings.house;
+    const file = await read(
+      sent,
+      { units: occupancy.unitsFor(payer), currency, timeZone, now },
+      positive,
+    );
+    const names = await namesOf(
+      call,
+      file.rows.flatMap(({ unit }) => unit.holders.map((holder) => ({ holder }))),
+    );
+    const sheet = findPayers(file, day, {
+      settings,
+      currency,
+      names,
+      knownAs: occupancy.knownAs,
+    });
+    const about = { buildingId, day, currency };
+
+    const write = async (tx: Tx<"billing">) => {
+      const book = new Book(tx.now);
+      const all = await loadOpenings(tx, book, about, sheet.rows);
+      const changed = all.filter(({ isChanged }) => isChanged);
+      const kept = changed
+        .filter(({ stored }) => stored && !replace)
+        .map(({ rows }) => ({
+          path: `line ${rows[0]?.line}, column amount`,
+          ...finding(
+            "BALANCE_DIFFERS",
+            "differs from the payer's opening balance in amount or day; send replace=true to correct that",
+          ),
+        }));
+      const report = reportOrRefuse(
+        { ...sheet, faults: [...sheet.faults, ...kept] },
+        dryRun,
+      );
+      if (!dryRun && changed.length > 0) {
+        await bookOpenings(tx, book, about, changed);
+        publishCorrection(
+          tx,
+          "opening_balances_imported",
+          { _id: buildingId, buildingId },
+          { day, count: changed.length },
+        );
+      }
+      return {
+        ...report,
+        unchanged: all.length - changed.length,
+        debt: all.reduce((sum, { amount }) => sum + Math.max(0, amount), 0),
+        credit: all.reduce((sum, { amount }) => sum + Math.max(0, -amount), 0),
+        changes: changed.map(({ accountId, rows, amount, stored }) => ({
+          unitNames: rows.map(({ unitName }) => unitName),
+          name: book.accounts.get(accountId).name,
+          before: stored ? -signed(stored) : null,
+          ...(stored && { beforeDay: stored.day }),
+          amount,
+        })),
+      };
+    };
+    return store.inTransaction(write, { group: `accounts of ${buildingId}` });
+  },
+);

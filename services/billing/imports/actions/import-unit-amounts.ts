@@ -1,0 +1,82 @@
+import { isDeepStrictEqual } from "node:util";
+import { checkVersion, NotFoundError } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { inWorker } from "#shared/workers/pool";
+import { publishCorrection } from "../../basics/audit.ts";
+import { checkPlausibleDay } from "../../basics/plausible-days.ts";
+import { houseFor } from "../../house-fees/charge.ts";
+import { PlanNotDueError } from "../../house-fees/errors.ts";
+import { type PlanDoc, parsePeriod, windowOf } from "../../house-fees/plan.ts";
+import { findRate } from "../../house-fees/rates.ts";
+import { findPlan, PLANS } from "../../house-fees/repository.ts";
+import { findUnitAmounts, setUnitAmounts } from "../../house-fees/unit-amounts.ts";
+import { PlanBasisError } from "../errors.ts";
+import type { readAmounts } from "../read-amounts.ts";
+import { reportOrRefuse } from "../report.ts";
+
+const read = inWorker<typeof readAmounts>(
+  new URL("../read-amounts.ts", import.meta.url),
+  "readAmounts",
+);
+
+export const importUnitAmounts = implement(
+  "billing.importUnitAmounts",
+  async ({ params, actor, ifMatch, store, call, now }) => {
+    const { id: _id, period, dryRun = false, ...sent } = params;
+    const found = await findPlan(store.db, _id, actor);
+    if (found.basis !== "unit") throw new PlanBasisError();
+    checkPlausibleDay("/period", period, now);
+    const span = parsePeriod(found, period);
+    if (!windowOf(found, span)) throw new PlanNotDueError(found.from, found.to);
+    const { settings, currency, occupancy } = await houseFor(
+      { db: store.db, call, now },
+      found.buildingId,
+    );
+    const units = occupancy.unitsFor(found.payer);
+    const sheet = await read(sent, {
+      units,
+      currency,
+      timeZone: settings.house.timeZone,
+      now,
+    });
+    const report = reportOrRefuse(sheet, dryRun);
+    const amounts = new Map(sheet.rows.map(({ unit, amount }) => [unit.unitId, amount]));
+
+    return store.inTransaction(async (tx) => {
+      const plans = tx.collection<PlanDoc>(PLANS);
+      const plan = await plans.findOne({ _id });
+      if (!plan) throw new NotFoundError("The charge plan");
+      checkVersion(plan, ifMatch);
+      const { from: day } = span;
+      const unitAmounts = setUnitAmounts(plan.unitAmounts ?? [], day, amounts);
+      const before = findUnitAmounts(plan.unitAmounts ?? [], day);
+      const after = findUnitAmounts(unitAmounts, day);
+      const { amount: usual } = findRate(plan, day);
+      const changes = sheet.rows
+        .filter(({ unit, amount }) => amount !== (before.get(unit.unitId) ?? null))
+        .map(({ unit: { unitId, name }, amount }) => ({
+          unitId,
+          unitName: name,
+          before: before.get(unitId) ?? usual,
+          amount: amount ?? usual,
+        }));
+      if (!dryRun && !isDeepStrictEqual(unitAmounts, plan.unitAmounts ?? [])) {
+        await plans.updateOne(
+          { _id },
+          { $set: { unitAmounts, version: plan.version + 1, updatedAt: tx.now } },
+        );
+        publishCorrection(tx, "unit_amounts_imported", plan, {
+          day,
+          count: changes.length,
+        });
+      }
+      return {
+        ...report,
+        changes,
+        unchanged: sheet.rows.length - changes.length,
+        unlisted: units.length - sheet.rows.length,
+        total: units.reduce((sum, { unitId }) => sum + (after.get(unitId) ?? usual), 0),
+      };
+    });
+  },
+);

@@ -1,0 +1,3 @@
+export * from "./import-charges.ts";
+export * from "./import-opening-balances.ts";
+export * from "./import-unit-amounts.ts";

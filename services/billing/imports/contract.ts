@@ -1,0 +1,215 @@
+/** The imports of charges, opening balances and units' own amounts in billing's contract. */
+
+/** The imports of charges, opening balances and units' own amounts in billing's contract. */
+import Type, { type TProperties } from "typebox";
+import { action } from "#shared/contract";
+import { closed, described, Id, line, nullable, oneOf } from "#shared/fields";
+import { TABLE_LIMITS } from "#shared/tables/limits";
+import {
+  RejectedSchema,
+  tableBody,
+  tableFile,
+  tableOptions,
+  tableResult,
+} from "#shared/tables/schemas";
+import { MAX_AMOUNT } from "../basics/money.ts";
+import { Amount, Day } from "../basics/schemas.ts";
+import { Period } from "../house-fees/schemas.ts";
+import { TaxRate, taxCategory } from "../invoices/schemas.ts";
+import { MAX_CHARGE_TEXT, MAX_FILE_BYTES, MAX_SHEET_ROWS } from "./schemas.ts";
+
+const options = {
+  dryRun: Type.Optional(
+    described(Type.Boolean(), "Return the changes and errors without writing anything."),
+  ),
+  ...tableOptions,
+};
+const balanceOptions = {
+  day: described(Day, "The balances are those at the beginning of this day."),
+  payer: Type.Optional(
+    described(oneOf("owner", "tenant"), "Whose balances they are. Default: the owner's."),
+  ),
+  positive: Type.Optional(
+    described(oneOf("debt", "credit"), "What an amount above 0 is. Default: debt."),
+  ),
+  replace: Type.Optional(
+    described(
+      Type.Boolean(),
+      "Reverse a payer's opening balance that differs, instead of refusing the file.",
+    ),
+  ),
+  ...options,
+};
+const amountOptions = {
+  period: described(Period, "The first period of the amounts."),
+  ...options,
+};
+
+const minorUnits = (minimum: number) =>
+  Type.Integer({ minimum, maximum: MAX_AMOUNT, description: "In minor units." });
+const rowsOrFile = <P extends TProperties>(row: P) => ({
+  rows: Type.Optional(
+    Type.Array(Type.Object(row, closed), { minItems: 1, maxItems: MAX_SHEET_ROWS }),
+  ),
+  ...tableFile(MAX_FILE_BYTES),
+});
+const report = {
+  dryRun: Type.Boolean(),
+  unchanged: Type.Integer(),
+  rejected: RejectedSchema,
+  ...tableResult,
+};
+const upload = {
+  method: "POST",
+  textBody: tableBody(MAX_FILE_BYTES),
+  perMinute: 20,
+} as const;
+
+export const sheetActions = {
+  importOpeningBalances: action({
+    summary:
+      "Enter the payers' debts and credit from the earlier system, from JSON, CSV or .xlsx with the columns unit and amount",
+    access: "manager",
+    params: {
+      id: Id,
+      ...balanceOptions,
+      ...rowsOrFile({
+        unit: line(200),
+        name: Type.Optional(line(200)),
+        amount: minorUnits(-MAX_AMOUNT),
+      }),
+    },
+    result: Type.Object({
+      debt: described(Amount, "The sum of the file's debts, in minor units."),
+      credit: described(Amount, "The sum of its credit."),
+      changes: Type.Array(
+        Type.Object({
+          unitNames: Type.Array(Type.String()),
+          name: Type.String(),
+          before: nullable(Amount),
+          beforeDay: Type.Optional(
+            described(Day, "The day of the balance that is replaced."),
+          ),
+          amount: Amount,
+        }),
+        { description: "By payer. An amount below 0 is credit." },
+      ),
+      ...report,
+    }),
+    rest: {
+      ...upload,
+      path: "/buildings/{id}/opening-balances/import",
+      query: Object.keys(balanceOptions),
+    },
+  }),
+  importUnitAmounts: action({
+    summary:
+      "Give units their own amounts in a plan from a period on, from JSON, CSV or .xlsx with the columns unit and amount",
+    access: "manager",
+    params: {
+      id: Id,
+      ...amountOptions,
+      ...rowsOrFile({ unit: line(200), amount: Type.Optional(minorUnits(0)) }),
+    },
+    result: Type.Object({
+      total: described(
+        Amount,
+        "What all units then pay for a whole period, in minor units.",
+      ),
+      unlisted: Type.Integer({
+        description: "Units without a row. They keep their amounts.",
+      }),
+      changes: Type.Array(
+        Type.Object({
+          unitId: Id,
+          unitName: Type.String(),
+          before: Amount,
+          amount: Amount,
+        }),
+      ),
+      ...report,
+    }),
+    rest: {
+      ...upload,
+      path: "/charge-plans/{id}/unit-amounts/import",
+      query: Object.keys(amountOptions),
+    },
+  }),
+};
+
+const flag = (description: string) => Type.Optional(Type.Boolean({ description }));
+
+const chargeOptions = {
+  dryRun: flag("Return the charges and errors without writing anything."),
+  partial: flag(
+    "Import the valid rows and report the others. Otherwise, one invalid row refuses all.",
+  ),
+  payer: Type.Optional(
+    described(
+      oneOf("owner", "tenant"),
+      "Who is asked to pay, as of the due day. Default: the owner.",
+    ),
+  ),
+  taxRate: Type.Optional(TaxRate),
+  taxCategory: Type.Optional(taxCategory),
+  ...tableOptions,
+};
+
+const RowSchema = Type.Object(
+  {
+    unit: line(200),
+    text: line(MAX_CHARGE_TEXT),
+    amount: Type.Integer({
+      minimum: 1,
+      maximum: MAX_AMOUNT,
+      description: "In minor units, tax included.",
+    }),
+    due: Day,
+  },
+  closed,
+);
+
+export const chargeActions = {
+  importCharges: action({
+    summary:
+      "Draft invoices from JSON, CSV or .xlsx with the columns unit, text, amount and due. Rows that were imported before are not charged again",
+    access: "manager",
+    params: {
+      id: Id,
+      ...chargeOptions,
+      rows: Type.Optional(Type.Array(RowSchema, { minItems: 1, maxItems: 1_000 })),
+      ...tableFile(MAX_FILE_BYTES),
+    },
+    result: Type.Object({
+      dryRun: Type.Boolean(),
+      runId: nullable(
+        described(Id, "The run with the new drafts; null if none were written."),
+      ),
+      added: Type.Integer(),
+      unchanged: Type.Integer({ description: "Rows that were imported before." }),
+      total: described(Amount, "The sum of the added charges, in minor units."),
+      charges: Type.Array(
+        Type.Object({
+          line: Type.Integer(),
+          unitId: Id,
+          unitName: Type.String(),
+          payerId: nullable(Id),
+          name: nullable(Type.String()),
+          text: Type.String(),
+          amount: Amount,
+          due: Day,
+        }),
+        { description: `The first ${TABLE_LIMITS.maxTold} that are added.` },
+      ),
+      rejected: RejectedSchema,
+      ...tableResult,
+    }),
+    rest: {
+      method: "POST",
+      path: "/buildings/{id}/charges/import",
+      query: Object.keys(chargeOptions),
+      textBody: tableBody(MAX_FILE_BYTES),
+      perMinute: 20,
+    },
+  }),
+};

@@ -1,0 +1,95 @@
+/** Compares the opening balances of a spreadsheet with those in the books, and books the differences. */
+import type { Tx } from "#backbone";
+import { inPieces, newId } from "#backbone/basics";
+import { type Entry, postEntries } from "../ledger/postings.ts";
+import type { Book } from "../payers/book.ts";
+import { closeBook } from "../payers/close.ts";
+import { accountOf, loadPayers } from "../payers/find.ts";
+import { entryOfManual, type ItemDoc, newItem, signed } from "../payers/item.ts";
+import { loadAllocations, loadItems } from "../payers/load.ts";
+import type { PayerRow } from "./opening-payers.ts";
+
+type About = Pick<ItemDoc, "buildingId" | "day" | "currency">;
+
+/** An account has one opening balance, so the rows of a payer with several units are added up. */
+export interface Opening {
+  accountId: string;
+  rows: PayerRow[];
+  /** Above 0 for a debt. */
+  amount: number;
+  stored: ItemDoc | undefined;
+  isChanged: boolean;
+}
+
+/** Accounts that are missing are opened in the book, and saved only with it. */
+export async function loadOpenings(
+  tx: Tx<"billing">,
+  book: Book,
+  { buildingId, day }: About,
+  all: readonly PayerRow[],
+): Promise<Opening[]> {
+  await loadPayers(
+    tx,
+    book,
+    buildingId,
+    all.map(({ payer }) => payer),
+  );
+  const byAccount = Map.groupBy(
+    all,
+    ({ payer }) => accountOf(book, buildingId, payer)._id,
+  );
+  const items = await loadItems(tx, book, {
+    accountId: { $in: [...byAccount.keys()] },
+    kind: "opening",
+    isManual: true,
+    takenBack: 0,
+  });
+  const storedByAccount = new Map(items.map((item) => [item.accountId, item]));
+  return [...byAccount].map(([accountId, rows]) => {
+    const amount = rows.reduce((sum, row) => sum + row.amount, 0);
+    const stored = storedByAccount.get(accountId);
+    const isChanged = stored
+      ? stored.day !== day || -signed(stored) !== amount
+      : amount !== 0;
+    return { accountId, rows, amount, stored, isChanged };
+  });
+}
+
+export async function bookOpenings(
+  tx: Tx<"billing">,
+  book: Book,
+  about: About,
+  openings: readonly Opening[],
+): Promise<void> {
+  await loadAllocations(
+    tx,
+    book,
+    openings.flatMap(({ stored }) => stored?._id ?? []),
+  );
+  const entries: Entry[] = [];
+  for (const { accountId, amount, stored } of openings) {
+    const account = book.accounts.get(accountId);
+    if (stored) {
+      book.cancel(stored._id);
+      entries.push(entryOfManual(stored, account, "reversed"));
+    }
+    if (amount === 0) continue;
+    const side = amount > 0 ? "debt" : "credit";
+    const item = newItem(
+      {
+        ...about,
+        _id: newId(),
+        accountId,
+        kind: "opening",
+        side,
+        amount: Math.abs(amount),
+        isManual: true,
+      },
+      tx.now,
+    );
+    book.add(item);
+    entries.push(entryOfManual(item, account, "booked"));
+  }
+  await closeBook(tx, book);
+  for await (const some of inPieces(entries)) await postEntries(tx, some);
+}

@@ -1,0 +1,89 @@
+/** What the spreadsheets with a row for each unit have in common. Runs in a worker thread. */
+
+import { type FieldError, InvalidInputError } from "#backbone/basics";
+import type { ColumnDef, Columns } from "#shared/tables/columns";
+import { countryOfZone } from "#shared/tables/conventions";
+import { finding } from "#shared/tables/findings";
+import { type Row, readTable } from "#shared/tables/read-table";
+import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
+import { unitKey } from "#shared/text/name-key";
+import { TooMuchWorkError } from "#shared/workers/errors";
+import type { UnitFacts } from "../house-fees/plan.ts";
+
+export const UNIT_COLUMN = {
+  type: "text",
+  headings: "flat, apartment, Wohnung, Einheit, квартира",
+  otherwise: `unit name, unit no, unit number, flat no, flat number, apartment no, apartment number, apt, apt no, WE,
+    WE-Nr, Whg, Whg-Nr, Wohnung Nr, Wohnungsnr, Wohnungsnummer, Wohneinheit, Einheit Nr, Mieteinheit, Top, кв, № кв,
+    № квартири, номер квартири, приміщення`,
+} as const satisfies ColumnDef;
+export const UNKNOWN_UNIT = finding(
+  "UNIT_UNKNOWN",
+  "does not name one unit of this building",
+);
+
+export interface Sent<C extends Columns> extends TableOptions {
+  rows?: readonly Row<C>["values"][] | undefined;
+  csv?: string | undefined;
+  /** In base64. */
+  file?: string | undefined;
+}
+
+export type Unit = Pick<UnitFacts, "unitId" | "name" | "holders" | "joint">;
+export interface House {
+  units: readonly Unit[];
+  currency: string;
+  timeZone: string;
+  now: Date;
+}
+
+export interface Sheet<R> {
+  rows: R[];
+  faults: FieldError[];
+  leftOut: LeftOut[];
+  table?: TableReport;
+}
+
+/** @throws InvalidInputError, MalformedBodyError, TooMuchWorkError */
+export async function openSheet<C extends Columns>(
+  { rows, csv, file, ...options }: Sent<C>,
+  { currency, timeZone, now }: House,
+  {
+    maxRows,
+    ...def
+  }: { columns: C; required: readonly (keyof C & string)[]; maxRows: number },
+): Promise<Sheet<Row<C>>> {
+  const content = file === undefined ? csv : Buffer.from(file, "base64");
+  if (content !== undefined) {
+    const country = options.country ?? countryOfZone(timeZone);
+    const read = await readTable(
+      content,
+      { ...def, now, currency },
+      { ...options, country },
+    );
+    if (read.rows.length > maxRows) throw new TooMuchWorkError(`${maxRows} rows`);
+    return { rows: read.rows, faults: [], leftOut: read.leftOut, table: read.report };
+  }
+  if (rows)
+    return {
+      rows: rows.map((values, index) => ({ line: index + 1, values })),
+      faults: [],
+      leftOut: [],
+    };
+  throw new InvalidInputError("Send rows as JSON, or a file as text/csv or .xlsx.", {
+    errors: [{ path: "/rows", message: "is required" }],
+  });
+}
+
+/** Older units may share a key; then the exact spelling decides. */
+export function createUnitFinder(
+  units: readonly Unit[],
+): (written?: string) => Unit | undefined {
+  const byKey = Map.groupBy(units, ({ name }) => unitKey(name));
+  return (written = "") => {
+    const alike = byKey.get(unitKey(written)) ?? [];
+    const [unit, twin] =
+      alike.length > 1 ? alike.filter(({ name }) => name === written) : alike;
+    return twin ? undefined : unit;
+  };
+}

@@ -1,4 +1,0 @@
-export * from "./pay-invoice.ts";
-export * from "./read.ts";
-export * from "./settings.ts";
-export * from "./write.ts";

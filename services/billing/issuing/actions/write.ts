@@ -1,0 +1,134 @@
+import type { Static } from "typebox";
+import type { Call } from "#backbone";
+import { NotFoundError, newId } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { publishCorrection } from "../../basics/audit.ts";
+import { checkPlausibleDay } from "../../basics/plausible-days.ts";
+import {
+  BuyerMissingError,
+  CurrencyMissingError,
+  PayerUnknownError,
+  PeriodBackwardsError,
+} from "../../invoices/errors.ts";
+import { knownSettings } from "../../invoices/load-settings.ts";
+import {
+  checkReverseCharge,
+  discard,
+  type InvoiceDoc,
+  type Line,
+  newDraft,
+  type Party,
+  type Period,
+} from "../../invoices/model.ts";
+import { checkManages, findManaged, saveInvoice } from "../../invoices/repository.ts";
+import type { LineInputSchema, PartyInputSchema } from "../../invoices/schemas.ts";
+import { residentOf, type SettingsDoc, sellerOf } from "../../invoices/settings.ts";
+import { strangerAmong } from "../../invoices/strangers.ts";
+import { WHOLE } from "../../invoices/tax.ts";
+import { viewInvoice } from "../../invoices/view.ts";
+import { OtherLoginError } from "../../payers/errors.ts";
+import { findAccount } from "../../payers/repository.ts";
+import { issueCredits } from "../issue-credit.ts";
+
+interface Addressee {
+  payerId?: string;
+  buyer?: Static<typeof PartyInputSchema>;
+}
+
+/** @throws BuyerMissingError, PayerUnknownError */
+async function buyerOf(
+  call: Call,
+  settings: SettingsDoc,
+  { payerId, buyer }: Addressee,
+): Promise<Party> {
+  const known =
+    payerId === undefined ? undefined : await call("iam.userExists", { userId: payerId });
+  if (known && !known.exists) throw new PayerUnknownError();
+  if (buyer) return { country: settings.country, taxId: null, ...buyer };
+  if (!known) throw new BuyerMissingError();
+  return residentOf(settings, known.displayName);
+}
+
+/** Applies the defaults: a quantity of one, and the tax settings for bookings. */
+const lineOf = (
+  line: Static<typeof LineInputSchema>,
+  { taxRate, taxCategory }: SettingsDoc,
+): Line => ({
+  quantity: WHOLE,
+  taxRate,
+  taxCategory,
+  ...line,
+});
+
+/** @throws PeriodBackwardsError, DayImplausibleError */
+function checkPeriod({ from, to }: Period, now: Date): void {
+  if (to < from) throw new PeriodBackwardsError();
+  checkPlausibleDay("/period/from", from, now);
+  checkPlausibleDay("/period/to", to, now);
+}
+
+export const createInvoice = implement(
+  "billing.createInvoice",
+  async ({ params, actor, call, store, now }) => {
+    const { buildingId, lines, period = null, note = null, payerId, accountId } = params;
+    checkManages(actor, buildingId);
+    const settings = await knownSettings({ db: store.db, call, now }, buildingId);
+    const { currency, language, paymentDays } = settings;
+    if (currency === null) throw new CurrencyMissingError();
+    if (period) checkPeriod(period, now);
+    if (payerId !== undefined && (await strangerAmong(call, buildingId, [payerId])))
+      throw new PayerUnknownError();
+    const account = accountId ? await findAccount(store.db, accountId, actor) : undefined;
+    if (account && account.buildingId !== buildingId)
+      throw new NotFoundError("The account");
+    if (account && payerId && payerId !== account.payerId) throw new OtherLoginError();
+    const named = account && { buyer: { name: account.name, address: account.address } };
+    const buyer = await buyerOf(call, settings, { ...named, ...params });
+    const id = newId();
+    const invoice = newDraft(
+      id,
+      {
+        buildingId,
+        payerId: payerId ?? account?.payerId ?? null,
+        account: payerId ?? id,
+        ...(accountId && { accountId }),
+        currency,
+        language,
+        paymentDays,
+        seller: sellerOf(settings),
+        buyer,
+        period,
+        note,
+        lines: lines.map((line) => lineOf(line, settings)),
+      },
+      now,
+    );
+    checkReverseCharge(invoice);
+    return store.inTransaction(async (tx) => {
+      await saveInvoice(tx, invoice);
+      return viewInvoice(invoice);
+    });
+  },
+);
+
+export const discardInvoice = implement(
+  "billing.discardInvoice",
+  async ({ params: { id }, actor, ifMatch, store }) =>
+    store.inTransaction(async (tx) => {
+      const draft = discard(await findManaged(tx, { id, actor, ifMatch }), tx.now);
+      await saveInvoice(tx, draft);
+      return viewInvoice(draft);
+    }),
+);
+
+export const creditInvoice = implement(
+  "billing.creditInvoice",
+  async ({ params, actor, ifMatch, store }) =>
+    store.inTransaction(async (tx) => {
+      const invoice = await findManaged(tx, { id: params.id, actor, ifMatch });
+      const [note] = (await issueCredits(tx, [invoice], params)) as [InvoiceDoc];
+      const { total: amount, currency } = note;
+      publishCorrection(tx, "invoice_credited", invoice, { amount, currency });
+      return viewInvoice(note);
+    }),
+);

@@ -1,0 +1,62 @@
+/** Takes back all or part of issued invoices. */
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import { newCreditNote } from "../invoices/credit-note.ts";
+import type { InvoiceDoc } from "../invoices/model.ts";
+import { sourceOfFee } from "../invoices/reminder-fee.ts";
+import { findSettings, INVOICES } from "../invoices/repository.ts";
+import { closeBook } from "../payers/close.ts";
+import { openBook } from "../payers/open.ts";
+import { issueAll } from "./issue.ts";
+
+interface Crediting {
+  reason: string;
+  /** Of each invoice. Default: all that is not credited yet. */
+  amount?: number;
+  /** It should never have been charged. Then an invoice that is cancelled takes its reminder fees with it. */
+  isMistake?: boolean;
+}
+
+/**
+ * @param stored of one building and one series of numbers
+ * @returns their credit notes @throws NotIssuedError, CreditAboveRestError
+ */
+export async function issueCredits(
+  tx: Tx<"billing">,
+  stored: readonly InvoiceDoc[],
+  { reason, amount: part, isMistake }: Crediting,
+): Promise<InvoiceDoc[]> {
+  if (!stored[0]) return [];
+  const book = await openBook(tx, stored);
+  const drafts = stored.map(({ _id }) => {
+    const invoice = book.invoices.get(_id);
+    const amount = part ?? Math.max(1, invoice.total - invoice.credited);
+    book.credit(_id, amount);
+    const note = newCreditNote(invoice, { id: newId(), amount, text: reason }, tx.now);
+    return { ...note, ...(isMistake && { isMistake }) };
+  });
+  await closeBook(tx, book);
+  const settings = await findSettings(tx, stored[0].buildingId);
+  const notes = await issueAll(tx, { settings, kind: "credit_note", drafts });
+  if (isMistake) {
+    const cancelled = stored.filter(
+      ({ _id }) => book.invoices.get(_id).status === "void",
+    );
+    await issueCredits(tx, await findReminderFees(tx, cancelled), { reason, isMistake });
+  }
+  return notes;
+}
+
+async function findReminderFees(
+  tx: Tx<"billing">,
+  invoices: readonly InvoiceDoc[],
+): Promise<InvoiceDoc[]> {
+  const sources = invoices.flatMap(({ _id, reminders }) =>
+    Array.from({ length: reminders }, (_, index) => sourceOfFee(_id, index + 1)),
+  );
+  if (sources.length === 0) return [];
+  return tx
+    .collection<InvoiceDoc>(INVOICES)
+    .find({ source: { $in: sources }, status: { $ne: "void" } })
+    .toArray();
+}

@@ -1,0 +1,58 @@
+/** The part of billing's contract for jobs that a building has ordered on account. */
+import Type from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { byId, command, Id, oneOf, resource } from "#shared/fields";
+import { stateMachine } from "#shared/states";
+import { Currency } from "../basics/schemas.ts";
+
+/** Events may overtake each other, so a bill can begin in any status but `paid`. */
+export const billStates = stateMachine(["ordered", "open", "void"], {
+  ordered: ["open", "void"],
+  open: ["paid", "void"],
+  paid: ["open"],
+  void: [],
+});
+export const billStateMachines = { "the bill of a job on account": billStates };
+
+const StatusSchema = oneOf("ordered", "open", "paid", "void");
+
+export const BillSchema = Type.Object(
+  {
+    ...resource,
+    buildingId: Id,
+    providerId: Id,
+    title: Type.String(),
+    status: StatusSchema,
+    amount: Type.Integer({
+      description:
+        "What the job costs the building, in minor units. 0 until it has ended.",
+    }),
+    currency: Currency,
+    reference: Type.String({
+      description:
+        "For the text of the bank transfer, by which a statement settles the bill.",
+    }),
+  },
+  { description: "What a building owes for a job on account. Its id is the job's." },
+);
+
+export const billSchemas = { JobBill: BillSchema };
+
+export const billActions = {
+  listJobBills: action({
+    summary: "What a building owes for the jobs that it has ordered on account",
+    access: "manager",
+    params: { id: Id, status: Type.Optional(StatusSchema), ...pagingParams },
+    result: pageOf(BillSchema),
+    rest: { method: "GET", path: "/buildings/{id}/job-bills" },
+  }),
+  settleJobBill: action({
+    summary:
+      "Confirm that the payment of a job on account is in an imported bank statement, where it was not recognised",
+    access: "manager",
+    params: byId,
+    result: BillSchema,
+    rest: command("/job-bills/{id}/settle"),
+  }),
+};

@@ -1,0 +1,29 @@
+import type { Tx } from "#backbone";
+import type { PayloadOf } from "#shared/contract";
+import { SETTINGS } from "../invoices/repository.ts";
+import type { SettingsDoc } from "../invoices/settings.ts";
+import { dayIn } from "../ledger/calendar.ts";
+import { postEntry } from "../ledger/postings.ts";
+import { pairJob } from "./debits.ts";
+import { type BillDoc, billAfter, entryOfCost } from "./model.ts";
+import { BILLS, saveBill } from "./repository.ts";
+
+/** Books the cost of a job on account when it ends, and corrects it when a dispute is decided. */
+export async function followBill(
+  tx: Tx<"billing">,
+  step: PayloadOf<"job.status_changed">,
+): Promise<void> {
+  const { jobId, buildingId, version } = step;
+  const before = await tx.collection<BillDoc>(BILLS).findOne({ _id: jobId });
+  const settings = await tx
+    .collection<SettingsDoc>(SETTINGS)
+    .findOne({ _id: buildingId });
+  const today = dayIn(tx.now, settings?.house.timeZone ?? "UTC");
+  const bill = billAfter(before, step, tx.now, today);
+  if (!bill) return;
+  await saveBill(tx, bill);
+  await postEntry(tx, entryOfCost(bill, before?.amount ?? 0));
+  // It may have been paid in advance.
+  if (bill.status === "open")
+    await tx.schedule(pairJob(buildingId, `${jobId}/${version}`));
+}

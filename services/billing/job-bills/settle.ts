@@ -1,0 +1,167 @@
+/** Finds the payment of a bill among the debits of the building's bank account. */
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { sumOf } from "../bank-files/credit.ts";
+import type { TransferDoc } from "../bank-files/model.ts";
+import { TRANSFERS } from "../bank-files/repository.ts";
+import { outgoing } from "../ledger/accounts.ts";
+import { POSTINGS, type PostingDoc, postEntry } from "../ledger/postings.ts";
+import { ACCOUNTS } from "../payouts/repository.ts";
+import type { AccountDoc } from "../payouts/run.ts";
+import { PAIR, pairJob } from "./debits.ts";
+import { BillNotDebitedError, BillNotOpenError } from "./errors.ts";
+import { type BillDoc, entryOfReopening, entryOfSettling } from "./model.ts";
+import { BILLS, saveBill } from "./repository.ts";
+
+/** Outgoing money since the order, without the costs of bills. Settled bills have taken theirs out. */
+const spentSince = ({ buildingId, currency, orderedOn }: BillDoc) => ({
+  account: outgoing(buildingId),
+  currency,
+  day: { $gte: orderedOn },
+  cause: { $not: /^job\.cost\// },
+});
+
+const sumSpent = async (tx: Tx<"billing">, bill: BillDoc): Promise<number> =>
+  sumOf(
+    await tx
+      .collection<PostingDoc>(POSTINGS)
+      .find(spentSince(bill), { projection: { amount: 1 } })
+      .toArray(),
+  );
+
+async function settle(
+  tx: Tx<"billing">,
+  bill: BillDoc,
+  debit?: PostingDoc,
+): Promise<BillDoc> {
+  const after: BillDoc = {
+    ...bill,
+    status: "paid",
+    ...(debit && { paidBy: debit.entryId }),
+    version: bill.version + 1,
+    updatedAt: tx.now,
+  };
+  await saveBill(tx, after);
+  await postEntry(tx, entryOfSettling(after, debit?.day));
+  return after;
+}
+
+/** For a payment in parts, with others, or without a clue. @throws BillNotOpenError, BillNotDebitedError */
+export async function settleByHand(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
+  if (bill.status !== "open") throw new BillNotOpenError(bill.status);
+  if ((await sumSpent(tx, bill)) < bill.amount) throw new BillNotDebitedError();
+  return settle(tx, bill);
+}
+
+/** A bill that was settled by hand names no debit. It has lost its payment if one had its amount, or too little is left. */
+async function hasLostPayment(
+  tx: Tx<"billing">,
+  bill: BillDoc,
+  withdrawn: readonly PostingDoc[],
+): Promise<boolean> {
+  const possible = withdrawn.filter(
+    ({ day = "", at }) => day >= bill.orderedOn && at <= bill.updatedAt,
+  );
+  return (
+    possible.some(({ amount }) => amount === bill.amount) ||
+    (possible.length > 0 && (await sumSpent(tx, bill)) < 0)
+  );
+}
+
+/** Opens the bills that these transfers have settled. Call it after their entries are reversed. */
+export async function reopenBills(
+  tx: Tx<"billing">,
+  buildingId: string,
+  transferIds: string[],
+): Promise<void> {
+  const postings = tx.collection<PostingDoc>(POSTINGS);
+  const debits = await postings
+    .find({
+      "subject.id": { $in: transferIds },
+      account: outgoing(buildingId),
+      amount: { $gt: 0 },
+    })
+    .toArray();
+  if (debits.length === 0) return;
+  const bills = tx.collection<BillDoc>(BILLS);
+  const $or = [
+    { paidBy: { $in: debits.map(({ entryId }) => entryId) } },
+    { paidBy: { $exists: false } },
+  ];
+  const paid = await bills
+    .find({ buildingId, status: "paid", $or }, { sort: { paidBy: -1, updatedAt: -1 } })
+    .toArray();
+  const unpaired = debits.filter(
+    ({ entryId }) => !paid.some(({ paidBy }) => paidBy === entryId),
+  );
+  for (const bill of paid) {
+    const { _id, paidBy, version } = bill;
+    if (!paidBy && !(await hasLostPayment(tx, bill, unpaired))) continue;
+    await bills.updateOne(
+      { _id },
+      {
+        $set: { status: "open", updatedAt: tx.now },
+        $unset: { paidBy: "" },
+        $inc: { version: 1 },
+      },
+    );
+    const settled = await postings.findOne(
+      { "subject.id": bill.quoteId, cause: /^job\.settled\// },
+      { sort: { _id: -1 } },
+    );
+    await postEntry(tx, {
+      ...entryOfReopening(bill),
+      ...(settled && { undoes: settled.cause }),
+    });
+    await tx.schedule(pairJob(buildingId, `${_id}/reopened/${version}`));
+  }
+}
+
+/** The amount alone is no proof: a provider would go unpaid because of a standing order to somebody else. */
+async function debitOf(
+  tx: Tx<"billing">,
+  bill: BillDoc,
+): Promise<PostingDoc | undefined> {
+  const debits = await tx
+    .collection<PostingDoc>(POSTINGS)
+    .find({ ...spentSince(bill), amount: bill.amount }, { sort: { _id: 1 } })
+    .toArray();
+  if (debits.length === 0) return undefined;
+  const payee = await tx
+    .collection<AccountDoc>(ACCOUNTS)
+    .findOne({ _id: bill.providerUserId ?? "" });
+  for (const debit of debits) {
+    const transfer = await tx
+      .collection<TransferDoc>(TRANSFERS)
+      .findOne({ _id: debit.subject.id });
+    if (transfer?.status !== "outgoing") continue;
+    const text = transfer.text.replace(/\s/g, "").toUpperCase();
+    // The provider's account proves nothing for a transfer that names another job.
+    const isNamed = /JOB[0-9A-F]{8}/.test(text)
+      ? text.includes(bill.reference)
+      : payee !== null && transfer.iban === payee.iban;
+    if (
+      isNamed &&
+      !(await tx.collection<BillDoc>(BILLS).findOne({ paidBy: debit.entryId }))
+    )
+      return debit;
+  }
+  return undefined;
+}
+
+/** Runs after each new cost and after each new debit, so their order does not matter. */
+export const pairBills: JobKind<"billing", { buildingId: string }> = {
+  kind: PAIR,
+  run:
+    async ({ data: { buildingId } }): Promise<Settle<"billing">> =>
+    async (tx) => {
+      const open = await tx
+        .collection<BillDoc>(BILLS)
+        .find({ buildingId, status: "open" }, { sort: { _id: 1 } })
+        .toArray();
+      for (const bill of open) {
+        const debit = await debitOf(tx, bill);
+        if (debit) await settle(tx, bill, debit);
+      }
+    },
+  ...untilDone,
+};

@@ -1,0 +1,27 @@
+/** API schemas of the ledger. */
+import Type from "typebox";
+import { described, Id } from "#shared/fields";
+import { Amount, Currency, Day } from "../basics/schemas.ts";
+
+export const AccountBalanceSchema = Type.Object({
+  account: Type.String({
+    description: "Per-person accounts are grouped as receivable and payable.",
+  }),
+  currency: Currency,
+  balance: Type.Integer({ description: "Minor units; debits are positive." }),
+});
+
+export const MisdatedSchema = Type.Array(
+  Type.Object({
+    entryId: described(Id, "The reversal's `entry` in the journal."),
+    day: described(Day, "The day of the mistake."),
+    reversedOn: Day,
+    name: Type.String(),
+    amount: Amount,
+    currency: Currency,
+  }),
+  {
+    description:
+      "Reversals that release 1.0.0 booked after the day of their mistake. The closed days between the two still count the amount.",
+  },
+);

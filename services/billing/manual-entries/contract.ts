@@ -1,0 +1,70 @@
+/** The part of billing's contract for what managers book by hand. */
+import Type from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action, event } from "#shared/contract";
+import { command, described, Id } from "#shared/fields";
+import { MAX_AMOUNT } from "../basics/money.ts";
+import { Amount, Currency, Day, Reason } from "../basics/schemas.ts";
+import { ReceiptSchema, Separate, WaySchema } from "../payers/schemas.ts";
+import { receiptStates } from "../payers/states.ts";
+
+export const manualStateMachines = { "a receipt": receiptStates };
+export const manualSchemas = { Receipt: ReceiptSchema };
+
+export const manualEvents = {
+  /** A manager has corrected the books, or taken another step by hand. */
+  "books.corrected": event({
+    step: Type.String({
+      description: "What was done, such as `item_reversed` or `run_credited`.",
+    }),
+    buildingId: Id,
+    subjectId: described(
+      Id,
+      "The item, invoice, run or other thing that the step names.",
+    ),
+    amount: Type.Optional(Amount),
+    currency: Type.Optional(Currency),
+    day: Type.Optional(described(Day, "The day that it concerns, or the first one.")),
+    count: Type.Optional(
+      Type.Integer({ description: "How many invoices or transfers it concerns." }),
+    ),
+  }),
+};
+
+export const manualActions = {
+  createReceipt: action({
+    summary:
+      "Record a payment manually: cash, a cheque, or a transfer that is in no imported statement",
+    access: "manager",
+    params: {
+      id: Id,
+      way: WaySchema,
+      day: Day,
+      amount: Type.Optional(
+        Type.Integer({
+          minimum: 1,
+          maximum: MAX_AMOUNT,
+          description: "The amount in minor units. Defaults to the outstanding amount.",
+        }),
+      ),
+      note: Type.Optional(Reason),
+      separate: Separate,
+    },
+    result: ReceiptSchema,
+    rest: { method: "POST", path: "/invoices/{id}/receipts", status: 201 },
+  }),
+  listReceipts: action({
+    summary: "The manually recorded payments of an invoice",
+    access: "user",
+    params: { id: Id, ...pagingParams },
+    result: pageOf(ReceiptSchema),
+    rest: { method: "GET", path: "/invoices/{id}/receipts" },
+  }),
+  reverseReceipt: action({
+    summary: "Reverse a payment that was recorded by mistake or has bounced",
+    access: "manager",
+    params: { id: Id, reason: Reason },
+    result: ReceiptSchema,
+    rest: command("/receipts/{id}/reverse"),
+  }),
+};

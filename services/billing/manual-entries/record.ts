@@ -1,0 +1,100 @@
+/** Books and reverses what a manager records: receipts, repayments, opening balances and write-offs. */
+import type { Tx } from "#backbone";
+import type { TransferDoc } from "../bank-files/model.ts";
+import { TRANSFERS } from "../bank-files/repository.ts";
+import { Desk } from "../bank-matching/desk.ts";
+import { SAME_DAYS } from "../bank-matching/expected.ts";
+import { publishCorrection } from "../basics/audit.ts";
+import { daysAround } from "../basics/days.ts";
+import type { InvoiceDoc } from "../invoices/model.ts";
+import { postEntry } from "../ledger/postings.ts";
+import { Book } from "../payers/book.ts";
+import { closeBook } from "../payers/close.ts";
+import {
+  InStatementError,
+  NotManualError,
+  ReceiptReversedError,
+} from "../payers/errors.ts";
+import { entryOfManual, type ItemDoc, netOf, signed } from "../payers/item.ts";
+import { loadAccounts, loadAllocations, loadItems } from "../payers/load.ts";
+import { reverseReceipts } from "../payers/receipts.ts";
+import { ITEMS } from "../payers/repository.ts";
+import { debtsOf } from "../payers/sales.ts";
+
+/** @throws InStatementError if a bank statement has brought the same money, or has it as outgoing to the payer's IBAN */
+export async function checkNotInStatement(
+  tx: Tx<"billing">,
+  book: Book,
+  item: ItemDoc,
+): Promise<void> {
+  const { buildingId, accountId, side, amount, currency, way } = item;
+  if (way !== "transfer") return;
+  const day = daysAround(item.day, SAME_DAYS);
+  const iban = { $in: book.accounts.get(accountId).ibans };
+  const twin =
+    (await tx.collection<ItemDoc>(ITEMS).findOne({
+      accountId,
+      side,
+      amount,
+      currency,
+      way,
+      day,
+      isManual: false,
+      takenBack: 0,
+    })) ??
+    (await tx.collection<TransferDoc>(TRANSFERS).findOne({
+      buildingId,
+      amount: signed(item),
+      currency,
+      day,
+      iban,
+      status: "outgoing",
+    }));
+  if (twin) throw new InStatementError(twin.day);
+}
+
+/** The entries about a provider's job are on no account, so a receipt for it is about its invoice, as a card payment is. */
+export const subjectOf = (invoice?: InvoiceDoc): InvoiceDoc["subject"] | undefined =>
+  invoice?.soldBy ? { type: "invoice", id: invoice._id } : invoice?.subject;
+
+/** @param invoice what a receipt pays first; the book has it, and the item's account */
+export async function bookManual(
+  tx: Tx<"billing">,
+  book: Book,
+  item: ItemDoc,
+  invoice?: InvoiceDoc,
+): Promise<ItemDoc> {
+  const account = book.accounts.get(item.accountId);
+  book.add(item, invoice ? (await debtsOf(tx, book, invoice)).debtIds : []);
+  await closeBook(tx, book);
+  await postEntry(tx, entryOfManual(item, account, "booked", subjectOf(invoice)));
+  return book.items.get(item._id);
+}
+
+/** A statement's entry that was taken for this item waits for a decision again. @throws NotManualError, ReceiptReversedError */
+export async function reverseManual(
+  tx: Tx<"billing">,
+  stored: ItemDoc,
+  note: string,
+  invoice?: InvoiceDoc,
+): Promise<ItemDoc> {
+  const { _id, accountId, transferId, currency, day } = stored;
+  if (!stored.isManual) throw new NotManualError();
+  if (netOf(stored) === 0) throw new ReceiptReversedError();
+  if (transferId) await Desk.release(tx, transferId);
+  const book = new Book(tx.now);
+  await loadItems(tx, book, { _id });
+  await loadAccounts(tx, book, [accountId]);
+  await loadAllocations(tx, book, [_id]);
+  const amount = book.cancel(_id);
+  const item = book.items.put({ ...book.items.get(_id), note });
+  await closeBook(tx, book);
+  await reverseReceipts(tx, [_id], { note });
+  const account = book.accounts.get(accountId);
+  await postEntry(
+    tx,
+    entryOfManual({ ...item, amount }, account, "reversed", subjectOf(invoice)),
+  );
+  publishCorrection(tx, "item_reversed", item, { amount, currency, day });
+  return item;
+}

@@ -1,2 +1,0 @@
-export * from "./get-overview.ts";
-export * from "./list-receivables.ts";

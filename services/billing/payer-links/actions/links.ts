@@ -1,0 +1,51 @@
+import { implement } from "#shared/domain/implement";
+import { checkManages, findSettings } from "../../invoices/repository.ts";
+import { residentOf } from "../../invoices/settings.ts";
+import { isLinked } from "../../payers/account.ts";
+import { accounts, findManagedAccount } from "../../payers/repository.ts";
+import { viewAccount } from "../../payers/standing.ts";
+import { listMovable } from "../divide.ts";
+import { findUndecidedLinks } from "../undecided.ts";
+import { loadContents, unlink } from "../unlink.ts";
+
+export const listPayerLinks = implement(
+  "billing.listPayerLinks",
+  async ({ params: { id: buildingId }, actor, store: { db }, call }) => {
+    checkManages(actor, buildingId);
+    const named = await accounts(db)
+      .find({ buildingId, names: { $gt: "" } })
+      .toArray();
+    if (named.length === 0) return { items: [] };
+    const { logins } = await call("residency.listLogins", { buildingId });
+    return { items: findUndecidedLinks(named, logins) };
+  },
+);
+
+export const previewUnlink = implement(
+  "billing.previewUnlink",
+  ({ params: { id }, actor, store }) =>
+    store.inTransaction(async (tx) => {
+      const account = await findManagedAccount(tx, { id, actor });
+      if (!account.payerId || !isLinked(account)) return { items: [] };
+      return { items: listMovable(await loadContents(tx, account, account.payerId)) };
+    }),
+);
+
+export const unlinkPayerAccount = implement(
+  "billing.unlinkPayerAccount",
+  async ({ params: { id, payerId: userId, moveIds }, actor, ifMatch, store, call }) => {
+    const { exists, displayName } = await call("iam.userExists", { userId });
+    return store.inTransaction(async (tx) => {
+      const account = await findManagedAccount(tx, { id, actor, ifMatch });
+      if (!exists) return viewAccount(tx, account);
+      const { name, address } = residentOf(
+        await findSettings(tx, account.buildingId),
+        displayName,
+      );
+      return viewAccount(
+        tx,
+        await unlink(tx, account, { userId, name, address }, moveIds),
+      );
+    });
+  },
+);

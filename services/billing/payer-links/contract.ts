@@ -1,0 +1,84 @@
+/** The part of billing's contract for the links between logins and payer accounts. */
+import Type from "typebox";
+import { action, event } from "#shared/contract";
+import { byId, command, described, Id, nullable, oneOf } from "#shared/fields";
+import { Amount, Currency, Day } from "../basics/schemas.ts";
+import { AccountSchema, ItemSchema } from "../payers/schemas.ts";
+
+const MAX_MOVED = 1_000;
+
+export const LinkSchema = Type.Object({
+  status: described(
+    oneOf("suggested", "unconfirmed"),
+    "suggested: the login has the payer's name, and no access. unconfirmed: it has the account, without a verified address or a recorded decision.",
+  ),
+  accountId: Id,
+  accountName: Type.String(),
+  payerId: Id,
+  displayName: Type.String(),
+  email: nullable(Type.String({ description: "The login's verified address." })),
+  unitName: Type.String(),
+  relation: Type.String({ description: "Of the login to the flat: owner, tenant, …" }),
+});
+
+export const MovableSchema = Type.Object({
+  id: described(Id, "Of an invoice or an item."),
+  kind: Type.Union([Type.Literal("invoice"), ItemSchema.properties.kind]),
+  day: Day,
+  text: Type.String(),
+  amount: Amount,
+  currency: Currency,
+  moves: described(
+    oneOf("always", "by_default", "if_named"),
+    "Whether it goes with the login. Its bookings and card payments always do.",
+  ),
+});
+
+const link = { buildingId: Id, accountId: Id, userId: Id };
+
+export const linkEvents = {
+  /** A login has got a payer account, or a manager has confirmed that it has the right one. */
+  "payer_account.linked": event({ ...link, by: oneOf("address", "manager") }),
+  /** A manager has decided that a payer account is not this login's. */
+  "payer_account.unlinked": event({
+    ...link,
+    movedTo: nullable(
+      described(Id, "The login's new account. null: the link was only suggested."),
+    ),
+  }),
+};
+
+export const linkActions = {
+  listPayerLinks: action({
+    summary:
+      "Logins and payer accounts that only a name connects, for a manager to decide",
+    access: "manager",
+    params: byId,
+    result: Type.Object({ items: Type.Array(LinkSchema) }),
+    rest: { method: "GET", path: "/buildings/{id}/payer-links" },
+  }),
+  previewUnlink: action({
+    summary:
+      "The invoices and payments that can go with a login when it loses the account",
+    access: "manager",
+    params: byId,
+    result: Type.Object({ items: Type.Array(MovableSchema) }),
+    rest: { method: "GET", path: "/payer-accounts/{id}/unlink-preview" },
+  }),
+  unlinkPayerAccount: action({
+    summary: "Take an account away from a login, or reject the suggestion to link them",
+    access: "manager",
+    params: {
+      id: Id,
+      payerId: Id,
+      moveIds: Type.Optional(
+        Type.Array(Id, {
+          maxItems: MAX_MOVED,
+          description: "The login's own invoices and items. Default: as in the preview.",
+        }),
+      ),
+    },
+    result: AccountSchema,
+    rest: command("/payer-accounts/{id}/unlink"),
+  }),
+};

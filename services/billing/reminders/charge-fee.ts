@@ -1,0 +1,56 @@
+/** Charges the fee for a reminder, as an invoice of its own: the overdue invoice was issued and does not change. */
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { newId } from "#backbone/basics";
+import { type InvoiceDoc, newDraft } from "../invoices/model.ts";
+import { invoiceWords } from "../invoices/pdf/words.ts";
+import { FEE_KIND, type ReminderFee, sourceOfFee } from "../invoices/reminder-fee.ts";
+import { findSettings, INVOICES } from "../invoices/repository.ts";
+import { sellerOf } from "../invoices/settings.ts";
+import { WHOLE } from "../invoices/tax.ts";
+import { issueAll, issuingGroup } from "../issuing/issue.ts";
+import { upToDate } from "../payers/adopt.ts";
+
+export const chargeReminder: JobKind<"billing", ReminderFee> = {
+  kind: FEE_KIND,
+  async run({ data }, { store }): Promise<Settle<"billing">> {
+    // Issuing uses its own transaction; the invoice's `source` makes a retry idempotent.
+    await store.inTransaction((tx) => charge(tx, data), issuingGroup(data.buildingId));
+    return async () => {};
+  },
+  ...untilDone,
+};
+
+async function charge(
+  tx: Tx<"billing">,
+  { invoiceId, buildingId, level, amount }: ReminderFee,
+): Promise<void> {
+  const invoices = tx.collection<InvoiceDoc>(INVOICES);
+  const source = sourceOfFee(invoiceId, level);
+  const late = await invoices.findOne({ _id: invoiceId });
+  if (!late || late.status === "void") return;
+  if (await invoices.findOne({ source }, { projection: { _id: 1 } })) return;
+  const settings = await findSettings(tx, buildingId);
+  const [{ accountId } = late] = await upToDate(tx, [late]);
+  const { payerId, account, currency, buyer, number } = late;
+  const { language, paymentDays } = settings;
+  const text = invoiceWords(language).reminderFee({ level, invoice: number ?? "" });
+  const draft = newDraft(
+    newId(),
+    {
+      buildingId,
+      payerId,
+      account,
+      ...(accountId && { accountId }),
+      source,
+      currency,
+      language,
+      buyer,
+      paymentDays,
+      seller: sellerOf(settings),
+      // Compensation for a late payment is not subject to VAT.
+      lines: [{ text, quantity: WHOLE, unitPrice: amount, taxRate: 0, taxCategory: "O" }],
+    },
+    tx.now,
+  );
+  await issueAll(tx, { settings, kind: "invoice", drafts: [draft] });
+}

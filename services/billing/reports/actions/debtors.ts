@@ -1,0 +1,55 @@
+import { implement } from "#shared/domain/implement";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
+import { checkManages } from "../../invoices/repository.ts";
+import { balancesOf } from "../../ledger/trial-balance.ts";
+import { accounts } from "../../payers/repository.ts";
+import { type Standing, standingsOf } from "../../payers/standing.ts";
+
+const worstFirst = (a: Standing, b: Standing): number =>
+  b.overdue - a.overdue || b.open - a.open || (a.accountId < b.accountId ? -1 : 1);
+
+export const listDebtors = implement(
+  "billing.listDebtors",
+  async ({ params: { id: buildingId }, actor, store: { db } }) => {
+    checkManages(actor, buildingId);
+    const [standings, lines] = await readSnapshot(db, (db) =>
+      Promise.all([standingsOf({ db }, { buildingId }), balancesOf(db, buildingId)]),
+    );
+    const debts = standings.filter(({ open }) => open > 0).sort(worstFirst);
+    const found = await accounts(db)
+      .find(
+        { _id: { $in: debts.map(({ accountId }) => accountId) } },
+        { projection: { payerId: 1, name: 1, address: 1 } },
+      )
+      .toArray();
+    const byId = new Map(found.map((account) => [account._id, account]));
+    const receivables = lines.filter(({ account }) => account === "receivable");
+    return {
+      items: debts.map(({ oldestDueAt, ...debt }) => {
+        const {
+          payerId = null,
+          name = "",
+          address = "",
+        } = byId.get(debt.accountId) ?? {};
+        const due = oldestDueAt?.toISOString() ?? null;
+        return { ...debt, payerId, name, address, oldestDueAt: due };
+      }),
+      totals: receivables.map(({ currency, balance }) => {
+        const sum = (field: "open" | "overdue" | "credit"): number =>
+          standings.reduce(
+            (all, one) => all + (one.currency === currency ? one[field] : 0),
+            0,
+          );
+        const [open, overdue, credit] = [sum("open"), sum("overdue"), sum("credit")];
+        return {
+          currency,
+          balance,
+          open,
+          overdue,
+          credit,
+          prepaid: open - credit - balance,
+        };
+      }),
+    };
+  },
+);

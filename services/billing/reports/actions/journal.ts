@@ -1,0 +1,74 @@
+import { PIECE } from "#backbone/basics";
+import { implement } from "#shared/domain/implement";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
+import { longSheetOf, sheetNumber } from "#shared/text/spreadsheet";
+import { PeriodBackwardsError } from "../../invoices/errors.ts";
+import { knownSettings } from "../../invoices/load-settings.ts";
+import { checkManages } from "../../invoices/repository.ts";
+import { completePostingsOf } from "../../ledger/complete-postings.ts";
+import { periods } from "../../ledger/periods.ts";
+import { POSTINGS, type PostingDoc } from "../../ledger/postings.ts";
+import { balancesOf } from "../../ledger/trial-balance.ts";
+import { JournalTooLongError } from "../errors.ts";
+import { journalRow, MAX_LINES } from "../journal.ts";
+import { loadPaidDocuments } from "../paid-documents.ts";
+
+export const buildingBalances = implement(
+  "billing.buildingBalances",
+  async ({ params: { id, date }, actor, store }) => {
+    checkManages(actor, id);
+    return { lines: await readSnapshot(store.db, (db) => balancesOf(db, id, date)) };
+  },
+);
+
+export const exportJournal = implement(
+  "billing.exportJournal",
+  async ({ params, actor, store: { db }, call, now }) => {
+    const { id: buildingId, from, to, acceptLanguage } = params;
+    checkManages(actor, buildingId);
+    if (to < from) throw new PeriodBackwardsError();
+    const { accountNumbers = {} } = await knownSettings({ db, call, now }, buildingId);
+    await completePostingsOf(db, buildingId);
+    const { closed, postings, paid } = await readSnapshot(db, async (db) => {
+      const closed = await periods(db)
+        .find({ buildingId, until: { $gte: from } }, { sort: { until: 1 } })
+        .toArray();
+      const postings = await db
+        .collection<PostingDoc>(POSTINGS)
+        .find({ buildingId, day: { $gte: from, $lte: to } })
+        .sort({ day: 1, at: 1, _id: 1 })
+        .limit(MAX_LINES + 1)
+        .batchSize(PIECE)
+        .toArray();
+      if (postings.length > MAX_LINES) throw new JournalTooLongError(MAX_LINES);
+      return { closed, postings, paid: await loadPaidDocuments(db, postings, closed) };
+    });
+    const rowOf = (posting: PostingDoc) => {
+      const period = closed.find(({ until }) => until >= (posting.day ?? ""));
+      const row = journalRow(posting, period?.accountNumbers ?? accountNumbers);
+      const [debit, credit] = [row.debit, row.credit].map((sum) =>
+        sheetNumber(sum, acceptLanguage),
+      );
+      return { ...row, document: paid.get(row.entry) ?? row.document, debit, credit };
+    };
+    return { csv: await longSheetOf(postings, COLUMNS, rowOf, acceptLanguage) };
+  },
+);
+
+const COLUMNS = [
+  "day",
+  "document",
+  "name",
+  "what",
+  "account",
+  "debit",
+  "credit",
+  "currency",
+  "entry",
+  "flat",
+  "text",
+  "accountNumber",
+  "movedOn",
+  "late",
+  "subject",
+] as const satisfies (keyof ReturnType<typeof journalRow>)[];

@@ -1,0 +1,163 @@
+/** The part of billing's contract for reports: the overview, debtors, balances and the journal. */
+
+/** The part of billing's contract for reports: the overview, debtors, balances and the journal. */
+import Type, { type Static } from "typebox";
+import { action } from "#shared/contract";
+import { byId, described, Id, nullable, oneOf, patterned, Time } from "#shared/fields";
+import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
+import { UnitFiguresSchema } from "#shared/unit-figures";
+import { Amount, Currency, Day, PayerId } from "../basics/schemas.ts";
+import { AccountBalanceSchema } from "../ledger/schemas.ts";
+import { BalanceSchema } from "../payers/schemas.ts";
+
+export const MAX_RECEIVABLES = 5_000;
+export const AGES = ["not_due", "up_to_30", "up_to_60", "up_to_90", "over_90"] as const;
+const Age = described(oneOf(...AGES), "The days since it was due.");
+
+const sums = {
+  charged: described(Amount, "Minor units with tax, less credit notes."),
+  received: described(Amount, "What has been paid of that, without write-offs."),
+};
+
+export const MoneyOverviewSchema = Type.Object({
+  currencies: Type.Array(
+    Type.Object({
+      currency: Currency,
+      arrears: Type.Array(Type.Object({ age: Age, open: Amount })),
+      months: Type.Array(Type.Object({ month: Type.String(), ...sums }), {
+        description:
+          "This month and the five before it. An invoice counts in the month in which its period begins, or else in that of its issue.",
+      }),
+    }),
+  ),
+  uncharged: Type.Array(
+    Type.Object({ planId: Id, name: Type.String(), period: Type.String() }),
+    {
+      description:
+        "Periods that have begun and are not closed, and that have drafts or no invoice.",
+    },
+  ),
+  openTransfers: Type.Integer({
+    description: "Bank transfers that wait for a decision.",
+  }),
+});
+export type MoneyOverview = Static<typeof MoneyOverviewSchema>;
+
+const ReceivableSchema = Type.Object({
+  id: Id,
+  number: nullable(
+    Type.String({
+      description: "null: a debt that is no invoice, such as an opening balance.",
+    }),
+  ),
+  accountId: nullable(Id),
+  name: Type.String({ description: "The payer." }),
+  dueAt: Time,
+  age: Age,
+  currency: Currency,
+  ...sums,
+  open: Amount,
+});
+export type Receivable = Static<typeof ReceivableSchema>;
+
+export const DebtorSchema = Type.Object({
+  accountId: Id,
+  payerId: PayerId,
+  name: Type.String(),
+  address: Type.String(),
+  currency: Currency,
+  open: Type.Integer({ description: "Minor units that are still to be paid." }),
+  overdue: Type.Integer({
+    description: "The overdue part of the open amount, in minor units.",
+  }),
+  credit: Type.Integer({ description: "Minor units that are not allocated." }),
+  invoices: Type.Integer({ description: "The number of open invoices." }),
+  oldestDueAt: nullable(Time),
+  reminders: Type.Integer({
+    description: "The highest number of reminders sent for one of the invoices.",
+  }),
+});
+
+export const reportSchemas = { Debtor: DebtorSchema };
+
+export const reportActions = {
+  getOverview: action({
+    summary: "Sum up what a building has charged, received and is owed",
+    access: "internal",
+    params: { buildingId: Id },
+    result: MoneyOverviewSchema,
+  }),
+  listReceivables: action({
+    summary:
+      "List the rows behind a building's overview: its unpaid invoices and other debts, or the invoices of a month",
+    access: "manager",
+    params: {
+      id: Id,
+      month: Type.Optional(
+        patterned("^2[0-9]{3}-(0[1-9]|1[0-2])$", "must be a month, such as 2026-01", {
+          examples: ["2026-01"],
+        }),
+      ),
+    },
+    result: Type.Object({
+      items: Type.Array(ReceivableSchema),
+      isMore: Type.Boolean({
+        description: `There are more than these ${MAX_RECEIVABLES}.`,
+      }),
+    }),
+    rest: { method: "GET", path: "/buildings/{id}/receivables" },
+  }),
+  listDebtors: action({
+    summary: "A building's debtors and what they owe, overdue ones first",
+    access: "manager",
+    params: byId,
+    result: Type.Object({
+      items: Type.Array(DebtorSchema),
+      totals: Type.Array(BalanceSchema, {
+        description: "Of all accounts. balance is that of the ledger's receivables.",
+      }),
+    }),
+    rest: { method: "GET", path: "/buildings/{id}/debtors" },
+  }),
+  buildingBalances: action({
+    summary: "A building's account balances, up to a date",
+    access: "manager",
+    params: {
+      id: Id,
+      date: Type.Optional(
+        Type.String({ format: "date", description: "A day of the journal." }),
+      ),
+    },
+    result: Type.Object({ lines: Type.Array(AccountBalanceSchema) }),
+    rest: { method: "GET", path: "/buildings/{id}/balances" },
+  }),
+  exportJournal: action({
+    summary:
+      "Export a building's journal between two dates for the accountant: at most 50,000 lines",
+    access: "manager",
+    params: { id: Id, from: Day, to: Day, ...sheetParams },
+    result: Type.Object({ csv: Type.String() }),
+    rest: {
+      method: "GET",
+      headers: sheetHeaders,
+      path: "/buildings/{id}/journal.csv",
+      file: { type: "text/csv", field: "csv", name: "journal.csv" },
+      perMinute: 10,
+    },
+  }),
+  listUnitFigures: action({
+    summary: "Return the balances, areas and fee shares of a building's units",
+    access: "internal",
+    params: {
+      buildingId: Id,
+      unitIds: Type.Array(Id, { maxItems: 500 }),
+      inOrder: Type.Array(Type.String({ maxLength: 36 }), {
+        maxItems: 100_000,
+        description: "All active units, in the order of their names.",
+      }),
+    },
+    result: Type.Object({
+      units: Type.Array(UnitFiguresSchema, { description: "In the order of `unitIds`." }),
+    }),
+  }),
+};

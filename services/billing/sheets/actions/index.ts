@@ -1,2 +1,0 @@
-export * from "./import-opening-balances.ts";
-export * from "./import-unit-amounts.ts";

@@ -1,0 +1,31 @@
+/** The order of billing's folders, as services/billing/README.md shows it. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "@jest/globals";
+import { ROOT } from "../../proof/world/root.ts";
+import { importsOf } from "../../scripts/lib/specifiers.ts";
+
+const BILLING = "services/billing";
+/** From the top. The files beside the folders wire them, and stand above all. */
+const FOLDERS =
+  `billing.service.ts contract.ts contract-metrics.ts contract-settings.ts actions
+  closing manual-entries reminders imports reports personal-data ops
+  bank-matching bookings-and-jobs card-settlement job-bills payouts connected-accounts payer-links house-fees
+  issuing payers ledger
+  bank-files invoices card-payments basics`.split(/\s+/);
+const depthOf = (file) => FOLDERS.indexOf(file.split("/")[2]);
+
+const files = readdirSync(join(ROOT, BILLING), { recursive: true, encoding: "utf8" })
+  .filter((name) => name.endsWith(".ts"))
+  .map((name) => join(BILLING, name));
+
+it("every folder of billing has its place in the order", () => {
+  expect(files.filter((file) => depthOf(file) < 0)).toEqual([]);
+});
+
+it("no import in billing runs upwards", () => {
+  const upwards = files
+    .flatMap((file) => importsOf(file, readFileSync(join(ROOT, file), "utf8")))
+    .filter(({ from, to }) => to.startsWith(BILLING) && depthOf(to) < depthOf(from));
+  expect(upwards.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
+});
