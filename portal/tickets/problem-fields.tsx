@@ -42,10 +42,7 @@ export const ProblemFields = (): VNode => (
   </>
 );
 
-export const problemOf = ({
-  text,
-  optional,
-}: Values): Pick<Ticket, "title" | "description" | "category" | "unitId"> => ({
+export const problemOf = ({ text, optional }: Values) => ({
   title: text("title"),
   description: optional("description") ?? text("title"),
   category: (optional("category") ?? "other") as Ticket["category"],

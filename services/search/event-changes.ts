@@ -26,16 +26,8 @@ const ticket = ({
   version: number;
 }) => ({ type: "ticket", refId: ticketId, buildingId, version }) as const;
 
-type TicketText = Pick<
-  PayloadOf<"ticket.updated">,
-  | "ticketId"
-  | "number"
-  | "buildingId"
-  | "version"
-  | "reporterId"
-  | "title"
-  | "description"
->;
+/** Only what both events carry: a field that an update lacks would drop out of the index. */
+type TicketText = PayloadOf<"ticket.created" | "ticket.updated">;
 const ticketText = (payload: TicketText, status: string, at: Date): Change => {
   const { reporterId: ownerId, number, title, description: body } = payload;
   return {

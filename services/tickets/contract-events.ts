@@ -1,5 +1,7 @@
 /** Events of tickets. */
+
 import Type from "typebox";
+import { namesOf, tableOf } from "#backbone/basics";
 import { event, olderVersion, versionedEvent } from "#shared/contract";
 import { EMERGENCIES } from "#shared/danger/kinds";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
@@ -21,6 +23,17 @@ const EmergencySchema = oneOf(...EMERGENCIES);
 const head = { ticketId: Id, number: Type.Integer(), buildingId: Id };
 const version = Type.Integer({ description: "Version of the ticket after the change." });
 
+/** What the reporter has written. Both `ticket.created` and `ticket.updated` carry all of it. */
+export const reportedText = {
+  title: Type.String(),
+  description: Type.String(),
+};
+/** The ticket remains, without its reporter; copies of its text are erased. */
+const personal = {
+  of: "reporterId",
+  blank: tableOf(namesOf(reportedText), () => ""),
+} as const;
+
 /** Without `dueAt`. Published by earlier versions. */
 const TicketCreatedV1 = {
   ...head,
@@ -34,6 +47,7 @@ const TicketCreatedV1 = {
 };
 const TicketCreatedV2 = {
   ...TicketCreatedV1,
+  ...reportedText,
   dueAt: nullable(Time),
   watcherIds: Type.Optional(
     Type.Array(Id, {
@@ -82,8 +96,7 @@ export const events = {
   "ticket.created": versionedEvent(
     [olderVersion(TicketCreatedV1, (payload) => ({ ...payload, dueAt: null }))],
     TicketCreatedV2,
-    // The ticket remains, without its reporter; copies of its text are erased.
-    { personal: { of: "reporterId", blank: { title: "", description: "" } } },
+    { personal },
   ),
   "ticket.updated": event(
     {
@@ -93,12 +106,11 @@ export const events = {
       category: CategorySchema,
       priority: PrioritySchema,
       status: StatusSchema,
-      title: Type.String(),
-      description: Type.String(),
+      ...reportedText,
       actorId: Type.String(),
       version,
     },
-    { personal: { of: "reporterId", blank: { title: "", description: "" } } },
+    { personal },
   ),
   "ticket.danger_reported": event(
     { ...head, reporterId: nullable(Id), danger: DangerSchema, ...alarm },

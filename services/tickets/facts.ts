@@ -4,6 +4,7 @@ import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import { type Danger, isEmergency } from "#shared/danger/kinds";
 import { aggregateOf } from "#shared/fields";
+import { reportedText } from "./contract-events.ts";
 import type { CommentDoc, TicketDoc } from "./model.ts";
 import type { ClockName } from "./sla.ts";
 
@@ -14,21 +15,26 @@ const head = (ticket: TicketDoc) => ({
   version: ticket.version,
 });
 
+function content(ticket: TicketDoc) {
+  const { unitId, category, priority } = ticket;
+  const text = Object.entries(ticket).filter(([name]) => name in reportedText);
+  const written = Object.fromEntries(text) as Pick<TicketDoc, keyof typeof reportedText>;
+  return { unitId, category, priority, ...written };
+}
+
 export function publishCreated(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
   reporterId: string,
   watcherIds: string[],
 ): void {
-  const { unitId, category, priority, title, description } = ticket;
-  const text = { unitId, category, priority, title, description };
   const danger = ticket.dangers?.[0];
   tx.publish(
     "ticket.created",
     {
       ...head(ticket),
       reporterId,
-      ...text,
+      ...content(ticket),
       dueAt: ticket.sla.solution.dueAt.toISOString(),
       watcherIds,
       teamId: ticket.teamId ?? null,
@@ -55,11 +61,10 @@ export function publishUpdated(
   ticket: TicketDoc,
   actorId: string,
 ): void {
-  const { unitId, reporterId, category, priority, status, title, description } = ticket;
-  const text = { unitId, reporterId, category, priority, status, title, description };
+  const { reporterId, status } = ticket;
   tx.publish(
     "ticket.updated",
-    { ...head(ticket), ...text, actorId },
+    { ...head(ticket), ...content(ticket), reporterId, status, actorId },
     aggregateOf(ticket),
   );
 }

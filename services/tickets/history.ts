@@ -4,26 +4,26 @@
  */
 
 import type { Tx } from "#backbone";
-import { newId } from "#backbone/basics";
+import { namesOf, newId } from "#backbone/basics";
 import type { Names } from "#shared/directory/names";
-import type { TicketDoc } from "./model.ts";
+import type { TicketChanges, TicketDoc } from "./model.ts";
 
 export const HISTORY = "history";
 
 /** Replaces the id of an assignee who has deleted the account. */
 const GONE = "former";
 
+const EDITABLE = namesOf({
+  category: true,
+  priority: true,
+  title: true,
+  description: true,
+  unitId: true,
+} satisfies Record<keyof TicketChanges, true>);
 const FIELDS = [
-  ...([
-    "status",
-    "assigneeId",
-    "teamId",
-    "category",
-    "priority",
-    "title",
-    "description",
-  ] as const),
-  ...(["unitId", "deferUntil", "resolution", "rating"] as const),
+  ...(["status", "assigneeId", "teamId"] as const),
+  ...EDITABLE,
+  ...(["deferUntil", "resolution", "rating"] as const),
 ];
 type Field = (typeof FIELDS)[number] | "mergedInto" | "incident";
 

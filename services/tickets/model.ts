@@ -1,6 +1,8 @@
 /** Types, state machine and rules for tickets. */
+
 import { type Actor, isPerson, isStaffOf } from "#shared/actor";
 import type { Calendar } from "#shared/business-time";
+import type { ParamsOf } from "#shared/contract";
 import type { Danger } from "#shared/danger/kinds";
 import type { ResourceDoc } from "#shared/fields";
 import {
@@ -107,13 +109,11 @@ export const canSee = (
 export const canWorkOn = (actor: Actor, ticket: TicketDoc): boolean =>
   canSee(actor, ticket) || isPerson(actor, ticket.work?.contractorId);
 
-export interface NewTicket {
-  unitId: string;
-  category: Category;
-  priority?: Priority;
-  title: string;
-  description: string;
-}
+/** The parameters that are stored as they are. One that `TicketDoc` lacks does not compile. */
+export type NewTicket = Pick<
+  TicketDoc,
+  Exclude<keyof ParamsOf<"tickets.create">, keyof Origin | "priority">
+> & { priority?: Priority };
 
 /** Where the ticket comes from, and who is initially responsible. */
 export interface Origin
@@ -140,7 +140,7 @@ export function newTicket(
   place: Origin,
   now: Date,
 ): TicketDoc {
-  const { unitId, category, priority = "normal", title, description } = asked;
+  const { priority = "normal", title, description } = asked;
   return {
     _id: id,
     number,
@@ -149,9 +149,8 @@ export function newTicket(
     caller: null,
     teamId: null,
     assigneeId: null,
+    ...asked,
     ...place,
-    unitId,
-    category,
     priority,
     title: title.trim(),
     description: description.trim(),
@@ -323,7 +322,7 @@ export interface CommentDoc extends ResourceDoc {
 }
 
 export type TicketChanges = Partial<
-  Pick<TicketDoc, "title" | "description" | "category" | "priority" | "unitId">
+  Pick<TicketDoc, Exclude<keyof ParamsOf<"tickets.update">, "id">>
 >;
 
 /** @throws TicketFinalError, NotYourStepError */

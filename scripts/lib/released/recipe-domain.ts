@@ -14,7 +14,7 @@ import { ROOT } from "../folders.ts";
 import { applyDiffs } from "../recipes.ts";
 import type { Files } from "./offer.ts";
 
-const FOLDERS = ["mixins", "services", "scripts"];
+const FOLDERS = ["mixins", "services", "portal", "scripts"];
 const FILES = ["package.json", "biome.json", "docker-compose.yml"];
 
 export function recipeDomain(): Files {

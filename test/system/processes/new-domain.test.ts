@@ -30,6 +30,8 @@ const COPIED = [
   "services",
   "scripts",
   "deploy",
+  "portal",
+  "clients",
   "repl",
   "docs",
   "proof",
@@ -222,6 +224,45 @@ describe("the recipes", () => {
   it("a field is stored and returned", async () => {
     const { api, path } = await newParcel("Oak", { carrier: "DHL" });
     expect((await api.get(path)).body.carrier).toBe("DHL");
+  });
+
+  it("a ticket's field is stored, found after an edit, exported and erased", async () => {
+    const { unitId, manager } = await rest.newBuilding(admin, "Fir");
+    const ann = await rest.newPerson(admin, "Ann");
+    await rest.moveIn(ann, manager, unitId);
+    const api = rest.as(ann);
+    const report = { unitId, category: "other", title: "Tap", description: "It drips." };
+    const made = await rest.ok(
+      201,
+      api.post("/tickets", { ...report, room: "Scullery" }),
+    );
+    const { id } = made.body;
+    await rest.ok(200, api.patch(`/tickets/${id}`, { title: "Faucet" }));
+    await waitFor(
+      async () => (await api.get("/search?q=scullery")).body.items[0]?.title === "Faucet",
+      { message: "the edited ticket, by its room" },
+    );
+    const { services } = (await api.get("/users/me/export")).body;
+    expect(services.tickets.tickets).toMatchObject([{ room: "Scullery" }]);
+    const logged = async () =>
+      JSON.stringify((await rest.as(admin).get(`/ops/events?aggregateId=${id}`)).body);
+    expect(await logged()).toContain("ticket.updated");
+    const rooms = async () => {
+      const { items } = JSON.parse(await logged());
+      const events = await Promise.all(
+        items.map(({ eventId }) => rest.as(admin).get(`/ops/events/${eventId}`)),
+      );
+      return JSON.stringify(events.map(({ body }) => body)).includes("Scullery");
+    };
+    expect(await rooms()).toBe(true);
+    await rest.ok(204, api.delete("/users/me"));
+    await waitFor(async () => !(await rooms()), { message: "the erasure of the room" });
+  });
+
+  it("the portal compiles with the ticket's field", async () => {
+    await sh(copy, "npm", "run", "messages");
+    await sh(copy, "npm", "run", "client", "--", "--types");
+    expect(await sh(copy, "node_modules/.bin/tsc", "-p", "portal")).toBe("");
   });
 
   it("a command changes the document and publishes the new event", async () => {
