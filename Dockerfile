@@ -11,13 +11,13 @@ FROM packages AS build
 RUN npm ci --ignore-scripts
 COPY . .
 # The same build as in the package, with the third-party notices in LICENSES.txt.
-RUN node --disable-warning=ExperimentalWarning scripts/build.ts
+RUN node --disable-warning=ExperimentalWarning scripts/build/build-product.ts
 # Operators' jobs name the tools as a checkout does: node scripts/backup.ts.
 RUN cd dist/scripts && for tool in *.js; do ln -s "$tool" "${tool%.js}.ts"; done && ln -s residents.mjs residents
 
 FROM node:24-bookworm-slim
 ENV NODE_ENV=production HOST=0.0.0.0 PATH=$PATH:/app/scripts
-# These limit a node's memory (scripts/lib/nodes.ts says why).
+# These limit a node's memory (cli/supervisor/nodes.ts says why).
 ENV NODE_OPTIONS=--max-semi-space-size=16 MALLOC_ARENA_MAX=1
 WORKDIR /app
 COPY --from=packages /app/node_modules node_modules

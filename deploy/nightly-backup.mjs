@@ -3,8 +3,8 @@
  * With `--health` it is the container's health check, which fails if a backup is two hours late.
  */
 import { fork } from "node:child_process";
-import { foldersIn } from "../scripts/lib/backup/folder.ts";
-import { isBackupDue } from "../scripts/lib/backup/schedule.ts";
+import { foldersIn } from "../cli/backup/folder.ts";
+import { isBackupDue } from "../cli/backup/schedule.ts";
 
 const MINUTE = 60_000;
 const { BACKUP_FOLDER: folder, BACKUP_KEEP: keep } = process.env;
@@ -17,7 +17,7 @@ let notBefore = 0;
 
 function backUpIfDue() {
   if (backup || Date.now() < notBefore || !wasDue(0)) return;
-  const script = new URL("../scripts/backup.ts", import.meta.url);
+  const script = new URL("../cli/commands/backup.ts", import.meta.url);
   backup = fork(script, ["--to", folder, "--keep", keep]).on("exit", (code) => {
     backup = undefined;
     notBefore = Date.now() + 30 * MINUTE;

@@ -1,8 +1,8 @@
 /** What the portal's first views cost. Chromium opens each one, and its requests are then repeated and timed. */
 import { type Browser, chromium, type Request } from "playwright-core";
 import { settled } from "#backbone/testing";
-import { buildPortal } from "../../scripts/lib/build-portal.ts";
-import { chromiumPath } from "../../scripts/lib/chromium.ts";
+import { buildPortal } from "../../scripts/build/portal.ts";
+import { chromiumPath } from "../../scripts/testing/chromium.ts";
 import { seedFees } from "../world/fee-house.ts";
 import { type Person, type Rest, startProduct } from "../world/product.ts";
 import { msOfOne, openUnlimited, ratio } from "./growth.ts";

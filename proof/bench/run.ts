@@ -10,8 +10,8 @@
  *   npm run bench -- --save              five rounds; writes docs/performance.md, its plots, and proof/bench/results.json
  *   npm run bench -- backlog --backlog 10000,1000000 --published 10000000    (default 10 k, 100 k, 1 M; 1 M)
  */
-import { onInterrupt } from "../../scripts/lib/interrupt.ts";
-import { run } from "../../scripts/lib/say.ts";
+import { onInterrupt } from "../../cli/terminal/interrupt.ts";
+import { run } from "../../cli/terminal/say.ts";
 import { commit, machine } from "../world/figures.ts";
 import { startOwnServers } from "../world/own-servers.ts";
 import { b1 } from "./b1-relay.ts";

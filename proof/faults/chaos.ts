@@ -6,8 +6,8 @@
  *   npm run chaos -- --rate 25                REST writes, and as many raw facts, a second
  */
 import { parseArgs } from "node:util";
-import { onInterrupt } from "../../scripts/lib/interrupt.ts";
-import { run, StartError, say } from "../../scripts/lib/say.ts";
+import { onInterrupt } from "../../cli/terminal/interrupt.ts";
+import { run, StartError, say } from "../../cli/terminal/say.ts";
 import { commit } from "../world/figures.ts";
 import { Chaos } from "./lib/chaos.ts";
 import { Lab } from "./lib/lab.ts";

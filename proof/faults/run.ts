@@ -15,8 +15,8 @@
  */
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { onInterrupt } from "../../scripts/lib/interrupt.ts";
-import { fail, run, say } from "../../scripts/lib/say.ts";
+import { onInterrupt } from "../../cli/terminal/interrupt.ts";
+import { fail, run, say } from "../../cli/terminal/say.ts";
 import { commit } from "../world/figures.ts";
 import { loadScenarios, selectScenarios } from "./lib/catalog.ts";
 import { mutants } from "./lib/mutants.ts";

@@ -1,6 +1,6 @@
 /** Parses the command line. */
 import { parseArgs } from "node:util";
-import { StartError } from "../../scripts/lib/say.ts";
+import { StartError } from "../../cli/terminal/say.ts";
 
 /** The fuzzers in running order, with their default number of cases. `limits` has the same requests in every run. */
 export const PARTS = {

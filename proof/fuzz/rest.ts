@@ -1,6 +1,6 @@
 /** Fuzzes every operation of the OpenAPI document, in rounds, so that later rounds can use the ids found earlier. */
 import fc from "fast-check";
-import { StartError } from "../../scripts/lib/say.ts";
+import { StartError } from "../../cli/terminal/say.ts";
 import { Rest } from "../world/product.ts";
 import { Callers, type ForgetTries } from "./callers.ts";
 import { faultOf } from "./judge.ts";

@@ -8,8 +8,8 @@
  *   npm run fuzz -- rest --only tickets     only operations whose id holds this word
  */
 import { createRegistry } from "#shared/domain/registry";
-import { onInterrupt } from "../../scripts/lib/interrupt.ts";
-import { run, say, seconds } from "../../scripts/lib/say.ts";
+import { onInterrupt } from "../../cli/terminal/interrupt.ts";
+import { run, say, seconds } from "../../cli/terminal/say.ts";
 import { contracts } from "../../services/contracts.ts";
 import { startOwnServers } from "../world/own-servers.ts";
 import { type Part, readArguments, type Wanted } from "./arguments.ts";

@@ -1,5 +1,5 @@
 /** Prints the reports. Each report function returns its number of findings. */
-import { say } from "../../scripts/lib/say.ts";
+import { say } from "../../cli/terminal/say.ts";
 import type { ConsumerReport } from "./consumer.ts";
 import type { DecoderReport } from "./decoder.ts";
 import type { Cost } from "./limits.ts";

@@ -6,7 +6,7 @@
  *   npm run simulate -- --mutant "no mandatory"   a wrong decision, which has to be caught
  */
 import { parseArgs } from "node:util";
-import { run, StartError, say, seconds } from "../../scripts/lib/say.ts";
+import { run, StartError, say, seconds } from "../../cli/terminal/say.ts";
 import { mutants } from "./parts.ts";
 import { simulate } from "./simulate.ts";
 

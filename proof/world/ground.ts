@@ -1,7 +1,7 @@
 /** What a world stands on: databases with one prefix, one a service, and a vhost of RabbitMQ. */
 import amqp from "amqplib";
 import type { MongoClient } from "mongodb";
-import { isAlive } from "../../scripts/lib/processes.ts";
+import { isAlive } from "../../cli/system/processes.ts";
 import { databasesOf, dropAll, dropDatabases, emptyDatabases } from "./databases.ts";
 import { createVhost, deleteVhost, management, type TestServers } from "./servers.ts";
 

@@ -3,10 +3,10 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { MongoClient } from "mongodb";
-import { type MongodSpec, spawnMongod } from "../../scripts/lib/mongod.ts";
-import { findMongod } from "../../scripts/lib/mongod-binary.ts";
-import { randomPort } from "../../scripts/lib/ports.ts";
-import { isAlive, pidOf, stopProcess } from "../../scripts/lib/processes.ts";
+import { type MongodSpec, spawnMongod } from "../../cli/servers/mongod.ts";
+import { findMongod } from "../../cli/servers/mongod-binary.ts";
+import { randomPort } from "../../cli/system/ports.ts";
+import { isAlive, pidOf, stopProcess } from "../../cli/system/processes.ts";
 import { signal } from "./signals.ts";
 import { waitFor } from "./waits.ts";
 

@@ -1,7 +1,7 @@
 /** Runs a cluster node as a separate process, as a container would. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { compileCacheOf } from "../../scripts/lib/nodes.ts";
-import { randomPort } from "../../scripts/lib/ports.ts";
+import { compileCacheOf } from "../../cli/supervisor/nodes.ts";
+import { randomPort } from "../../cli/system/ports.ts";
 import type { World } from "./cluster.ts";
 import { ADMIN, allServices, Rest } from "./product.ts";
 import { ROOT } from "./root.ts";

@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { readRunFile } from "../../scripts/lib/run-file.ts";
+import { readRunFile } from "../../cli/installation/run-file.ts";
 import { ROOT } from "./root.ts";
 import { waitFor } from "./waits.ts";
 

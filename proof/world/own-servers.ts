@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { startServers } from "../../scripts/lib/servers.ts";
+import { startServers } from "../../cli/servers/servers.ts";
 import { ROOT } from "./root.ts";
 import { useServers } from "./servers.ts";
 

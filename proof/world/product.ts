@@ -1,7 +1,7 @@
 /** The whole product in one broker, and a client that knows it by REST only. */
 import type { ServiceBroker } from "moleculer";
 import type { Env } from "#shared/settings/env";
-import { knownServices } from "../../scripts/lib/nodes.ts";
+import { knownServices } from "../../cli/supervisor/nodes.ts";
 import { contracts } from "../../services/contracts.ts";
 import { createWorld, type NodeOptions, urlOf, type World } from "./cluster.ts";
 import { keptGround } from "./ground.ts";

@@ -1,1 +1,1 @@
-export { ROOT } from "../../scripts/lib/folders.ts";
+export { ROOT } from "../../cli/installation/folders.ts";

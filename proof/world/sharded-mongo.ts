@@ -2,10 +2,10 @@
 import { realpathSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type Document, MongoClient } from "mongodb";
-import { BIN_DIR } from "../../scripts/lib/folders.ts";
-import { findMongod } from "../../scripts/lib/mongod-binary.ts";
-import { randomPort } from "../../scripts/lib/ports.ts";
-import { pidOf, startServer, stopProcess } from "../../scripts/lib/processes.ts";
+import { BIN_DIR } from "../../cli/installation/folders.ts";
+import { findMongod } from "../../cli/servers/mongod-binary.ts";
+import { randomPort } from "../../cli/system/ports.ts";
+import { pidOf, startServer, stopProcess } from "../../cli/system/processes.ts";
 import { MongoSet } from "./mongo-set.ts";
 
 export interface ShardedMongo {

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
-import { importsOf } from "../../scripts/lib/specifiers.ts";
+import { importsOf } from "../../scripts/testing/specifiers.ts";
 
 const BILLING = "services/billing";
 /** From the top. The files beside the folders wire them, and stand above all. */

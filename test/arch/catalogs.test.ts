@@ -5,7 +5,7 @@ import { describe, expect, it } from "@jest/globals";
 import { findPlaceholders, parseMessage, readCatalog } from "#shared/catalog-files";
 import { LANGUAGE_CODES } from "#shared/languages";
 import { ROOT } from "../../proof/world/root.ts";
-import { declareMessages } from "../../scripts/lib/message-types.ts";
+import { declareMessages } from "../../scripts/build/message-types.ts";
 import { toValues } from "../../services/notifications/templates/catalogue.ts";
 import { SAMPLES } from "../../services/notifications/templates/samples.ts";
 import { TEMPLATE_NAMES } from "../../services/notifications/templates/templates.ts";

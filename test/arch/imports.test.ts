@@ -1,9 +1,9 @@
 /** Who may import whom. The folders are those of docs/architecture.md. */
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
-import { type Import, importsOf } from "../../scripts/lib/specifiers.ts";
+import { type Import, importsOf } from "../../scripts/testing/specifiers.ts";
 
 function sourcesIn(folder: string): string[] {
   return readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
@@ -113,9 +113,9 @@ describe("imports", () => {
       to.startsWith("mixins/")
         ? !isLibrary(from) && !specifier.startsWith("#")
         : isShared(to) && !isShared(from) && !specifier.startsWith("#");
-    expect(told([...imports, ...importsIn("scripts", "sandbox")].filter(isDeep))).toEqual(
-      [],
-    );
+    expect(
+      told([...imports, ...importsIn("cli", "scripts", "sandbox")].filter(isDeep)),
+    ).toEqual([]);
   });
 
   it("what the domains share knows no domain", () => {
@@ -166,20 +166,42 @@ describe("imports", () => {
     expect(told(running)).toEqual([]);
   });
 
-  it("no source imports a script", () => {
-    expect(told(imports.filter(({ to }) => to.startsWith("scripts/")))).toEqual([]);
+  it("services import no command, and the product imports no tool of contributors", () => {
+    expect(told(imports.filter(({ to }) => /^(cli|scripts)\//.test(to)))).toEqual([]);
+    const ofCommands = importsIn("cli", "sandbox");
+    expect(told(ofCommands.filter(({ to }) => to.startsWith("scripts/")))).toEqual([]);
+  });
+
+  it("no import in cli/ runs upwards", () => {
+    const order =
+      "terminal system installation servers demo model teams backup supervisor init doctor commands";
+    const rank = (file: string) => order.split(" ").indexOf(file.split("/")[1]);
+    const isWrong = ({ from, to }) =>
+      to.startsWith("cli/") && (rank(to) < 0 || rank(from) < rank(to));
+    expect(told(importsIn("cli").filter(isWrong))).toEqual([]);
+  });
+
+  it("each command is also in scripts/, where units and jobs name it", () => {
+    for (const name of readdirSync(join(ROOT, "cli/commands")))
+      expect(readFileSync(join(ROOT, "scripts", name), "utf8")).toBe(
+        `import "../cli/commands/${name}";\n`,
+      );
   });
 
   it("tests stand on proof, proof on its world, the world on the product, never the other way", () => {
-    const all = [...imports, ...importsIn("scripts", "sandbox", "proof", "test")];
+    const all = [...imports, ...importsIn("cli", "scripts", "sandbox", "proof", "test")];
     expect(told(upwards(all))).toEqual([]);
   });
 
   it("every import names a file that exists, with its extension", () => {
-    const files = new Set(["services", "mixins", "repl"].flatMap(sourcesIn));
-    const lost = imports.filter(
-      ({ to }) => /^(services|mixins|repl)\//.test(to) && !files.has(to),
-    );
+    // No compiler reads the tests. They also hold samples of code, so only imports at the start of a line count.
+    const ofTests = sourcesIn("test")
+      .filter((file) => !file.startsWith("test/support/earlier-version/"))
+      .flatMap((file) => {
+        const lines = readFileSync(join(ROOT, file), "utf8").match(/^(import|}) .*/gm);
+        return importsOf(file, lines?.join("\n") ?? "");
+      });
+    const lost = [...imports, ...ofTests].filter(({ to }) => !existsSync(join(ROOT, to)));
     expect(told(lost)).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 /** Which command runs which test file. */
 import { expect, it } from "@jest/globals";
-import { selectsFiles } from "../../scripts/lib/testing/jest.ts";
-import { findTier, PROMOTED, testFiles } from "../../scripts/lib/testing/suites.ts";
+import { selectsFiles } from "../../scripts/testing/jest.ts";
+import { findTier, PROMOTED, testFiles } from "../../scripts/testing/suites.ts";
 
 it("every promoted file exists, so that none drops to a later tier by a new name", () => {
   const files = testFiles();

@@ -3,9 +3,9 @@ import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, jest } from "@jest/globals";
+import { seedDemo } from "../../cli/demo/demo.ts";
+import { scheduleHistory, seedHistory } from "../../cli/demo/history.ts";
 import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
-import { seedDemo } from "../../scripts/lib/demo.ts";
-import { scheduleHistory, seedHistory } from "../../scripts/lib/demo-history.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../support/server-errors.ts";
 

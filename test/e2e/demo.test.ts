@@ -1,7 +1,7 @@
 /** The demo building of `npm start` is made once, by the calls that a user would make. */
 import { describe, expect, it } from "@jest/globals";
+import { demoAccounts, seedDemo } from "../../cli/demo/demo.ts";
 import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
-import { demoAccounts, seedDemo } from "../../scripts/lib/demo.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../support/server-errors.ts";
 

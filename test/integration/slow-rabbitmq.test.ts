@@ -1,7 +1,7 @@
 import { expect, it } from "@jest/globals";
+import { rabbitReady } from "../../cli/servers/rabbitmq-node.ts";
 import { TcpProxy } from "../../proof/world/proxy.ts";
 import { testServers } from "../../proof/world/servers.ts";
-import { rabbitReady } from "../../scripts/lib/rabbitmq-node.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const { amqpUrl, managementUrl } = testServers();

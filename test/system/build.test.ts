@@ -3,7 +3,7 @@ import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { build } from "../../scripts/lib/build.ts";
+import { build } from "../../scripts/build/product.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();
@@ -56,19 +56,21 @@ describe("the build", () => {
 
   it("takes only the scripts that a command needs, and no tests", () => {
     const dist = buildOf({
-      "scripts/residents.mjs": 'const COMMANDS = { start: ["./start.ts"] };',
-      "scripts/start.ts":
-        'import "./lib/say.ts"; import type { A } from "./lib/types.ts";',
-      "scripts/lib/say.ts": "",
-      "scripts/lib/types.ts": "",
-      "scripts/test.ts": "",
+      "cli/residents.mjs": 'const COMMANDS = { start: ["./start.ts"] };',
+      "cli/start.ts": 'import "./lib/say.ts"; import type { A } from "./lib/types.ts";',
+      "cli/lib/say.ts": "",
+      "cli/lib/types.ts": "",
+      "scripts/start.ts": 'import "../cli/start.ts";',
+      "scripts/build-portal.ts": "",
+      "scripts/testing/run-tests.ts": "",
       "mixins/outbox.test.ts": "",
       "mixins/dist/index.js": "",
       "mixins/node_modules/other/index.js": "",
     });
     expect(globSync("**/*.*", { cwd: dist }).sort()).toEqual([
-      "scripts/lib/say.js",
-      "scripts/residents.mjs",
+      "cli/lib/say.js",
+      "cli/residents.mjs",
+      "cli/start.js",
       "scripts/start.js",
     ]);
   });

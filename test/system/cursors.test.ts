@@ -3,8 +3,8 @@
  * list in which nobody sees two has no cursor.
  */
 import { expect, it } from "@jest/globals";
+import { demoAccounts, seedDemo } from "../../cli/demo/demo.ts";
 import { ADMIN, type Body, type Person, type Rest } from "../../proof/world/product.ts";
-import { demoAccounts, seedDemo } from "../../scripts/lib/demo.ts";
 import { contracts } from "../../services/contracts.ts";
 import { type Route, routesOf } from "../../services/gateway/routes.ts";
 import { openProduct, soon } from "../support/fixtures/product.ts";

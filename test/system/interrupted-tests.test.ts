@@ -2,9 +2,9 @@ import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { expect, it } from "@jest/globals";
+import { holds } from "../../cli/system/left-over.ts";
+import { isAlive, stopProcess } from "../../cli/system/processes.ts";
 import { ROOT } from "../../proof/world/root.ts";
-import { holds } from "../../scripts/lib/left-over.ts";
-import { isAlive, stopProcess } from "../../scripts/lib/processes.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();
@@ -17,7 +17,7 @@ const OPTIONS = {
   env: { PATH: process.env.PATH, ...holds(randomUUID()) },
 };
 const TEST = `require("node:child_process").spawn("sh", ["-c", "${SERVER}"], ${JSON.stringify(OPTIONS)});`;
-const RUN = `import { execute } from "./scripts/lib/testing/programs.ts";
+const RUN = `import { execute } from "./scripts/testing/programs.ts";
 void execute(process.execPath, ["-e", ${JSON.stringify(TEST)}]);`;
 
 it("Ctrl-C also stops the servers that a test has started", async () => {

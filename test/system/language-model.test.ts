@@ -14,7 +14,7 @@ import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { ROOT } from "../../proof/world/root.ts";
-import { judgeAbuse, judgeDanger } from "../../scripts/lib/model/figures.ts";
+import { judgeAbuse, judgeDanger } from "../../scripts/training/model/figures.ts";
 import schema from "../../services/ai/ai.service.ts";
 import { answerTo } from "../../services/ai/answering.ts";
 import { createEncoder, type Encoder } from "../../services/ai/encoder/encoder.ts";

@@ -15,13 +15,13 @@ import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { VERSION } from "#shared/node/version";
+import { chooseBackup } from "../../cli/backup/choose.ts";
+import { filesOf, readManifest, sumOf } from "../../cli/backup/manifest.ts";
+import { BIN_DIR, ROOT } from "../../cli/installation/folders.ts";
 import { dropDatabases } from "../../proof/world/databases.ts";
 import { READY_MS } from "../../proof/world/node-process.ts";
 import { follow } from "../../proof/world/npm-start.ts";
 import { createVhost, testServers, uniquePrefix } from "../../proof/world/servers.ts";
-import { chooseBackup } from "../../scripts/lib/backup/choose.ts";
-import { filesOf, readManifest, sumOf } from "../../scripts/lib/backup/manifest.ts";
-import { BIN_DIR, ROOT } from "../../scripts/lib/folders.ts";
 import { stepWith } from "../support/fixtures/image.ts";
 import {
   copyOfCheckout,
@@ -165,7 +165,10 @@ describe("the package", () => {
       JSON.stringify({ name: "a", version: VERSION, scripts }),
     );
     // With only this file there, an attempt to build fails.
-    cpSync(join(ROOT, "scripts/prepare.mjs"), join(folder, "scripts/prepare.mjs"));
+    cpSync(
+      join(ROOT, "scripts/build/prepare.mjs"),
+      join(folder, "scripts/build/prepare.mjs"),
+    );
     expect(await shell(folder, "npm install; npm ci")).toContain("prepare.mjs");
     await expect(shell(folder, "npm pack")).rejects.toThrow("setup.mjs");
   });

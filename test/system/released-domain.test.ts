@@ -13,7 +13,7 @@ import { createWorld, urlOf } from "../../proof/world/cluster.ts";
 import { Rest } from "../../proof/world/product.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { frozenDomain, releasesIn } from "../../scripts/lib/released/releases.ts";
+import { frozenDomain, releasesIn } from "../../scripts/released/releases.ts";
 import { contracts } from "../../services/contracts.ts";
 import { compile, configFor, makeScratch } from "../support/compiler.ts";
 import { type Defer, deferPerTest } from "../support/fixtures/set-up.ts";

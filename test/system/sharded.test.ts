@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, jest } from "@jest/globals";
 import { consumerMixin, outboxMixin } from "#backbone";
+import { checkMongo } from "../../cli/servers/mongo-check.ts";
 import { createMongoClient } from "../../mixins/mongo/client.ts";
 import { endOrphans } from "../../mixins/mongo/orphans.ts";
 import { readMembers } from "../../mixins/mongo/sharding.ts";
@@ -14,7 +15,6 @@ import { producer } from "../../proof/world/probe-domain.ts";
 import { testServers } from "../../proof/world/servers.ts";
 import { startShardedMongo } from "../../proof/world/sharded-mongo.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { checkMongo } from "../../scripts/lib/mongo-check.ts";
 import { libraryGround } from "../integration/library/ground.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 

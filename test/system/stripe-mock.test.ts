@@ -4,9 +4,9 @@
  */
 import { spawn } from "node:child_process";
 import { describe, expect, it } from "@jest/globals";
+import { isListening, randomPort } from "../../cli/system/ports.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { isListening, randomPort } from "../../scripts/lib/ports.ts";
-import { ensureTool } from "../../scripts/lib/testing/tools.ts";
+import { ensureTool } from "../../scripts/testing/tools.ts";
 import { stripeProvider } from "../../services/billing/card-payments/providers/stripe.ts";
 import { type Defer, setUp } from "../support/fixtures/set-up.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "@jest/globals";
-import { nameOf } from "../../scripts/lib/backup/choose.ts";
-import { isBackupDue } from "../../scripts/lib/backup/schedule.ts";
+import { nameOf } from "../../cli/backup/choose.ts";
+import { isBackupDue } from "../../cli/backup/schedule.ts";
 
 it.each([
   ["02-28T04:15", "03-01T04:14", false],

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "@jest/globals";
-import { latestBefore, nameOf } from "../../scripts/lib/backup/choose.ts";
-import { batchesOf } from "../../scripts/lib/backup/load-collection.ts";
-import { nextSteps } from "../../scripts/lib/backup/next-steps.ts";
-import { isLater } from "../../scripts/lib/backup/product.ts";
+import { latestBefore, nameOf } from "../../cli/backup/choose.ts";
+import { batchesOf } from "../../cli/backup/load-collection.ts";
+import { nextSteps } from "../../cli/backup/next-steps.ts";
+import { isLater } from "../../cli/backup/versions.ts";
 
 describe("backups", () => {
   it("are chosen by their moment", () => {

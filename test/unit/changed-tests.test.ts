@@ -1,7 +1,7 @@
 /** What `npm test -- --changed` selects, in this repository. */
 import { expect, it } from "@jest/globals";
-import { changedFiles, concernedBy } from "../../scripts/lib/testing/changed.ts";
-import { testFiles } from "../../scripts/lib/testing/suites.ts";
+import { changedFiles, concernedBy } from "../../scripts/testing/changed.ts";
+import { testFiles } from "../../scripts/testing/suites.ts";
 
 const all = testFiles();
 const MATRIX = "test/e2e/authorization.test.ts";

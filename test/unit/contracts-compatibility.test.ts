@@ -13,7 +13,7 @@ import {
   type ReleasedEvent,
   releaseOf,
   unreleasedOf,
-} from "../../scripts/lib/compatibility.ts";
+} from "../../scripts/released/compatibility.ts";
 import { contracts } from "../../services/contracts.ts";
 
 const release = (def: EventDef, service = "tickets"): ReleasedEvent[] =>

@@ -8,8 +8,8 @@ import { dangersIn } from "#shared/danger/recognise";
 import { SIGNS } from "#shared/danger/signs";
 import { WEIGHTS } from "#shared/danger/weights";
 import { finderOf, wordsIn, writtenIn } from "#shared/text/wording";
-import { examples, train } from "../../scripts/lib/triage/train.ts";
-import { isDanger } from "../../scripts/lib/triage/validate.ts";
+import { examples, train } from "../../scripts/training/triage/train.ts";
+import { isDanger } from "../../scripts/training/triage/validate.ts";
 import { moderate } from "../../services/ai/local/moderation.ts";
 import { measure, PARTS } from "../support/sets/triage-and-moderation.ts";
 

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "@jest/globals";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
-const MODULE = new URL("../../scripts/lib/interrupt.ts", import.meta.url);
+const MODULE = new URL("../../cli/terminal/interrupt.ts", import.meta.url);
 const program = `
   import { onInterrupt } from ${JSON.stringify(fileURLToPath(MODULE))};
   setInterval(() => {}, 1_000);

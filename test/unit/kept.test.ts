@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { mock } from "node:test";
 import { afterEach, describe, expect, it } from "@jest/globals";
+import { Kept, pauseBeforeStart } from "../../cli/system/kept-process.ts";
+import { isAlive, lastLines } from "../../cli/system/processes.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { Kept, pauseBeforeStart } from "../../scripts/lib/kept.ts";
-import { isAlive, lastLines } from "../../scripts/lib/processes.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const script = (program: string): ChildProcess =>

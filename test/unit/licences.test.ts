@@ -2,12 +2,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
-import { ROOT } from "../../scripts/lib/folders.ts";
+import { ROOT } from "../../cli/installation/folders.ts";
 import {
   findBundledPackages,
   renderLicences,
   renderProductLicences,
-} from "../../scripts/lib/licences.ts";
+} from "../../scripts/build/licences.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();

@@ -4,8 +4,8 @@ import type { AddressInfo } from "node:net";
 import { describe, expect, it } from "@jest/globals";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { type MetricsAddress, MetricsServer } from "#shared/metrics/server";
+import { freePorts, randomPort } from "../../cli/system/ports.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { freePorts, randomPort } from "../../scripts/lib/ports.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const afterTest = deferPerTest();

@@ -7,8 +7,8 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, it } from "@jest/globals";
-import { download } from "../../scripts/lib/model/hub.ts";
-import { installModel } from "../../scripts/lib/model/install.ts";
+import { download } from "../../cli/model/hub.ts";
+import { installModel } from "../../cli/model/install.ts";
 
 const file = { name: "weights", bytes: 6, sha256: hash("sha256", "abcdef") };
 const folder = mkdtempSync(join(tmpdir(), "model-"));

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { chooseRabbit, type RabbitNeeds } from "../../scripts/lib/rabbitmq-binary.ts";
-import { type Rabbit, rabbitAt } from "../../scripts/lib/rabbitmq-program.ts";
+import { chooseRabbit, type RabbitNeeds } from "../../cli/servers/rabbitmq-binary.ts";
+import { type Rabbit, rabbitAt } from "../../cli/servers/rabbitmq-program.ts";
 
 /** The series that each source has. `?`: one that doesn't tell. */
 interface Machine {

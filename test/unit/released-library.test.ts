@@ -3,10 +3,10 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
-import { toEntryFile } from "../../scripts/lib/library-entries.ts";
-import { libraryBreaks, writeFiles } from "../../scripts/lib/released/library.ts";
-import { readEntries } from "../../scripts/lib/released/of-library.ts";
-import { frozenLibraries } from "../../scripts/lib/released/releases.ts";
+import { toEntryFile } from "../../scripts/build/library-entries.ts";
+import { libraryBreaks, writeFiles } from "../../scripts/released/library.ts";
+import { readEntries } from "../../scripts/released/of-library.ts";
+import { frozenLibraries } from "../../scripts/released/releases.ts";
 import { makeScratch } from "../support/compiler.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 

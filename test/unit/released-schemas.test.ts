@@ -2,8 +2,8 @@
 import { expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
 import { closed, Id, line, nullable, oneOf, Time } from "#shared/fields";
-import { bare } from "../../scripts/lib/released/offer.ts";
-import { schemaBreaks } from "../../scripts/lib/released/schema-breaks.ts";
+import { bare } from "../../scripts/released/offer.ts";
+import { schemaBreaks } from "../../scripts/released/schema-breaks.ts";
 
 const text = Type.String();
 const none = Type.Object({});

@@ -9,39 +9,33 @@ import type { ReplCommand } from "#backbone/repl";
 import { type ActionDef, type Contract, event } from "#shared/contract";
 import { integer, oneOf } from "#shared/settings/setting-readers";
 import { dlq } from "../../repl/dlq.ts";
-import { surfaceBreaks } from "../../scripts/lib/released/breaks.ts";
-import {
-  actionSurface,
-  type ServiceLike,
-} from "../../scripts/lib/released/of-actions.ts";
-import {
-  asyncApiSurface,
-  openApiSurface,
-} from "../../scripts/lib/released/of-documents.ts";
+import { surfaceBreaks } from "../../scripts/released/breaks.ts";
+import { actionSurface, type ServiceLike } from "../../scripts/released/of-actions.ts";
+import { asyncApiSurface, openApiSurface } from "../../scripts/released/of-documents.ts";
 import {
   metricSurface,
   replSurface,
   settingSurface,
-} from "../../scripts/lib/released/of-operations.ts";
+} from "../../scripts/released/of-operations.ts";
 import {
   npmSurface,
   type Sources,
   tableSurface,
-} from "../../scripts/lib/released/of-sources.ts";
-import type { Surface } from "../../scripts/lib/released/offer.ts";
+} from "../../scripts/released/of-sources.ts";
+import type { Surface } from "../../scripts/released/offer.ts";
 import {
   freeze,
   frozenDomain,
   frozenSurface,
   releasesIn,
-} from "../../scripts/lib/released/releases.ts";
+} from "../../scripts/released/releases.ts";
 import {
   newRegistry,
   scripts,
   services,
   sources,
   todaysSurface,
-} from "../../scripts/lib/released/today.ts";
+} from "../../scripts/released/today.ts";
 import { asyncApi } from "../../services/gateway/asyncapi.ts";
 import { openApi } from "../../services/gateway/openapi.ts";
 import { SETTINGS } from "../../services/settings.ts";

@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
+import { findPart } from "../../cli/supervisor/reload.ts";
+import { watchFolders } from "../../cli/supervisor/watch-folders.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import { findPart } from "../../scripts/lib/reload.ts";
-import { watchFolders } from "../../scripts/lib/watch-folders.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();

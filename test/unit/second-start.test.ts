@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { refuseSecondStart } from "../../scripts/lib/run-file.ts";
+import { refuseSecondStart } from "../../cli/installation/run-file.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const afterTest = deferPerTest();

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { SettingsError } from "#shared/settings/env";
-import { readEnvFile } from "../../scripts/lib/env-file.ts";
+import { readEnvFile } from "../../cli/installation/env-file.ts";
 import { readEnv } from "../../services/settings.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "residents-settings-"));

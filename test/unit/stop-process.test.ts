@@ -1,8 +1,8 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { describe, expect, it } from "@jest/globals";
-import { holds, stopLeftOver } from "../../scripts/lib/left-over.ts";
-import { isAlive, stopProcess } from "../../scripts/lib/processes.ts";
+import { holds, stopLeftOver } from "../../cli/system/left-over.ts";
+import { isAlive, stopProcess } from "../../cli/system/processes.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const afterTest = deferPerTest();

@@ -1,7 +1,7 @@
 /** What `npm run team` refuses before it changes anything. */
 import { expect, it } from "@jest/globals";
 import { createRegistry } from "#shared/domain/registry";
-import { planOf, type Team } from "../../scripts/lib/teams/plan.ts";
+import { planOf, type Team } from "../../cli/teams/plan.ts";
 import { contracts } from "../../services/contracts.ts";
 
 const registry = createRegistry(contracts);

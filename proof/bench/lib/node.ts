@@ -1,4 +1,4 @@
-import { NODE_FLAGS, NODE_MALLOC } from "../../../scripts/lib/nodes.ts";
+import { NODE_FLAGS, NODE_MALLOC } from "../../../cli/supervisor/nodes.ts";
 import type { World } from "../../world/cluster.ts";
 import { startNode } from "../../world/node-process.ts";
 import { child } from "./children.ts";

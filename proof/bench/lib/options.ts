@@ -1,6 +1,6 @@
 /** Parses the arguments of `npm run bench`. */
 import { parseArgs } from "node:util";
-import { StartError } from "../../../scripts/lib/say.ts";
+import { StartError } from "../../../cli/terminal/say.ts";
 
 export interface BenchOptions {
   readonly rounds: number;

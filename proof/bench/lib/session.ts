@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { fail, say } from "../../../scripts/lib/say.ts";
+import { fail, say } from "../../../cli/terminal/say.ts";
 import { ROOT } from "../../world/root.ts";
 import { type Bench, Running } from "./bench.ts";
 import { stopChildren } from "./children.ts";

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join, resolve } from "node:path";
-import { StartError, say } from "../../../scripts/lib/say.ts";
+import { StartError, say } from "../../../cli/terminal/say.ts";
 import { ROOT } from "../../world/root.ts";
 import { child } from "../lib/children.ts";
 

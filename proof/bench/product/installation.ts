@@ -2,13 +2,13 @@
  * One node with every service, started with the options of its own commit, on a MongoDB and a RabbitMQ of its own. So
  * the processor time of the three processes belongs to this code alone.
  */
-import { mkdtempSync, rmSync } from "node:fs";
+import { globSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import type { Db, MongoClient } from "mongodb";
-import { startServers } from "../../../scripts/lib/servers.ts";
+import { startServers } from "../../../cli/servers/servers.ts";
 import { createWorld, type World } from "../../world/cluster.ts";
 import { type NodeProcess, startNode } from "../../world/node-process.ts";
 import type { Rest } from "../../world/product.ts";
@@ -55,7 +55,9 @@ export class Installation {
     const servers = await serversAt(place);
     const world = await createWorld({}, servers);
     child(() => world.client.close());
-    const options = await import(pathToFileURL(join(root, "scripts/lib/nodes.ts")).href);
+    // The second path is that of commits up to 1.1.0.
+    const [file = ""] = globSync("{cli/supervisor,scripts/lib}/nodes.ts", { cwd: root });
+    const options = await import(pathToFileURL(join(root, file)).href);
     const node = await startNode(
       world,
       { ...options.NODE_MALLOC, ...MEASURED_SETTINGS, MONGO_URL: servers.mongoUrl },

@@ -10,7 +10,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { buildLibrary } from "../../../scripts/lib/build-library.ts";
+import { buildLibrary } from "../../../scripts/build/library.ts";
 import { ROOT } from "../../world/root.ts";
 
 export const CHANNELS = "@moleculer/channels@0.1.8";

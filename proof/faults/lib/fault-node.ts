@@ -2,8 +2,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createWriteStream } from "node:fs";
-import { compileCacheOf } from "../../../scripts/lib/nodes.ts";
-import { randomPort } from "../../../scripts/lib/ports.ts";
+import { compileCacheOf } from "../../../cli/supervisor/nodes.ts";
+import { randomPort } from "../../../cli/system/ports.ts";
 import { READY_MS } from "../../world/node-process.ts";
 import { ROOT } from "../../world/root.ts";
 import { signal } from "../../world/signals.ts";

@@ -2,10 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { stopLeftOver } from "../../../scripts/lib/left-over.ts";
-import { freePort } from "../../../scripts/lib/ports.ts";
-import { isAlive, pidOf } from "../../../scripts/lib/processes.ts";
-import { findRabbit } from "../../../scripts/lib/rabbitmq-binary.ts";
+import { findRabbit } from "../../../cli/servers/rabbitmq-binary.ts";
 import {
   RABBIT_USER,
   type RabbitNodeSpec,
@@ -13,7 +10,10 @@ import {
   rabbitReady,
   spawnRabbit,
   writeRabbitFiles,
-} from "../../../scripts/lib/rabbitmq-node.ts";
+} from "../../../cli/servers/rabbitmq-node.ts";
+import { stopLeftOver } from "../../../cli/system/left-over.ts";
+import { freePort } from "../../../cli/system/ports.ts";
+import { isAlive, pidOf } from "../../../cli/system/processes.ts";
 import { signal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { OwnServers } from "./scenario.ts";

@@ -15,7 +15,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { messageOfError } from "#backbone/support";
-import { onInterrupt } from "../../../scripts/lib/interrupt.ts";
+import { onInterrupt } from "../../../cli/terminal/interrupt.ts";
 import { ROOT } from "../../world/root.ts";
 import { type Mutant, mutants, mutatedFiles } from "./mutants.ts";
 import type { MutantResult } from "./report.ts";

@@ -2,14 +2,14 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { startMongod } from "../../../scripts/lib/mongod.ts";
-import { isAlive, pidOf, stopProcess } from "../../../scripts/lib/processes.ts";
-import { startRabbit } from "../../../scripts/lib/rabbitmq.ts";
+import { startMongod } from "../../../cli/servers/mongod.ts";
+import { startRabbit } from "../../../cli/servers/rabbitmq.ts";
 import {
   rabbitmqctl,
   rabbitReady,
   spawnRabbit,
-} from "../../../scripts/lib/rabbitmq-node.ts";
+} from "../../../cli/servers/rabbitmq-node.ts";
+import { isAlive, pidOf, stopProcess } from "../../../cli/system/processes.ts";
 import { ROOT } from "../../world/root.ts";
 import { useServers } from "../../world/servers.ts";
 import { signal } from "../../world/signals.ts";

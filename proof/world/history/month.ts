@@ -1,6 +1,6 @@
 /** The demo building, and one month of its life, through the API. What the month begins it also ends, as in a real past. */
 import { DAY_MS, HOUR_MS } from "#backbone/basics";
-import { demoAccounts, seedDemo } from "../../../scripts/lib/demo.ts";
+import { demoAccounts, seedDemo } from "../../../cli/demo/demo.ts";
 import type { TestClock } from "../clock.ts";
 import { Market, workTime } from "../market.ts";
 import type { Till } from "../paying.ts";

@@ -137,7 +137,9 @@ async function moveIn(
   rest: Rest,
   later: AsyncDisposableStack,
 ): Promise<House> {
-  const { seedDemo } = await release.load("scripts/lib/demo.ts");
+  const { seedDemo } =
+    (await release.load("cli/demo/demo.ts")) ??
+    (await release.load("scripts/lib/demo.ts"));
   await seedDemo({ url: rest.url, admin: ADMIN, password: PASSWORD });
   const people = {
     admin: await rest.admin(),

@@ -3,10 +3,10 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { ServiceBroker } from "moleculer";
+import { knownServices } from "../../../cli/supervisor/nodes.ts";
 import type { NodeOptions, World } from "../../../proof/world/cluster.ts";
 import type { Body } from "../../../proof/world/product.ts";
 import { testServers } from "../../../proof/world/servers.ts";
-import { knownServices } from "../../../scripts/lib/nodes.ts";
 
 export interface Release {
   world: World;

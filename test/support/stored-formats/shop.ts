@@ -2,10 +2,10 @@
 import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { MongoClient } from "mongodb";
+import { startMongod } from "../../../cli/servers/mongod.ts";
 import { ROOT } from "../../../proof/world/root.ts";
-import { buildLibrary } from "../../../scripts/lib/build-library.ts";
-import { startMongod } from "../../../scripts/lib/mongod.ts";
-import { writeFiles } from "../../../scripts/lib/released/library.ts";
+import { buildLibrary } from "../../../scripts/build/library.ts";
+import { writeFiles } from "../../../scripts/released/library.ts";
 import { makeScratch } from "../compiler.ts";
 import type { Defer } from "../fixtures/set-up.ts";
 import type { StoredCollection } from "./databases.ts";

@@ -1,11 +1,11 @@
 import { readdirSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { writeAs } from "../../../cli/installation/transaction.ts";
 import { dropDatabases } from "../../../proof/world/databases.ts";
 import { begin, operate } from "../../../proof/world/operate.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { takeTurn } from "../../../proof/world/turns.ts";
-import { writeAs } from "../../../scripts/lib/transaction.ts";
 import { nextNumbers } from "../../../services/billing/invoices/number.ts";
 import { nextNumber } from "../../../services/tickets/repository.ts";
 import { newFolder } from "../../support/fixtures/package.ts";

@@ -16,13 +16,13 @@ import { connect } from "amqplib";
 import { MongoClient } from "mongodb";
 import { claimQueues } from "#backbone/operations";
 import { refuseHalfRestored, unfinishedRestores } from "#shared/mongo/unfinished-restore";
+import { chooseBackup } from "../../../cli/backup/choose.ts";
+import { readManifest, writeManifest } from "../../../cli/backup/manifest.ts";
+import { makeFolder } from "../../../cli/system/make-folder.ts";
 import { begin, type Done, operate } from "../../../proof/world/operate.ts";
 import { createVhost, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { takeTurn } from "../../../proof/world/turns.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { chooseBackup } from "../../../scripts/lib/backup/choose.ts";
-import { readManifest, writeManifest } from "../../../scripts/lib/backup/manifest.ts";
-import { makeFolder } from "../../../scripts/lib/make-folder.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const SERVICES = ["ai", "booking", "tickets"];

@@ -5,7 +5,7 @@ import type { Locator } from "playwright-core";
 import { newId } from "#backbone/basics";
 import { ADMIN } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { buildPortal } from "../../../scripts/lib/build-portal.ts";
+import { buildPortal } from "../../../scripts/build/portal.ts";
 import {
   AXE,
   describeInChromium,

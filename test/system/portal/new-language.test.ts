@@ -16,7 +16,14 @@ const { copy, newPage } = await setUp(async (defer) => {
   const copy = await mkdtemp(join(tmpdir(), "residents-language-"));
   defer(() => rm(copy, { recursive: true, force: true }));
   const filter = (path: string) => !path.endsWith("portal/built");
-  for (const name of ["portal", "services", "scripts", "package.json", "tsconfig.json"])
+  for (const name of [
+    "portal",
+    "services",
+    "cli",
+    "scripts",
+    "package.json",
+    "tsconfig.json",
+  ])
     await cp(join(ROOT, name), join(copy, name), { recursive: true, filter });
   for (const name of ["node_modules", "mixins", "clients"])
     await symlink(join(ROOT, name), join(copy, name));

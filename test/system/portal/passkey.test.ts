@@ -1,5 +1,5 @@
 import { it } from "@jest/globals";
-import { freePorts } from "../../../scripts/lib/ports.ts";
+import { freePorts } from "../../../cli/system/ports.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, openBrowser } from "../../support/fixtures/portal.ts";
 import { openHouse } from "../../support/fixtures/product.ts";

@@ -8,12 +8,12 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { freePort } from "../../../cli/system/ports.ts";
 import { dropDatabases } from "../../../proof/world/databases.ts";
 import { allServices, Rest } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { management, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { freePort } from "../../../scripts/lib/ports.ts";
 import { buildImage, dockerfile } from "../../support/fixtures/image.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

@@ -21,13 +21,18 @@ import { allServices } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { testServers, useServers } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { renamed, withContainer, withContract } from "../../../scripts/lib/new-domain.ts";
-import { applyDiffs } from "../../../scripts/lib/recipes.ts";
+import {
+  renamed,
+  withContainer,
+  withContract,
+} from "../../../scripts/new-domain/create-domain.ts";
+import { applyDiffs } from "../../../scripts/released/recipes.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const COPIED = [
   "mixins",
   "services",
+  "cli",
   "scripts",
   "deploy",
   "portal",
@@ -66,7 +71,7 @@ const { copy, said } = await setUp(async (defer) => {
   for (const name of [...COPIED, ...FILES])
     cpSync(join(ROOT, name), join(copy, name), { recursive: true });
   symlinkSync(join(ROOT, "node_modules"), join(copy, "node_modules"));
-  const said = await node(copy, "scripts/new-domain.ts", "parcels");
+  const said = await node(copy, "scripts/new-domain/new-domain.ts", "parcels");
   const recipes = readFileSync(join(ROOT, "docs/recipes.md"), "utf8");
   const touched = applyDiffs(recipes, join(copy, "services"));
   await sh(copy, "node_modules/.bin/biome", "check", "--write", ...touched);
@@ -153,7 +158,7 @@ describe("npm run new:domain", () => {
       ),
     ).toBe("");
     await sh(copy, "node_modules/.bin/biome", "check", "services");
-    await node(copy, "scripts/generate-docs.ts");
+    await node(copy, "scripts/docs/generate-docs.ts");
     const page = readFileSync(join(copy, "docs/domains/parcels.md"), "utf8");
     expect(page).toContain("open --> done");
     expect(page).toContain("`POST /parcels/{id}/finish`");
@@ -183,7 +188,9 @@ describe("npm run new:domain", () => {
       [["tickets"], "services/tickets already exists"],
       [["fish"], "fish can't be both the plural and the singular"],
     ] as const)
-      await expect(node(copy, "scripts/new-domain.ts", ...args)).rejects.toThrow(reason);
+      await expect(
+        node(copy, "scripts/new-domain/new-domain.ts", ...args),
+      ).rejects.toThrow(reason);
   });
 
   describe("started", () => {
@@ -311,7 +318,7 @@ describe("the recipes", () => {
   });
 
   it("the event and the channel can be released", async () => {
-    await node(copy, "scripts/generate-docs.ts", "--contracts");
+    await node(copy, "scripts/docs/generate-docs.ts", "--contracts");
     const released = (event: string) =>
       readFileSync(join(copy, `test/released/events/${event}.json`), "utf8");
     expect(released("parcel.renamed")).toContain('"title"');

@@ -6,12 +6,15 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { metricOptionsOf } from "#shared/metrics/app-metrics";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
+import { BIN_DIR } from "../../../cli/installation/folders.ts";
+import { freePort } from "../../../cli/system/ports.ts";
 import { createProductWorld, startProduct } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { BIN_DIR } from "../../../scripts/lib/folders.ts";
-import { freePort } from "../../../scripts/lib/ports.ts";
-import { ensurePrometheus, prometheusBinary } from "../../../scripts/lib/prometheus.ts";
+import {
+  ensurePrometheus,
+  prometheusBinary,
+} from "../../../scripts/testing/prometheus.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { type Defer, setUp } from "../../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../../support/server-errors.ts";

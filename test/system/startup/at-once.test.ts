@@ -13,9 +13,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
+import { withLock } from "../../../cli/system/lock.mjs";
+import { claimPort, isFree, randomPort } from "../../../cli/system/ports.ts";
 import { ROOT } from "../../../proof/world/root.ts";
-import { withLock } from "../../../scripts/lib/lock.mjs";
-import { claimPort, isFree, randomPort } from "../../../scripts/lib/ports.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
 const afterTest = deferPerTest();
@@ -43,7 +43,7 @@ describe("two commands at once", () => {
   it("get different ports before either listens, and a dead one's port is free again", async () => {
     const wanted = await randomPort();
     const first = await other(`
-      const { claimPort } = await import("./scripts/lib/ports.ts");
+      const { claimPort } = await import("./cli/system/ports.ts");
       process.stdout.write(String(await claimPort(${wanted})));`);
     const port = Number(first.output);
     expect(await isFree(port)).toBe(true);
@@ -55,7 +55,7 @@ describe("two commands at once", () => {
   it("wait for a lock, and take it in turn when its holder is killed", async () => {
     const file = join(newFolder(), "lock");
     const holder = await other(`
-      const { withLock } = await import("./scripts/lib/lock.mjs");
+      const { withLock } = await import("./cli/system/lock.mjs");
       await withLock(${JSON.stringify(file)}, () => new Promise(() => console.log("held")));`);
     const steps: string[] = [];
     const work = async (): Promise<void> => {
@@ -71,7 +71,7 @@ describe("two commands at once", () => {
 
   it("install the packages once", async () => {
     const clone = newFolder();
-    for (const file of ["scripts/setup.mjs", "scripts/lib/lock.mjs", "package-lock.json"])
+    for (const file of ["scripts/setup.mjs", "cli/system/lock.mjs", "package-lock.json"])
       cpSync(join(ROOT, file), join(clone, file));
     // This npm installs only Node, and not before the other command has found the lock taken.
     mkdirSync(join(clone, "bin"));

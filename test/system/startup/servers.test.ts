@@ -7,9 +7,9 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { MongoClient } from "mongodb";
+import { type Servers, startServers } from "../../../cli/servers/servers.ts";
+import { isAlive } from "../../../cli/system/processes.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { isAlive } from "../../../scripts/lib/processes.ts";
-import { type Servers, startServers } from "../../../scripts/lib/servers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const binDir = fileURLToPath(new URL("../../../.data/bin", import.meta.url));

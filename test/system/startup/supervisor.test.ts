@@ -4,10 +4,10 @@ import { request } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
+import { isAlive } from "../../../cli/system/processes.ts";
 import { npmStart } from "../../../proof/world/npm-start.ts";
 import { createVhost, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { isAlive } from "../../../scripts/lib/processes.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { started, env, taken } = await setUp(async (defer) => {

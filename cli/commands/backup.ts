@@ -1,0 +1,69 @@
+/**
+ * `npm run backup -- --to FOLDER`: all databases of DB_PREFIX as of one moment, while the cluster keeps running.
+ *
+ *   --to FOLDER     folder for the backups; each gets a subfolder named after its moment
+ *   --keep N        delete all but the latest N backups afterwards
+ *   MONGO_URL       default: the server of `npm start`, or its data if nothing is running
+ */
+import { hostname } from "node:os";
+import { resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { VERSION } from "#shared/node/version";
+import { recordBackup } from "../../services/ops/backups.ts";
+import { removeEarlier } from "../backup/choose.ts";
+import { takeBackup } from "../backup/take.ts";
+import { commandLine } from "../installation/command-line.ts";
+import { reachMongo } from "../servers/connect.ts";
+import { onInterrupt } from "../terminal/interrupt.ts";
+import { run, StartError, say, warn } from "../terminal/say.ts";
+
+run(async () => {
+  const { to, keep } = readArguments();
+  const interrupted = new AbortController();
+  const work = backUp(resolve(to), interrupted.signal);
+  onInterrupt(async () => {
+    interrupted.abort();
+    say("interrupted; the incomplete backup was deleted");
+    await work.catch(() => {});
+  });
+  await work;
+  if (keep !== undefined) removeEarlier(resolve(to), keep);
+  process.exit(0);
+});
+
+async function backUp(to: string, signal: AbortSignal): Promise<void> {
+  const { client, prefix, close } = await reachMongo({ mayBeNew: false });
+  try {
+    const { folder, manifest } = await takeBackup({
+      client,
+      prefix,
+      to,
+      product: VERSION,
+      signal,
+    });
+    if (!manifest.services.ops) return;
+    const backup = { at: new Date(manifest.at), place: { host: hostname(), folder } };
+    await recordBackup(client.db(`${prefix}_ops`), backup).catch(() =>
+      warn(
+        `The backup is complete, but its time could not be recorded for monitoring; the user needs readWrite on ${prefix}_ops`,
+      ),
+    );
+  } finally {
+    await close();
+  }
+}
+
+function readArguments(): { to: string; keep: number | undefined } {
+  const { values } = parseArgs({
+    options: { to: { type: "string" }, keep: { type: "string" } },
+  });
+  if (!values.to)
+    throw new StartError("--to is missing", commandLine("backup", "--to FOLDER"));
+  if (values.keep === undefined) return { to: values.to, keep: undefined };
+  if (!/^[1-9]\d{0,4}$/.test(values.keep))
+    throw new StartError(
+      `--keep ${values.keep} is not a valid number`,
+      "use the number of backups to keep, 1 or more",
+    );
+  return { to: values.to, keep: Number(values.keep) };
+}

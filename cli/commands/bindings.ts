@@ -1,0 +1,111 @@
+/**
+ * Lists bindings and queues in RabbitMQ left by earlier versions; with `--remove` it deletes the bindings. An operator
+ * must decide this, because only they know that an earlier version will not return.
+ *
+ *   npm run bindings                    lists what the contracts of this version do not contain
+ *   npm run bindings -- --remove        after the last node of the earlier version has stopped
+ *   RABBITMQ_ROOT_URL, EVENTS_VHOST     management API with login; default: the server of `npm start`
+ *   MONGO_URL, DB_PREFIX                the record of the installation; what a running release binds is kept
+ */
+import { resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { type Db, MongoClient } from "mongodb";
+import {
+  EVENTS_EXCHANGE,
+  type FoundQueue,
+  readBindings,
+  readReleases,
+  retireService,
+  staleIn,
+  topologyOf,
+} from "#backbone/operations";
+import { mongoFilesOf } from "#backbone/support";
+import { contracts } from "../../services/contracts.ts";
+import { readEnv } from "../../services/settings.ts";
+import { commandLine } from "../installation/command-line.ts";
+import { WORK_DIR } from "../installation/folders.ts";
+import { intoEnvironment } from "../installation/load-settings.ts";
+import { readRunFile } from "../installation/run-file.ts";
+import { type Management, managementOf } from "../teams/management.ts";
+import { run, StartError, say, warn } from "../terminal/say.ts";
+
+run(async () => {
+  const { values } = parseArgs({
+    options: { remove: { type: "boolean", default: false } },
+  });
+  const { api, record } = reach();
+  if (!record)
+    warn(
+      "MONGO_URL is not set, so running releases are not seen, and the relay binds the queue of a removed service again",
+    );
+  await listStale(api, record, values.remove).finally(() => record?.client.close());
+});
+
+async function listStale(
+  api: Management,
+  record: Db | undefined,
+  remove: boolean,
+): Promise<void> {
+  const { vhost } = api;
+  const found = await readBindings(api, EVENTS_EXCHANGE);
+  const queues = await api.get<FoundQueue[]>(["queues", vhost]);
+  if (!found || !queues)
+    throw new StartError(
+      `the vhost ${vhost} has no exchange ${EVENTS_EXCHANGE}`,
+      "set EVENTS_VHOST to the vhost of AMQP_URL",
+    );
+  const releases = record ? await readReleases(record) : [];
+  const wanted = [...contracts, ...releases.filter(({ isRunning }) => isRunning)];
+  if (remove && record) await retireOthers(record, releases, wanted);
+  const stale = staleIn(
+    { queues, bindings: found.bindings },
+    topologyOf({ contracts: wanted }),
+  );
+  for (const queue of stale.queues)
+    say(
+      `${queue}: this version's services do not consume it; delete it with its .dlq and .retry.* once it is empty`,
+    );
+  for (const binding of stale.bindings) {
+    const { queue, pattern } = binding;
+    if (remove) await found.remove(binding);
+    say(
+      `${queue} <- ${pattern}: ${remove ? "removed" : "not in the contracts of this version"}`,
+    );
+  }
+  if (stale.bindings.length === 0)
+    say("every binding is in the contracts of this version, or of a running one");
+  else if (!remove)
+    say(
+      `to remove them, once no node of an earlier version runs: ${commandLine("bindings", "--remove")}`,
+    );
+}
+
+type Named = readonly { service: string }[];
+
+/** Otherwise the relay would bind their queues again. */
+async function retireOthers(record: Db, recorded: Named, wanted: Named): Promise<void> {
+  for (const { service } of recorded)
+    if (!wanted.some((one) => one.service === service))
+      await retireService(record, service);
+}
+
+function reach(): { api: Management; record: Db | undefined } {
+  intoEnvironment(WORK_DIR, [
+    "RABBITMQ_ROOT_URL",
+    "EVENTS_VHOST",
+    "DATA_DIR",
+    "MONGO_URL",
+    "DB_PREFIX",
+  ]);
+  const { RABBITMQ_ROOT_URL, DATA_DIR, DB_PREFIX, MONGO_URL } = process.env;
+  const env = readEnv({ DATA_DIR, DB_PREFIX });
+  const dataDir = resolve(WORK_DIR, env.DATA_DIR);
+  const own = RABBITMQ_ROOT_URL ? undefined : readRunFile(dataDir);
+  const url = MONGO_URL || own?.mongoUrl;
+  return {
+    api: managementOf(process.env, dataDir, URL.parse(own?.amqpUrl ?? "")),
+    record: url
+      ? new MongoClient(url, mongoFilesOf(url)).db(`${env.DB_PREFIX}_relay`)
+      : undefined,
+  };
+}

@@ -1,0 +1,149 @@
+/** `residents doctor`: checks an installation without joining its cluster, so it also works when that is broken. */
+import { existsSync, statSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { MongoClient } from "mongodb";
+import { mongoFilesOf } from "#backbone/support";
+import { canonicalEmail, emailFault } from "#shared/formats/email";
+import type { Env } from "#shared/settings/env";
+import { findLatestBackup } from "../../services/ops/backups.ts";
+import { checkConsumers, checkDelivery, checkRights } from "../doctor/events.ts";
+import { checkMail } from "../doctor/mail.ts";
+import { checkProxy } from "../doctor/proxy.ts";
+import { checkBackup, checkDisk } from "../doctor/storage.ts";
+import { commandLine } from "../installation/command-line.ts";
+import { WORK_DIR } from "../installation/folders.ts";
+import { isInstallation } from "../installation/installation.ts";
+import { addressOf } from "../installation/listen.ts";
+import { loadSettings } from "../installation/load-settings.ts";
+import { findRunning, findStartTime, type RunFile } from "../installation/run-file.ts";
+import { checkMongo } from "../servers/mongo-check.ts";
+import { checkRabbit } from "../servers/rabbit-check.ts";
+import { describeReadiness, fetchReadiness, READY_MS } from "../supervisor/readiness.ts";
+import { becomesReady } from "../system/becomes-ready.ts";
+import { Advice, Report } from "../terminal/report.ts";
+import { run, StartError, say } from "../terminal/say.ts";
+
+const CHECK_MS = 60_000;
+/** A start loads its code before it leaves any trace in the data directory. */
+const LAUNCH_MS = 5_000;
+const AT_ONCE = { waits: false };
+const LOGS = "journalctl -u residents";
+
+run(async () => {
+  const mailTo = parseArgs({ options: { "mail-to": { type: "string" } } }).values[
+    "mail-to"
+  ];
+  if (mailTo !== undefined && emailFault(canonicalEmail(mailTo)))
+    throw new StartError(`--mail-to is ${mailTo}`, "give one e-mail address");
+  const env = loadSettings(WORK_DIR);
+  const dataDir = resolve(WORK_DIR, env.DATA_DIR);
+  await waitForStart(dataDir);
+  const running = findRunning(dataDir);
+  const report = new Report(CHECK_MS);
+  await report.check("settings", () => checkSettings(env, findStartTime(dataDir)));
+  await report.check("disk", () => checkDisk(existsSync(dataDir) ? dataDir : WORK_DIR));
+  await report.check("service", () => checkService(env, running));
+  await checkServers(report, env, running);
+  await report.check("mail", () => checkMail(env, mailTo));
+  await checkProxy(report, env);
+  console.log(
+    report.faults === 0 ? "No faults found." : `Faults found: ${report.faults}.`,
+  );
+  process.exit(report.faults === 0 ? 0 : 1);
+});
+
+/** `systemctl start` returns long before the servers answer. */
+async function waitForStart(dataDir: string): Promise<void> {
+  if (isInstallation(WORK_DIR))
+    await becomesReady(LAUNCH_MS, async () => findStartTime(dataDir) !== undefined);
+  const isOver = async (): Promise<boolean> => {
+    const age = Date.now() - (findStartTime(dataDir)?.getTime() ?? 0);
+    if (age > READY_MS) return true;
+    const url = findRunning(dataDir)?.url;
+    const status = url && (await fetchReadiness(url))?.status;
+    return status === "ready" || (status === "degraded" && age > CHECK_MS);
+  };
+  if (await isOver()) return;
+  say(`the service has just been started; waiting up to ${READY_MS / 1_000} s for it`);
+  await becomesReady(READY_MS, isOver);
+}
+
+function checkSettings(env: Env, startedAt: Date | undefined): string {
+  if (env.NODE_ENV !== "production")
+    throw new (env.PUBLIC_URL ? StartError : Advice)(
+      `NODE_ENV is ${env.NODE_ENV}`,
+      `before real people use it, set up production with \`${commandLine("init")}\``,
+    );
+  const file = statSync(join(WORK_DIR, ".env"), { throwIfNoEntry: false });
+  if (file && file.mode & 0o006)
+    throw new StartError(
+      "Other users may open .env, which holds secrets",
+      "chmod 600 .env",
+    );
+  if (file && startedAt && file.mtime > startedAt)
+    throw new Advice(
+      ".env has changed since the service started",
+      "sudo systemctl restart residents",
+    );
+  if (env.ADMIN_PASSWORD)
+    throw new Advice(
+      "ADMIN_PASSWORD is needed only for the first start",
+      "remove it once you have logged in",
+    );
+  return "valid for production";
+}
+
+async function checkService(env: Env, running: RunFile | undefined): Promise<string> {
+  if (!running && !process.env.MONGO_URL)
+    throw new StartError(
+      `Nothing is running in ${WORK_DIR}, so servers, events and backup are not checked`,
+      `sudo systemctl start residents; if it does not stay up, see ${LOGS}`,
+    );
+  const url = running?.url ?? `http://${addressOf(env.HOST)}:${env.PORT}`;
+  const readiness = await fetchReadiness(url);
+  if (readiness?.status === "ready") return `${url} is ready`;
+  throw new StartError(
+    `${url} is not ready: ${describeReadiness(readiness)}`,
+    `mend the findings below, or see ${LOGS}`,
+  );
+}
+
+/** Leaves out the checks whose server does not answer. */
+async function checkServers(
+  report: Report,
+  env: Env,
+  running: RunFile | undefined,
+): Promise<void> {
+  const mongoUrl = process.env.MONGO_URL ? env.MONGO_URL : running?.mongoUrl;
+  const rabbit = process.env.AMQP_URL
+    ? { amqpUrl: env.AMQP_URL, transporterUrl: env.TRANSPORTER_URL }
+    : running;
+  const hasRabbit =
+    rabbit &&
+    (await report.check("RabbitMQ", async () => {
+      const version = await checkRabbit(rabbit.amqpUrl, "AMQP_URL", AT_ONCE);
+      await checkRabbit(rabbit.transporterUrl, "TRANSPORTER_URL", AT_ONCE);
+      return `version ${version}`;
+    }));
+  const hasMongo =
+    mongoUrl &&
+    (await report.check(
+      "MongoDB",
+      async () => `version ${(await checkMongo(mongoUrl, "MONGO_URL", AT_ONCE)).version}`,
+    ));
+  if (!hasMongo) return;
+  const client = new MongoClient(mongoUrl, mongoFilesOf(mongoUrl));
+  const databases = { client, prefix: env.DB_PREFIX };
+  const runsRelay = env.SERVICES.length === 0 || env.SERVICES.includes("relay");
+  await report.check("rights", () => checkRights(databases, runsRelay));
+  if (
+    hasRabbit &&
+    (await report.check("consumers", () => checkConsumers(databases, rabbit.amqpUrl)))
+  )
+    await report.check("events", () => checkDelivery(databases));
+  await report.check("backup", async () =>
+    checkBackup(await findLatestBackup(client.db(`${env.DB_PREFIX}_ops`)), new Date()),
+  );
+  await client.close();
+}

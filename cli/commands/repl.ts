@@ -1,0 +1,44 @@
+/**
+ * `npm run repl`: joins the running cluster as a node without services, and opens the Moleculer REPL. With `--
+ * --read-only`, our commands refuse changes; Moleculer's own `call` does not.
+ */
+import { resolve } from "node:path";
+import { ServiceBroker } from "moleculer";
+import { onlyWatch } from "../../repl/command.ts";
+import { openRepl } from "../../repl/open.ts";
+import { serviceCommand } from "../installation/command-line.ts";
+import { WORK_DIR } from "../installation/folders.ts";
+import { loadSettings } from "../installation/load-settings.ts";
+import { readRunFile } from "../installation/run-file.ts";
+import { run, StartError } from "../terminal/say.ts";
+
+run(async () => {
+  const settings = loadSettings(WORK_DIR);
+  const running = readRunFile(resolve(WORK_DIR, settings.DATA_DIR));
+  if (!running && !process.env.MONGO_URL) {
+    throw new StartError(
+      "Nothing is running on this data directory",
+      `run ${serviceCommand("start")} first, or set MONGO_URL and AMQP_URL of another cluster`,
+    );
+  }
+  if (running) {
+    Object.assign(process.env, {
+      MONGO_URL: running.mongoUrl,
+      AMQP_URL: running.amqpUrl,
+      TRANSPORTER_URL: running.transporterUrl,
+    });
+  }
+  // Must be set before the configuration is loaded, because that reads the environment.
+  Object.assign(process.env, {
+    NODE_ID: `repl-${process.pid}`,
+    LOG_LEVEL: process.env.LOG_LEVEL ?? "error",
+    METRICS_PORT: "0",
+    PORT: "0",
+  });
+  const { default: config } = await import("../../moleculer.config.ts");
+  const broker = new ServiceBroker(config as never);
+  await broker.start();
+  const isReadOnly = process.argv.includes("--read-only");
+  if (isReadOnly) onlyWatch(broker);
+  openRepl(broker, isReadOnly ? "residents (read only) $" : "residents $");
+});

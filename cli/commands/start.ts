@@ -1,0 +1,315 @@
+/** `npm start`: runs the servers and nodes, and supervises them until SIGINT or SIGTERM. `npm run dev` adds `--watch`. */
+
+import { join, resolve } from "node:path";
+import { MongoClient } from "mongodb";
+import { mongoFilesOf } from "#backbone/support";
+import { loadFirm } from "#shared/firm";
+import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
+import { homeUrl } from "#shared/settings/addresses";
+import type { Env } from "#shared/settings/env";
+import { needsFirstAdmin } from "../../services/iam/accounts/first-admin.ts";
+import { demoAccounts, demoPassword, seedDemo } from "../demo/demo.ts";
+import { PENDING_FILE, scheduleHistory, seedHistory } from "../demo/history.ts";
+import { commandLine } from "../installation/command-line.ts";
+import { BIN_DIR, IS_BUILT, ROOT, WORK_DIR } from "../installation/folders.ts";
+import { addressOf, portOf, refuseForeignAddresses } from "../installation/listen.ts";
+import { loadSettings } from "../installation/load-settings.ts";
+import { refuseRoot } from "../installation/refuse-root.ts";
+import {
+  keepRunFile,
+  refuseSecondStart,
+  removeRunFile,
+} from "../installation/run-file.ts";
+import { ensureSecret, generatePassword } from "../installation/secrets.ts";
+import { sayIfModelIsMissing } from "../model/folder.ts";
+import { findStreamRefusal } from "../servers/mongo-check.ts";
+import { type Servers, startServers, stopStarting } from "../servers/servers.ts";
+import {
+  compileCacheOf,
+  knownServices,
+  Nodes,
+  planNodes,
+  stopLeftOverNodes,
+} from "../supervisor/nodes.ts";
+import { waitUntilReady } from "../supervisor/readiness.ts";
+import { reloadOnSave } from "../supervisor/reload.ts";
+import { sandboxOf } from "../supervisor/sandbox.ts";
+import { keepRotating } from "../system/logs.ts";
+import { freePorts } from "../system/ports.ts";
+import { run, say, seconds, warn } from "../terminal/say.ts";
+
+/** Time limit per node. With 6 s for the servers afterwards, a shutdown takes 15 s. Killing a process loses nothing. */
+const STOP_MS = 8_000;
+
+const runsProductionServers = ({ NODE_ENV }: Env): boolean =>
+  NODE_ENV === "production" && !(process.env.MONGO_URL && process.env.AMQP_URL);
+
+run(async () => {
+  const since = performance.now();
+  const env = loadSettings(WORK_DIR);
+  await loadFirm(env);
+  const dataDir = resolve(WORK_DIR, env.DATA_DIR);
+  if (runsProductionServers(env)) refuseRoot();
+  refuseSecondStart(dataDir);
+  const stopped = Promise.withResolvers<void>();
+  for (const signal of ["SIGINT", "SIGTERM"] as const)
+    process.on(signal, () => stopped.resolve());
+  const makePlan = (): string[][] =>
+    planNodes(env.NODES, env.SERVICES, knownServices(ROOT));
+  const plan = makePlan();
+  const logDir = join(dataDir, "logs");
+  await stopLeftOverNodes(logDir, STOP_MS);
+  await refuseForeignAddresses(env);
+  const port = await portOf(env);
+  let note = (): void => {};
+  const starting = startServers({
+    dataDir,
+    binDir: BIN_DIR,
+    ports: { mongo: 27_017, amqp: 5_672 },
+    requiresLogin: runsProductionServers(env),
+    // Only if configured; otherwise we start our own servers.
+    mongoUrl: process.env.MONGO_URL && env.MONGO_URL,
+    amqpUrl: process.env.AMQP_URL && env.AMQP_URL,
+    transporterUrl: process.env.AMQP_URL && env.TRANSPORTER_URL,
+    managementUrl: process.env.RABBITMQ_MANAGEMENT_URL,
+    onChange: () => note(),
+  });
+  const servers = await Promise.race([starting, stopped.promise]);
+  if (!servers) return stopEarly(starting, dataDir);
+  const sandbox = await sandboxOf(env, dataDir, `http://${addressOf(env.HOST)}:${port}`);
+  const metricsPorts = await freePorts(
+    plan.length,
+    env.METRICS_PORT,
+    [port],
+    env.METRICS_HOST,
+  );
+  const url = `http://${env.HOST}:${port}`;
+  const adminPassword = adminPasswordOf(env, dataDir);
+  const specs = plan.map((services, index) => ({
+    id: `node-${index + 1}`,
+    services,
+    env: nodeEnv(env, servers, {
+      id: `node-${index + 1}`,
+      port,
+      metricsPort: metricsPorts[index] as number,
+      adminPassword,
+      more: { ...sandbox?.settings, ...demoLoginsOf(env, dataDir) },
+    }),
+  }));
+  const stopMs = env.DRAIN_NOTICE_MS + STOP_MS;
+  const nodes = new Nodes({ logDir, specs, stopMs, onChange: () => note() });
+  note = () =>
+    keepRunFile(dataDir, {
+      url,
+      mongoUrl: servers.mongoUrl,
+      amqpUrl: servers.amqpUrl,
+      transporterUrl: servers.transporterUrl,
+      managementUrl: servers.managementUrl,
+      metricsUrl: `http://${addressOf(env.METRICS_HOST)}:${metricsPorts[0]}/metrics`,
+      pids: { supervisor: process.pid, ...servers.pids, nodes: nodes.pids },
+    });
+  say(
+    `${specs.length === 1 ? "node" : `${specs.length} nodes`}: starting, logs in ${join(env.DATA_DIR, "logs")}`,
+  );
+  sayIfModelIsMissing(env);
+  servers.keep();
+  keepRotating([
+    join(dataDir, "mongod.log"),
+    join(dataDir, "rabbitmq.log"),
+    ...specs.map(({ id }) => nodes.logOf(id)),
+  ]);
+  let stopWatching = async (): Promise<void> => {};
+  try {
+    await checkData(servers.mongoUrl, env, plan.flat());
+    nodes.start();
+    if (process.argv.includes("--watch"))
+      stopWatching = reloadOnSave({
+        // Planned again, because there may be a new domain.
+        restartNodes: () => nodes.restart(makePlan()),
+        waitUntilReady: () => waitUntilReady(url),
+      });
+    const isReady = await Promise.race([
+      waitUntilReady(url, () => findRelayFault(servers.mongoUrl, plan.flat())),
+      nodes.waitForRefusal(),
+      stopped.promise.then(() => false),
+    ]);
+    if (isReady) {
+      const demo = await demoOf(env, url, dataDir, adminPassword);
+      console.log(`ready ${url}`);
+      const payments = sandbox ? [["test payments", sandbox.url]] : [];
+      printLinks(
+        env.PUBLIC_URL ? homeUrl(env) : url,
+        env,
+        adminPassword,
+        [...payments, ...demo],
+        since,
+      );
+      await completeDemo(env, url, dataDir, stopped.promise);
+    }
+    await stopped.promise;
+    say("stopping");
+  } finally {
+    await stopWatching();
+    await nodes.stop();
+    await sandbox?.close();
+    await servers.stop();
+    note = () => {};
+    removeRunFile(dataDir);
+  }
+  process.exit(0);
+});
+
+/** Every node checks this too. Doing it here avoids restarting them again and again. */
+async function checkData(mongoUrl: string, env: Env, services: string[]): Promise<void> {
+  const client = new MongoClient(mongoUrl, mongoFilesOf(mongoUrl));
+  try {
+    await refuseHalfRestored(client, env.DB_PREFIX);
+    if (services.includes("iam"))
+      await needsFirstAdmin(client.db(`${env.DB_PREFIX}_iam`), env);
+  } finally {
+    await client.close();
+  }
+}
+
+async function findRelayFault(
+  mongoUrl: string,
+  services: string[],
+): Promise<string | undefined> {
+  if (!services.includes("relay")) return undefined;
+  await using client = new MongoClient(mongoUrl, mongoFilesOf(mongoUrl));
+  return await findStreamRefusal(client);
+}
+
+/** Handles a signal that arrives while the servers are still starting. */
+async function stopEarly(starting: Promise<Servers>, dataDir: string): Promise<never> {
+  starting.catch(() => {});
+  say("stopping");
+  await stopStarting(dataDir);
+  process.exit(0);
+}
+
+/** In development, a password is generated once per data directory. */
+function adminPasswordOf(env: Env, dataDir: string): string {
+  if (env.ADMIN_PASSWORD || env.NODE_ENV === "production") return env.ADMIN_PASSWORD;
+  return ensureSecret(join(dataDir, "admin-password"), generatePassword);
+}
+
+function nodeEnv(
+  env: Env,
+  servers: Servers,
+  node: {
+    id: string;
+    port: number;
+    metricsPort: number;
+    adminPassword: string;
+    more: NodeJS.ProcessEnv;
+  },
+): NodeJS.ProcessEnv {
+  // moleculer-runner also reads SERVICES, but expects other values.
+  const { SERVICES: _, ...inherited } = process.env;
+  return {
+    ...inherited,
+    NODE_ENV: env.NODE_ENV,
+    NODE_COMPILE_CACHE: compileCacheOf(WORK_DIR),
+    NODE_ID: node.id,
+    PORT: String(node.port),
+    METRICS_PORT: String(node.metricsPort),
+    MONGO_URL: servers.mongoUrl,
+    AMQP_URL: servers.amqpUrl,
+    // The private RabbitMQ serves only this data directory, whose MongoDB may get another port.
+    ...(!process.env.AMQP_URL && { TAKE_OVER_QUEUES: "true" }),
+    TRANSPORTER_URL: servers.transporterUrl,
+    RABBITMQ_MANAGEMENT_URL: servers.managementUrl ?? "",
+    ADMIN_PASSWORD: node.adminPassword,
+    ...node.more,
+  };
+}
+
+/** The demo accounts are verified with the stored e-mails, so there must be no mail server. */
+const hasDemo = (env: Env): boolean =>
+  env.NODE_ENV === "development" && env.SEED_DEMO && !env.SMTP_URL;
+
+function demoLoginsOf(env: Env, dataDir: string): NodeJS.ProcessEnv {
+  if (!hasDemo(env)) return {};
+  const password = demoPassword(dataDir);
+  const logins = demoAccounts.map(({ role, email }) => `${role}:${email}:${password}`);
+  return { DEMO_LOGINS: logins.join(",") };
+}
+
+async function demoOf(
+  env: Env,
+  url: string,
+  dataDir: string,
+  adminPassword: string,
+): Promise<string[][]> {
+  if (!hasDemo(env)) return [];
+  const password = demoPassword(dataDir);
+  try {
+    const made = await seedDemo({
+      url,
+      admin: { email: env.ADMIN_EMAIL, password: adminPassword },
+      password,
+    });
+    if (made) {
+      scheduleHistory(dataDir);
+      say(
+        "demo building: created; more flats, tickets and fees follow (SEED_DEMO=false disables it)",
+      );
+    }
+  } catch (error) {
+    warn(
+      `The demo building could not be created: ${error instanceof Error ? error.message : String(error)}`,
+    );
+    return [];
+  }
+  return demoAccounts.map(({ role, email }) => [
+    `demo ${role}`,
+    `${email}  password ${password}`,
+  ]);
+}
+
+async function completeDemo(
+  env: Env,
+  url: string,
+  dataDir: string,
+  stopped: Promise<void>,
+): Promise<void> {
+  if (!hasDemo(env)) return;
+  try {
+    if (await Promise.race([seedHistory(url, demoPassword(dataDir), dataDir), stopped]))
+      say("demo building: complete, with 20 flats and three months of fees and payments");
+  } catch (error) {
+    warn(
+      `The demo building is incomplete. The next start continues it, unless you delete ${join(dataDir, PENDING_FILE)}. ${String(error)}`,
+    );
+  }
+}
+
+function printLinks(
+  url: string,
+  env: Env,
+  adminPassword: string,
+  demo: string[][],
+  since: number,
+): void {
+  const admin =
+    env.NODE_ENV === "production"
+      ? []
+      : [["admin", `${env.ADMIN_EMAIL}  password ${adminPassword}`]];
+  const rows = [
+    ["portal", `${url}/app/`],
+    ["API reference", `${url}/docs`],
+    ["events", `${url}/docs/events`],
+    ["operations", `${url}/console`],
+    ["health", `${url}/health/ready`],
+    ["REPL", commandLine("repl")],
+    ...admin,
+    ...demo,
+  ];
+  for (const [name = "", value] of rows) console.log(`  ${name.padEnd(15)} ${value}`);
+  if (IS_BUILT && env.NODE_ENV === "development")
+    say(
+      `this is a trial with development settings; \`${commandLine("init")}\` sets up production`,
+    );
+  say(`started in ${seconds(since)}; Ctrl-C stops it`);
+}

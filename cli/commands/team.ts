@@ -1,0 +1,110 @@
+/**
+ * `npm run team -- NAME --consumes PATTERNS --publishes KEYS`: gives the service of another team its queues and a RabbitMQ
+ * login that is limited to them. Running it again replaces the patterns and keys. See docs/integrating.md.
+ *
+ *   --consumes, --publishes         separated by commas: ticket.created,payment.*
+ *   --new-password                  replace the password of an existing login
+ *   --remove                        delete the login and the bindings
+ *   RABBITMQ_ROOT_URL, EVENTS_VHOST management API with login; default: the server of `npm start`
+ *   MONGO_URL, DB_PREFIX            where the team is registered; default: the server of `npm start`
+ */
+import { randomBytes } from "node:crypto";
+import { parseArgs } from "node:util";
+import { amqpUrls } from "#backbone/support";
+import { createRegistry } from "#shared/domain/registry";
+import { contracts } from "../../services/contracts.ts";
+import { queueNamesOf, teamsIn } from "../../services/ops/teams/team.ts";
+import { commandLine } from "../installation/command-line.ts";
+import { WORK_DIR } from "../installation/folders.ts";
+import { intoEnvironment } from "../installation/load-settings.ts";
+import { reachMongo } from "../servers/connect.ts";
+import { admit, checkVhost, declare, dismiss, hasLogin, userOf } from "../teams/grant.ts";
+import { type Management, managementOf } from "../teams/management.ts";
+import { checkName, planOf, type Team } from "../teams/plan.ts";
+import { run, StartError, say, warn } from "../terminal/say.ts";
+
+const registry = createRegistry(contracts);
+
+run(async () => {
+  const { team, remove, newPassword } = readArguments();
+  const { name } = team;
+  checkName(name, registry);
+  const plan = remove ? undefined : planOf(team, registry);
+  intoEnvironment(WORK_DIR, ["RABBITMQ_ROOT_URL", "EVENTS_VHOST"]);
+  const mongo = await reachMongo({ mayBeNew: false });
+  try {
+    const teams = teamsIn(mongo.client.db(`${mongo.prefix}_ops`));
+    const amqpUrl = mongo.amqpUrl ? URL.parse(amqpUrls(mongo.amqpUrl)[0] ?? "") : null;
+    const api = managementOf(process.env, mongo.dataDir, amqpUrl);
+    await checkVhost(api);
+    if (!plan) {
+      if (!(await teams.findOne({ _id: name })))
+        throw new StartError(`there is no team ${name}`, "correct the name");
+      await dismiss(api, name);
+      await teams.updateOne({ _id: name }, { $set: { isActive: false } });
+      say(`${name} has no login and no bindings any more`);
+      return say(
+        `delete its queues once they are empty: ${queueNamesOf(name).join(", ")}`,
+      );
+    }
+    await declare(api, name, plan);
+    await teams.updateOne({ _id: name }, { $set: { isActive: true } }, { upsert: true });
+    const isNew = newPassword || !(await hasLogin(api, name));
+    const password = isNew ? randomBytes(24).toString("hex") : undefined;
+    await admit(api, name, plan, password);
+    report(team);
+    if (password === undefined)
+      say("the password is unchanged; --new-password replaces it");
+    else say(`shown only now: AMQP_URL=${loginUrl(api, name, password, amqpUrl)}`);
+  } finally {
+    await mongo.close();
+  }
+});
+
+function readArguments(): { team: Team; remove: boolean; newPassword: boolean } {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: {
+      consumes: { type: "string", multiple: true, default: [] },
+      publishes: { type: "string", multiple: true, default: [] },
+      "new-password": { type: "boolean", default: false },
+      remove: { type: "boolean", default: false },
+    },
+  });
+  const [name, ...more] = positionals;
+  if (name === undefined || more.length > 0)
+    throw new StartError(
+      "the command needs one name of a service",
+      commandLine("team", "visits --consumes 'ticket.created' --publishes 'visit.*'"),
+    );
+  const listOf = (texts: string[]): string[] => [
+    ...new Set(texts.flatMap((text) => text.split(",")).map((one) => one.trim())),
+  ];
+  return {
+    team: {
+      name,
+      consumes: listOf(values.consumes),
+      publishes: listOf(values.publishes),
+    },
+    remove: values.remove,
+    newPassword: values["new-password"],
+  };
+}
+
+function report({ name, consumes, publishes }: Team): void {
+  say(`queues: ${queueNamesOf(name).join(", ")}`);
+  say(`consumes: ${consumes.join(", ") || "nothing"}`);
+  say(`publishes: ${publishes.join(", ") || "nothing"}`);
+  for (const key of publishes) {
+    const owner = registry.event(key)?.owner;
+    if (owner)
+      warn(`${key} is an event of ${owner}; every consumer will trust ${name} with it`);
+  }
+}
+
+/** Host and port are those by which the product reaches the broker, if they are known. */
+function loginUrl(api: Management, team: string, password: string, known: URL | null) {
+  const server = known ?? { protocol: "amqp:", host: api.hostname };
+  const user = encodeURIComponent(userOf(team, api));
+  return `${server.protocol}//${user}:${password}@${server.host}/${encodeURIComponent(api.vhost)}`;
+}

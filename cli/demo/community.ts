@@ -1,0 +1,89 @@
+/** Notices, files, posts with comments, a report and a conversation in the demo building. */
+import { drawPdf } from "#shared/documents/pdf";
+import { type Account, eventually } from "./client.ts";
+
+const HOUSE_RULES = `House rules
+
+1. Quiet hours are from 22:00 to 6:00, and all day on Sundays.
+2. The laundry is open from 7:00 to 21:00. Clean the filter after use.
+3. Bikes belong in the cellar, with a name on them. Stairs and exits stay free.
+4. Waste: paper in the blue bin, packaging in the yellow one, the rest in the grey one. Large items are fetched on request.
+5. Pets are welcome. Dogs are on the lead in the courtyard.
+6. Barbecues on balconies: electric ones only.`;
+
+const WORK_PLAN = `Work on the pipes
+
+9:00 The water is turned off.
+13:00 The water is back. Let it run until it is clear.`;
+
+const pdf = (title: string, text: string) =>
+  drawPdf({ title, language: "en" }, (sheet) => {
+    sheet.addPage().font("regular").text(text);
+  });
+
+type People = Record<"manager" | "staff" | "resident" | "neighbour", Account>;
+
+export async function community({
+  manager,
+  staff,
+  resident,
+  neighbour,
+}: People): Promise<void> {
+  const write = (by: Account, fields: object): Promise<{ id: string }> =>
+    by.call("POST", "/posts", fields);
+  const comment = (by: Account, { id }: { id: string }, fields: object) =>
+    by.call("POST", `/posts/${id}/comments`, fields);
+  const plan = await manager.call(
+    "POST",
+    "/files?name=work-plan.pdf",
+    await pdf("Work plan", WORK_PLAN),
+  );
+  await write(manager, {
+    kind: "announcement",
+    fileIds: [plan.id],
+    public: true,
+    title: "Water is turned off on Thursday",
+    body: "The pipes in the cellar are replaced on Thursday between 9:00 and 13:00. Please keep some water ready.",
+  });
+  await write(manager, {
+    audience: { type: "role", roles: ["staff"] },
+    title: "Keys of the party room",
+    body: "The second key hangs in the office now.",
+  });
+  const [{ id: buildingId }] = (await manager.call("GET", "/buildings")).items;
+  const rules = await pdf("House rules", HOUSE_RULES);
+  const about = "title=House%20rules&kind=house_rules&name=rules.pdf";
+  await manager.call("POST", `/buildings/${buildingId}/documents?${about}`, rules);
+  // The directory learns about people through events.
+  await eventually("The directory", async () => {
+    const { items } = await manager.call("GET", "/members?limit=100");
+    return items.length >= 4 ? items : undefined;
+  });
+  const bikes = await write(resident, {
+    title: "Bikes in the cellar",
+    body: "Six bikes without a name stand in front of the laundry. Whose are they?",
+  });
+  await comment(neighbour, bikes, {
+    body: "The red one is mine, I will move it tonight.",
+    mentions: [resident.id],
+  });
+  await comment(staff, bikes, {
+    body: "What has no name by the end of the month goes to the attic.",
+  });
+  const couch = await write(neighbour, {
+    title: "Couch for sale",
+    body: "Like new, 80 euros, call me at any time!!!",
+  });
+  await resident.call("POST", `/posts/${couch.id}/flags`, {
+    reason: "spam",
+    note: "Third time this week.",
+  });
+  const talk = await resident.call("POST", "/conversations", {
+    participantIds: [neighbour.id],
+  });
+  for (const [by, body] of [
+    [resident, "Would you water my plants next week?"],
+    [neighbour, "Gladly. Leave the key with me?"],
+  ] as const)
+    await by.call("POST", `/conversations/${talk.id}/messages`, { body });
+}

@@ -1,0 +1,41 @@
+/** Staff of the demo building: service hours, a team with its categories, a common area and a shared view. */
+import type { Account } from "./client.ts";
+
+export async function desk(
+  manager: Account,
+  staff: Account,
+  buildingId: string,
+): Promise<{ stairwayId: string }> {
+  await manager.call("PATCH", `/buildings/${buildingId}/service`, {
+    week: [
+      { days: [1, 2, 3, 4, 5], from: "08:00", to: "18:00" },
+      { days: [6], from: "09:00", to: "13:00" },
+    ],
+    holidays: { country: "DE", region: "BE" },
+  });
+  const team = {
+    name: "Caretakers",
+    categories: ["electrical", "cleaning"],
+    members: [{ userId: staff.id }],
+  };
+  await manager.call("POST", `/buildings/${buildingId}/teams`, {
+    ...team,
+    assigns: true,
+  });
+  const { id: stairwayId } = await manager.call(
+    "POST",
+    `/buildings/${buildingId}/common-areas`,
+    { name: "Stairway" },
+  );
+  const view = {
+    name: "Late or urgent",
+    filter: { priority: ["urgent", "high"], status: ["open", "in_progress"] },
+  };
+  await manager.call("POST", "/ticket-views", {
+    ...view,
+    buildingId,
+    sort: "due",
+    shared: true,
+  });
+  return { stairwayId };
+}

@@ -1,0 +1,113 @@
+/** Checks what events need: rights in MongoDB, the relay, queues and consumers. */
+import { newId } from "#backbone/basics";
+import { DEAD_LETTERS } from "#backbone/operations";
+import type { EventDoc } from "../../services/analytics/event-doc.ts";
+import { EVENTS } from "../../services/analytics/repository.ts";
+import { contracts } from "../../services/contracts.ts";
+import { consumedAmong } from "../backup/queues.ts";
+import { commandLine } from "../installation/command-line.ts";
+import { type Databases, writeAs } from "../installation/transaction.ts";
+import { findStreamRefusal } from "../servers/mongo-check.ts";
+import { becomesReady } from "../system/becomes-ready.ts";
+import { Advice } from "../terminal/report.ts";
+import { StartError, seconds } from "../terminal/say.ts";
+
+const ARRIVAL_MS = 15_000;
+const ACTIONS = ["find", "insert", "update", "remove", "createIndex", "collMod"];
+const CONSUMERS = contracts.flatMap(({ service, consumes }) =>
+  consumes.length > 0 ? service : [],
+);
+
+interface Privilege {
+  resource: { db?: string; collection?: string; anyResource?: true };
+  actions: string[];
+}
+
+export async function checkRights(
+  { client, prefix }: Databases,
+  runsRelay: boolean,
+): Promise<string> {
+  const { authInfo } = await client
+    .db("admin")
+    .command({ connectionStatus: 1, showPrivileges: true });
+  if (authInfo.authenticatedUsers.length === 0)
+    throw new Advice(
+      "MongoDB asks for no login",
+      "in production, enable its access control",
+    );
+  const privileges: Privilege[] = authInfo.authenticatedUserPrivileges;
+  const isGranted = (db: string, action: string): boolean =>
+    privileges.some(
+      ({ resource, actions }) =>
+        (resource.anyResource ||
+          (resource.collection === "" && (resource.db === "" || resource.db === db))) &&
+        (actions.includes(action) || actions.includes("anyAction")),
+    );
+  const remedy = `use the user ${prefix}-relay that deploy/users.mjs makes, or grant the same`;
+  for (const { service } of contracts) {
+    const missing = ACTIONS.filter(
+      (action) => !isGranted(`${prefix}_${service}`, action),
+    );
+    if (missing.length > 0)
+      throw new StartError(
+        `MongoDB's user lacks ${missing.join(", ")} on ${prefix}_${service}`,
+        remedy,
+      );
+  }
+  if (!runsRelay) return "MongoDB's user may write all databases";
+  const refusal = await findStreamRefusal(client);
+  if (refusal) throw new StartError(refusal, remedy);
+  return "MongoDB's user may write all databases and follow their changes";
+}
+
+/** Publishes a real event, which only the event log consumes. */
+export async function checkDelivery(databases: Databases): Promise<string> {
+  const since = performance.now();
+  const checkupId = newId();
+  const eventId = await writeAs(databases, "ops", "system:doctor", async (tx) =>
+    tx.publish(
+      "checkup.started",
+      { checkupId },
+      { aggregateId: checkupId, aggregateVersion: 1 },
+    ),
+  );
+  const log = databases.client
+    .db(`${databases.prefix}_analytics`)
+    .collection<EventDoc>(EVENTS);
+  if (
+    await becomesReady(
+      ARRIVAL_MS,
+      async () => (await log.findOne({ _id: eventId })) !== null,
+    )
+  )
+    return `a test event has passed outbox, relay, RabbitMQ and consumer in ${seconds(since)}`;
+  throw new StartError(
+    `A test event has not arrived within ${ARRIVAL_MS / 1_000} s`,
+    `\`event ${eventId}\` in \`${commandLine("repl")}\` shows where it waits, and why`,
+  );
+}
+
+export async function checkConsumers(
+  { client, prefix }: Databases,
+  amqpUrl: string,
+): Promise<string> {
+  const consumed = await consumedAmong(amqpUrl, CONSUMERS);
+  const idle = CONSUMERS.filter((service) => !consumed.includes(service));
+  if (idle.length > 0)
+    throw new StartError(
+      `Nobody consumes the events of ${idle.join(", ")}`,
+      "check SERVICES, and see the logs of the nodes",
+    );
+  let open = 0;
+  for (const service of CONSUMERS)
+    open += await client
+      .db(`${prefix}_${service}`)
+      .collection(DEAD_LETTERS)
+      .countDocuments({ status: "open" });
+  if (open > 0)
+    throw new Advice(
+      `Open dead letters: ${open}`,
+      "replay or discard them at /console (docs/dead-letters.md)",
+    );
+  return `all ${CONSUMERS.length} queues are consumed, and no dead letter is open`;
+}

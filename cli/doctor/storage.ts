@@ -1,0 +1,51 @@
+/** Checks disks and backups. */
+import { statfsSync } from "node:fs";
+import { hostname } from "node:os";
+import { HOUR_MS } from "#backbone/basics";
+import type { BackupDoc } from "../../services/ops/backups.ts";
+import { readManifest } from "../backup/manifest.ts";
+import { Advice } from "../terminal/report.ts";
+import { StartError } from "../terminal/say.ts";
+
+/** As in the alert BackupOld. */
+const MAX_AGE_HOURS = 26;
+const GB = 1e9;
+
+/** RabbitMQ stops accepting events at 0.2 GB, and MongoDB exits at none. */
+export function checkDisk(
+  folder: string,
+  { bavail, blocks, bsize }: Record<"bavail" | "blocks" | "bsize", number> = statfsSync(
+    folder,
+  ),
+): string {
+  const free = `${((bavail * bsize) / GB).toFixed(1)} GB (${Math.round((100 * bavail) / blocks)} %) are free in ${folder}`;
+  const remedy = "free some space, keep fewer backups there, or enlarge the disk";
+  if (bavail * bsize < GB) throw new StartError(`Only ${free}`, remedy);
+  if (bavail < blocks / 10) throw new Advice(`Only ${free}`, remedy);
+  return free;
+}
+
+export function checkBackup(latest: BackupDoc | null, now: Date): string {
+  const hours = (now.getTime() - (latest?.at ?? now).getTime()) / HOUR_MS;
+  const isOverdue = hours > MAX_AGE_HOURS;
+  const remedy =
+    "take one (sudo systemctl start residents-backup), and check that residents-backup.timer is enabled";
+  if (!latest?.place)
+    throw new (isOverdue ? StartError : Advice)("No backup has been taken yet", remedy);
+  const { host, folder } = latest.place;
+  const age = `${Math.floor(hours)} h old`;
+  if (isOverdue)
+    throw new StartError(
+      `The latest backup is ${age}`,
+      `see journalctl -u residents-backup, ${remedy}`,
+    );
+  if (host === hostname()) {
+    if (!readManifest(folder))
+      throw new Advice(
+        `The latest backup is not in ${folder}`,
+        `unless you have moved it, ${remedy}`,
+      );
+    checkDisk(folder);
+  }
+  return `${folder} is ${age}`;
+}

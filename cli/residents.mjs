@@ -1,0 +1,107 @@
+#!/usr/bin/env node
+/** The package's command. Plain JavaScript for the system's Node (>= 20), which runs a script with Node 24. */
+import { spawn } from "node:child_process";
+import { existsSync } from "node:fs";
+import { createRequire } from "node:module";
+import { constants } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+/** Script, options and purpose of each command. The build takes the scripts named here, with all that they import. */
+// biome-ignore format: one line for each command
+const COMMANDS = {
+  init: ["./commands/init.ts", "[--url https://HOST] [--admin EMAIL] [--smtp URL|none] [--from ADDRESS] [--port N] [--listen IP] [--certificate FILE --key FILE] [--backups FOLDER] [--keep N] [--mongo URL] [--amqp URL] [--keep-data]", "writes settings, systemd units and proxy files for production on this server; asks for what is missing"],
+  start: ["./commands/start.ts", "", "runs MongoDB, RabbitMQ and the cluster until Ctrl-C"],
+  doctor: ["./commands/doctor.ts", "[--mail-to EMAIL]", "checks servers, events, mail, proxy, disk and backup; exits with 1 if something is wrong"],
+  admin: ["./commands/admin.ts", "EMAIL [--reset]", "makes an administrator; with --reset, gives any account a new password and removes its second factor"],
+  repl: ["./commands/repl.ts", "[--read-only]", "opens the operators' REPL on the running cluster"],
+  backup: ["./commands/backup.ts", "--to FOLDER [--keep N]", "saves all databases as of one moment"],
+  restore: ["./commands/restore.ts", "--from FOLDER [--at TIME] [--service a,b] [--replace] [--skip-numbers N] [--check | --drill]", "restores a backup; --drill tries it on a temporary server"],
+  bindings: ["./commands/bindings.ts", "[--remove]", "lists what earlier versions left in RabbitMQ"],
+  model: ["./commands/model.ts", "[--from FOLDER] [--force]", "installs the language model that helps to find abuse, dangers and answers"],
+  team: ["./commands/team.ts", "NAME [--consumes PATTERNS] [--publishes KEYS] [--new-password] [--remove]", "gives another team's service its queues and a login"],
+};
+const NODE = 24;
+
+const require = createRequire(import.meta.url);
+const [name = "--help", ...args] = process.argv.slice(2);
+const isHelp = (word) => word === "--help" || word === "-h";
+
+if (name === "--version" || name === "-v")
+  console.log(require("../package.json").version);
+else if (isHelp(name)) console.log(help());
+else if (!Object.hasOwn(COMMANDS, name))
+  stop(
+    `${name} is not a command; remedy: use one of ${Object.keys(COMMANDS).join(", ")}.`,
+  );
+else if (args.some(isHelp)) console.log(usageOf(name));
+else if (args.length > 0 && COMMANDS[name][1] === "")
+  stop(`${name} has no options; remedy: put settings in .env or in the environment.`);
+else run(COMMANDS[name][0]);
+
+function stop(sentence) {
+  console.error(`✗ ${sentence}`);
+  process.exit(1);
+}
+
+function usageOf(command) {
+  const [, options, purpose] = COMMANDS[command];
+  return `${`residents ${command} ${options}`.trim()}\n    ${purpose}`;
+}
+
+function help() {
+  return [
+    ...Object.keys(COMMANDS).map(usageOf),
+    "residents --help | --version",
+    "",
+    "Settings come from the environment and from .env in the current folder; the data are kept in .data there.",
+  ].join("\n");
+}
+
+/** The dependency `node` gets its program from an install script, which npm may have skipped. */
+function findNode() {
+  const own = require.resolve
+    .paths("node")
+    .map((folder) => join(folder, "node", "bin", "node"))
+    .find(existsSync);
+  if (own) return own;
+  if (Number.parseInt(process.versions.node, 10) >= NODE) return process.execPath;
+  return stop(
+    `Node ${NODE} is missing, because npm has skipped the install script of the package \`node\`; remedy: allow that script, then run npm rebuild node --ignore-scripts=false.`,
+  );
+}
+
+function run(script) {
+  const child = spawn(
+    findNode(),
+    [
+      "--disable-warning=ExperimentalWarning",
+      `--import=${new URL("./installation/overrides.ts", import.meta.url)}`,
+      fileURLToPath(new URL(script, import.meta.url)),
+      ...args,
+    ],
+    { stdio: "inherit" },
+  );
+  for (const signal of ["SIGINT", "SIGTERM"])
+    process.on(signal, () => child.kill(signal));
+  if (process.env.npm_lifecycle_event === "npx")
+    whenOrphaned(() => child.kill("SIGTERM"));
+  child.on("error", (error) =>
+    stop(
+      `Node ${NODE} could not be run (${error.message}); remedy: install the package again.`,
+    ),
+  );
+  child.on("exit", (code, signal) =>
+    process.exit(code ?? 128 + constants.signals[signal]),
+  );
+}
+
+/** npx passes a signal only to the shell between it and us, and that shell ends without passing it on. */
+function whenOrphaned(react) {
+  const parent = process.ppid;
+  const watch = setInterval(() => {
+    if (process.ppid === parent) return;
+    clearInterval(watch);
+    react();
+  }, 250);
+}

@@ -1,0 +1,135 @@
+/** Debian's RabbitMQ: installed by apt as root, or unpacked in a folder without root. */
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { join } from "node:path";
+import { aptInstall } from "../system/apt.ts";
+import { lastLine, runToEnd, which } from "../system/processes.ts";
+import { StartError, say } from "../terminal/say.ts";
+import { installAlone } from "./install.ts";
+import { OR_ELSEWHERE, type Rabbit, rabbitAt } from "./rabbitmq-program.ts";
+
+/** /usr/sbin/rabbitmq-server changes to the user `rabbitmq`, but our node must own its files. */
+const INSTALLED = "/usr/lib/rabbitmq/bin/rabbitmq-server";
+/** Written last, so that the next start never finds an incomplete tree. */
+const COMPLETE = ".relocated";
+
+export const systemRabbit = (): Rabbit | undefined =>
+  existsSync(INSTALLED) ? rabbitAt(INSTALLED) : undefined;
+
+export function unpackedRabbit(binDir: string): Rabbit | undefined {
+  const tree = join(binDir, "rabbitmq");
+  if (!existsSync(join(tree, COMPLETE))) return undefined;
+  const erlang = join(tree, "usr/lib/erlang");
+  const [home = ""] = foldersIn(join(tree, "usr/lib/rabbitmq/lib"), /^rabbitmq_server/);
+  const rabbit = rabbitAt(join(home, "sbin/rabbitmq-server"), join(erlang, "bin"));
+  const LD_LIBRARY_PATH = ["lib", "usr/lib"]
+    .flatMap((folder) => foldersIn(join(tree, folder), /-linux-/))
+    .concat(process.env.LD_LIBRARY_PATH || [])
+    .join(":");
+  return { ...rabbit, env: { ...rabbit.env, ERL_ROOTDIR: erlang, LD_LIBRARY_PATH } };
+}
+
+/** Gets it if it is not there yet. @returns undefined on other systems */
+export async function debianRabbit(binDir: string): Promise<Rabbit | undefined> {
+  const present = (): Rabbit | undefined => systemRabbit() ?? unpackedRabbit(binDir);
+  if (present() || !which("apt-get")) return present();
+  return installAlone(binDir, async () => {
+    if (present()) return present();
+    await (process.getuid?.() === 0 ? install() : unpack(join(binDir, "rabbitmq")));
+    return present();
+  });
+}
+
+async function install(): Promise<void> {
+  say("RabbitMQ: not installed, apt-get install rabbitmq-server (about a minute)");
+  // Prevents Debian from starting its own node on port 5672 during the installation (exit code 101).
+  const policy = "/usr/sbin/policy-rc.d";
+  const ours = !existsSync(policy);
+  if (ours) writeFileSync(policy, "#!/bin/sh\nexit 101\n", { mode: 0o755 });
+  try {
+    const reason = await aptInstall("rabbitmq-server");
+    if (reason !== undefined) {
+      throw new StartError(
+        `apt-get could not install rabbitmq-server (${reason})`,
+        `install it by hand, ${OR_ELSEWHERE}`,
+      );
+    }
+  } finally {
+    if (ours) rmSync(policy, { force: true });
+  }
+}
+
+/** Without root: unpacks the same packages in the data directory. */
+async function unpack(tree: string): Promise<void> {
+  say(
+    "RabbitMQ: not installed and not running as root, unpacking Debian's packages in the data directory",
+  );
+  rmSync(tree, { recursive: true, force: true });
+  mkdirSync(tree, { recursive: true });
+  const names = await packages();
+  const download = await runToEnd("apt-get", ["download", ...names], { cwd: tree });
+  if (download.code !== 0)
+    throw new StartError(
+      `apt-get download failed (${lastLine(download.output)})`,
+      `ask an administrator for rabbitmq-server, ${OR_ELSEWHERE}`,
+    );
+  for (const name of readdirSync(tree).filter((file) => file.endsWith(".deb"))) {
+    const result = await runToEnd("dpkg-deb", ["-x", join(tree, name), tree]);
+    if (result.code !== 0)
+      throw new StartError(
+        `${name} could not be unpacked (${lastLine(result.output)})`,
+        "free some disk space and try again",
+      );
+    rmSync(join(tree, name));
+  }
+  relocate(tree);
+  writeFileSync(join(tree, COMPLETE), "");
+}
+
+/** RabbitMQ and its Erlang dependencies. */
+async function packages(): Promise<string[]> {
+  const { output } = await runToEnd("apt-cache", [
+    "depends",
+    "--recurse",
+    "--no-recommends",
+    "--no-suggests",
+    "--no-conflicts",
+    "--no-breaks",
+    "--no-replaces",
+    "--no-enhances",
+    "rabbitmq-server",
+  ]);
+  const names = output
+    .split("\n")
+    .filter((line) => /^(erlang-|rabbitmq-server|libsctp1|libtinfo6)/.test(line));
+  if (names.length === 0)
+    throw new StartError(
+      "apt does not know the package rabbitmq-server",
+      `run apt-get update as root once, ${OR_ELSEWHERE}`,
+    );
+  return [...new Set(names)].filter(
+    (name) => !name.includes(":") && !name.startsWith("erlang-base-hipe"),
+  );
+}
+
+/** Debian's Erlang scripts name /usr/lib/erlang, whatever ERL_ROOTDIR says. */
+function relocate(tree: string): void {
+  const erlang = join(tree, "usr/lib/erlang");
+  for (const folder of [erlang, ...foldersIn(erlang, /^erts-/)]) {
+    const script = join(folder, "bin/erl");
+    if (!existsSync(script)) continue;
+    const text = readFileSync(script, "utf8");
+    writeFileSync(script, text.replace(/^([ \t]*ROOTDIR=).*$/gm, '$1"$$ERL_ROOTDIR"'));
+  }
+}
+
+const foldersIn = (parent: string, name: RegExp): string[] =>
+  (existsSync(parent) ? readdirSync(parent) : [])
+    .filter((one) => name.test(one))
+    .map((one) => join(parent, one));

@@ -1,0 +1,11 @@
+/** Writes `dist/`, which the package and the image run. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { ROOT } from "../../cli/installation/folders.ts";
+import { renderProductLicences } from "./licences.ts";
+import { buildPortal } from "./portal.ts";
+import { build } from "./product.ts";
+
+await buildPortal();
+build(ROOT, join(ROOT, "dist"));
+writeFileSync(join(ROOT, "dist/LICENSES.txt"), renderProductLicences(ROOT));

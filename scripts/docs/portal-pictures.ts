@@ -1,0 +1,82 @@
+/** `npm run pictures`: takes the manual's pictures of the portal, from the demo building of a running `npm start`. */
+import { join } from "node:path";
+import { chromium, type Page } from "playwright-core";
+import sharp from "sharp";
+import { ROOT } from "../../cli/installation/folders.ts";
+import { run, StartError, say } from "../../cli/terminal/say.ts";
+import { chromiumPath, ensureChromium } from "../testing/chromium.ts";
+
+interface Picture {
+  name: string;
+  path: string;
+  height: number;
+  width?: number;
+  as?: string;
+  /** The name of a link or button to press first. */
+  press?: RegExp;
+}
+
+const PICTURES: readonly Picture[] = [
+  { name: "resident", as: "Resident", path: "/", width: 390, height: 760 },
+  { name: "overview", path: "/overview", height: 820 },
+  { name: "setup", path: "/setup", height: 760 },
+  { name: "people", path: "/people", height: 600 },
+  { name: "desk", path: "/desk", height: 760 },
+  { name: "fees", path: "/money/fees", press: /^House fee$/, height: 760 },
+  { name: "transfers", path: "/money/transfers", height: 760 },
+  { name: "payer", path: "/money/payers", press: /Dieter Falk/, height: 760 },
+  { name: "closing", path: "/money/books", press: /^Close the month$/, height: 600 },
+];
+
+async function waitUntilLoaded(page: Page): Promise<void> {
+  await page.locator("#content h1").waitFor();
+  // One answer often leads to the next request, so the view must also have stopped changing.
+  for (let tries = 0; tries < 60; tries++) {
+    const before = await page.content();
+    await page.waitForTimeout(500);
+    if (before === (await page.content()) && !before.includes('aria-busy="true"')) return;
+  }
+  throw new Error(`${page.url()} does not finish loading.`);
+}
+
+run(async () => {
+  const url = process.argv[2] ?? "http://127.0.0.1:3000";
+  await fetch(`${url}/health/ready`).catch(() => {
+    throw new StartError(
+      `Nothing answers at ${url}`,
+      "run `npm start` first, or name its address",
+    );
+  });
+  await ensureChromium();
+  const executablePath = chromiumPath();
+  if (!executablePath) throw new StartError("There is no Chromium", "install it");
+  const browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
+  try {
+    for (const { name, path, height, width = 1440, as = "Manager", press } of PICTURES) {
+      const page = await browser.newPage({
+        viewport: { width, height },
+        locale: "en-GB",
+      });
+      await page.goto(`${url}/app${path}`);
+      await page.getByRole("button", { name: as, exact: true }).click();
+      await waitUntilLoaded(page);
+      if (press) {
+        await page
+          .getByRole("link", { name: press })
+          .or(page.getByRole("button", { name: press }))
+          .first()
+          .click();
+        await waitUntilLoaded(page);
+      }
+      await page.mouse.move(0, 0);
+      const file = join("docs", `portal-${name}.png`);
+      await sharp(await page.screenshot())
+        .png({ palette: true, dither: 0, quality: 70 })
+        .toFile(join(ROOT, file));
+      await page.close();
+      say(`written: ${file}`);
+    }
+  } finally {
+    await browser.close();
+  }
+});

@@ -1,0 +1,23 @@
+/**
+ * `npm run new:domain -- parcels [parcel]`: creates a working domain by copying scripts/new-domain/template with the new
+ * names, and registers it in services/contracts.ts and docker-compose.yml.
+ */
+import { execFileSync } from "node:child_process";
+import { ROOT } from "../../cli/installation/folders.ts";
+import { run } from "../../cli/terminal/say.ts";
+import { addDomain, nextSteps } from "./create-domain.ts";
+
+run(async () => {
+  const [plural = "", singular = plural.replace(/s$/, "")] = process.argv.slice(2);
+  addDomain(ROOT, { plural, singular });
+  const touched = [
+    `services/${plural}`,
+    `test/services/${plural}.test.ts`,
+    "services/contracts.ts",
+  ];
+  execFileSync("node_modules/.bin/biome", ["check", "--write", ...touched], {
+    cwd: ROOT,
+    stdio: "pipe",
+  });
+  console.log(nextSteps({ plural, singular }));
+});

@@ -1,0 +1,28 @@
+/** Types and lint. */
+import { join } from "node:path";
+import { ROOT } from "../../cli/installation/folders.ts";
+import { say, seconds } from "../../cli/terminal/say.ts";
+import { execute } from "./programs.ts";
+import type { Tally } from "./tally.ts";
+
+const CHECKS = [
+  ["lint", "biome", "ci", "--error-on-warnings"],
+  ["types", "tsc", "--noEmit"],
+  ["types of the console", "tsc", "-p", "services/gateway/console"],
+  ["types of the API", "node", "scripts/build/build-client.ts", "--types"],
+  ["types of the texts", "node", "scripts/build/build-message-types.ts", "portal"],
+  ["types of the portal", "tsc", "-p", "portal"],
+  ["types of its service worker", "tsc", "-p", "portal/worker"],
+] as const;
+
+export async function runChecks(): Promise<Tally> {
+  const failures: string[] = [];
+  for (const [what, program, ...args] of CHECKS) {
+    const name = `${what}: ${program} ${args.join(" ")}`;
+    const since = performance.now();
+    const ok = (await execute(join(ROOT, "node_modules/.bin", program), args)) === 0;
+    say(`${name}: ${ok ? "passed" : "FAILED"}, ${seconds(since)}`);
+    if (!ok) failures.push(name);
+  }
+  return { passed: CHECKS.length - failures.length, failures };
+}

@@ -1,0 +1,108 @@
+/** Runs jest on the test servers, and reads its report. */
+import { join, relative } from "node:path";
+import { stripVTControlCharacters } from "node:util";
+import { buildArgv } from "jest";
+import { ROOT } from "../../cli/installation/folders.ts";
+import { compileCacheOf } from "../../cli/supervisor/nodes.ts";
+import { execute, withReport } from "./programs.ts";
+import type { Tally } from "./tally.ts";
+import type { TestServersFile } from "./test-servers.ts";
+
+export interface JestRun {
+  workers: number;
+  servers: TestServersFile;
+  /** Default: those that `args` select. */
+  files?: readonly string[];
+  /** For jest: patterns of paths, `-t`. */
+  args?: readonly string[];
+  /** The authorization matrix calls only their routes. Default: all. */
+  services?: readonly string[] | undefined;
+}
+
+/** Whether these arguments for jest include a pattern of paths. Only jest knows which of its options take a value. */
+export async function selectsFiles(args: readonly string[]): Promise<boolean> {
+  const { _: patterns, testPathPatterns = [] } = await buildArgv([...args]);
+  return patterns.length + testPathPatterns.length > 0;
+}
+
+interface Report {
+  numPassedTests: number;
+  numPendingTests: number;
+  testResults: {
+    name: string;
+    status: string;
+    message: string;
+    startTime: number;
+    endTime: number;
+    assertionResults: { fullName: string; status: string; failureMessages: string[] }[];
+  }[];
+}
+
+export async function runJest({
+  workers,
+  servers,
+  files,
+  args = [],
+  services,
+}: JestRun): Promise<Tally> {
+  if (files?.length === 0) return { passed: 0, failures: [] };
+  let code = 0;
+  const run = async (path: string): Promise<void> => {
+    code = await execute(
+      process.execPath,
+      [
+        "--disable-warning=ExperimentalWarning",
+        // A large young generation is collected less often. The workers inherit it.
+        "--min-semi-space-size=32",
+        "--max-semi-space-size=64",
+        join(ROOT, "node_modules/jest/bin/jest.js"),
+        "--json",
+        `--outputFile=${path}`,
+        ...(args.some((arg) => /^(-i|-w|--runInBand|--maxWorkers)/.test(arg))
+          ? []
+          : [`--maxWorkers=${workers}`]),
+        ...args,
+        ...(files ? ["--runTestsByPath", ...files] : []),
+      ],
+      {
+        ...process.env,
+        NODE_ENV: "test",
+        NODE_COMPILE_CACHE: compileCacheOf(ROOT),
+        TEST_MONGO_URL: servers.mongoUrl,
+        TEST_AMQP_URL: servers.amqpUrl,
+        TEST_MANAGEMENT_URL: servers.managementUrl,
+        TEST_SERVICES: services?.join(","),
+      },
+    );
+  };
+  const report = await withReport<Report>(run);
+  const failures = report ? failuresOf(report) : [];
+  if (failures.length === 0 && (code !== 0 || !report))
+    failures.push(`jest ended with code ${code}, see above`);
+  return {
+    passed: report?.numPassedTests ?? 0,
+    skipped: report?.numPendingTests ?? 0,
+    failures,
+    durations: (report?.testResults ?? []).map(({ name, startTime, endTime }) => ({
+      file: relative(ROOT, name),
+      ms: endTime - startTime,
+    })),
+  };
+}
+
+const firstLine = (text = ""): string =>
+  stripVTControlCharacters(text).trim().split("\n", 1)[0] ?? "";
+
+function failuresOf({ testResults }: Report): string[] {
+  return testResults.flatMap(({ name, status, message, assertionResults }) => {
+    const file = relative(ROOT, name);
+    const failed = assertionResults.filter((test) => test.status === "failed");
+    // The file could not be loaded.
+    if (status === "failed" && failed.length === 0)
+      return [`${file}: ${firstLine(message.replace("● Test suite failed to run", ""))}`];
+    return failed.map(
+      ({ fullName, failureMessages }) =>
+        `${file}: ${fullName}: ${firstLine(failureMessages[0])}`,
+    );
+  });
+}

@@ -1,0 +1,86 @@
+/**
+ * The tests, on real servers. The last line is `N passed, N failed`.
+ *
+ *   npm test                        types, lint and the first tier (suites.ts)
+ *   npm run test:extended           the second tier and the short fault runs
+ *   npm run test:all                everything
+ *   npm run test:system             test/system/ and the short fault runs
+ *   npm test -- relay               only the files whose path matches, of all tiers
+ *   npm test -- --changed           what the uncommitted changes concern; `--changed=main`: those since that commit
+ */
+
+import { run, say } from "../../cli/terminal/say.ts";
+import { changedFiles, concernedBy } from "./changed.ts";
+import { runChecks } from "./checks.ts";
+import { ensureChromium } from "./chromium.ts";
+import { measureCosts } from "./costs.ts";
+import { runFaults } from "./faults.ts";
+import { type JestRun, runJest, selectsFiles } from "./jest.ts";
+import { withTestServers } from "./servers.ts";
+import { isSystemTest, QUICK, SUITES, testFiles } from "./suites.ts";
+import { printSum, type Tally } from "./tally.ts";
+import type { TestServersFile } from "./test-servers.ts";
+
+const CHANGED = /^--changed(?:=(.+))?$/;
+/**
+ * Most tests spend a third of their time waiting, so three of them fill two cores. System tests start processes of their
+ * own, and the fault runs go on beside them.
+ */
+const WORKERS = 3;
+const SYSTEM_WORKERS = 2;
+
+const given = process.argv.slice(2);
+const suite = given.map((arg) => SUITES.get(arg)).find(Boolean) ?? QUICK;
+const changed = given.map((arg) => CHANGED.exec(arg)).find(Boolean);
+const args = given.filter((arg) => !SUITES.has(arg) && !CHANGED.test(arg));
+const files = testFiles().filter(suite.holds);
+const hasSystemTests = files.some(isSystemTest);
+
+run(async () => {
+  const printCosts = measureCosts();
+  const selection = await select();
+  if (hasSystemTests) await ensureChromium();
+  // Nothing else starts before the servers: the fault runs would install the same programs a second time.
+  const tallies = await withTestServers((servers) =>
+    selection ? runSelection(servers, selection) : runSuite(servers),
+  );
+  printCosts(tallies);
+  process.exit(printSum(tallies) ? 0 : 1);
+});
+
+type Selection = Pick<JestRun, "files" | "services">;
+
+/** @returns undefined if the command has no arguments */
+async function select(): Promise<Selection | undefined> {
+  if (changed) {
+    // Most tests that a change concerns are in the second tier, so `npm test` looks there too.
+    const candidates =
+      suite === QUICK ? testFiles().filter((file) => !isSystemTest(file)) : files;
+    const concern = await concernedBy(changedFiles(changed[1] ?? "HEAD"), candidates);
+    say(`changes concern ${concern.files.length} of ${candidates.length} test files`);
+    return concern;
+  }
+  if (args.length === 0) return undefined;
+  return (await selectsFiles(args)) ? {} : { files };
+}
+
+function runSelection(servers: TestServersFile, selection: Selection): Promise<Tally[]> {
+  const workers = hasSystemTests ? SYSTEM_WORKERS : WORKERS;
+  return Promise.all([
+    runJest({ servers, workers, args, ...selection }),
+    ...(changed && suite.checks ? [runChecks()] : []),
+  ]);
+}
+
+async function runSuite(servers: TestServersFile): Promise<Tally[]> {
+  const others = files.filter((file) => !isSystemTest(file));
+  const first = await Promise.all([
+    runJest({ servers, workers: WORKERS, files: others }),
+    ...(suite.checks ? [runChecks()] : []),
+  ]);
+  const second = await Promise.all([
+    runJest({ servers, workers: SYSTEM_WORKERS, files: files.filter(isSystemTest) }),
+    ...(suite.faults ? [runFaults()] : []),
+  ]);
+  return [...first, ...second];
+}

@@ -1,0 +1,74 @@
+/** The three tiers of test files, and what each command runs. */
+import { globSync } from "node:fs";
+import { ROOT } from "../../cli/installation/folders.ts";
+
+/** 1 runs before each commit, 2 also in CI, and 3 only before a release. */
+export type Tier = 1 | 2 | 3;
+
+/** A file in a folder of `test/` that is not listed here belongs to the first tier. */
+const FOLDER_TIERS: Record<string, Tier> = { integration: 2, e2e: 2, system: 3 };
+
+/** The files that run one tier earlier than the rest of their folder. Each one costs every run of that tier its time. */
+export const PROMOTED: readonly string[] = [
+  // The core of the backbone.
+  "integration/backbone/outbox",
+  "integration/backbone/transaction",
+  "integration/backbone/careless-programs",
+  "integration/backbone/collected-writes",
+  "integration/backbone/relay",
+  "integration/backbone/publisher",
+  "integration/backbone/consumer",
+  "integration/backbone/jobs",
+  "integration/dead-letters/replay",
+  "integration/library/mixins",
+  // Journeys that together cross every domain.
+  "e2e/journey",
+  "e2e/demo",
+  "e2e/three-months",
+  "e2e/integrations",
+  "e2e/stream",
+  // The two promises, the packed library, one start-up, and the portal's main journeys.
+  "system/stored-formats",
+  "system/earlier-version",
+  "system/released-domain",
+  "system/released-library",
+  "system/library",
+  "system/startup/supervisor",
+  "system/portal/daily",
+  "system/portal/month",
+  "system/portal/paying",
+  // The real language model, with its download.
+  "system/language-model",
+].map((name) => `test/${name}.test.ts`);
+
+/** Relative to the root, as are all paths here. */
+export const testFiles = (): string[] =>
+  globSync("test/**/*.test.ts", { cwd: ROOT }).sort();
+
+export function findTier(file: string): Tier {
+  const tier = FOLDER_TIERS[file.split("/")[1] ?? ""] ?? 1;
+  return PROMOTED.includes(file) ? ((tier - 1) as Tier) : tier;
+}
+
+export const isSystemTest = (file: string): boolean => file.startsWith("test/system/");
+
+export const needsServers = (file: string): boolean =>
+  !/^test\/(unit|arch|types|simulation)\//.test(file);
+
+export interface Suite {
+  holds: (file: string) => boolean;
+  /** Lint and types. */
+  checks?: true;
+  /** The short fault runs. */
+  faults?: true;
+}
+
+/** What `npm test` runs. */
+export const QUICK: Suite = { holds: (file) => findTier(file) === 1, checks: true };
+
+/** The other suites, by the flag that their npm command passes. */
+export const SUITES: ReadonlyMap<string, Suite> = new Map([
+  ["--extended", { holds: (file) => findTier(file) === 2, faults: true }],
+  ["--system", { holds: isSystemTest, faults: true }],
+  ["--all", { holds: () => true, checks: true, faults: true }],
+]);

@@ -1,0 +1,53 @@
+/** Other projects' programs that tests need. A test without its program fails; it is not skipped. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { BIN_DIR } from "../../cli/installation/folders.ts";
+import { condaInstall, installAlone } from "../../cli/servers/install.ts";
+import { lastLine, runToEnd, which } from "../../cli/system/processes.ts";
+import { StartError, say } from "../../cli/terminal/say.ts";
+
+const fromCondaForge = (name: string, version: string) => ({
+  version,
+  needs: "micromamba",
+  install: (folder: string) => condaInstall(folder, `${name}=${version}`),
+});
+
+const TOOLS = {
+  kustomize: fromCondaForge("kustomize", "5.8.1"),
+  "docker-compose": fromCondaForge("docker-compose", "5.5.1"),
+  caddy: fromCondaForge("caddy", "2.11.2"),
+  nginx: fromCondaForge("nginx", "1.31.1"),
+  "stripe-mock": {
+    version: "0.203.0",
+    needs: "Go",
+    install: (folder: string, version: string) =>
+      goInstall(folder, `github.com/stripe/stripe-mock@v${version}`),
+  },
+};
+
+/** @returns the path of the program: the one on the PATH, or one that is installed into `.data/bin` at its first use */
+export async function ensureTool(name: keyof typeof TOOLS): Promise<string> {
+  const { version, needs, install } = TOOLS[name];
+  const folder = join(BIN_DIR, `${name}-${version}`);
+  const path = join(folder, "bin", name);
+  return (
+    which(name) ??
+    installAlone(BIN_DIR, async () => {
+      if (existsSync(path)) return path;
+      say(`${name}: installing ${version} with ${needs}`);
+      const reason = await install(folder, version);
+      if (reason === undefined) return path;
+      throw new StartError(
+        `${name} could not be installed (${reason})`,
+        `put ${name} or ${needs} on the PATH`,
+      );
+    })
+  );
+}
+
+/** @returns the reason if that failed */
+async function goInstall(folder: string, module: string): Promise<string | undefined> {
+  const env = { ...process.env, GOBIN: join(folder, "bin"), CGO_ENABLED: "0" };
+  const { code, output } = await runToEnd("go", ["install", module], { env });
+  return code === 0 ? undefined : lastLine(output);
+}
