@@ -18,11 +18,12 @@ const LOCK = join(ROOT, ".data", "test.lock");
  */
 export function withTestServers<T>(
   work: (servers: TestServersFile) => Promise<T>,
+  { onlyMongo = false } = {},
 ): Promise<T> {
   const kept = readKeptServers();
   if (kept && !kept.isForOneRun) return work(kept);
   const run = (): Promise<T> => {
-    const starting = startTestServers({ isForOneRun: true });
+    const starting = startTestServers({ isForOneRun: true, onlyMongo });
     return withCleanUp(
       async () => work(await starting),
       async () => (await starting).stop(),

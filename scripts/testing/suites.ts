@@ -52,8 +52,11 @@ export function findTier(file: string): Tier {
 
 export const isSystemTest = (file: string): boolean => file.startsWith("test/system/");
 
-export const needsServers = (file: string): boolean =>
+export const needsMongo = (file: string): boolean =>
   !/^test\/(unit|arch|types|simulation)\//.test(file);
+
+export const needsRabbit = (file: string): boolean =>
+  needsMongo(file) && !file.startsWith("test/services/");
 
 export interface Suite {
   holds: (file: string) => boolean;

@@ -11,7 +11,11 @@ import {
 import { freemem } from "node:os";
 import { join } from "node:path";
 import { BIN_DIR, ROOT } from "../../cli/installation/folders.ts";
-import { mongoFolder } from "../../cli/servers/mongod.ts";
+import {
+  mongoFolder,
+  type RunningServer,
+  startMongod,
+} from "../../cli/servers/mongod.ts";
 import { rabbitFolder } from "../../cli/servers/rabbitmq.ts";
 import { startServers } from "../../cli/servers/servers.ts";
 import { isAlive } from "../../cli/system/processes.ts";
@@ -23,6 +27,7 @@ const inMemory = join(
   "/dev/shm",
   `residents-test-${createHash("sha256").update(ROOT).digest("hex").slice(0, 12)}`,
 );
+const PORTS = { mongo: 27_117, amqp: 5_772 };
 const GB = 1024 ** 3;
 
 export interface TestServersFile {
@@ -42,6 +47,7 @@ export interface TestServers extends TestServersFile {
 /** Uses the servers of `npm run test:servers`, or starts new ones. */
 export async function startTestServers({
   isForOneRun = false,
+  onlyMongo = false,
 } = {}): Promise<TestServers> {
   const kept = readKeptServers();
   if (kept) return { ...kept, stop: async () => {} };
@@ -52,16 +58,14 @@ export async function startTestServers({
       mkdirSync(folder(inMemory), { recursive: true, mode: 0o700 });
       symlinkSync(folder(inMemory), folder(dataDir));
     }
-  const servers = await startServers({
-    dataDir,
-    binDir: BIN_DIR,
-    ports: { mongo: 27_117, amqp: 5_772 },
-    forTests: true,
-  });
+  const options = { dataDir, binDir: BIN_DIR, forTests: true };
+  const servers = onlyMongo
+    ? withoutRabbit(await startMongod({ ...options, port: PORTS.mongo }))
+    : await startServers({ ...options, ports: PORTS });
   const facts: TestServersFile = {
     mongoUrl: servers.mongoUrl,
     amqpUrl: servers.amqpUrl,
-    managementUrl: withoutLogin(servers.managementUrl as string),
+    managementUrl: servers.managementUrl ? withoutLogin(servers.managementUrl) : "",
     pid: process.pid,
     isForOneRun,
   };
@@ -73,6 +77,13 @@ export async function startTestServers({
   };
   return { ...facts, stop };
 }
+
+const withoutRabbit = ({ url, stop }: RunningServer) => ({
+  mongoUrl: url,
+  amqpUrl: "",
+  managementUrl: null,
+  stop,
+});
 
 function clear(): void {
   for (const folder of [dataDir, inMemory])

@@ -73,12 +73,10 @@ export const setUpService = (
     const answers = { ...options.answers };
     const mistakes: string[] = [];
     const clock = testClock();
-    const { mongoUrl, amqpUrl } = testServers();
     const env = {
       ...readEnv({
         NODE_ENV: "test",
-        MONGO_URL: mongoUrl,
-        AMQP_URL: amqpUrl,
+        MONGO_URL: testServers().mongoUrl,
         SEED_DEMO: "false",
         AI_MODEL_DIR: "off",
       }),
