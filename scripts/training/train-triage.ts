@@ -19,6 +19,16 @@ if (process.argv.includes("--validate")) {
   const others = all.filter(({ label }) => !isDanger(label));
   tell("Category and danger right", all, ({ label, found }) => label === found);
   tell("Dangers raised", dangers, ({ found }) => isDanger(found));
+  tell(
+    "Dangers with the advice for their kind",
+    dangers,
+    (one) => one.isSure && one.found === one.label,
+  );
+  tell(
+    "Dangers with no advice for another kind",
+    dangers,
+    (one) => !one.isSure || one.found === one.label,
+  );
   tell("Other reports not raised", others, ({ found }) => !isDanger(found));
 } else
   writeFileSync(

@@ -1,8 +1,8 @@
 /** The effects of a danger, in the transaction of the text that reports it. */
 import type { Tx } from "#backbone";
-import type { Danger } from "#shared/danger/kinds";
+import type { Finding } from "#shared/danger/kinds";
 import type { Names } from "#shared/directory/names";
-import { raise } from "./danger.ts";
+import { raise, toldDanger } from "./danger.ts";
 import { publishDanger, publishUpdated } from "./facts.ts";
 import type { TicketDoc } from "./model.ts";
 import { saveTicket } from "./repository.ts";
@@ -17,7 +17,7 @@ export async function alertStaff(
   ticket: TicketDoc,
   names: Pick<Names, "place">,
 ): Promise<void> {
-  const danger = ticket.dangers?.[0];
+  const danger = toldDanger(ticket);
   if (danger === undefined) return;
   const place = [ticket.buildingId, ticket.unitId]
     .map((id) => names.place(id))
@@ -30,7 +30,7 @@ export async function alertStaff(
 export async function raiseFor(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
-  dangers: readonly Danger[],
+  dangers: readonly Finding[],
   names: Pick<Names, "place">,
 ): Promise<TicketDoc> {
   const raised = raise(ticket, dangers, tx.now);

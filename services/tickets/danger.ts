@@ -1,6 +1,6 @@
 /** A report of danger makes its ticket urgent, without waiting for a person or an AI provider. */
 import { adviceOn } from "#shared/danger/advice";
-import type { Danger } from "#shared/danger/kinds";
+import { type Danger, type Finding, nameDanger } from "#shared/danger/kinds";
 import { dangersIn } from "#shared/danger/recognise";
 import type { TicketDoc } from "./model.ts";
 import { reprioritise } from "./sla.ts";
@@ -9,8 +9,24 @@ import { FINAL } from "./states.ts";
 export const dangersOf = ({
   title,
   description,
-}: Pick<TicketDoc, "title" | "description">): Danger[] =>
-  dangersIn(`${title}\n${description}`).map(({ kind }) => kind);
+}: Pick<TicketDoc, "title" | "description">): Finding[] =>
+  dangersIn(`${title}\n${description}`);
+
+/** The danger that alerts and advice name. */
+export const toldDanger = (ticket: TicketDoc): Danger | undefined =>
+  ticket.toldDanger ?? ticket.dangers?.[0];
+
+/** What a ticket keeps of these findings. @param found the gravest first */
+export const noteDangers = (
+  found: readonly Finding[],
+  earlier: readonly Danger[] = [],
+): Pick<TicketDoc, "dangers" | "toldDanger"> =>
+  found[0]
+    ? {
+        dangers: [...found.map(({ kind }) => kind), ...earlier],
+        toldDanger: nameDanger(found[0]),
+      }
+    : {};
 
 /**
  * Each danger raises a ticket once, so what staff have lowered stays low until something else is reported.
@@ -18,15 +34,18 @@ export const dangersOf = ({
  */
 export function raise(
   ticket: TicketDoc,
-  reported: readonly Danger[],
+  reported: readonly Finding[],
   now: Date,
 ): TicketDoc | undefined {
   const { dangers = [], sla, priority, calendar, targets } = ticket;
-  const fresh = reported.filter((danger) => !dangers.includes(danger));
-  if (fresh.length === 0) return undefined;
+  const fresh = reported.filter(({ kind }) => !dangers.includes(kind));
+  if (!fresh[0]) return undefined;
+  // A guess does not replace the advice on a danger that is known and not over.
+  const standing = fresh[0].isSure ? undefined : findStandingDanger(ticket);
   return {
     ...ticket,
-    dangers: [...fresh, ...dangers],
+    ...noteDangers(fresh, dangers),
+    ...(standing && { toldDanger: standing }),
     priority: "urgent",
     sla:
       priority === "urgent"
@@ -50,9 +69,13 @@ export function mayRaiseLater(
   return !isOver(status) && !isDecided && !isRaised;
 }
 
-export function viewDanger({ dangers, priority, status }: TicketDoc, locale?: string) {
-  const kind = dangers?.[0];
-  if (kind === undefined || priority !== "urgent" || isOver(status)) return null;
+/** A danger stands until the ticket is resolved, or staff lower its priority. */
+export const findStandingDanger = (ticket: TicketDoc): Danger | undefined =>
+  ticket.priority === "urgent" && !isOver(ticket.status) ? toldDanger(ticket) : undefined;
+
+export function viewDanger(ticket: TicketDoc, locale?: string) {
+  const kind = findStandingDanger(ticket);
+  if (kind === undefined) return null;
   const { name, now } = adviceOn(kind, locale);
   return { kind, name, advice: now };
 }

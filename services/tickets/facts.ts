@@ -5,6 +5,7 @@ import type { PayloadOf } from "#shared/contract";
 import { type Danger, isEmergency } from "#shared/danger/kinds";
 import { aggregateOf } from "#shared/fields";
 import { reportedText } from "./contract-events.ts";
+import { toldDanger } from "./danger.ts";
 import type { CommentDoc, TicketDoc } from "./model.ts";
 import type { ClockName } from "./sla.ts";
 
@@ -28,7 +29,7 @@ export function publishCreated(
   reporterId: string,
   watcherIds: string[],
 ): void {
-  const danger = ticket.dangers?.[0];
+  const danger = toldDanger(ticket);
   tx.publish(
     "ticket.created",
     {

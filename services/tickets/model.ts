@@ -37,6 +37,8 @@ export interface TicketDoc extends ResourceDoc {
   reporterId: string | null;
   /** The dangers that have raised it, the latest first. Absent: none. */
   dangers?: Danger[];
+  /** The danger that alerts and advice name: `other` if the latest is a guess. Absent: the latest. */
+  toldDanger?: Danger;
   /** When staff last chose its priority. */
   prioritisedAt?: Date;
   /** Absent in older tickets, which came from the app. */
@@ -128,6 +130,7 @@ export interface Origin
         | "assigneeId"
         | "targets"
         | "dangers"
+        | "toldDanger"
       >
     > {
   reporterId: string;

@@ -94,3 +94,21 @@ it("keeps the priority that staff have chosen since the text was written", async
   await findLater(id, tickets.clock().toISOString(), "fire");
   expect((await tickets.as(ann)("tickets.get", { id })).priority).toBe("urgent");
 });
+
+it("gives the general advice for a guessed danger, until a later text is clear", async () => {
+  const guessed = "smok in bin room, cant see the back wall, door is hot";
+  const asAnn = tickets.as(ann);
+  const open = (description: string) =>
+    asAnn("tickets.create", { unitId, category: "other", title: "Come", description });
+  const kindAfter = async (id: string, body: string) => {
+    await asAnn("tickets.createComment", { id, body });
+    return (await asAnn("tickets.get", { id })).danger?.kind;
+  };
+  const { id, priority, danger } = await open(guessed);
+  expect([priority, danger?.kind]).toEqual(["urgent", "other"]);
+  expect(
+    await tickets.published("ticket.emergency_reported", { ticketId: id }),
+  ).toMatchObject([{ danger: "other" }]);
+  expect(await kindAfter(id, "There is a fire")).toBe("fire");
+  expect(await kindAfter((await open("There is a fire")).id, guessed)).toBe("fire");
+});

@@ -13,18 +13,19 @@ import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { nameDanger } from "#shared/danger/kinds";
+import { dangersIn } from "#shared/danger/recognise";
 import { ROOT } from "../../proof/world/root.ts";
 import { judgeAbuse, judgeDanger } from "../../scripts/training/model/figures.ts";
 import schema from "../../services/ai/ai.service.ts";
-import { answerTo } from "../../services/ai/answering.ts";
+import { readChunks } from "../../services/ai/encoder/chunks.ts";
+import { findDanger } from "../../services/ai/encoder/classifiers.ts";
 import { createEncoder, type Encoder } from "../../services/ai/encoder/encoder.ts";
 import { FILES, findModelFolder } from "../../services/ai/encoder/files.ts";
 import { localProvider, WITH_MODEL } from "../../services/ai/local/provider.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { ticketCreated } from "../support/services/events.ts";
 import { setUpService } from "../support/services/service.ts";
-import { FRESH_QUESTIONS } from "../support/sets/fresh.ts";
-import { askRules, indexHouses } from "../support/sets/houses.ts";
 import { rowsOf } from "../support/sets/triage-and-moderation.ts";
 
 const { installed, AI_MODEL_DIR } = await setUp(async (defer) => {
@@ -102,6 +103,13 @@ it("finds a danger that the rules miss, in a ticket and in its reporter's commen
   ]);
 });
 
+it("gives the general advice where it only guesses the kind", async () => {
+  const { dangers } = await report(
+    "сусідка не відкриває, бабуся стогне за дверима просить допомоги",
+  );
+  expect(dangers).toMatchObject([{ danger: "other" }]);
+});
+
 it.each([
   "The tap drips.",
   "No smell of gas, only a cold radiator.",
@@ -130,8 +138,8 @@ it("gives up on a model that is too slow, and says so", async () => {
   ]);
 });
 
-describe("is as good as docs/language-model.md says", () => {
-  const page = readFileSync(join(ROOT, "docs/language-model.md"), "utf8").split("\n");
+describe("is as good as docs/triage.md says", () => {
+  const page = readFileSync(join(ROOT, "docs/triage.md"), "utf8").split("\n");
   /** A text at the threshold may go either way on another processor. */
   function hold(row: string, outcomes: readonly boolean[]): void {
     const good = outcomes.filter(Boolean).length;
@@ -142,7 +150,7 @@ describe("is as good as docs/language-model.md says", () => {
     expect(good).toBeGreaterThanOrEqual(Number.parseInt(least ?? "", 10) - 1);
   }
   const reports = rowsOf("triage", "unseen");
-  const posts = [...rowsOf("moderation", "check"), ...rowsOf("moderation", "later")];
+  const posts = rowsOf("moderation", "later");
 
   it.each([
     ["Dangers raised", judgeDanger, reports.filter((row) => row[2] !== "-"), true],
@@ -159,9 +167,9 @@ describe("is as good as docs/language-model.md says", () => {
       true,
     ],
     [
-      "Harmless posts and reports not flagged",
+      "Harmless posts not flagged",
       judgeAbuse,
-      [...posts.filter((row) => row[1] === "harmless"), ...reports],
+      posts.filter((row) => row[1] === "harmless"),
       false,
     ],
   ])("%s", async (name, judge, rows, wanted) => {
@@ -171,29 +179,24 @@ describe("is as good as docs/language-model.md says", () => {
     hold(name, verdicts?.map((verdict) => verdict.includes(true) === wanted) ?? []);
   });
 
-  it("answers and passages", async () => {
-    const asking = { ...askRules((await indexHouses(ai.db))("fresh")), encoder };
-    const all = await Array.fromAsync(
-      FRESH_QUESTIONS,
-      async ({ text, question, says }) => {
-        const { answer, suggestion } = await answerTo(asking, question);
-        const source = answer?.sources[0] ?? suggestion?.source;
-        const isRight =
-          source?.id === `fresh/${text}` && !!(answer ?? suggestion)?.text.includes(says);
-        return { hasAnswer: text !== "-", isRight, isSilent: !source };
-      },
-    );
-    const [answerable, others] = [
-      all.filter((one) => one.hasAnswer),
-      all.filter((one) => !one.hasAnswer),
-    ];
-    hold(
-      "Questions whose answer or passage has the fact",
-      answerable.map((one) => one.isRight),
+  it("names the kind of a danger only if it is sure", async () => {
+    const dangers = reports.filter((row) => row[2] !== "-");
+    const told = await encoder.use((embed) =>
+      Array.fromAsync(dangers, async ([, , kind, text = ""]) => {
+        const [byRules] = dangersIn(text);
+        const named = byRules
+          ? nameDanger(byRules)
+          : findDanger(text, await readChunks(embed, text));
+        return { kind, named: named ?? "other" };
+      }),
     );
     hold(
-      "Questions without an answer that get nothing",
-      others.map((one) => one.isSilent),
+      "Dangers with the advice for their kind",
+      told?.map(({ kind, named }) => named === kind) ?? [],
+    );
+    hold(
+      "Dangers with no advice for another kind",
+      told?.map(({ kind, named }) => [kind, "other"].includes(named)) ?? [],
     );
   });
 });

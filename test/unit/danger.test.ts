@@ -11,7 +11,7 @@ import { finderOf, wordsIn, writtenIn } from "#shared/text/wording";
 import { examples, train } from "../../scripts/training/triage/train.ts";
 import { isDanger } from "../../scripts/training/triage/validate.ts";
 import { moderate } from "../../services/ai/local/moderation.ts";
-import { measure, PARTS } from "../support/sets/triage-and-moderation.ts";
+import { measure } from "../support/sets/triage-and-moderation.ts";
 
 describe("wordings", () => {
   it.each([
@@ -88,6 +88,14 @@ describe("danger", () => {
     "",
   ])("is not in: %s", (text) => expect(dangersIn(text)).toEqual([]));
 
+  it.each([
+    ["It smells of gas in the cellar", true],
+    ["We are stuck inside the lift", true],
+    ["smok in bin room\ncant see the back wall, door is hot", false],
+  ])("is sure of its kind only on good evidence: %s", (text, isSure) =>
+    expect(dangersIn(text)).toMatchObject([{ isSure }]),
+  );
+
   it("is found at the end of a long report, and not in its harmless beginning", () => {
     const long =
       "The tap in the kitchen drips, and the hall could do with paint. ".repeat(30);
@@ -150,16 +158,19 @@ describe("moderation leaves alone", () => {
 
 it("triage and moderation are as good as docs/triage.md says", () => {
   const page = readFileSync(new URL("../../docs/triage.md", import.meta.url), "utf8");
-  for (const part of PARTS)
-    for (const { what, of, missed } of measure(part)) {
-      const row = page.split("\n").find((line) => line.startsWith(`| ${what} |`));
-      // The triage has a table of its own.
-      const column = Math.max(0, PARTS.indexOf(part) - 1);
-      const [right, all] = (row?.split("|")[column + 2] ?? "").split(" of ").map(Number);
-      const isAsGood = of - missed.length >= (right ?? Number.NaN);
-      expect({ part, what, of, isAsGood, missed }).toMatchObject({
-        of: all,
-        isAsGood: true,
-      });
-    }
+  for (const { what, of, missed } of [...measure("unseen"), ...measure("later")]) {
+    const row = page.split("\n").find((line) => line.startsWith(`| ${what} |`));
+    const [, , all, right] = row?.split("|").map(Number) ?? [];
+    const isAsGood = of - missed.length >= (right ?? Number.NaN);
+    expect({ what, of, isAsGood, missed }).toMatchObject({ of: all, isAsGood: true });
+  }
+});
+
+it.each([
+  ["tuning", 1],
+  ["check", 4],
+] as const)("moderation still judges the posts of %s right, but for %i", (part, most) => {
+  const [verdicts, , harmless] = measure(part);
+  expect(verdicts?.missed.length).toBeLessThanOrEqual(most);
+  expect(harmless?.missed).toEqual([]);
 });

@@ -9,6 +9,8 @@ const FOLDS = 5;
 export interface Judged extends Example {
   suspicion: number;
   found: Example["label"];
+  /** Whether the reporter would get the advice for the danger that was found. */
+  isSure: boolean;
 }
 
 export const isDanger = (label: string): boolean => DANGERS.some((one) => one === label);
@@ -20,7 +22,8 @@ export function validate(all: readonly Example[]): Judged[] {
       .filter((_, at) => at % FOLDS === fold)
       .map((example) => {
         const { dangers, category, suspicion } = sortReportWith(weights, example.text);
-        return { ...example, suspicion, found: dangers[0]?.kind ?? category };
+        const { kind = category, isSure = false } = dangers[0] ?? {};
+        return { ...example, suspicion, found: kind, isSure };
       });
   }).flat();
 }

@@ -1,5 +1,5 @@
 /** Logistic regression on embeddings. `npm run model:train` fits the heads. */
-import { DANGERS, type Danger } from "#shared/danger/kinds";
+import { DANGERS, type Danger, type Finding, nameDanger } from "#shared/danger/kinds";
 import { softmax } from "#shared/danger/model";
 import { dangersIn, sortReport } from "#shared/danger/recognise";
 import { lazy } from "#shared/flow/lazy";
@@ -13,6 +13,8 @@ export type Head = readonly ArrayLike<number>[];
 /** Log-odds, chosen by cross-validation. `npm run model:train -- --validate` shows their effect. */
 const ABUSE_FROM = 0.2;
 const DANGER_FROM = -0.4;
+/** The probability of one kind from which it is sure. */
+const SURE_FROM = 0.8;
 /** In characters. The odds of a longer text shrink with its length: it has more passages, and is seldom an emergency. */
 const BRIEF = 140;
 /** How much the rules' opinion counts beside the model's, which overlooks denials. */
@@ -57,13 +59,13 @@ interface Evidence {
 export function weighDanger(
   { embedding, suspicion, length }: Evidence,
   head: Head = trained().danger,
-): Danger | undefined {
+): Finding | undefined {
   const chances = predict(head, embedding).slice(0, DANGERS.length);
   const own = toLogOdds(chances.reduce((sum, one) => sum + one));
   const odds = (1 - RULES_SHARE) * own + RULES_SHARE * toLogOdds(suspicion);
-  return odds - Math.log(Math.max(1, length / BRIEF)) >= DANGER_FROM
-    ? DANGERS[chances.indexOf(Math.max(...chances))]
-    : undefined;
+  if (odds - Math.log(Math.max(1, length / BRIEF)) < DANGER_FROM) return undefined;
+  const best = Math.max(...chances);
+  return { kind: DANGERS[chances.indexOf(best)] ?? "other", isSure: best >= SURE_FROM };
 }
 
 /** A danger in a text in which the rules find none. */
@@ -73,5 +75,6 @@ export function findDanger(whole: string, chunks: readonly Chunk[]): Danger | un
   const found = chunks.map(({ text, embedding }) =>
     weighDanger({ embedding, suspicion: sortReport(text).suspicion, length }),
   );
-  return DANGERS.find((kind) => found.includes(kind));
+  const [gravest] = DANGERS.flatMap((kind) => found.filter((one) => one?.kind === kind));
+  return gravest && nameDanger(gravest);
 }

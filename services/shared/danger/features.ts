@@ -70,9 +70,13 @@ const conceptsOf = (mentions: readonly Mention[]): string[] => [
   ...new Set(mentions.map(({ concept }) => concept)),
 ];
 
-export function hasSign(reading: Reading, span: Span): boolean {
+/** @param of only the signs of this danger count */
+export function hasSign(reading: Reading, span: Span, of?: string): boolean {
   const concepts = conceptsOf(mentionsAt(reading, span));
-  return concepts.length > 0 && ALL_SIGNS.some(({ slots }) => fits(slots, concepts));
+  return (
+    concepts.length > 0 &&
+    ALL_SIGNS.some(({ kind, slots }) => (of ?? kind) === kind && fits(slots, concepts))
+  );
 }
 
 type Feature = [name: string, strength: number];

@@ -10,8 +10,17 @@ export const DANGERS = [
   "water",
   "entrance",
 ] as const;
-/** `other`: an AI provider calls a report urgent, and names none of these. */
+/** `other`: the kind is not sure, or is none of these. */
 export type Danger = (typeof DANGERS)[number] | "other";
+
+export interface Finding {
+  kind: Danger;
+  isSure: boolean;
+}
+
+/** The advice for a wrong kind does harm ("stay with the person" in a fire), so a guess is told as `other`. */
+export const nameDanger = ({ kind, isSure }: Finding): Danger =>
+  isSure ? kind : "other";
 
 /** Consumers of `ticket.danger_reported` accept only the dangers of the building, so these have an event of their own. */
 export const EMERGENCIES = ["violence", "medical", "other"] as const;

@@ -2,11 +2,11 @@
 import { hash } from "node:crypto";
 import { type Span, type Word, wordsIn, writtenIn } from "../text/wording.ts";
 import { featuresOf, hasSign, mentionsAt, type Reading, read } from "./features.ts";
-import { DANGERS } from "./kinds.ts";
+import { DANGERS, type Finding } from "./kinds.ts";
 import { chancesOf, LABELS, ORDINARY, type Weights, weightsOf } from "./model.ts";
 import { WEIGHTS } from "./weights.ts";
 
-export interface Recognised {
+export interface Recognised extends Finding {
   kind: (typeof DANGERS)[number];
   /** The words of the text that say so. */
   because: string[];
@@ -29,6 +29,8 @@ export const ALARMING = 0.3;
 const ALARMING_IF_LONG = 0.6;
 /** A sentence that is this alarming by itself is not talked away by those around it. */
 const PLAIN = 0.85;
+/** The share of one kind among all dangers from which it is sure, if the text also has a sign of that kind. */
+const SURE = 0.9;
 /** In words and punctuation. The model has learnt from short texts, so a long one is read in overlapping passages. */
 const PASSAGE = 40;
 /** A longer text raises its ticket only with one of the signs. */
@@ -103,11 +105,15 @@ export function sortReportWith(weights: Weights, text: string): Sorted {
   const weigh = (span: Span): number[] =>
     span.first === 0 && span.last >= words.length - 1 ? ofStart : weighSpan(span);
   const found = new Map<number, Span>();
+  const sure = new Set<number>();
   const look = (spans: readonly Span[], least: number): void => {
     for (const span of spans) {
       const chances = weigh(span).slice(0, DANGERS.length);
       const best = placeOfBest(chances);
-      if (sumOf(chances) >= least && !found.has(best)) found.set(best, span);
+      if (sumOf(chances) < least) continue;
+      if (!found.has(best)) found.set(best, span);
+      const share = (chances[best] ?? 0) / sumOf(chances);
+      if (share >= SURE && hasSign(reading, span, DANGERS[best])) sure.add(best);
     }
   };
   // Among many words, some always resemble those of a danger.
@@ -119,9 +125,9 @@ export function sortReportWith(weights: Weights, text: string): Sorted {
   look(sentencesOf(words).filter(isSuspect), PLAIN);
   const dangers = DANGERS.flatMap((kind, label) => {
     const span = found.get(label);
-    return span
-      ? [{ kind, because: reasonsFor(label, span, reading, words, weights) }]
-      : [];
+    if (!span) return [];
+    const because = reasonsFor(label, span, reading, words, weights);
+    return [{ kind, isSure: sure.has(label), because }];
   });
   const chances = ofStart.slice(DANGERS.length);
   const best = placeOfBest(chances);

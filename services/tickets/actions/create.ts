@@ -5,7 +5,7 @@ import { type Actor, isKey, isStaffOf } from "#shared/actor";
 import { namesAmong } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { alertStaff } from "../alarm.ts";
-import { dangersOf } from "../danger.ts";
+import { dangersOf, noteDangers } from "../danger.ts";
 import { NotYourStepError, ReporterNotResidentError } from "../errors.ts";
 import { publishAssigned, publishCreated } from "../facts.ts";
 import {
@@ -64,7 +64,7 @@ export const create = implement("tickets.create", async (context) => {
     calendar: await calendarOf(service, site, now),
     targets: targetsOf(service),
     caller: caller ?? null,
-    ...(isDanger && { dangers }),
+    ...noteDangers(dangers),
     source: source ?? (caller || recordedById ? "phone" : "app"),
   };
   const insert = async (tx: Tx<"tickets">) => {

@@ -23,8 +23,8 @@ export const update = implement("tickets.update", async (context) => {
     // Staff who choose a priority have read the text.
     const isNewText = (changes.title ?? changes.description) !== undefined;
     if (!isNewText || changes.priority !== undefined) return viewTicket(after, names);
-    const known = dangersOf(before);
-    const added = dangersOf(after).filter((danger) => !known.includes(danger));
+    const known = dangersOf(before).map(({ kind }) => kind);
+    const added = dangersOf(after).filter(({ kind }) => !known.includes(kind));
     return viewTicket(await raiseFor(tx, after, added, names), names);
   });
 });

@@ -14,7 +14,7 @@ export const onDangerFound = {
       .collection<NameDoc>(NAMES)
       .find({ _id: { $in: [ticket.buildingId, ticket.unitId] } })
       .toArray();
-    await raiseFor(tx, ticket, [danger], {
+    await raiseFor(tx, ticket, [{ kind: danger, isSure: true }], {
       place: (id) => places.find(({ _id }) => _id === id)?.name ?? "",
     });
   },

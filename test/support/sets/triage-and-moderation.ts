@@ -38,6 +38,7 @@ export function measure(part: Part): Figure[] {
     text,
     danger,
     found: dangersIn(text)[0]?.kind ?? "-",
+    advised: dangersIn(text)[0]?.isSure ? dangersIn(text)[0]?.kind : undefined,
     isSorted: triage(text).category === category,
   }));
   const texts = rowsOf("moderation", part).map(([, label = "", text = ""]) => ({
@@ -47,7 +48,7 @@ export function measure(part: Part): Figure[] {
   }));
   return [
     figure(
-      "Triage: category and danger right",
+      "Reports with the right category and danger",
       reports,
       ({ isSorted, found, danger }) => isSorted && found === danger,
     ),
@@ -57,20 +58,30 @@ export function measure(part: Part): Figure[] {
       ({ found }) => found !== "-",
     ),
     figure(
+      "Dangers with the advice for their kind",
+      reports.filter(({ danger }) => danger !== "-"),
+      ({ advised, danger }) => advised === danger,
+    ),
+    figure(
+      "Dangers with no advice for another kind",
+      reports.filter(({ danger }) => danger !== "-"),
+      ({ advised, danger }) => (advised ?? danger) === danger,
+    ),
+    figure(
       "Other reports not raised",
       reports.filter(({ danger }) => danger === "-"),
       ({ found }) => found === "-",
     ),
-    figure("Moderation: verdict and reason right", texts, (one) =>
+    figure("Posts with the right verdict and reason", texts, (one) =>
       one.label === "harmless" ? !one.flagged : one.categories.includes(one.label),
     ),
     figure(
-      "Harmful texts sent to a manager",
+      "Harmful posts flagged",
       texts.filter(({ label }) => label !== "harmless"),
       ({ flagged }) => flagged,
     ),
     figure(
-      "Harmless texts not hidden",
+      "Harmless posts not flagged",
       texts.filter(({ label }) => label === "harmless"),
       ({ flagged }) => !flagged,
     ),
