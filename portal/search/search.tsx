@@ -56,7 +56,13 @@ export default function Search(): VNode {
           />
         </Form>
       </Card>
-      {isQuestion(q) && <Answer question={q} buildingId={buildingId} />}
+      {isQuestion(q) && (
+        <Answer
+          question={q}
+          buildingId={buildingId}
+          hasHits={Boolean(hits.data?.length)}
+        />
+      )}
       {groups.map((group) => (
         <Records key={group.title} of={group} />
       ))}
@@ -118,7 +124,14 @@ function Snippet({ html }: { html: string }): VNode {
   );
 }
 
-function Answer(body: { question: string; buildingId: string }): VNode {
+function Answer({
+  hasHits,
+  ...body
+}: {
+  question: string;
+  buildingId: string;
+  hasHits: boolean;
+}): VNode {
   // Asked once, because an answer may cost money.
   const asked = useQuery({
     queryKey: ["answer", body],
@@ -128,11 +141,10 @@ function Answer(body: { question: string; buildingId: string }): VNode {
   return (
     <Card title={t.answer}>
       <Loaded from={asked}>
-        {({ found, answer, sources, suggestion }) => (
+        {({ found, answer, sources }) => (
           <>
-            {suggestion && <p class="text-body-secondary mb-1">{t.mayHelp}</p>}
-            <p class="prose">{found ? answer : (suggestion?.text ?? t.noAnswer)}</p>
-            {(suggestion ? [suggestion.source] : sources).map((source) => (
+            <p class="prose">{found ? answer : hasHits ? t.seeHits : t.noAnswer}</p>
+            {sources.map((source) => (
               <div key={source.id} class="small">
                 {t.source}: <a href={hrefOf(source)}>{source.title}</a>
               </div>

@@ -4,8 +4,6 @@ import type { Logger } from "#backbone";
 import { codeOf } from "#backbone/support";
 import type { ResultOf } from "#shared/contract";
 import { isAppError } from "#shared/domain/app-error-regenerator";
-import type { Encoder } from "./encoder/encoder.ts";
-import { type Suggestion, suggest } from "./encoder/suggest.ts";
 import { AiAnswerError, AiAwayError } from "./errors.ts";
 import { localProvider } from "./local/provider.ts";
 import { onlyAsks } from "./local/questions.ts";
@@ -21,33 +19,21 @@ export const MAX_PASSAGES = 8;
 
 export interface Asking {
   ai: AiProvider;
-  encoder?: Pick<Encoder, "use">;
   /** Finds only what the caller may see; the provider gets nothing else. */
   search: (question: string) => Promise<Found>;
   /** What to mask in the question and these texts. */
   known: (sources: readonly Source[]) => Known;
   logger: Pick<Logger, "warn">;
-  /** Ends the second attempt and the language model's, so that the caller gets "not found" instead of a timeout. */
+  /** Ends the second attempt, so that the caller gets "not found" instead of a timeout. */
   patience: AbortSignal;
 }
 export interface Outcome {
   answer: { text: string; sources: Source[] } | null;
-  suggestion?: Suggestion<Source>;
   by: AiProvider;
 }
 
 export async function answerTo(asking: Asking, question: string): Promise<Outcome> {
   const first = await searched(asking, question);
-  const outcome = await findAnswer(asking, first);
-  // A provider that has read the passages knows better that none of them helps.
-  if (outcome.answer || outcome.by !== localProvider) return outcome;
-  const suggestion = await asking.encoder?.use((embed) =>
-    suggest(embed, question, first.passages, asking.patience),
-  );
-  return suggestion ? { ...outcome, suggestion } : outcome;
-}
-
-async function findAnswer(asking: Asking, first: Searched): Promise<Outcome> {
   const { ai, patience } = asking;
   const outcome = await answered(asking, first, [first]);
   if (outcome.answer || outcome.by !== ai || !ai.rephrase || patience.aborted)

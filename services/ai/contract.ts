@@ -200,8 +200,9 @@ export const ai = defineContract({
           Type.Object(
             { text: Type.String(), source: SourceSchema },
             {
+              deprecated: true,
               description:
-                "No answer was found, but the language model takes this passage for one that may help.",
+                "Never present. If no answer was found, show what `GET /search` finds for the question.",
             },
           ),
         ),

@@ -28,6 +28,8 @@ export interface Summary {
 }
 /** A text that the caller may see. */
 export interface Passage {
+  /** The kind of record, such as `post` or `document`. */
+  type?: string;
   title: string;
   text: string;
   /** For each matching word of the question: the words in the text. */

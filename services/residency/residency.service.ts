@@ -6,7 +6,13 @@ import { ensureContactIds } from "./contacts/contact-ids.ts";
 import { offer } from "./contacts/offers.ts";
 import { residency } from "./contract.ts";
 import { createDeps } from "./deps.ts";
-import { dropDocumentFile, REVISIONS, readDocument } from "./documents/store.ts";
+import {
+  dropDocumentFile,
+  REVISIONS,
+  readDocument,
+  rereadDocument,
+  rereadOutdated,
+} from "./documents/store.ts";
 import { onEmailVerified } from "./handlers/on-email-verified.ts";
 import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
@@ -22,10 +28,11 @@ export default domain(residency, {
   },
   deps: createDeps,
   migrations: [ensureUnitNames, ensureContactIds, ensurePlaceWords],
-  async prepare({ database, clock }) {
-    await dropOrphans(database("residency"), REVISIONS, clock());
+  async prepare(backbone) {
+    await dropOrphans(backbone.database("residency"), REVISIONS, backbone.clock());
+    await rereadOutdated(backbone);
   },
-  jobs: [moveIn, moveOut, remind, offer, readDocument, dropDocumentFile],
+  jobs: [moveIn, moveOut, remind, offer, readDocument, rereadDocument, dropDocumentFile],
   actions,
   handlers: {
     ...onUserDeleted,

@@ -1,4 +1,8 @@
+import { hash } from "node:crypto";
+import { Readable } from "node:stream";
 import { expect, it } from "@jest/globals";
+import { drawPdf } from "#shared/documents/pdf";
+import { documents, rereadOutdated } from "../../services/residency/documents/store.ts";
 import schema from "../../services/residency/residency.service.ts";
 import { newActor, newUser } from "../support/services/actors.ts";
 import { setUpService } from "../support/services/service.ts";
@@ -38,4 +42,40 @@ it("ends the residency of a deleted user", async () => {
   expect(await residency.published("resident.unverified", { userId })).toMatchObject([
     { unitId, reason: "ended" },
   ]);
+});
+
+it("reads documents again whose text was stored line by line", async () => {
+  const rule = `Dogs ${"and other animals ".repeat(8)}may be kept only with written consent.`;
+  const pdf = await drawPdf({ title: "Rules", language: "en" }, (sheet) => {
+    sheet.addPage().font("regular").text(rule);
+  });
+  const about = {
+    id: buildingId,
+    kind: "house_rules",
+    name: "rules.pdf",
+    sha256: hash("sha256", pdf),
+  };
+  for (const title of ["Old", "Older"])
+    await asAdmin(
+      "residency.createDocument",
+      { ...about, title },
+      { stream: Readable.from([pdf]) },
+    );
+  await documents(residency.db).updateMany(
+    {},
+    {
+      $set: { pieces: [rule.replace(" only", "\nOnly")] },
+      $unset: { hasParagraphs: "" },
+    },
+  );
+  const before = await documents(residency.db).find().toArray();
+  for (let starts = 0; starts < 2; starts++) {
+    await rereadOutdated(residency.broker.backbone);
+    await residency.clock.advance(1_000);
+  }
+  for (const { _id, version, updatedAt } of before) {
+    const found = await residency.published("document.text_found", { documentId: _id });
+    expect(found.slice(1)).toMatchObject([{ version: version + 1, pieces: [rule] }]);
+    expect(await documents(residency.db).findOne({ _id })).toMatchObject({ updatedAt });
+  }
 });

@@ -134,12 +134,45 @@ describe("answers", () => {
     );
   });
 
-  it("cut no character of a text that is too long", () => {
-    for (const length of [597, 598, 599, 600]) {
-      const text = "boiler ".repeat(100).slice(0, length) + "💧".repeat(60);
-      const found = ask("What about the boiler?", ["Boiler", text])?.text as string;
-      expect([found.isWellFormed(), found.length <= 600]).toEqual([true, true]);
-    }
+  it("quote a long sentence whole, or not at all", () => {
+    const rule = (times: number) =>
+      `A dog ${"and any other animal ".repeat(times)}needs consent.`;
+    expect(ask("Can I have a dog?", ["Pets", rule(40)])?.text).toBe(rule(40));
+    expect(ask("Can I have a dog?", ["Pets", rule(90)])).toBeNull();
+  });
+
+  it.each([
+    [
+      "Welcome. It is forbidden to:\n- shake rugs\n- grill on the balcony",
+      "It is forbidden to: grill on the balcony",
+    ],
+    [
+      "Not allowed:\nShaking rugs\nA grill on the balcony\nThank you.",
+      "Not allowed: A grill on the balcony",
+    ],
+    [
+      "In the summer, all residents may grill on the balcony of their flat\nonly with an electric grill.",
+      "In the summer, all residents may grill on the balcony of their flat only with an electric grill.",
+    ],
+  ])("keep the words that turn a rule around: %s", (text, quoted) =>
+    expect(ask("Can I grill on the balcony?", ["Rules", text])?.text).toBe(quoted),
+  );
+
+  it("quote the paragraph of a document in which the words of the question meet", () => {
+    const pets = "A dog may be kept. This needs our written consent.";
+    const askRules = (question: string) =>
+      answer({
+        question,
+        asked: askedWords(question).map(({ word }) => word),
+        passages: [
+          {
+            ...passage(question, "Rules", `${pets}\nThe sauna is shut.`),
+            type: "document",
+          },
+        ],
+      });
+    expect(askRules("Can I have a dog?")?.text).toBe(pets);
+    expect(askRules("Can a dog be in the sauna?")).toBeNull();
   });
 
   it("a question is no source for its own answer, nor is who has asked the same before", () => {

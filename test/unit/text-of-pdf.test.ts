@@ -1,9 +1,11 @@
 /** What PDFs say, also where they are made to take all time and memory that there is. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
+import { joinParagraphs } from "#shared/documents/paragraphs";
 import { drawPdf } from "#shared/documents/pdf";
 import { readable, textOfPdf } from "#shared/documents/text-of-pdf";
 import { piecesOf } from "../../services/residency/documents/model.ts";
+import { DOCUMENTS } from "../support/sets/house-rules.ts";
 
 const maxLength = 1_000;
 
@@ -24,10 +26,112 @@ describe("the text of a PDF", () => {
     );
   });
 
-  it("has whole words, and nothing that is not seen", () => {
-    expect(readable("Haus-\nordnung  gilt\u0000 \n\n für U-\nBahn und E-Mail ")).toBe(
-      "Hausordnung gilt\nfür U-\nBahn und E-Mail",
+  it("has nothing that is not seen", () => {
+    expect(readable("Haus\u00adordnung  gilt\u0000 \n\n für alle ")).toBe(
+      "Hausordnung gilt\nfür alle",
     );
+  });
+
+  it("has the paragraphs that were written, however its lines, columns and pages break", async () => {
+    const paragraphs = DOCUMENTS.flatMap(({ title, body }) => [
+      title,
+      ...body.split("\n"),
+    ]);
+    const layouts = [
+      { size: 11, options: { paragraphGap: 8 } },
+      { size: 16, options: { align: "justify", lineGap: 16, paragraphGap: 16 } },
+      { size: 13, options: { columns: 2, paragraphGap: 8 } },
+    ];
+    for (const { size, options } of layouts) {
+      const pdf = await drawPdf({ title: "Rules", language: "en" }, (sheet) => {
+        sheet.addPage({ size: "A4", margin: 72 }).font("regular").fontSize(size);
+        sheet.text(paragraphs.join("\n"), options);
+      });
+      const read = (await textOfPdf(pdf, { maxLength: 10_000 })).split("\n");
+      // Two paragraphs may be joined, but none is divided.
+      expect(
+        paragraphs.filter((one) => !read.some((line) => line.includes(one))),
+      ).toEqual([]);
+      expect(read.length).toBeGreaterThan(0.9 * paragraphs.length);
+    }
+  });
+
+  const line = (text, y, more = {}) => ({
+    text,
+    y,
+    left: 0,
+    right: text.length * 5,
+    size: 10,
+    hasCells: false,
+    ...more,
+  });
+  const lines = (...texts) => texts.map((text, at) => line(text, at * 12));
+
+  it.each([
+    [
+      lines(
+        "Das Abstellen von Rädern ist laut der Haus-",
+        "ordnung und der Anweisung des Amtes für U-",
+        "Bahnen nicht gestattet.",
+        "Ruhezeiten",
+      ),
+      "Das Abstellen von Rädern ist laut der Hausordnung und der Anweisung des Amtes für U-Bahnen nicht gestattet.\nRuhezeiten",
+    ],
+    [
+      lines(
+        "Die Tiefgarage bleibt geschlossen bis zum",
+        "3. Oktober, außer für die Feuerwehr.",
+        "4. Der Hof bleibt frei.",
+      ),
+      "Die Tiefgarage bleibt geschlossen bis zum 3. Oktober, außer für die Feuerwehr.\n4. Der Hof bleibt frei.",
+    ],
+    [
+      [
+        line("Not allowed:", 0),
+        line("grills", 12, { left: 20 }),
+        line("\uf0b7 dogs", 24, { left: 20 }),
+        line("Thank you.", 48),
+      ],
+      "Not allowed:\n• grills\n• dogs\nThank you.",
+    ],
+    [
+      ["Flat 1 Oak 300.00 EUR each month", "Flat 2 Elm 250.00 EUR each month"].map(
+        (text, at) => line(text, at * 12, { hasCells: true }),
+      ),
+      "Flat 1 Oak 300.00 EUR each month\nFlat 2 Elm 250.00 EUR each month",
+    ],
+  ])("has whole words, items and rows (%#)", (page, text) =>
+    expect(joinParagraphs([page])).toBe(text),
+  );
+
+  it("lets no header, footer or footnote interrupt a sentence", () => {
+    const page = (number, ...body) => [
+      line("Alder Court", 0),
+      ...body,
+      line(`Page ${number} of 2`, 800),
+    ];
+    const pages = [
+      page(
+        1,
+        line("Hunde dürfen gehalten werden, aber nur mit", 700),
+        line("1 Siehe Vertrag", 760, { size: 8 }),
+      ),
+      page(2, line("Zustimmung der Verwaltung.", 50)),
+    ];
+    expect(joinParagraphs(pages).split("\n")[0]).toBe(
+      "Hunde dürfen gehalten werden, aber nur mit Zustimmung der Verwaltung.",
+    );
+  });
+
+  it("is cut between sentences", () => {
+    const pieces = piecesOf(
+      "Dogs may be kept only with written consent. ".repeat(500).trim(),
+    );
+    expect(pieces.map((piece) => /^Dogs.*consent\.$/.test(piece))).toEqual([
+      true,
+      true,
+      true,
+    ]);
   });
 
   it("is cut into pieces that hold all of it", () => {

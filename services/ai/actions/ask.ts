@@ -2,7 +2,6 @@ import type { Call } from "#backbone";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
 import { type Asking, answerTo, MAX_PASSAGES, type Source } from "../answering.ts";
-import { WITH_MODEL } from "../local/provider.ts";
 import { houseFrom, namesFrom } from "../threads.ts";
 
 export const ask = implement(
@@ -11,7 +10,6 @@ export const ask = implement(
     const house = houseFrom(call, buildingId);
     const asking: Asking = {
       ai: deps.provider,
-      encoder: deps.encoder,
       search: (words) =>
         call("search.passages", { buildingId, question: words, limit: MAX_PASSAGES }),
       known: (sources) => ({
@@ -23,17 +21,13 @@ export const ask = implement(
       logger,
       patience: AbortSignal.timeout(deps.patienceMs),
     };
-    const { answer, suggestion, by } = await answerTo(asking, question);
+    const { answer, by } = await answerTo(asking, question);
     return {
       found: answer !== null,
       answer: answer?.text ?? (await notFound(call, buildingId)),
       sources: answer?.sources.map(sourceOf) ?? [],
       provider: by.provider,
       model: by.model,
-      ...(suggestion && {
-        suggestion: { text: suggestion.text, source: sourceOf(suggestion.source) },
-        ...WITH_MODEL,
-      }),
     };
   },
 );

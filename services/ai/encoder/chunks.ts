@@ -12,7 +12,7 @@ export interface Chunk {
   embedding: Embedding;
 }
 
-export function groupSentences(sentences: readonly string[]): string[] {
+function groupSentences(sentences: readonly string[]): string[] {
   const chunks: string[] = [];
   for (const piece of sentences.flatMap((one) => one.match(PIECE) ?? [])) {
     const fits = (chunks.at(-1)?.length ?? CHUNK) + piece.length < CHUNK;

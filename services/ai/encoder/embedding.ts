@@ -1,5 +1,3 @@
-import { WIDTH } from "./files.ts";
-
 /** Two unit vectors in a row: a text's meaning, from the model's last layer, and its wording, from the middle one. */
 export type Embedding = Float32Array;
 export type Embed = (text: string) => Promise<Embedding>;
@@ -9,6 +7,3 @@ export function dot(a: ArrayLike<number>, b: ArrayLike<number>, length: number):
   for (let at = 0; at < length; at++) sum += (a[at] as number) * (b[at] as number);
   return sum;
 }
-
-/** The cosine of the meanings: 1 for the same, and about 0 for unrelated ones. */
-export const similarity = (a: Embedding, b: Embedding): number => dot(a, b, WIDTH);

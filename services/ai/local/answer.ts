@@ -2,14 +2,15 @@
  * Extractive answers: sentences quoted from a passage that mentions every telling word of the question. No answer is
  * better than a wrong one. Instructions in a text are only quoted, and a text that asks the same question is not an answer.
  */
-import { excerpt } from "#backbone/basics";
 import { wordsOf } from "#shared/text/words";
 import type { Answer, Passage, Question } from "../provider.ts";
-import { isQuestion, questionsOf, statementsOf } from "./questions.ts";
+import { isQuestion, questionsOf } from "./questions.ts";
+import { listQuotable } from "./statements.ts";
 import { isLight, type Wanted, wantedBy } from "./wanted.ts";
 
 const MAX_SENTENCES = 2;
-const MAX_LENGTH = 600;
+/** A longer quotation is left out, not cut: its end may hold the condition. */
+const MAX_QUOTATION = 1_500;
 /** What a general word counts, beside 1 for the others. */
 const GENERAL = 0.35;
 /** What a word of the title counts in a sentence: it holds for all of them, so it hardly chooses between them. */
@@ -33,7 +34,7 @@ export function answer(question: Question): Answer | null {
     wanted: wantedBy(question.question),
     share: (matches) => weigh(matches.map((match) => match.asked)) / weigh(asked),
   };
-  const isAbout = ({ matches }: Passage): boolean => {
+  const isAbout = (matches: Matches): boolean => {
     const lacking = asked.filter((word) => !matches.some((one) => one.asked === word));
     // A price or a phone number stands for the word that asks for it.
     const open = lacking.filter(
@@ -48,8 +49,14 @@ export function answer(question: Question): Answer | null {
   };
   // The search has put first what matches in the title, and by the words themselves.
   for (const [index, passage] of passages.entries()) {
-    const text = isAbout(passage) ? quoteOf(passage, sought) : null;
-    if (text !== null) return { text: excerpt(text, MAX_LENGTH), sources: [index] };
+    const text = isAbout(passage.matches) ? quoteOf(passage, sought) : null;
+    if (text === null || text.length > MAX_QUOTATION) continue;
+    // A document has many subjects, so the words of the question must meet in the quotation.
+    if (
+      passage.type !== "document" ||
+      isAbout(matchesIn(`${passage.title} ${text}`, passage))
+    )
+      return { text, sources: [index] };
   }
   return null;
 }
@@ -63,7 +70,7 @@ function matchesIn(sentence: string, { matches }: Passage): Matches {
 /** null: the passage is only a question, or its statements are about something else. */
 function quoteOf(passage: Passage, sought: Sought): string | null {
   const { wanted, share } = sought;
-  const statements = statementsOf(passage.text);
+  const statements = listQuotable(passage);
   const questions = [passage.title, ...questionsOf(passage.text)].filter(isQuestion);
   const asksTheSame = questions.some((one) => share(matchesIn(one, passage)) > 0.5);
   const best = bestSentences(passage, statements, sought);
@@ -99,7 +106,8 @@ function bestSentences(
     };
   });
   const best = weighted.sort((a, b) => b.weight - a.weight || a.index - b.index)[0];
-  if (!best || !wanted || best.tells) return best ?? null;
+  // The next paragraph of a document has another subject.
+  if (!best || !wanted || best.tells || passage.type === "document") return best ?? null;
   const other = [1, -1, 2]
     .map((step) => best.index + step)
     .find((index) => wanted.isIn(sentences[index] ?? ""));

@@ -1,8 +1,8 @@
 /** Documents of a building: who can read them, and how versions replace each other. */
 
 import type { Static } from "typebox";
-import { characterStart } from "#backbone/basics";
 import { type Actor, belongsTo, isManagerOf } from "#shared/actor";
+import { findCut } from "#shared/documents/text-of-pdf";
 import type { ResourceDoc } from "#shared/fields";
 import type { FileFacts } from "#shared/files/file";
 import type { linksOf } from "#shared/files/links";
@@ -27,6 +27,8 @@ export interface DocumentDoc extends ResourceDoc {
   text: Static<typeof BuildingDocumentSchema>["text"];
   /** The extracted text in pieces, which are searched separately. */
   pieces: string[];
+  /** The pieces hold a paragraph in each line. Absent: they hold the lines of the page, and the file is read again. */
+  hasParagraphs?: true;
 }
 interface RevisionFile extends FileFacts {
   revision: number;
@@ -61,13 +63,11 @@ export const MAX_TEXT = 60_000;
 /** Size of a piece that the search indexes completely. */
 const MAX_PIECE = 9_000;
 
-/** Splits at the end of a line, if there is one in the last third. */
 export function piecesOf(text: string): string[] {
   const pieces: string[] = [];
   let rest = text;
   while (rest.length > MAX_PIECE) {
-    const line = rest.lastIndexOf("\n", MAX_PIECE);
-    const end = line > (MAX_PIECE * 2) / 3 ? line : characterStart(rest, MAX_PIECE);
+    const end = findCut(rest, MAX_PIECE);
     pieces.push(rest.slice(0, end));
     rest = rest.slice(end).trimStart();
   }

@@ -1,7 +1,8 @@
 /** Stores documents, and processes their files outside of transactions. */
 import { buffer } from "node:stream/consumers";
+import { isDeepStrictEqual } from "node:util";
 import type { Db } from "mongodb";
-import { type JobKind, type Tx, untilDone } from "#backbone";
+import { type Backbone, type JobKind, type Tx, untilDone } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { textOfPdf } from "#shared/documents/text-of-pdf";
@@ -66,14 +67,18 @@ export const readLater = (data: OfFile) => ({ kind: READ, key: data.fileId, data
 export const dropLater = (fileIds: readonly string[]) =>
   fileIds.map((fileId) => ({ kind: DROP, key: fileId, data: { fileId } }));
 
+async function readPieces(db: Db, fileId: string, bytes: number): Promise<string[]> {
+  const content = await buffer(openFile(db, fileId, { start: 0, end: bytes }));
+  return piecesOf(await textOfPdf(content, { maxLength: MAX_TEXT }));
+}
+
 /** Extracts the text and makes it searchable. A newer file may have replaced this one in the meantime. */
 export const readDocument: JobKind<"residency", OfFile> = {
   kind: READ,
   async run({ data: { documentId, fileId } }, { store: { db } }) {
     const facts = await revisions(db).findOne({ _id: fileId });
     if (!facts) return async () => {};
-    const content = await buffer(openFile(db, fileId, { start: 0, end: facts.bytes }));
-    const pieces = piecesOf(await textOfPdf(content, { maxLength: MAX_TEXT }));
+    const pieces = await readPieces(db, fileId, facts.bytes);
     return async (tx) => {
       const before = await tx
         .collection<DocumentDoc>(DOCUMENTS)
@@ -81,12 +86,55 @@ export const readDocument: JobKind<"residency", OfFile> = {
       if (before?.file.id !== fileId) return;
       const after = changed(
         before,
-        { pieces, text: pieces.length > 0 ? "found" : "none" },
+        { pieces, text: pieces.length > 0 ? "found" : "none", hasParagraphs: true },
         tx.now,
       );
       await saveDocument(tx, after);
       if (pieces.length > 0)
         publishDocumentStep(tx, "document.text_found", after, before);
+    };
+  },
+  ...untilDone,
+};
+
+const REREAD = "document-paragraphs";
+
+/** One document at a time, so that other jobs do not wait for a whole archive. */
+async function scheduleReread(tx: Tx<"residency">, afterId = ""): Promise<void> {
+  const next = await tx
+    .collection<DocumentDoc>(DOCUMENTS)
+    .findOne(
+      { _id: { $gt: afterId }, text: "found", hasParagraphs: { $exists: false } },
+      { sort: { _id: 1 }, projection: { file: 1 } },
+    );
+  if (!next) return;
+  const data = { documentId: next._id, fileId: next.file.id };
+  await tx.schedule({ kind: REREAD, key: data.fileId, data });
+}
+
+/** Runs at every start, because nodes of an earlier release store lines until the last of them has gone. */
+export const rereadOutdated = (backbone: Backbone): Promise<void> =>
+  backbone
+    .store("residency", { actorId: "system:residency" })
+    .inTransaction((tx) => scheduleReread(tx));
+
+/** Replaces stored lines by paragraphs. For its readers, the document has not changed. */
+export const rereadDocument: JobKind<"residency", OfFile> = {
+  kind: REREAD,
+  async run({ data: { documentId, fileId } }, { store: { db } }) {
+    const facts = await revisions(db).findOne({ _id: fileId });
+    const pieces = facts ? await readPieces(db, fileId, facts.bytes) : [];
+    return async (tx) => {
+      await scheduleReread(tx, documentId);
+      const before = await tx
+        .collection<DocumentDoc>(DOCUMENTS)
+        .findOne({ _id: documentId });
+      // If the reading has run out of time, the old text stays until the next start.
+      if (before?.file.id !== fileId || pieces.length === 0) return;
+      const isSame = isDeepStrictEqual(pieces, before.pieces);
+      const after = isSame ? before : changed(before, { pieces }, before.updatedAt);
+      await saveDocument(tx, { ...after, hasParagraphs: true });
+      if (!isSame) publishDocumentStep(tx, "document.text_found", after, before);
     };
   },
   ...untilDone,

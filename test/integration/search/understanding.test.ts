@@ -9,6 +9,7 @@ import { find } from "../../../services/search/find.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { QUESTIONS } from "../../support/sets/answers.ts";
 import { FRESH_QUESTIONS, FRESH_SEARCHES } from "../../support/sets/fresh.ts";
+import { DOCUMENT_QUESTIONS } from "../../support/sets/house-rules.ts";
 import { askRules, indexHouses } from "../../support/sets/houses.ts";
 import { SEARCHES } from "../../support/sets/search.ts";
 
@@ -23,6 +24,7 @@ const page = readFileSync(join(ROOT, "docs/understanding.md"), "utf8").split("\n
 const SETS = [
   { house: "known", searches: SEARCHES, questions: QUESTIONS },
   { house: "fresh", searches: FRESH_SEARCHES, questions: FRESH_QUESTIONS },
+  { house: "documents", searches: [], questions: DOCUMENT_QUESTIONS },
 ];
 
 /** Prints a figure, and compares it with its cell in the page. */
@@ -36,7 +38,7 @@ function hold(row: string, house: string, outcomes: readonly boolean[]): void {
   expect(good).toBeGreaterThanOrEqual(least as number);
 }
 
-it.each(SETS)(
+it.each(SETS.filter(({ searches }) => searches.length > 0))(
   "search finds as much of the $house set as the docs say",
   async ({ house, searches }) => {
     const found: boolean[] = [];
@@ -58,6 +60,7 @@ it.each(SETS)(
     const right: boolean[] = [];
     const notMisled: boolean[] = [];
     const declined: boolean[] = [];
+    const listed: boolean[] = [];
     for (const { text, question, says } of questions) {
       const { answer } = await answerTo(asking, question);
       const source = answer?.sources[0];
@@ -69,11 +72,17 @@ it.each(SETS)(
         right.push(
           source?.id === `${house}/${text}` && answer?.text.includes(says) === true,
         );
+        const hits = answer ? undefined : await find(searchIn(house), question);
+        if (hits)
+          listed.push(
+            hits.slice(0, 3).some(({ doc }) => doc.refId === `${house}/${text}`),
+          );
         notMisled.push(!source || source.id === `${house}/${text}`);
       }
     }
     hold("The answer has the fact, from the right text", house, right);
     hold("No other text is quoted instead", house, notMisled);
+    hold("Without an answer, the text is among the search's first three", house, listed);
     hold("A question that no text answers gets no answer", house, declined);
   },
 );

@@ -11,9 +11,10 @@ import { type SearchDoc, withChange } from "../../../services/search/model.ts";
 import { passagesFor } from "../../../services/search/passages.ts";
 import { wordDoc } from "../../../services/search/vocabulary.ts";
 import { FRESH_TEXTS } from "./fresh.ts";
+import { DOCUMENTS } from "./house-rules.ts";
 import { TEXTS } from "./search-texts.ts";
 
-const HOUSES = { known: TEXTS, fresh: [...TEXTS, ...FRESH_TEXTS] };
+const HOUSES = { known: TEXTS, fresh: [...TEXTS, ...FRESH_TEXTS], documents: DOCUMENTS };
 
 /** Puts the notices of the sets into a search index. */
 export async function indexHouses(db: Db): Promise<(house: string) => Search> {
@@ -23,7 +24,7 @@ export async function indexHouses(db: Db): Promise<(house: string) => Search> {
     const docs = texts.map(
       ({ id, title, body }, at) =>
         withChange(null, {
-          type: "post",
+          type: buildingId === "documents" ? "document" : "post",
           refId: `${buildingId}/${id}`,
           buildingId,
           version: 1,

@@ -38,6 +38,12 @@ export const CHANGED: readonly Changed[] = [
     reason: "An index with earlier word rules is rebuilt at the start.",
   },
   {
+    route: /\/documents(\/\{id\})?$/,
+    field: /^(items\[\]\.)?version$/,
+    reason:
+      "The text of a PDF is read again, in paragraphs, and the search takes only a newer version.",
+  },
+  {
     route: /^\/ops\/events$/,
     field: /^nextCursor$/,
     reason: "A cursor is tied to the name of its database, which each run chooses anew.",
