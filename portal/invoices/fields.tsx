@@ -63,20 +63,13 @@ export function MoneyFields(props: {
   most?: number;
 }): VNode {
   const { zone, way: first = "cash", ...amount } = props;
-  const [way, setWay] = useState<string>(first);
   return (
     <>
       <AmountField {...amount} />
-      <Select
-        name="way"
-        label={t.way}
-        choices={Object.entries(ways)}
-        initial={first}
-        onChange={setWay}
-      />
+      <Select name="way" label={t.way} choices={Object.entries(ways)} initial={first} />
       <DayField zone={zone} />
       <TextArea name="note" label={t.note} help={t.managersOnly} rows={1} optional />
-      {way === "transfer" && <Check name="separate" label={t.separate} />}
+      <Check name="separate" label={t.separate} />
     </>
   );
 }

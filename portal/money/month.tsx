@@ -11,6 +11,7 @@ import { Badge, Row, Rows } from "../ui/page.tsx";
 import { endOfLastMonth, findLatestPeriod, periodName } from "./calendar.ts";
 import { Frame } from "./frame.tsx";
 import { t as linking } from "./payers/link-words.ts";
+import { DueLetters, WaitingReminders } from "./payers/reminders.tsx";
 import { t as fields } from "./settings/words.ts";
 import { steps, t } from "./words.ts";
 
@@ -55,6 +56,8 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
           </a>
         </p>
       )}
+      <WaitingReminders buildingId={id} />
+      <DueLetters />
       <Rows>
         <Step name="fees" from={runs}>
           {({ items }) => {

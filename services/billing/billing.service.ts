@@ -49,6 +49,7 @@ import { sendTransfer } from "./payouts/send-transfer.ts";
 import { onUserDeleted } from "./personal-data/on-user-deleted.ts";
 import { chargeReminder } from "./reminders/charge-fee.ts";
 import { remind, remindAsEarlier } from "./reminders/send.ts";
+import { reviseAccount } from "./revisions/job.ts";
 
 const INDEXES = [
   ensurePaymentIndexes,
@@ -78,7 +79,7 @@ export default domain(billing, {
   jobs: [
     ...[followPayment, sendRefund, invoicePayment, creditRefund, nameAccount],
     ...[followAccount, readBalance, bookPayout, findPayout, sendTransfer],
-    ...[dueInvoices, remind, remindAsEarlier, chargeReminder],
+    ...[dueInvoices, remind, remindAsEarlier, chargeReminder, reviseAccount],
     ...[issueRun, creditRun, chargeByItself, checkRuns],
     ...[matchStatement, finishWithdrawal, pairBills, joinAccount, askAgain],
   ],

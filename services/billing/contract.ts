@@ -53,6 +53,7 @@ import {
   payoutSchemas,
   payoutStateMachines,
 } from "./payouts/contract.ts";
+import { reminderActions, reminderEvents } from "./reminders/contract.ts";
 import { reportActions, reportSchemas } from "./reports/contract.ts";
 
 export { MoneyOverviewSchema } from "./reports/contract.ts";
@@ -93,6 +94,7 @@ export const billing = defineContract({
     ...periodEvents,
     ...opsEvents,
     ...linkEvents,
+    ...reminderEvents,
   },
   consumes: [
     ...paymentConsumes,
@@ -139,6 +141,7 @@ export const billing = defineContract({
     ...billActions,
     ...payerActions,
     ...linkActions,
+    ...reminderActions,
     ...payoutActions,
     ...connectActions,
     exportPerson: exportPerson({

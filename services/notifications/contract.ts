@@ -106,6 +106,7 @@ export const notifications = defineContract({
     "booking.cancelled",
     "refund.issued",
     "invoice.overdue",
+    "payer_account.reminded",
     "charge_plan.charged",
     "charge_plan.blocked",
     "charge_run.outdated",

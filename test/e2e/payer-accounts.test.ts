@@ -213,6 +213,23 @@ describe("credit", () => {
     expect((await rest.as(ann).get("/invoices?kind=credit_note")).body.items).toEqual([]);
     await post(`/invoices/${next.id}/receipts`, cash);
   });
+
+  it("pays the invoice whose card payment is refunded as paid twice", async () => {
+    const { ann, draft, issue, until } = world;
+    const invoice = await issue((await draft()).id);
+    const payment = (await rest.as(ann).post(`/invoices/${invoice.id}/pay`)).body;
+    await till.pay(await till.confirm(ann, payment.id));
+    await until(ann, `/payments/${payment.id}`, ({ status }) => status === "succeeded");
+    const again = { ...cash, amount: invoice.total, separate: true };
+    await post(`/payer-accounts/${invoice.accountId}/receipts`, again);
+    await post(`/payments/${payment.id}/refunds`, { reason: "duplicate" });
+    await rest.settled();
+    expect(await get(`/invoices/${invoice.id}`)).toMatchObject({
+      status: "paid",
+      credited: 0,
+    });
+    expect(await balanceOf(invoice)).toMatchObject({ balance: 0 });
+  });
 });
 
 describe("a returned card payment", () => {

@@ -72,6 +72,8 @@ describe("the list of invoices", () => {
         [],
       );
     expect((await rest.as(manager).get("/invoices?status=issued,late")).status).toBe(422);
+    // It would share Ann's reminders.
+    await post(`/invoices/${first.id}/credit-notes`, { reason: "A mistake." });
   });
 });
 

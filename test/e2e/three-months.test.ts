@@ -191,10 +191,8 @@ it("in March the sale of February becomes known, Sam gets his money back, and An
   );
   const reminder = ({ number }: Body) => `Reminder: invoice ${number} is overdue`;
   expect(beas).toHaveLength(2);
-  expect(await mailsTo("bea@example.com")).toEqual(
-    expect.arrayContaining(beas.map(reminder)),
-  );
-  expect(await mailsTo(ann.email)).toContain(reminder(fees.Ann));
+  // Nobody is reminded before the statement shows who has paid.
+  expect(await mailsTo(ann.email)).not.toContain(reminder(fees.Ann));
   await upload("camt", [
     ["2090-02-28", -500, "Account fee"],
     ["2090-03-02", -18_000, "Your credit", { name: "Sam", iban: SAMS_IBAN }],
@@ -204,6 +202,8 @@ it("in March the sale of February becomes known, Sam gets his money back, and An
   ]);
 
   await on("2090-04-01");
+  expect(await mailsTo(ann.email)).toContain(reminder(fees.Ann));
+  expect((await mailsTo("bea@example.com")).join()).not.toContain("Reminder");
   closed["2090-03"] = await close("2090-03");
   expect(await balances()).toEqual({ Ann: 4_500, Sam: 0, Bea: 0, Paul: 38_000 });
   expect(await ledger()).toEqual({

@@ -151,7 +151,7 @@ it("reminds one debtor, once a day and without a fee", async () => {
   await billing.clock.advance(40 * DAY_MS);
   await refused(remind(), "PAYER_UNREACHABLE");
   await asManager("billing.updatePayerAccount", { id, email: "ida@example.com" });
-  expect(await remind()).toEqual({ invoiceIds: [invoiceId] });
+  expect(await remind()).toEqual({ invoiceIds: [invoiceId], itemIds: [] });
   await refused(remind(), "REMINDED_TODAY");
   expect(await billing.published("invoice.overdue", { buildingId })).toMatchObject([
     { invoiceId, fee: 0 },

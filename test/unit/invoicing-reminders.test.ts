@@ -6,6 +6,8 @@ import {
   nextReminder,
   type Reminded,
 } from "../../services/billing/reminders/next-reminder.ts";
+import { createPlanner, findWait } from "../../services/billing/reminders/plan.ts";
+import { listPaidBy } from "../../services/billing/revisions/paid-by.ts";
 
 const ZONE = "Europe/Berlin";
 const at = (time: string): Date => new Date(time);
@@ -44,5 +46,64 @@ describe("the next reminder, on days 3 and 10", () => {
     const reopened = { reminders: 2, remindedAt: day(20), reopenedAt: day(25) };
     expect(next(reopened)).toEqual({ at: day(26), level: 2, isRepeat: true });
     expect(next({ ...reopened, remindedAt: day(26) })).toBeUndefined();
+  });
+});
+
+describe("the reminders of an account", () => {
+  const debt = (dueOn: string, more = {}) => ({
+    dueAt: at(`${dueOn}T23:59:59.999+01:00`),
+    since: "2030-01-01",
+    dueOn,
+    reminders: 0,
+    ...more,
+  });
+  const plan = createPlanner([7, 21], ZONE, null);
+  const days = (...debts) =>
+    plan(debts).map((step) => step.at.toISOString().slice(0, 10));
+
+  it("lie a week apart", () => {
+    const reminded = { reminders: 1, remindedAt: at("2030-01-17T09:00+01:00") };
+    expect(days(debt("2030-01-10", reminded), debt("2030-01-12"))).toEqual([
+      "2030-01-24",
+      "2030-01-31",
+    ]);
+  });
+
+  it("are caused by a fee only when it is all that is left", () => {
+    const fee = debt("2030-01-10", { isFee: true });
+    expect(days(fee, debt("2030-01-05", { reminders: 2 }))).toEqual([]);
+    expect(days(fee)).toEqual(["2030-01-17"]);
+  });
+
+  it.each([
+    [{ bookedUntil: "2030-01-10" }, "statement"],
+    [{ gaps: [{ from: "2029-12-31", to: "2030-02-01" }] }, "gap"],
+    [{ gaps: [{ from: "2029-11-30", to: "2029-12-05" }] }, null],
+    [{ undecidedDays: ["2030-01-10"] }, "transfers"],
+    [{ undecidedDays: ["2029-12-31", "2030-01-11"] }, null],
+  ])("with the bank at %j wait for %s", (bank, wait) => {
+    const usual = { bookedUntil: "2030-02-28", gaps: [], undecidedDays: [] };
+    expect(findWait(debt("2030-01-10"), { ...usual, ...bank })).toBe(wait);
+  });
+});
+
+describe("what was paid by a day", () => {
+  const debts = [
+    { id: "january", day: "2030-01-01", amount: 250 },
+    { id: "february", day: "2030-02-01", amount: 250 },
+  ];
+  const paid = (day: string, isAutomatic = false) =>
+    listPaidBy(
+      "2030-02-10",
+      debts,
+      [{ id: "money", day, amount: 250 }],
+      [{ itemId: "money", target: { id: "february" }, amount: 250, isAutomatic }],
+    );
+
+  it("follows the payer's choice, if the invoice existed by then", () => {
+    expect(paid("2030-02-02")).toEqual(["february"]);
+    expect(paid("2030-02-02", true)).toEqual(["january"]);
+    expect(paid("2030-01-02")).toEqual(["january"]);
+    expect(paid("2030-02-11")).toEqual([]);
   });
 });

@@ -60,6 +60,7 @@ describe("templates", () => {
       "from",
       "change",
       "code",
+      "accountId",
     ];
     const times = [
       "startsAt",

@@ -14,6 +14,7 @@ import { tabs } from "../words.ts";
 import { Contacting } from "./contacting.tsx";
 import { LinkButton } from "./links.tsx";
 import { Recorded, Recording } from "./recording.tsx";
+import { WaitingReminders } from "./reminders.tsx";
 import { t } from "./words.ts";
 
 export default function Account({ id }: { id: string }): VNode {
@@ -28,15 +29,15 @@ export default function Account({ id }: { id: string }): VNode {
       title={found.data?.name ?? tabs.payers}
       back="/app/money/payers"
       actions={
-        found.data &&
-        manages(me, found.data.buildingId) && (
-          <Contacting unpaid={unpaid.data ?? []} of={found.data} />
-        )
+        found.data && manages(me, found.data.buildingId) && <Contacting of={found.data} />
       }
     >
       <Loaded from={found}>
         {(one) => (
           <>
+            {manages(me, one.buildingId) && (
+              <WaitingReminders buildingId={one.buildingId} accountId={id} />
+            )}
             <Card>
               <Balance of={one} />
               <Facts

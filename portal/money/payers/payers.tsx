@@ -19,6 +19,7 @@ import { t as sheets } from "../sheets/words.ts";
 import { tabs } from "../words.ts";
 import { UndecidedLinks } from "./links.tsx";
 import { openAccount, PayerChoice, WithPayers } from "./payer-choice.tsx";
+import { DueLetters, WaitingReminders } from "./reminders.tsx";
 import { shown, sides, t } from "./words.ts";
 
 export default function Payers(): VNode {
@@ -38,6 +39,8 @@ export default function Payers(): VNode {
       {() => (
         <>
           <UndecidedLinks />
+          <WaitingReminders buildingId={id} />
+          <DueLetters />
           <div class="d-flex flex-wrap align-items-end gap-2 mb-3">
             <div class="me-auto">
               <Choice

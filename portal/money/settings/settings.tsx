@@ -8,7 +8,7 @@ import { grouped } from "../../invoices/parts.tsx";
 import { minorUnits } from "../../language/format.ts";
 import { LANGUAGES, type Language } from "../../language/language.ts";
 import { useBuilding } from "../../shell/person.ts";
-import { Field, Select } from "../../ui/fields.tsx";
+import { Check, Field, Select } from "../../ui/fields.tsx";
 import { Form, type Values } from "../../ui/form.tsx";
 import { CurrencyField, NumberField } from "../../ui/number-field.tsx";
 import { Card } from "../../ui/page.tsx";
@@ -58,6 +58,7 @@ function Billing({ of }: { of: BillingSettings }): VNode {
         language: text("language") as Language,
         paymentDays: Number(text("paymentDays")),
         ...remindersIn(values),
+        remindersWaitForBank: values.has("remindersWaitForBank"),
       },
     });
     tell(common.saved);
@@ -137,7 +138,7 @@ function Billing({ of }: { of: BillingSettings }): VNode {
 }
 
 function Reminders({
-  of: { reminderDays, reminderFees },
+  of: { reminderDays, reminderFees, remindersWaitForBank },
   currency,
 }: {
   currency: string;
@@ -167,6 +168,11 @@ function Reminders({
           />
         </div>
       ))}
+      <Check
+        name="remindersWaitForBank"
+        label={t.remindersWaitForBank}
+        initial={remindersWaitForBank}
+      />
     </fieldset>
   );
 }

@@ -60,6 +60,8 @@ async function takeRefund(
   // A cancelled booking is not owed, whichever money has paid its invoice by now.
   if (refund?.subject.type === "booking" && refund.reason === "cancellation")
     return Math.min(amount, total - credited);
+  // The invoice is still owed, and the other payment pays it, whenever that is entered.
+  if (refund?.subject.type === "invoice" && refund.reason === "duplicate") return 0;
   return paid - book.invoices.get(_id).paid;
 }
 

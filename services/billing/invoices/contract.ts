@@ -64,6 +64,11 @@ export const invoicingEvents = {
         description: "Minor units, charged for the reminder by an invoice of its own.",
       }),
     ),
+    isSentWithAccount: Type.Optional(
+      Type.Boolean({
+        description: "The payer's message is that of `payer_account.reminded`.",
+      }),
+    ),
   }),
 };
 

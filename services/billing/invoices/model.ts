@@ -120,6 +120,12 @@ export interface InvoiceDoc extends ResourceDoc {
   reminders: number;
   /** When the last one was sent. Earlier releases did not store it. */
   remindedAt?: Date;
+  /** Of a reminder's fee: the invoices that it is charged for. In earlier releases only `source` names one. */
+  feeOf?: { invoiceIds: string[]; remindedAt: Date };
+  /** A reminder's fee that was credited because the money had come. */
+  isDisproved?: true;
+  /** The ledger's cause of the credit note that this invoice takes back. It is booked on that one's day. */
+  restores?: string;
   /** When a payment that had settled it was last taken back. */
   reopenedAt?: Date;
   /** When a card payment was last started. Writing it forces a write conflict with any concurrent settlement. */
@@ -147,6 +153,8 @@ export type Content = Pick<
       | "unitId"
       | "soldBy"
       | "refundIds"
+      | "feeOf"
+      | "restores"
       | "period"
       | "note"
     >

@@ -7,6 +7,8 @@ const SOURCE = "reminder/";
 
 export interface ReminderFee {
   invoiceId: string;
+  /** All that are late enough for it. Absent in the jobs of earlier releases. */
+  invoiceIds?: string[];
   buildingId: string;
   /** 1: the first reminder. */
   level: number;
@@ -25,12 +27,21 @@ export const feeFor = (
 ): number =>
   payerId === null || source.startsWith(SOURCE) ? 0 : (reminderFees[level - 1] ?? 0);
 
-export const feeJob = (
-  { _id: invoiceId, buildingId }: InvoiceDoc,
-  level: number,
-  amount: number,
-) => ({
+export const feeJob = (data: ReminderFee) => ({
   kind: FEE_KIND,
-  key: `${invoiceId}/${level}`,
-  data: { invoiceId, buildingId, level, amount } satisfies ReminderFee,
+  key: `${data.invoiceId}/${data.level}`,
+  data,
 });
+
+export const isReminderFee = ({ source = "" }: Pick<InvoiceDoc, "source">): boolean =>
+  source.startsWith(SOURCE);
+
+/** Matches the fees of one invoice's reminders. A range, unlike an expression, can define a partial index. */
+export const matchFees = (invoiceId = "") => ({
+  source: { $gte: SOURCE + invoiceId, $lt: `${SOURCE}${invoiceId}~` },
+});
+export const ARE_FEES = matchFees();
+
+/** The invoices for whose lateness a fee was charged. */
+export const listRemindedIds = ({ feeOf, source = "" }: InvoiceDoc): string[] =>
+  feeOf?.invoiceIds ?? source.split("/").slice(1, 2);

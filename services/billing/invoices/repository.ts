@@ -4,6 +4,7 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
 import { ensureFileIndexes } from "./files.ts";
 import { canSee, type InvoiceDoc } from "./model.ts";
+import { ARE_FEES } from "./reminder-fee.ts";
 import type { SettingsDoc } from "./settings.ts";
 
 export const INVOICES = "invoices";
@@ -32,6 +33,7 @@ export async function ensureInvoiceIndexes(db: Db): Promise<void> {
       { key: { runId: 1, status: 1, _id: 1 }, sparse: true },
       { key: { reference: 1 } },
       { key: { accountId: 1, status: 1 } },
+      { key: { accountId: 1, source: 1 }, partialFilterExpression: ARE_FEES },
       { key: { "subject.id": 1 } },
       { key: { unitId: 1, _id: -1 }, partialFilterExpression: { unitId: { $gt: "" } } },
       // No query uses the unique index, because its filter has `$type`.

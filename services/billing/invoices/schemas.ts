@@ -211,7 +211,7 @@ const fields = {
     minimum: 1,
     maximum: 30,
     description:
-      "How many years invoices are retained, including those of deleted users.",
+      "The years for which the firm must keep invoices. It is only a note: invoices and books are kept for ever, also those of deleted users.",
   }),
   reminderDays: Type.Array(Type.Integer({ minimum: 1, maximum: 365 }), {
     maxItems: 5,
@@ -223,6 +223,10 @@ const fields = {
     description:
       "The fee for the first reminder, the second and so on, in minor units; each is an invoice of its own. Empty: reminders are free. Some countries forbid a fee for the first one.",
     examples: [[0, 250]],
+  }),
+  remindersWaitForBank: Type.Boolean({
+    description:
+      "Once a statement is imported, a reminder waits until the bank is booked past the due day.",
   }),
   accountNumbers: AccountNumbersSchema,
 };

@@ -33,12 +33,14 @@ export interface SettingsDoc extends ResourceDoc {
   /** The tax rate on what is booked. */
   taxRate: number;
   taxCategory: TaxCategory;
-  /** The legal retention period of invoices, which also applies to those of deleted users. */
+  /** A note for the firm. Nothing is deleted by it. */
   retentionYears: number;
   /** Days after the due date on which a reminder is sent; none: nobody is reminded. */
   reminderDays: number[];
   /** The fees for the first reminder, the second, and so on. Absent: no fees. */
   reminderFees?: number[];
+  /** Absent: true. */
+  remindersWaitForBank?: boolean;
   /** The firm's own numbers for the accounts of the journal. */
   accountNumbers?: Record<string, string>;
 }
@@ -132,6 +134,7 @@ export const viewSettings = ({ house: _, ...doc }: SettingsDoc) => {
     ...viewResource(doc),
     buildingId,
     reminderFees: [],
+    remindersWaitForBank: true,
     accountNumbers: {},
     ...rest,
   };

@@ -21,7 +21,9 @@ export function entryOf(invoice: InvoiceDoc): Entry {
           earned(tax(buildingId, one.rate), one.tax),
         ]),
       ];
-  const undoes = invoice.isMistake && `invoice.issued/${invoice.corrects?.id}`;
+  const undoes = invoice.isMistake
+    ? `invoice.issued/${invoice.corrects?.id}`
+    : invoice.restores;
   return {
     cause: `${kind}.issued/${_id}`,
     lines,

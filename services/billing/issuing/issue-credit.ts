@@ -3,7 +3,7 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { newCreditNote } from "../invoices/credit-note.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
-import { sourceOfFee } from "../invoices/reminder-fee.ts";
+import { matchFees } from "../invoices/reminder-fee.ts";
 import { findSettings, INVOICES } from "../invoices/repository.ts";
 import { closeBook } from "../payers/close.ts";
 import { openBook } from "../payers/open.ts";
@@ -51,12 +51,12 @@ async function findReminderFees(
   tx: Tx<"billing">,
   invoices: readonly InvoiceDoc[],
 ): Promise<InvoiceDoc[]> {
-  const sources = invoices.flatMap(({ _id, reminders }) =>
-    Array.from({ length: reminders }, (_, index) => sourceOfFee(_id, index + 1)),
+  const $or = invoices.flatMap(({ _id, reminders }) =>
+    reminders > 0 ? matchFees(_id) : [],
   );
-  if (sources.length === 0) return [];
+  if ($or.length === 0) return [];
   return tx
     .collection<InvoiceDoc>(INVOICES)
-    .find({ source: { $in: sources }, status: { $ne: "void" } })
+    .find({ $or, status: { $ne: "void" } })
     .toArray();
 }

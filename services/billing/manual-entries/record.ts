@@ -14,6 +14,7 @@ import {
   InStatementError,
   NotManualError,
   ReceiptReversedError,
+  RecordedAlreadyError,
 } from "../payers/errors.ts";
 import { entryOfManual, type ItemDoc, netOf, signed } from "../payers/item.ts";
 import { loadAccounts, loadAllocations, loadItems } from "../payers/load.ts";
@@ -22,7 +23,7 @@ import { ITEMS } from "../payers/repository.ts";
 import { debtsOf } from "../payers/sales.ts";
 
 /** @throws InStatementError if a bank statement has brought the same money, or has it as outgoing to the payer's IBAN */
-export async function checkNotInStatement(
+async function checkNotInStatement(
   tx: Tx<"billing">,
   book: Book,
   item: ItemDoc,
@@ -53,6 +54,35 @@ export async function checkNotInStatement(
   if (twin) throw new InStatementError(twin.day);
 }
 
+/**
+ * @param isOther whether an equal item is known to be other money
+ * @throws InStatementError, or RecordedAlreadyError if a colleague may have recorded the same money
+ */
+export async function checkIsNew(
+  tx: Tx<"billing">,
+  book: Book,
+  item: ItemDoc,
+  isOther: (twin: ItemDoc) => Promise<boolean> = async () => false,
+): Promise<void> {
+  await checkNotInStatement(tx, book, item);
+  const { accountId, kind, amount, currency, way, day } = item;
+  const twins = await tx
+    .collection<ItemDoc>(ITEMS)
+    .find({
+      accountId,
+      kind,
+      amount,
+      currency,
+      way,
+      day: daysAround(day, SAME_DAYS),
+      isManual: true,
+      takenBack: 0,
+    })
+    .toArray();
+  for (const twin of twins)
+    if (!(await isOther(twin))) throw new RecordedAlreadyError(twin.day);
+}
+
 /** The entries about a provider's job are on no account, so a receipt for it is about its invoice, as a card payment is. */
 export const subjectOf = (invoice?: InvoiceDoc): InvoiceDoc["subject"] | undefined =>
   invoice?.soldBy ? { type: "invoice", id: invoice._id } : invoice?.subject;
@@ -80,14 +110,16 @@ export async function reverseManual(
 ): Promise<ItemDoc> {
   const { _id, accountId, transferId, currency, day } = stored;
   if (!stored.isManual) throw new NotManualError();
-  if (netOf(stored) === 0) throw new ReceiptReversedError();
+  if (netOf(stored) === 0 && !stored.recovered) throw new ReceiptReversedError();
   if (transferId) await Desk.release(tx, transferId);
   const book = new Book(tx.now);
   await loadItems(tx, book, { _id });
   await loadAccounts(tx, book, [accountId]);
   await loadAllocations(tx, book, [_id]);
   const amount = book.cancel(_id);
-  const item = book.items.put({ ...book.items.get(_id), note });
+  // A write-off that is reversed does not grow back.
+  const { recovered: _, ...cancelled } = book.items.get(_id);
+  const item = book.items.put({ ...cancelled, note });
   await closeBook(tx, book);
   await reverseReceipts(tx, [_id], { note });
   const account = book.accounts.get(accountId);

@@ -38,6 +38,8 @@ export interface AccountDoc extends ResourceDoc {
   isEdited: boolean;
   /** A manager has set the address, so fees go there and not to the flat. */
   hasPostalAddress?: boolean;
+  /** When a manager has last printed a reminder. */
+  letterAt?: Date;
   /** What a search looks at. */
   search: string;
   /** Written with every change of its money, so that two transactions can't use the same credit. */

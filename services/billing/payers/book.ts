@@ -166,10 +166,10 @@ export class Book {
     return amount;
   }
 
-  /** Takes back all of an item that was a mistake. @returns the amount */
-  cancel(itemId: string): number {
+  /** Takes back an item that was a mistake, or a part. @returns the amount */
+  cancel(itemId: string, most?: number): number {
     for (const { target } of this.allocationsOf(itemId)) this.reopened.add(target.id);
-    return this.takeBack(itemId);
+    return this.takeBack(itemId, most);
   }
 
   /** Moves as much of an automatic allocation as another debt has open. */

@@ -9,6 +9,7 @@ import { Book } from "./book.ts";
 import { accountIdsOf } from "./find.ts";
 import { type NewItem, newItem } from "./item.ts";
 import { loadCredits, saveBook } from "./load.ts";
+import { scheduleRevisions } from "./revision-timer.ts";
 import { standingsOf } from "./standing.ts";
 
 /** A booking's payment becomes a receipt with its invoice. Until then it is prepaid, and pays nothing else. */
@@ -69,6 +70,11 @@ export async function chargeAccounts(
   await loadCredits(tx, book, withCredit);
   book.settle();
   await saveBook(tx, book);
+  const day = dayIn(tx.now, timeZone);
+  await scheduleRevisions(
+    tx,
+    [...accountIds.values()].map((accountId) => ({ accountId, day })),
+  );
   return issued.map((one) => ({
     ...(book.invoices.find(one._id) ?? one),
     version: one.version,

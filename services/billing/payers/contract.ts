@@ -100,13 +100,6 @@ export const payerActions = {
     result: AccountSchema,
     rest: command(`${ACCOUNT}/merge`),
   }),
-  remindPayer: action({
-    summary: "Remind a payer of their overdue invoices at once, without a fee",
-    access: "manager",
-    params: byId,
-    result: Type.Object({ invoiceIds: Type.Array(Id) }),
-    rest: command(`${ACCOUNT}/remind`),
-  }),
   getAccountStatement: action({
     summary: "A statement of account between two days, both included",
     access: "user",

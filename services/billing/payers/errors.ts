@@ -33,6 +33,11 @@ export const InStatementError = conflict(
   (day: string) =>
     `A bank statement has booked this amount with this payer on ${day}. If this is other money, send separate: true.`,
 );
+export const RecordedAlreadyError = conflict(
+  "RECEIPT_RECORDED",
+  (day: string) =>
+    `This amount is recorded for this payer already, on ${day}. If this is other money, send separate: true.`,
+);
 export const NameMissingError = invalid(
   "ACCOUNT_NAME_MISSING",
   "Say whose account it is: payerId of somebody with a login, or a name.",
@@ -61,11 +66,11 @@ export const WriteOffAboveDebtError = conflict(
 );
 export const NothingToRemindError = conflict(
   "NOTHING_TO_REMIND",
-  "The payer has no overdue invoice, or its payment is on the way.",
+  "Nothing of the payer is overdue, or its payment may be on the way.",
 );
 export const PayerUnreachableError = conflict(
   "PAYER_UNREACHABLE",
-  "The payer has neither a login nor an e-mail address. Add an address, or print the statement of account.",
+  "The payer has neither a login nor an e-mail address. Add an address, or send way: letter and print reminder.pdf.",
 );
 export const RemindedTodayError = conflict(
   "REMINDED_TODAY",

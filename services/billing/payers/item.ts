@@ -21,6 +21,11 @@ export interface ItemDoc extends Stored<Static<typeof ItemSchema>> {
   returnedOn?: string;
   /** The receipt or repayment that it offsets, because that is in the opening balance. */
   offsets?: string;
+  /** The part of a write-off's `takenBack` for which money has turned up. */
+  recovered?: number;
+  /** Of a debt: the number of planned reminders, and when the last reminder was sent. */
+  reminders?: number;
+  remindedAt?: Date;
   /** It came with this transfer, whose statement was withdrawn. */
   withdrawn?: { transferId: string; statementId: string };
 }

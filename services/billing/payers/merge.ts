@@ -13,6 +13,7 @@ import { OtherLoginError } from "./errors.ts";
 import type { AllocationDoc, ItemDoc } from "./item.ts";
 import { loadCredits, replacing } from "./load.ts";
 import { ACCOUNTS, ALLOCATIONS, ITEMS } from "./repository.ts";
+import { scheduleRevisions } from "./revision-timer.ts";
 
 /** Saves the account, and shows its invoices to its login. */
 export async function saveWithInvoices(
@@ -73,6 +74,7 @@ export async function merge(
   for (const { _id } of book.credits()) book.offer(_id);
   await offsetEarlierMoney(tx, book, [account._id]);
   await closeBook(tx, book);
+  await scheduleRevisions(tx, [{ accountId: account._id, day: "1900-01-01" }]);
   return after;
 }
 

@@ -41,6 +41,7 @@ export async function ensurePayerIndexes(db: Db): Promise<void> {
     ]),
     items(db).createIndexes([
       { key: { accountId: 1, _id: -1 } },
+      { key: { accountId: 1, kind: 1 } },
       { key: { accountId: 1, side: 1 }, partialFilterExpression: IS_OPEN },
       { key: { buildingId: 1, side: 1 }, partialFilterExpression: IS_OPEN },
       { key: { buildingId: 1, day: 1 }, partialFilterExpression: { isManual: true } },

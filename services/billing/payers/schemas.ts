@@ -11,7 +11,8 @@ export const Sum = Type.Integer({
 });
 export const Separate = Type.Optional(
   Type.Boolean({
-    description: "It is other money than the payer's equal transfer in a bank statement.",
+    description:
+      "It is other money than an equal amount of the payer's within three days, recorded or in a bank statement.",
   }),
 );
 const MAX_IBANS = 20;

@@ -2,16 +2,22 @@
 
 import type { Tx } from "#backbone";
 import { sumByDay } from "../bank-files/chain.ts";
+import { sumOf } from "../bank-files/credit.ts";
 import { dayIn } from "../basics/days.ts";
-import { NothingToPayError } from "../invoices/errors.ts";
 import { POSTINGS, type PostingDoc, postEntries } from "../ledger/postings.ts";
 import type { Book, Debt } from "./book.ts";
 import { WriteOffAboveDebtError } from "./errors.ts";
-import { entryOfManual, type ItemDoc, type NewItem, newItem } from "./item.ts";
-import { loadAccounts } from "./load.ts";
+import {
+  type AllocationDoc,
+  entryOfManual,
+  type ItemDoc,
+  type NewItem,
+  newItem,
+} from "./item.ts";
+import { loadAccounts, loadAllocations, loadItems } from "./load.ts";
 import { postingsOf } from "./standing.ts";
 
-/** The least that the payer has owed at the end of any day since `day`. The book has the account and its debts. */
+/** The least that the payer has owed at the end of any day since `day`; below 0 for credit. The book has the account, its debts and its credit. */
 export async function findLowestDebt(
   tx: Tx<"billing">,
   book: Book,
@@ -30,47 +36,90 @@ export async function findLowestDebt(
   const moves = sumByDay(
     later.map((one) => ({ ...one, day: one.movedOn ?? one.day ?? day })),
   );
-  let owed = book
-    .debts()
-    .reduce((sum, debt) => sum + (debt.currency === currency ? debt.open : 0), 0);
+  const sumOpen = (all: readonly Pick<Debt, "currency" | "open">[]): number =>
+    all.reduce((sum, one) => sum + (one.currency === currency ? one.open : 0), 0);
+  let owed = sumOpen(book.debts()) - sumOpen(book.credits());
   let lowest = owed;
   for (const { amount } of moves.filter((one) => one.day > day).reverse()) {
     owed -= amount;
     lowest = Math.min(lowest, owed);
   }
-  return Math.max(0, lowest);
+  return lowest;
+}
+
+/** An open debt, and the allocations of money from after a write-off's day, which `open` includes. */
+interface Coverable extends Debt {
+  later: AllocationDoc[];
 }
 
 /**
- * Writes off the oldest of the debts that existed on the item's day; without an amount, all of them, up to `most`.
- * @throws NothingToPayError, WriteOffAboveDebtError
+ * The debts that existed on a write-off's day, as they would be had it been entered on that day: the money that has come
+ * since would have paid newer ones. The book has the account's open debts.
+ */
+export async function loadDebtsOn(
+  tx: Tx<"billing">,
+  book: Book,
+  { accountId, currency, day }: Pick<ItemDoc, "accountId" | "currency" | "day">,
+  timeZone: string,
+): Promise<Coverable[]> {
+  const since = await loadItems(tx, book, {
+    accountId,
+    side: "credit",
+    kind: "receipt",
+    day: { $gt: day },
+  });
+  const ids = since.map(({ _id }) => _id);
+  await loadAllocations(tx, book, ids);
+  const later = Map.groupBy(
+    ids.flatMap((id) => book.allocationsOf(id)),
+    ({ target }) => target.id,
+  );
+  return [...new Set([...book.debts().map(({ target }) => target.id), ...later.keys()])]
+    .filter((id) => {
+      const issuedAt = book.invoices.find(id)?.issuedAt;
+      return (issuedAt ? dayIn(issuedAt, timeZone) : book.items.get(id).day) <= day;
+    })
+    .map((id) => {
+      const [debt, paid] = [book.debt(id), later.get(id) ?? []];
+      return { ...debt, open: debt.open + sumOf(paid), later: paid };
+    })
+    .filter((debt) => debt.currency === currency)
+    .sort((a, b) => (a.age < b.age ? -1 : 1));
+}
+
+/** Allocates a write-off to what is open of the debts, and then in the place of later money. */
+export function coverDebts(
+  book: Book,
+  itemId: string,
+  debts: readonly Coverable[],
+): void {
+  for (const { target } of debts) book.allocate(itemId, target.id);
+  for (const one of debts.flatMap(({ later }) => later)) {
+    if (book.undo(one._id, book.items.get(itemId).open) === 0) return;
+    book.offer(one.itemId);
+    book.allocate(itemId, one.target.id);
+  }
+}
+
+/**
+ * Writes off the oldest of the debts; without an amount, all of them, up to `most`.
+ * @throws WriteOffAboveDebtError
  */
 export function addWriteOff(
   book: Book,
-  debts: readonly Debt[],
+  debts: readonly Coverable[],
   asked: Omit<NewItem, "amount"> & { amount: number | undefined },
   most: number,
-  timeZone: string,
 ): ItemDoc {
   const { day, currency } = asked;
-  const owed = debts.filter((debt) => debt.currency === currency && debt.open > 0);
-  if (owed.length === 0) throw new NothingToPayError();
-  const existing = owed.filter(({ target: { id } }) => {
-    const issuedAt = book.invoices.find(id)?.issuedAt;
-    return (issuedAt ? dayIn(issuedAt, timeZone) : book.items.get(id).day) <= day;
-  });
-  const open = Math.min(
-    most,
-    existing.reduce((sum, debt) => sum + debt.open, 0),
-  );
+  const owed = debts.reduce((sum, debt) => sum + debt.open, 0);
+  const open = Math.max(0, Math.min(most, owed));
   const { amount = open } = asked;
   if (open === 0 || amount > open)
     throw new WriteOffAboveDebtError({ amount: open, currency }, day);
   const item = newItem({ ...asked, kind: "write_off", amount }, book.now);
-  book.add(
-    item,
-    existing.map(({ target }) => target.id),
-  );
+  book.add(item);
+  coverDebts(book, item._id, debts);
   return book.items.get(item._id);
 }
 

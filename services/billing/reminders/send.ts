@@ -1,24 +1,21 @@
-/** Reminds payers of overdue invoices. One timer per building sends what is due, and sets itself for the next reminder. */
+/** Reminds payers of their arrears. One timer per building sends what is due, and sets itself for the next reminder. */
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { morningAfter } from "../basics/days.ts";
-import { holdOf, type PaymentDoc } from "../card-payments/model.ts";
-import { PAYMENTS } from "../card-payments/repository.ts";
-import { publishOverdue } from "../invoices/facts.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { feeFor, feeJob } from "../invoices/reminder-fee.ts";
 import { REMINDERS_DUE, scheduleReminders } from "../invoices/reminder-timer.ts";
 import { findSettings, INVOICES } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
-import { nextReminder, type Reminder } from "./next-reminder.ts";
+import type { AccountDoc } from "../payers/account.ts";
+import { ACCOUNTS, ITEMS } from "../payers/repository.ts";
+import { loadArrears } from "./arrears.ts";
+import { createPlanner, listProven, type Overdue, type Step } from "./plan.ts";
 
 /** Reminders per transaction. */
 const AT_A_TIME = 200;
 
 interface Data {
   buildingId: string;
-}
-interface Planned extends Reminder {
-  id: string;
 }
 
 export const remind: JobKind<"billing", Data> = {
@@ -38,80 +35,120 @@ export const remindAsEarlier: JobKind<"billing", Data> = {
 
 async function remindDue(tx: Tx<"billing">, buildingId: string): Promise<void> {
   const settings = await findSettings(tx, buildingId);
-  if (settings.reminderDays.length === 0) return;
-  const planned = await plannedIn(tx, settings);
-  const due = await withoutProcessing(
-    tx,
-    planned.filter(({ at }) => at <= tx.now),
-  );
+  const { reminderDays, house } = settings;
+  if (reminderDays.length === 0) return;
+  const { accounts, bank } = await loadArrears(tx, settings);
+  const plan = createPlanner(reminderDays, house.timeZone, bank);
+  const planned = accounts.map((debts) => ({ debts, steps: plan(debts) }));
+  const due = planned.flatMap(({ debts, steps }): Sending[] => {
+    const ready = steps.filter(({ at, wait }) => at <= tx.now && wait === null);
+    return ready.length > 0 ? [{ debts: listProven(debts, bank), steps: ready }] : [];
+  });
   if (due.length > 0) {
-    await send(tx, settings, due.slice(0, AT_A_TIME));
+    await sendReminders(tx, settings, due.slice(0, AT_A_TIME));
     return scheduleReminders(tx, buildingId);
   }
-  // Those that are due wait for their payment, and are looked at again tomorrow.
-  const tomorrow = morningAfter(tx.now, 1, settings.house.timeZone);
+  // Those that are due wait for something. Until tomorrow, a manager can book the rest of the bank's files.
+  const tomorrow = morningAfter(tx.now, 1, house.timeZone);
   const [next] = planned
-    .map(({ at }) => (at > tx.now ? at : tomorrow))
+    .flatMap(({ steps }) => steps.map(({ at }) => (at > tx.now ? at : tomorrow)))
     .sort((a, b) => a.getTime() - b.getTime());
   if (next) await scheduleReminders(tx, buildingId, next);
 }
 
-async function plannedIn(
-  tx: Tx<"billing">,
-  { _id: buildingId, reminderDays, house }: SettingsDoc,
-): Promise<Planned[]> {
-  const overdue = await tx
-    .collection<InvoiceDoc>(INVOICES)
-    .find(
-      { buildingId, status: "overdue" },
-      { projection: { dueAt: 1, reminders: 1, remindedAt: 1, reopenedAt: 1 } },
-    )
-    .toArray();
-  // Time zones are slow, and the invoices of a run have the same dates.
-  const alike = Map.groupBy(overdue, ({ dueAt, reminders, remindedAt, reopenedAt }) =>
-    JSON.stringify([dueAt, reminders, remindedAt, reopenedAt]),
-  );
-  return [...alike.values()].flatMap((some) => {
-    const next = nextReminder(some[0] as InvoiceDoc, reminderDays, house.timeZone);
-    return next ? some.map(({ _id }) => ({ ...next, id: _id })) : [];
-  });
+/** One reminder of one account. */
+export interface Sending {
+  /** All that it names. */
+  debts: readonly Overdue[];
+  /** Those of them whose turn it is. */
+  steps: readonly Pick<Step, "debt" | "level" | "isRepeat">[];
+  /** A manager prints it, so nobody sends it. */
+  isLetter?: boolean;
 }
 
-/** A debit can take days, during which the payer has done all they can. */
-export async function withoutProcessing<T extends { id: string }>(
-  tx: Tx<"billing">,
-  due: readonly T[],
-): Promise<T[]> {
-  const holdFor = ({ id }: T): string => holdOf({ type: "invoice", id });
-  const processing = await tx
-    .collection<PaymentDoc>(PAYMENTS)
-    .find({ holds: { $in: due.map(holdFor) }, status: "processing" })
-    .toArray();
-  const held = new Set(processing.map(({ holds }) => holds));
-  return due.filter((one) => !held.has(holdFor(one)));
-}
-
-async function send(
+export async function sendReminders(
   tx: Tx<"billing">,
   settings: SettingsDoc,
-  due: readonly Planned[],
+  all: readonly Sending[],
 ): Promise<void> {
-  const invoices = tx.collection<InvoiceDoc>(INVOICES);
-  const byId = new Map(due.map((one) => [one.id, one]));
-  for (const invoice of await invoices
-    .find({ _id: { $in: [...byId.keys()] } })
-    .toArray()) {
-    const { level, isRepeat } = byId.get(invoice._id) as Planned;
-    const fee = isRepeat ? 0 : feeFor(settings, invoice, level);
-    publishOverdue(tx, invoice, level, fee);
-    if (fee > 0) await tx.schedule(feeJob(invoice, level, fee));
+  const steps = all.flatMap((one) => one.steps);
+  const accounts = await tx
+    .collection<AccountDoc>(ACCOUNTS)
+    .find({ _id: { $in: steps.map(({ debt }) => debt.accountId) } })
+    .toArray();
+  for (const sending of all) {
+    const account = accounts.find(({ _id }) => _id === sending.debts[0]?.accountId);
+    if (account) await publishReminder(tx, settings, account, sending);
   }
-  await invoices.bulkWrite(
-    due.map(({ id, level }) => ({
-      updateOne: {
-        filter: { _id: id },
-        update: { $set: { reminders: level, remindedAt: tx.now } },
-      },
-    })),
+  const byCollection = Map.groupBy(steps, ({ debt }) =>
+    debt.invoice ? INVOICES : ITEMS,
   );
+  for (const [name, some] of byCollection)
+    await tx.collection<InvoiceDoc>(name).bulkWrite(
+      some.map(({ debt, level, isRepeat }) => ({
+        updateOne: {
+          filter: { _id: debt.id },
+          update: {
+            $set: { remindedAt: tx.now, ...(!isRepeat && { reminders: level }) },
+          },
+        },
+      })),
+    );
+}
+
+/** A reminder costs one fee, however many invoices it is about: the highest. */
+async function publishReminder(
+  tx: Tx<"billing">,
+  settings: SettingsDoc,
+  { _id: accountId, buildingId, payerId }: AccountDoc,
+  { debts, steps, isLetter = false }: Sending,
+): Promise<void> {
+  const priced = steps.map(({ debt, level, isRepeat }) => ({
+    debt,
+    level,
+    fee: debt.invoice && !isRepeat ? feeFor(settings, debt.invoice, level) : 0,
+  }));
+  const fee = Math.max(...priced.map((one) => one.fee));
+  const charged = priced.filter((one) => one.fee === fee);
+  const [lead] = charged;
+  if (!lead) return;
+  const { currency } = lead.debt;
+  // The mail of a single invoice has its purpose and its PDF.
+  const isSentPerInvoice = debts.length === 1 && lead.debt.invoice !== undefined;
+  for (const { debt, level } of priced) {
+    if (!debt.invoice?.number || !debt.dueAt) continue;
+    const { _id: invoiceId, version, number } = debt.invoice;
+    tx.publish(
+      "invoice.overdue",
+      {
+        ...{ invoiceId, number, payerId, buildingId, rest: debt.rest, currency, level },
+        dueAt: debt.dueAt.toISOString(),
+        fee: debt === lead.debt ? fee : 0,
+        ...((isLetter || !isSentPerInvoice) && { isSentWithAccount: true }),
+      },
+      { aggregateId: invoiceId, aggregateVersion: version },
+    );
+  }
+  tx.publish(
+    "payer_account.reminded",
+    {
+      ...{ accountId, buildingId, payerId, currency, fee },
+      overdue: debts.reduce((sum, { rest }) => sum + rest, 0),
+      level: Math.max(...steps.map(({ level }) => level)),
+      invoiceIds: debts.flatMap(({ invoice }) => invoice?._id ?? []),
+      way: isLetter ? "letter" : isSentPerInvoice ? "invoice" : "account",
+    },
+    { aggregateId: accountId },
+  );
+  const invoiceIds = charged.map(({ debt }) => debt.id);
+  if (fee > 0)
+    await tx.schedule(
+      feeJob({
+        invoiceId: lead.debt.id,
+        invoiceIds,
+        buildingId,
+        level: lead.level,
+        amount: fee,
+      }),
+    );
 }

@@ -15,7 +15,7 @@ import {
 } from "../errors.ts";
 import { brandMail } from "../mail/branding.ts";
 import { houseOf } from "../mail/building-brand.ts";
-import { detailsOf } from "../mail/details.ts";
+import { detailsOf, isSettled } from "../mail/details.ts";
 import type { NotificationDoc } from "../model.ts";
 import { type PreferencesDoc, wants } from "../preferences/preferences.ts";
 import { keepQuiet } from "../preferences/quiet-hours.ts";
@@ -111,8 +111,8 @@ async function attempt(
   const variables = await (secretsOf(doc, person, tools) ??
     doc.variables ??
     data.variables);
-  if (!variables) return { ids, outcome: { status: "dropped" } };
   const message = await messageOf(tools, doc, person, variables);
+  if (!message) return { ids, outcome: { status: "dropped" } };
   const since = data.since ?? doc.createdAt;
   const result = await sendToAll(tools, doc, person, {
     ...message,
@@ -202,13 +202,15 @@ async function messageOf(
   tools: DeliverTools,
   doc: NotificationDoc,
   person: PersonDoc,
-  variables: object,
-): Promise<Draft> {
+  variables: object | undefined,
+): Promise<Draft | undefined> {
+  if (!variables) return undefined;
   const { topic, greets } = TEMPLATES[doc.template];
   const [found, house] =
     doc.channel === "email"
       ? await Promise.all([detailsOf(tools, doc), houseOf(tools.deps.read, doc.houseId)])
       : [undefined, null];
+  if (found && isSettled(doc.template, found.details)) return undefined;
   const { title, body } = render(
     doc.template,
     doc.channel,

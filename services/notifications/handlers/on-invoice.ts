@@ -25,6 +25,7 @@ export const onInvoice = {
     ];
   },
   "invoice.overdue": async ({ eventId, payload }, tx) => {
+    if (payload.isSentWithAccount) return [];
     const { invoiceId, number, payerId, buildingId, currency, dueAt, fee = 0 } = payload;
     const timeZone = (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
     const notice = {
@@ -40,5 +41,23 @@ export const onInvoice = {
     if (payerId === null)
       return invoiceMailJob({ eventId, invoiceId, buildingId, ...notice });
     return [{ to: [payerId], ...notice, subject: { type: "invoice", id: invoiceId } }];
+  },
+
+  "payer_account.reminded": async ({ eventId, payload }) => {
+    const { accountId, payerId, buildingId, currency, fee, invoiceIds, way } = payload;
+    if (way !== "account") return [];
+    const notice = {
+      template: "account_overdue",
+      variables: {
+        accountId,
+        overdue: { amount: payload.overdue, currency },
+        fee: fee > 0 ? { amount: fee, currency } : null,
+      },
+    } as const;
+    if (payerId === null) return invoiceMailJob({ eventId, buildingId, ...notice });
+    const [id] = invoiceIds;
+    return [
+      { to: [payerId], ...notice, ...(id && { subject: { type: "invoice", id } }) },
+    ];
   },
 } satisfies Partial<Rules>;

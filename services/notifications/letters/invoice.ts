@@ -6,7 +6,7 @@ import type { JobKind, NewJob } from "#backbone";
 import { type DeliverTools, retryAfter } from "../delivery/deliver.ts";
 import { letterFailed } from "../delivery/failures.ts";
 import { houseOf } from "../mail/building-brand.ts";
-import { detailsOf } from "../mail/details.ts";
+import { detailsOf, isSettled } from "../mail/details.ts";
 import { laneName } from "../planning/plan.ts";
 import { framed } from "../templates/mail/compose.ts";
 import { catalogueOf, render } from "../templates/render.ts";
@@ -15,11 +15,12 @@ import { type Letter, sendLetter } from "./letter.ts";
 
 const KIND = "mail-invoice";
 
-type InvoiceTemplate = "invoice_issued" | "invoice_overdue";
+type InvoiceTemplate = "invoice_issued" | "invoice_overdue" | "account_overdue";
 
 export interface InvoiceMail {
   eventId: string;
-  invoiceId: string;
+  /** Absent in the reminder of a whole account. */
+  invoiceId?: string;
   buildingId: string;
   template: InvoiceTemplate;
   variables: TemplateVariables[InvoiceTemplate];
@@ -33,16 +34,28 @@ export const invoiceMailJob = (data: InvoiceMail): NewJob<InvoiceMail> => ({
   lane: laneName("email", "bulk"),
 });
 
-/** @returns undefined if no address is known */
+/** @returns undefined if no address is known, or a reminder has come too late */
 async function letterOf(
   { eventId, invoiceId: id, buildingId, template, variables }: InvoiceMail,
   tools: DeliverTools,
 ): Promise<Letter | undefined> {
-  const { addressee } = await tools.call("billing.invoiceAddressee", { id });
+  const { addressee } =
+    "accountId" in variables
+      ? await tools.call("billing.reminderNotice", {
+          id: variables.accountId,
+          currency: variables.overdue.currency,
+        })
+      : await tools.call("billing.invoiceAddressee", { id: id ?? "" });
   if (!addressee) return undefined;
   const { email, name, language: locale } = addressee;
-  const subject = { type: "invoice", id };
-  const { details } = await detailsOf(tools, { template, subject, houseId: buildingId });
+  const subject = id ? { type: "invoice", id } : null;
+  const { details } = await detailsOf(tools, {
+    template,
+    subject,
+    variables,
+    houseId: buildingId,
+  });
+  if (isSettled(template, details)) return undefined;
   const { title, body } = render(template, "email", variables, locale, "UTC", details);
   return {
     id: eventId,

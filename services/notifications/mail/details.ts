@@ -7,7 +7,7 @@ import { excerpt } from "#backbone/basics";
 import { codeOf } from "#backbone/support";
 import type { NotificationDoc, Subject } from "../model.ts";
 import type { Details } from "../templates/mail/details.ts";
-import type { Template } from "../templates/templates.ts";
+import type { Template, TemplateVariables } from "../templates/templates.ts";
 
 type Tools = JobTools<"notifications">;
 type About = Pick<NotificationDoc, "template" | "subject" | "variables" | "houseId">;
@@ -36,6 +36,10 @@ export async function detailsOf(tools: Tools, doc: About): Promise<Found> {
   return { ...found, details: { ...found.details, house: { name, address, timeZone } } };
 }
 
+/** Whether what a reminder asks for was paid while it waited, as after an outage. */
+export const isSettled = (template: Template, { arrears, invoice }: Details): boolean =>
+  arrears === null || (template === "invoice_overdue" && invoice?.rest === 0);
+
 /** An e-mail without these details is better than one that waits for another service. */
 const ifAvailable = <T>({ logger }: Tools, answer: Promise<T>): Promise<T | undefined> =>
   answer.catch((error: unknown) => {
@@ -46,6 +50,14 @@ const ifAvailable = <T>({ logger }: Tools, answer: Promise<T>): Promise<T | unde
 async function aboutSubject(tools: Tools, doc: About): Promise<Found> {
   const { subject, variables = {} } = doc;
   if (subject?.type === "ticket") return aboutTicket(tools, doc, subject.id);
+  if (doc.template === "account_overdue") {
+    const { accountId: id, overdue } = variables as TemplateVariables["account_overdue"];
+    const { notice } = await tools.call("billing.reminderNotice", {
+      id,
+      currency: overdue.currency,
+    });
+    return { details: { arrears: notice } };
+  }
   const { paidFor } = variables as { paidFor?: Subject };
   if (subject?.type === "invoice") {
     // The link to the PDF is the point of this e-mail, so it waits for billing.

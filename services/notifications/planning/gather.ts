@@ -23,6 +23,7 @@ const HAS_COMPANY: { readonly [E in EventName]?: (event: IncomingEvent<E>) => bo
     "invoice.created": ({ payload }) =>
       payload.subject?.type === "quote" || payload.isReminderFee === true,
     "invoice.overdue": ({ payload }) => (payload.fee ?? 0) > 0,
+    "payer_account.reminded": ({ payload }) => payload.fee > 0,
     // A corrected time zone moves all bookings, and a move may change the status.
     "booking.moved": () => true,
   };

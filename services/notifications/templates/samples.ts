@@ -163,6 +163,11 @@ export const SAMPLES: TemplateVariables = {
     dueAt: "2030-03-15T12:00:00.000Z",
     timeZone: "Europe/Berlin",
   },
+  account_overdue: {
+    accountId: "0193a1c2-7b1e-7000-8000-000000000001",
+    overdue: { amount: 31_250, currency: "EUR" },
+    fee: { amount: 250, currency: "EUR" },
+  },
   fees_charged: {
     plan: "House fee",
     period: "2030-03",

@@ -151,6 +151,7 @@ export interface TemplateVariables
     dueAt: string;
     timeZone: string;
   };
+  account_overdue: { accountId: string; overdue: Money; fee: Money | null };
   fees_charged: {
     plan: string;
     period: string;
@@ -234,6 +235,7 @@ export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   booking_moved: { topic: "bookings", channels: CHANNELS },
   invoice_issued: { topic: "payments", channels: CHANNELS },
   invoice_overdue: { topic: "payments", channels: CHANNELS },
+  account_overdue: { topic: "payments", channels: CHANNELS },
   fees_charged: { topic: "payments", channels: CHANNELS },
   fees_outdated: { topic: "payments", channels: CHANNELS },
   fees_blocked: { topic: "payments", channels: CHANNELS },

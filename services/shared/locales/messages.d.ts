@@ -105,6 +105,7 @@ export type Messages = {
     "reminderFee": (values: { level: string | number; invoice: string | number }) => string;
     "onBehalf": (values: { house: string | number; provider: string | number }) => string;
     "page": (values: { page: string | number; pages: string | number }) => string;
+    "feeDisproved": string;
   };
   "invoice/untaxed": {
     "Z": string;
@@ -188,9 +189,14 @@ export type Messages = {
     "jobIsPaid": string;
     "acceptBy": (values: { time: string | number }) => string;
     "decideCase": string;
+    "dueDebt": (values: { what: string | number; date: string | number; sum: string | number }) => string;
   };
   "names": {
     "formerResident": string;
+  };
+  "notifications/account_overdue": {
+    "title": (values: { overdue: string | number }) => string;
+    "body": (values: { overdue: string | number; hasFee: string | boolean; fee: string | number }) => string;
   };
   "notifications/address_dead": {
     "title": (values: { channel: string | boolean }) => string;
@@ -527,6 +533,12 @@ export type Messages = {
   "notifications/welcome": {
     "title": (values: { displayName: string | number }) => string;
     "body": string;
+  };
+  "reminder": {
+    "title": string;
+    "intro": string;
+    "pay": (values: { amount: string | number }) => string;
+    "ignore": string;
   };
   "statement": {
     "title": string;

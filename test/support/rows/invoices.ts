@@ -232,6 +232,7 @@ export const invoiceRows: Record<string, Row> = {
     asks: idOf(received, () => ({ reason: "An error." })),
   },
   "billing.listDebtors": { gets: MANAGER, asks: building },
+  "billing.listReminders": { gets: MANAGER, asks: building },
   "billing.listReceivables": { gets: MANAGER, asks: building },
   "billing.buildingBalances": { gets: MANAGER, asks: building },
   "billing.closePeriod": {

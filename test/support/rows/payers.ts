@@ -94,6 +94,7 @@ export const payerRows: Record<string, Row> = {
   },
   // Nothing is overdue.
   "billing.remindPayer": { gets: MANAGER.replaceAll("ok", "409"), asks: idOf(fresh) },
+  "billing.printReminder": { gets: MANAGER.replaceAll("ok", "409"), asks: idOf(fresh) },
   "billing.createWriteOff": {
     gets: MANAGER,
     asks: async (house) => {

@@ -4,7 +4,7 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { publishCorrection } from "../../basics/audit.ts";
-import { CurrencyMissingError } from "../../invoices/errors.ts";
+import { CurrencyMissingError, NothingToPayError } from "../../invoices/errors.ts";
 import {
   findManaged,
   findSettings,
@@ -12,7 +12,7 @@ import {
 } from "../../invoices/repository.ts";
 import { checkDay } from "../../invoices/settings.ts";
 import { postEntry } from "../../ledger/postings.ts";
-import { Book } from "../../payers/book.ts";
+import { Book, type Debt } from "../../payers/book.ts";
 import { closeBook } from "../../payers/close.ts";
 import {
   AboveCreditError,
@@ -34,8 +34,8 @@ import {
   items,
 } from "../../payers/repository.ts";
 import { debtsOf } from "../../payers/sales.ts";
-import { addWriteOff, findLowestDebt } from "../../payers/write-off.ts";
-import { bookManual, checkNotInStatement, reverseManual, subjectOf } from "../record.ts";
+import { addWriteOff, findLowestDebt, loadDebtsOn } from "../../payers/write-off.ts";
+import { bookManual, checkIsNew, reverseManual, subjectOf } from "../record.ts";
 
 export const listAccountItems = implement(
   "billing.listAccountItems",
@@ -73,7 +73,7 @@ export const createAccountReceipt = implement(
       const { way, amount, separate } = params;
       const { book, about } = await begin(tx, { actor, ifMatch }, params);
       const item = newItem({ ...about, way, amount }, tx.now);
-      if (!separate) await checkNotInStatement(tx, book, item);
+      if (!separate) await checkIsNew(tx, book, item);
       return viewItem(await bookManual(tx, book, item));
     }),
 );
@@ -93,7 +93,7 @@ export const createRepayment = implement(
         throw new AboveCreditError({ amount: credit, currency });
       const repayment = { kind: "repayment", side: "debt", way, amount } as const;
       const item = newItem({ ...about, ...repayment }, tx.now);
-      if (!params.separate) await checkNotInStatement(tx, book, item);
+      if (!params.separate) await checkIsNew(tx, book, item);
       return viewItem(await bookManual(tx, book, item));
     }),
 );
@@ -129,15 +129,21 @@ export const createWriteOff = implement(
       const named = invoice && (await debtsOf(tx, book, invoice));
       if (named && named.accountId !== asked.id) throw new NotFoundError("The invoice");
       await loadDebts(tx, book, [asked.id]);
-      const debts = book
-        .debts()
-        .filter(({ target }) => named?.debtIds.includes(target.id) ?? true);
+      await loadCredits(tx, book, [asked.id]);
+      const isNamed = ({ target, currency }: Debt): boolean =>
+        currency === about.currency && (named?.debtIds.includes(target.id) ?? true);
+      if (!book.debts().some(isNamed)) throw new NothingToPayError();
+      const debts = await loadDebtsOn(tx, book, about, settings.house.timeZone);
       const item = addWriteOff(
         book,
-        debts,
+        // What was paid of a named invoice stays paid.
+        named
+          ? debts
+              .filter(isNamed)
+              .map(({ target }) => ({ ...book.debt(target.id), later: [] }))
+          : debts,
         { ...about, amount },
         await findLowestDebt(tx, book, about),
-        settings.house.timeZone,
       );
       await closeBook(tx, book);
       const account = book.accounts.get(asked.id);

@@ -13,7 +13,7 @@ import { newReceipt, type ReceiptDoc, viewReceipt } from "../../payers/receipt.t
 import { RECEIPTS, receipts } from "../../payers/receipts.ts";
 import { ITEMS } from "../../payers/repository.ts";
 import { debtsOf } from "../../payers/sales.ts";
-import { bookManual, checkNotInStatement, reverseManual } from "../record.ts";
+import { bookManual, checkIsNew, reverseManual } from "../record.ts";
 
 export const createReceipt = implement(
   "billing.createReceipt",
@@ -36,7 +36,14 @@ export const createReceipt = implement(
       if (!accountId) throw new NothingToPayError();
       const about = { _id, buildingId, accountId, currency, amount, way, day, note };
       const item = newItem({ ...about, isManual: true }, tx.now);
-      if (!separate) await checkNotInStatement(tx, book, item);
+      // Somebody who marks two invoices as paid knows that these are two payments.
+      const isOther = async (twin: ItemDoc): Promise<boolean> => {
+        const first = await tx
+          .collection<ReceiptDoc>(RECEIPTS)
+          .findOne({ _id: twin._id });
+        return first?.recordedBy === actor.userId && first.invoiceId !== id;
+      };
+      if (!separate) await checkIsNew(tx, book, item, isOther);
       await tx.collection<ReceiptDoc>(RECEIPTS).insertOne(receipt);
       await bookManual(tx, book, item, invoice);
       return viewReceipt(receipt);

@@ -1,64 +1,65 @@
 import { implement } from "#shared/domain/implement";
 import { publishCorrection } from "../../basics/audit.ts";
 import { dayIn } from "../../basics/days.ts";
-import { addressBook } from "../../house-fees/addresses.ts";
-import { publishOverdue } from "../../invoices/facts.ts";
-import type { InvoiceDoc } from "../../invoices/model.ts";
-import {
-  checkManages,
-  findSettings,
-  INVOICES,
-  invoices,
-} from "../../invoices/repository.ts";
+import { checkManages, findSettings } from "../../invoices/repository.ts";
+import type { AccountDoc } from "../../payers/account.ts";
 import {
   NothingToRemindError,
   PayerUnreachableError,
   RemindedTodayError,
 } from "../../payers/errors.ts";
-import { findAccount, findManagedAccount } from "../../payers/repository.ts";
-import { withoutProcessing } from "../send.ts";
+import { ACCOUNTS, findAccount, findManagedAccount } from "../../payers/repository.ts";
+import { loadArrears } from "../arrears.ts";
+import { loadEmails } from "../notice.ts";
+import { isLetterDue, listProven } from "../plan.ts";
+import { sendReminders } from "../send.ts";
 
-/** It is none of the building's planned reminders, so their levels and fees stay as they are. */
+/** It is none of the building's planned reminders: it waits for no statement, and their levels and fees stay as they are. */
 export const remindPayer = implement(
   "billing.remindPayer",
-  async ({ params: { id }, actor, ifMatch, store, call }) => {
+  async ({ params: { id, way }, actor, ifMatch, store, call }) => {
     const { db } = store;
-    const { buildingId } = await findAccount(db, id, actor);
+    const known = await findAccount(db, id, actor);
+    const { buildingId } = known;
     checkManages(actor, buildingId);
-    const late = { accountId: id, status: "overdue" } as const;
-    const findEmail = await addressBook(
-      { db, call },
-      buildingId,
-      await invoices(db)
-        .find({ ...late, payerId: null })
-        .toArray(),
-    );
+    const emails = await loadEmails({ db, call }, buildingId, [known]);
     return store.inTransaction(async (tx) => {
       const account = await findManagedAccount(tx, { id, actor, ifMatch });
-      const { timeZone } = (await findSettings(tx, buildingId)).house;
-      const collection = tx.collection<InvoiceDoc>(INVOICES);
-      const overdue = await collection.find(late, { sort: { dueAt: 1 } }).toArray();
-      const unpaid = await withoutProcessing(
-        tx,
-        overdue.map((one) => ({ ...one, id: one._id })),
-      );
-      if (unpaid.length === 0) throw new NothingToRemindError();
-      const reachable = unpaid.filter((one) => one.payerId ?? findEmail(one));
-      if (reachable.length === 0) throw new PayerUnreachableError();
-      const today = dayIn(tx.now, timeZone);
-      const due = reachable.filter(
-        ({ remindedAt }) => !remindedAt || dayIn(remindedAt, timeZone) < today,
-      );
-      if (due.length === 0) throw new RemindedTodayError();
-      for (const invoice of due)
-        publishOverdue(tx, invoice, Math.max(1, invoice.reminders), 0);
-      const invoiceIds = due.map(({ _id }) => _id);
-      await collection.updateMany(
-        { _id: { $in: invoiceIds } },
-        { $set: { remindedAt: tx.now } },
-      );
-      publishCorrection(tx, "payer_reminded", account, { count: due.length });
-      return { invoiceIds };
+      const settings = await findSettings(tx, buildingId);
+      const { accounts, bank } = await loadArrears(tx, settings, id);
+      const isLetter = way === "letter";
+      const isReachable = account.payerId !== null || emails.has(id);
+      // A planned reminder that has reached nobody only needs printing.
+      const isPlanned = isLetter && !isReachable && isLetterDue(account, accounts.flat());
+      const groups = accounts.map((all) => listProven(all, isPlanned ? bank : null));
+      const debts = groups.flat();
+      if (debts.length === 0) throw new NothingToRemindError();
+      if (isLetter)
+        await tx
+          .collection<AccountDoc>(ACCOUNTS)
+          .updateOne({ _id: id }, { $set: { letterAt: tx.now } });
+      else {
+        if (!isReachable) throw new PayerUnreachableError();
+        const { timeZone } = settings.house;
+        const today = dayIn(tx.now, timeZone);
+        if (debts.every(({ remindedAt: at }) => at && dayIn(at, timeZone) === today))
+          throw new RemindedTodayError();
+      }
+      const sendings = groups.map((some) => ({
+        debts: some,
+        steps: some.map((debt) => ({
+          debt,
+          level: Math.max(1, debt.reminders),
+          isRepeat: true,
+        })),
+        isLetter,
+      }));
+      if (!isPlanned) await sendReminders(tx, settings, sendings);
+      publishCorrection(tx, "payer_reminded", account, { count: debts.length });
+      return {
+        invoiceIds: debts.flatMap(({ id, invoice }) => (invoice ? id : [])),
+        itemIds: debts.flatMap(({ id, invoice }) => (invoice ? [] : id)),
+      };
     });
   },
 );

@@ -1,4 +1,5 @@
 /** What an e-mail says beyond its stored variables. It is looked up at sending, and each part may be missing. */
+import type { ResultOf } from "#shared/contract";
 
 export interface Details {
   house?: { name: string; address?: string | undefined; timeZone: string };
@@ -25,6 +26,8 @@ export interface Details {
     /** Of the PDF. */
     link: string;
   };
+  /** What a reminder of a whole account lists. null: all is paid by now. */
+  arrears?: ResultOf<"billing.reminderNotice">["notice"];
   /** The booking that an invoice or payment is for. */
   booking?: { resourceName: string; from: string; to: string; status?: string };
   /** The job that an invoice is for. */

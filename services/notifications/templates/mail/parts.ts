@@ -190,6 +190,30 @@ export const PARTS: {
     facts: { ...invoiceFacts(w), amount: w.sum(rest), ...bankFacts(w) },
     rest: [bankFacts(w) && w.say.transferNow, pdfOf(w)],
   }),
+  account_overdue: (variables, { arrears, text, write, say, sum, on, debtKinds }) => {
+    if (!arrears) return { lead: text.body, rest: [] };
+    const { currency, debts, payee, iban, reference } = arrears;
+    const overdue = { amount: arrears.total, currency };
+    const { title, body } = write("account_overdue", { ...variables, overdue });
+    const list = debts.map(({ kind, number, text, dueOn, rest: amount }) => {
+      const what = [number ?? debtKinds[kind], text].filter(Boolean).join(", ");
+      return `* ${say.dueDebt({ what, date: on(dueOn, "UTC"), sum: sum({ amount, currency }) })}`;
+    });
+    const isCode = /^RF\d\d\w+$/.test(reference);
+    return {
+      subject: title,
+      lead: `${body}\n\n${list.join("\n")}`,
+      facts: {
+        amount: sum(overdue),
+        ...(iban && {
+          payee,
+          iban: inFours(iban),
+          reference: isCode ? inFours(reference) : reference,
+        }),
+      },
+      rest: [iban && say.transferNow],
+    };
+  },
   payment_succeeded: (_, w) => ({
     facts: { ...invoiceFacts(w), invoice: w.invoice?.number },
   }),

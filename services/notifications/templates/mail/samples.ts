@@ -22,9 +22,33 @@ const invoice = {
   link: "https://app.example.com/api/v1/invoices/document?token=TOKEN",
 };
 
+const arrears: NonNullable<Details["arrears"]> = {
+  currency: "EUR",
+  total: 31_250,
+  debts: [
+    {
+      kind: "opening",
+      number: null,
+      text: "",
+      period: null,
+      dueOn: "2030-01-01",
+      rest: 30_000,
+    },
+    {
+      kind: "invoice",
+      ...invoice,
+      text: invoice.purpose,
+      dueOn: "2030-03-15",
+      rest: 1_250,
+    },
+  ],
+  ...invoice,
+};
+
 export function sampleDetails(template: Template): Details {
   const { topic } = TEMPLATES[template];
   if (topic === "account") return {};
   if (topic === "tickets") return { house, ticket };
+  if (template === "account_overdue") return { house, arrears };
   return /^(invoice|payment)_/.test(template) ? { house, invoice } : { house };
 }

@@ -9,6 +9,7 @@ export interface MailWords {
   /** @param name empty: unknown */
   readonly greeting: (name: string) => string;
   readonly labels: Messages["mail/labels"];
+  readonly debtKinds: Messages["statement/kinds"];
   readonly priority: (priority: string) => string;
   readonly when: ReturnType<typeof slot>;
   readonly at: ReturnType<typeof moment>;
@@ -24,6 +25,7 @@ export function mailWords(language: Language): MailWords {
   return {
     greeting: (name) => all.mail.greeting({ name, hasName: Boolean(name) }),
     labels: all["mail/labels"],
+    debtKinds: all["statement/kinds"],
     priority: (priority) => all.mail.priority({ priority }),
     when: slot(language, day, yourTime),
     at: moment(language, day),

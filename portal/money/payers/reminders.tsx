@@ -1,0 +1,119 @@
+/** Reminding a payer, what planned reminders wait for, and the letters that are still to be printed. */
+import type { VNode } from "preact";
+import { api, download, type PayerAccount } from "../../api/api.ts";
+import { useApi } from "../../api/hooks.ts";
+import { day, money } from "../../language/format.ts";
+import { texts } from "../../language/texts.ts";
+import { useBuilding } from "../../shell/person.ts";
+import { ActionButton } from "../../ui/button.tsx";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Card } from "../../ui/page.tsx";
+import { tell } from "../../ui/toast.tsx";
+
+const t = texts("money/reminders");
+const waits = texts("money/reminders/waits");
+const explain = texts("money/reminders/explain");
+
+const REMEDIES = {
+  statement: "/app/money/bank",
+  gap: "/app/money/bank",
+  transfers: "/app/money/transfers",
+};
+
+const useReminders = (id: string) =>
+  useApi("/buildings/{id}/reminders", { path: { id } }).data;
+
+async function printLetter(id: string, name: string): Promise<void> {
+  const path = { id };
+  await api.post("/payer-accounts/{id}/remind", { path, body: { way: "letter" } });
+  await download(`${t.file({ name })}.pdf`, "get", "/payer-accounts/{id}/reminder.pdf", {
+    path,
+  });
+}
+
+export function RemindButtons({ of }: { of: PayerAccount }): VNode | null {
+  const { id, name } = of;
+  if (!of.balances.some(({ overdue }) => overdue > 0)) return null;
+  return (
+    <>
+      <DialogButton
+        title={t.remind}
+        explain={explain}
+        onSubmit={async () => {
+          await api.post("/payer-accounts/{id}/remind", { path: { id }, body: {} });
+          tell(t.reminded);
+        }}
+      >
+        <p>{t.remindHelp({ name })}</p>
+      </DialogButton>
+      <DialogButton
+        title={t.byLetter}
+        explain={explain}
+        onSubmit={() => printLetter(id, name)}
+      >
+        <p>{t.letterHelp({ name })}</p>
+      </DialogButton>
+    </>
+  );
+}
+
+/** @param accountId default: all payers of the building */
+export function WaitingReminders(props: {
+  buildingId: string;
+  accountId?: string;
+}): VNode {
+  const { items = [], bankBookedUntil } = useReminders(props.buildingId) ?? {};
+  const late = items.filter(
+    ({ accountId, nextAt }) =>
+      accountId === (props.accountId ?? accountId) &&
+      nextAt &&
+      Date.parse(nextAt) <= Date.now(),
+  );
+  return (
+    <>
+      {Object.entries(REMEDIES).map(([wait, href]) => {
+        const days = late
+          .flatMap((one) => (one.waitsFor === wait && one.waitingDueOn) || [])
+          .sort();
+        const [first] = days;
+        return (
+          first && (
+            <p key={wait} class="alert alert-warning">
+              <a class="alert-link" href={href}>
+                {t.waiting({ count: days.length })}
+              </a>{" "}
+              {waits[wait as keyof typeof REMEDIES]({
+                due: day(first),
+                booked: day(bankBookedUntil ?? first),
+              })}
+            </p>
+          )
+        );
+      })}
+    </>
+  );
+}
+
+export function DueLetters(): VNode | null {
+  const letters = useReminders(useBuilding().id)?.items.filter((one) => one.isLetterDue);
+  if (!letters?.length) return null;
+  return (
+    <Card title={t.letters}>
+      <p>{t.lettersHelp}</p>
+      {letters.map(({ accountId, name, overdue, currency }) => (
+        <div
+          key={accountId + currency}
+          class="d-flex flex-wrap align-items-center gap-2 mb-2"
+        >
+          <a class="me-auto" href={`/app/money/payers/${accountId}`}>
+            {name}
+          </a>
+          {money(overdue, currency)}
+          <ActionButton explain={explain} onClick={() => printLetter(accountId, name)}>
+            {t.print}
+          </ActionButton>
+        </div>
+      ))}
+    </Card>
+  );
+}

@@ -1,0 +1,101 @@
+/** Loads what payers are late with, and how far the bank is booked. */
+import type { Tx } from "#backbone";
+import type { TransferDoc } from "../bank-files/model.ts";
+import { TRANSFERS } from "../bank-files/repository.ts";
+import { loadChain } from "../bank-matching/reconcile.ts";
+import { holdOf, type PaymentDoc } from "../card-payments/model.ts";
+import { PAYMENTS } from "../card-payments/repository.ts";
+import { type InvoiceDoc, restOf } from "../invoices/model.ts";
+import { isReminderFee } from "../invoices/reminder-fee.ts";
+import { INVOICES } from "../invoices/repository.ts";
+import type { SettingsDoc } from "../invoices/settings.ts";
+import type { ItemDoc } from "../payers/item.ts";
+import { IS_OPEN, ITEMS } from "../payers/repository.ts";
+import type { BankState, Overdue } from "./plan.ts";
+
+export interface Arrears {
+  /** The debts of each account in each currency, the oldest first. */
+  accounts: [Overdue, ...Overdue[]][];
+  bank: BankState | null;
+}
+
+async function loadBankState(
+  tx: Tx<"billing">,
+  { _id: buildingId, remindersWaitForBank = true }: SettingsDoc,
+): Promise<BankState | null> {
+  if (!remindersWaitForBank) return null;
+  const { bankDays, transfers, breaks } = await loadChain(tx, buildingId);
+  const lastDays = [bankDays.at(-1), transfers.at(-1)].flatMap((one) => one?.day ?? []);
+  const bookedUntil = lastDays.sort().at(-1);
+  if (!bookedUntil) return null;
+  const undecided = await tx
+    .collection<TransferDoc>(TRANSFERS)
+    .find(
+      { buildingId, status: { $in: ["new", "open"] }, amount: { $gt: 0 } },
+      { projection: { day: 1 } },
+    )
+    .toArray();
+  return {
+    bookedUntil,
+    gaps: breaks.flatMap(({ kind, from, to }) =>
+      kind === "gap" && from ? { from, to } : [],
+    ),
+    undecidedDays: [...new Set(undecided.map(({ day }) => day))],
+  };
+}
+
+const holdFor = ({ _id: id }: InvoiceDoc): string => holdOf({ type: "invoice", id });
+
+/** @param accountId default: all of the building */
+export async function loadArrears(
+  tx: Tx<"billing">,
+  settings: SettingsDoc,
+  accountId?: string,
+): Promise<Arrears> {
+  const whose = accountId ? { accountId } : { buildingId: settings._id };
+  const invoices = await tx
+    .collection<InvoiceDoc>(INVOICES)
+    .find(
+      { ...whose, status: "overdue" },
+      { projection: { lines: 0, taxes: 0, seller: 0, files: 0 } },
+    )
+    .toArray();
+  const items = await tx
+    .collection<ItemDoc>(ITEMS)
+    .find({ ...whose, side: "debt", ...IS_OPEN })
+    .toArray();
+  if (invoices.length + items.length === 0) return { accounts: [], bank: null };
+  const processing = await tx
+    .collection<PaymentDoc>(PAYMENTS)
+    .find({ holds: { $in: invoices.map(holdFor) }, status: "processing" })
+    .toArray();
+  const held = new Set(processing.map(({ holds }) => holds));
+  const toDay = new Intl.DateTimeFormat("sv", { timeZone: settings.house.timeZone })
+    .format;
+  const debts: Overdue[] = [
+    // Such a debt has no term. Its reminders count from its entry, so that the payments since can be entered too.
+    ...items.map(({ _id, createdAt, reminders = 0, ...item }) => ({
+      ...item,
+      kind: item.kind as Overdue["kind"],
+      ...{ id: _id, rest: item.open, reminders, isFee: false, isProcessing: false },
+      ...{ dueAt: createdAt, since: item.day, dueOn: toDay(createdAt) },
+    })),
+    ...invoices.flatMap((invoice) => {
+      const { _id: id, accountId, issuedAt, dueAt } = invoice;
+      if (!accountId || !issuedAt || !dueAt) return [];
+      return {
+        ...invoice,
+        ...{ id, accountId, invoice, rest: restOf(invoice) },
+        ...{ since: toDay(issuedAt), dueOn: toDay(dueAt) },
+        kind: "invoice" as const,
+        isFee: isReminderFee(invoice),
+        isProcessing: held.has(holdFor(invoice)),
+      };
+    }),
+  ].sort((a, b) => (a.since + a.id < b.since + b.id ? -1 : 1));
+  const groups = Map.groupBy(debts, (one) => one.accountId + one.currency);
+  return {
+    accounts: [...groups.values()] as Arrears["accounts"],
+    bank: await loadBankState(tx, settings),
+  };
+}

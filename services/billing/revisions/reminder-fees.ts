@@ -1,0 +1,76 @@
+/** Credits a reminder's fee when money from before the reminder is entered, and charges it again if that was a mistake. */
+import type { Tx } from "#backbone";
+import { publishCorrection } from "../basics/audit.ts";
+import { dayIn } from "../basics/days.ts";
+import type { InvoiceDoc } from "../invoices/model.ts";
+import { invoiceWords } from "../invoices/pdf/words.ts";
+import { isReminderFee, listRemindedIds } from "../invoices/reminder-fee.ts";
+import { findSettings, INVOICES } from "../invoices/repository.ts";
+import { issueCredits } from "../issuing/issue-credit.ts";
+import { type AllocationDoc, type ItemDoc, netOf } from "../payers/item.ts";
+import { ALLOCATIONS, ITEMS } from "../payers/repository.ts";
+import { chargeAgain } from "../reminders/charge-fee.ts";
+import { listPaidBy } from "./paid-by.ts";
+
+export async function reviseFees(tx: Tx<"billing">, accountId: string): Promise<void> {
+  const collection = tx.collection<InvoiceDoc>(INVOICES);
+  const invoices = await collection
+    .find({ accountId, kind: "invoice", number: { $ne: null } })
+    .toArray();
+  // A fee that a manager has credited stays so.
+  const fees = invoices.filter(
+    (one) => isReminderFee(one) && (one.status !== "void" || one.isDisproved),
+  );
+  if (!fees[0]) return;
+  const { house } = await findSettings(tx, fees[0].buildingId);
+  const issuedOn = ({ issuedAt, createdAt }: InvoiceDoc): string =>
+    dayIn(issuedAt ?? createdAt, house.timeZone);
+  const items = await tx.collection<ItemDoc>(ITEMS).find({ accountId }).toArray();
+  const allocations = await tx
+    .collection<AllocationDoc>(ALLOCATIONS)
+    .find({ accountId })
+    .toArray();
+  const dated = [
+    ...items.map((item) => ({ ...item, id: item._id, amount: netOf(item) })),
+    ...invoices
+      .filter((one) => !isReminderFee(one))
+      .map((one) => ({
+        ...{
+          id: one._id,
+          side: "debt",
+          currency: one.currency,
+          createdAt: one.createdAt,
+        },
+        ...{ day: issuedOn(one), amount: one.total - one.credited },
+      })),
+  ].sort((a, b) => (a.day + a.id < b.day + b.id ? -1 : 1));
+
+  for (const fee of fees) {
+    const { _id, currency, total: amount, isDisproved = false } = fee;
+    const remindedAt = fee.feeOf?.remindedAt ?? fee.createdAt;
+    const day = dayIn(remindedAt, house.timeZone);
+    const { debt = [], credit = [] } = Object.groupBy(
+      dated.filter(
+        (one) => one.currency === currency && one.day <= day && one.amount > 0,
+      ),
+      ({ side }) => side,
+    );
+    const paid = listPaidBy(day, debt, credit, allocations);
+    const unpaid = debt.filter(
+      ({ id }) => listRemindedIds(fee).includes(id) && !paid.includes(id),
+    );
+    const isWrong =
+      unpaid.length === 0 && credit.some(({ createdAt }) => createdAt >= remindedAt);
+    if (isWrong && !isDisproved) {
+      const reason = invoiceWords(fee.language).feeDisproved;
+      const [stored = fee] = await collection.find({ _id }).toArray();
+      await issueCredits(tx, [stored], { reason, isMistake: true });
+      await collection.updateOne({ _id }, { $set: { isDisproved: true } });
+      publishCorrection(tx, "reminder_fee_credited", fee, { amount, currency, day });
+    } else if (isDisproved && unpaid.length > 0) {
+      await collection.updateOne({ _id }, { $unset: { isDisproved: "" } });
+      await chargeAgain(tx, fee);
+      publishCorrection(tx, "reminder_fee_restored", fee, { amount, currency, day });
+    }
+  }
+}

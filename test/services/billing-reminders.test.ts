@@ -1,0 +1,200 @@
+/** Reminders of a whole account, and what is revised when money turns up. */
+import { describe, expect, it } from "@jest/globals";
+import { DAY_MS, newId } from "#backbone/basics";
+import { dayIn, dayPlus } from "../../services/billing/basics/days.ts";
+import { setUpBilling } from "../support/services/billing.ts";
+
+const billing = await setUpBilling();
+const today = () => dayIn(billing.clock(), "Europe/Berlin");
+const day = (days = 0) => dayPlus(today(), days);
+const wait = (days) => billing.clock.advance(days * DAY_MS);
+const refused = (call, code) => expect(call).rejects.toMatchObject({ code });
+const reason = "A mistake.";
+
+/** Ida has a login, and an invoice of 250 that is due in four days. */
+async function open(settings = {}) {
+  const house = await billing.openHouse();
+  const { id, asManager } = house;
+  const rules = { paymentDays: 4, reminderDays: [7], reminderFees: [500], ...settings };
+  await asManager("billing.updateBillingSettings", { id, ...rules });
+  const payerId = newId();
+  billing.users.set(payerId, { displayName: "Ida Test", email: null });
+  const charge = (amount) => house.charge(amount, "Ida Test", { payerId });
+  const invoice = await charge(25_000);
+  return {
+    ...house,
+    charge,
+    invoice,
+    accountId: invoice.accountId,
+    payByBank: (on, amount = 25_000) =>
+      house.upload([
+        { amount: (amount / 100).toFixed(2), day: on, text: invoice.reference },
+      ]),
+    bookBank: (on) =>
+      house.upload([
+        { amount: "1.00", direction: "DBIT", day: on, text: "Water", name: "Waterworks" },
+      ]),
+    reminders: () => billing.published("payer_account.reminded", { buildingId: id }),
+    list: () => asManager("billing.listReminders", { id }),
+    owed: async (on) => (await house.balances(on)).receivable ?? 0,
+    /** So that its timer does not run in later tests. */
+    end: () => asManager("billing.updateBillingSettings", { id, reminderDays: [] }),
+  };
+}
+
+describe("a planned reminder", () => {
+  it("waits until the bank is booked past the due day, and its transfers are decided", async () => {
+    const { asManager, id, upload, bookBank, reminders, list, end } = await open();
+    const [issuedOn, dueOn] = [day(), day(4)];
+    await bookBank(day(-1));
+    await wait(13);
+    expect(await list()).toMatchObject({
+      bankBookedUntil: dayPlus(issuedOn, -1),
+      items: [{ overdue: 25_000, waitsFor: "statement", waitingDueOn: dueOn }],
+    });
+    await upload([{ amount: "7.77", day: dueOn, text: "?", name: "Nobody" }]);
+    await bookBank(day(-1));
+    await wait(1.1);
+    expect((await list()).items).toMatchObject([{ waitsFor: "transfers" }]);
+    expect(await reminders()).toEqual([]);
+    const { items } = await asManager("billing.listTransfers", { id });
+    await asManager("billing.ignoreTransfer", { id: items[0].id });
+    await wait(1.1);
+    expect(await reminders()).toMatchObject([{ level: 1, fee: 500, way: "invoice" }]);
+    await end();
+  });
+
+  it("names all debts of the account, old ones too, and costs one fee", async () => {
+    const { asManager, accountId: id, charge, reminders, owed, end } = await open();
+    await charge(1_000);
+    await wait(6);
+    await asManager("billing.createOpeningBalance", {
+      id,
+      day: day(-90),
+      amount: 30_000,
+    });
+    await wait(8);
+    await wait(30);
+    expect(await reminders()).toMatchObject([
+      { overdue: 56_000, fee: 500, way: "account" },
+    ]);
+    expect(await owed()).toBe(56_500);
+    const { notice } = await billing.call("billing.reminderNotice", {
+      id,
+      currency: "EUR",
+    });
+    expect(notice.debts.map(({ kind, rest }) => `${kind} ${rest}`)).toEqual([
+      "opening 30000",
+      "invoice 25000",
+      "invoice 1000",
+      "invoice 500",
+    ]);
+    await end();
+  });
+
+  it("is a letter for somebody without an address, until it is printed", async () => {
+    const { id: buildingId, asManager } = await billing.openHouse();
+    await asManager("billing.updateBillingSettings", {
+      id: buildingId,
+      reminderDays: [7],
+    });
+    const { id } = await asManager("billing.createPayerAccount", {
+      id: buildingId,
+      name: "Dirk",
+    });
+    await asManager("billing.createOpeningBalance", {
+      id,
+      day: day(-90),
+      amount: 30_000,
+    });
+    const list = async () =>
+      (await asManager("billing.listReminders", { id: buildingId })).items;
+    expect(await list()).toMatchObject([
+      { level: 0, isReachable: false, isLetterDue: false },
+    ]);
+    await wait(8);
+    expect(await list()).toMatchObject([{ level: 1, isLetterDue: true }]);
+    await refused(asManager("billing.remindPayer", { id }), "PAYER_UNREACHABLE");
+    expect(
+      (await asManager("billing.remindPayer", { id, way: "letter" })).itemIds,
+    ).toHaveLength(1);
+    expect(await list()).toMatchObject([{ level: 1, isLetterDue: false }]);
+  });
+});
+
+describe("a reminder's fee", () => {
+  it("is credited on its day when a statement disproves it, and is back when that is withdrawn", async () => {
+    const { asManager, payByBank, owed, end } = await open();
+    const paidOn = day();
+    await wait(13);
+    const chargedOn = day();
+    await end();
+    await wait(10);
+    expect(await owed(chargedOn)).toBe(25_500);
+    const { id } = await payByBank(paidOn);
+    expect([await owed(chargedOn), await owed()]).toEqual([0, 0]);
+    await asManager("billing.withdrawStatement", { id, reason });
+    expect([await owed(chargedOn), await owed()]).toEqual([25_500, 25_500]);
+    await payByBank(paidOn);
+    expect([await owed(chargedOn), await owed()]).toEqual([0, 0]);
+  });
+
+  it("stays for a part, and for money that came after the reminder", async () => {
+    const { payByBank, owed, end } = await open();
+    const issuedOn = day();
+    await wait(13);
+    await end();
+    await wait(2);
+    await payByBank(issuedOn, 24_000);
+    await payByBank(day(), 1_000);
+    expect(await owed()).toBe(500);
+  });
+});
+
+it("a write-off shrinks by money that turns up, and grows back when that is reversed", async () => {
+  const { asManager, accountId: id, balances, end } = await open();
+  await end();
+  await wait(3);
+  const writtenOffOn = day(-1);
+  const writeOff = await asManager("billing.createWriteOff", {
+    id,
+    day: writtenOffOn,
+    reason,
+  });
+  const pay = (on, amount) =>
+    asManager("billing.createAccountReceipt", { id, way: "cash", day: on, amount });
+  await pay(day(-2), 10_000);
+  const second = await pay(day(), 20_000);
+  expect(await balances()).toEqual({
+    cash: 30_000,
+    receivable: -5_000,
+    revenue: -25_000,
+  });
+  await asManager("billing.reverseAccountItem", { id: second.id, reason });
+  const settled = { cash: 10_000, written_off: 15_000, revenue: -25_000 };
+  expect([await balances(writtenOffOn), await balances()]).toEqual([settled, settled]);
+  await asManager("billing.reverseAccountItem", { id: writeOff.id, reason });
+  await pay(day(), 1);
+  expect(await balances()).toEqual({
+    cash: 10_001,
+    receivable: 14_999,
+    revenue: -25_000,
+  });
+});
+
+it("asks before the same cash is recorded twice", async () => {
+  const { asManager, accountId: id, invoice, charge, end } = await open();
+  await end();
+  const cash = { way: "cash", day: day(), amount: 100 };
+  await asManager("billing.createReceipt", { id: invoice.id, ...cash });
+  await refused(
+    asManager("billing.createReceipt", { id: invoice.id, ...cash }),
+    "RECEIPT_RECORDED",
+  );
+  await refused(
+    asManager("billing.createAccountReceipt", { id, ...cash, day: day(-1) }),
+    "RECEIPT_RECORDED",
+  );
+  await asManager("billing.createReceipt", { id: (await charge(100)).id, ...cash });
+  await asManager("billing.createAccountReceipt", { id, ...cash, separate: true });
+});
