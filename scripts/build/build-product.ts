@@ -5,7 +5,9 @@ import { ROOT } from "../../cli/installation/folders.ts";
 import { renderProductLicences } from "./licences.ts";
 import { buildPortal } from "./portal.ts";
 import { build } from "./product.ts";
+import { copyVendored } from "./vendored.ts";
 
 await buildPortal();
 build(ROOT, join(ROOT, "dist"));
+copyVendored(ROOT, join(ROOT, "dist"));
 writeFileSync(join(ROOT, "dist/LICENSES.txt"), renderProductLicences(ROOT));

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import { VENDORED } from "./vendored.ts";
 
 interface Manifest {
   name: string;
@@ -70,9 +71,10 @@ export function renderProductLicences(root: string): string {
 ${read(root, "LICENSE")}
 
 The notices of what the portal bundles are in portal/built/LICENSES.txt. The packages below are used unchanged: npm
-installs them with Residents, and the image has them in node_modules. In the image, the notices of Node.js are in
-/usr/local/LICENSE, and those of Debian in /usr/share/doc.`;
-  return renderLicences(preface, findRuntimePackages(root));
+installs them with Residents, or their files are in dist/node_modules, and the image has them in node_modules. In the
+image, the notices of Node.js are in /usr/local/LICENSE, and those of Debian in /usr/share/doc.`;
+  const vendored = Object.keys(VENDORED).map((name) => join(root, "node_modules", name));
+  return renderLicences(preface, [...findRuntimePackages(root), ...vendored]);
 }
 
 /** @throws Error if a package has no licence that can be quoted */

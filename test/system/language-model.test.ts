@@ -1,6 +1,7 @@
 /** The AI service with the real model, which the first run downloads into `.data/test/model`. */
 import { execFile } from "node:child_process";
 import {
+  cpSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -16,12 +17,13 @@ import { newId } from "#backbone/basics";
 import { nameDanger } from "#shared/danger/kinds";
 import { dangersIn } from "#shared/danger/recognise";
 import { ROOT } from "../../proof/world/root.ts";
+import { copyVendored } from "../../scripts/build/vendored.ts";
 import { judgeAbuse, judgeDanger } from "../../scripts/training/model/figures.ts";
 import schema from "../../services/ai/ai.service.ts";
 import { readChunks } from "../../services/ai/encoder/chunks.ts";
 import { findDanger } from "../../services/ai/encoder/classifiers.ts";
 import { createEncoder, type Encoder } from "../../services/ai/encoder/encoder.ts";
-import { FILES, findModelFolder } from "../../services/ai/encoder/files.ts";
+import { FILES, findModelFolder, WIDTH } from "../../services/ai/encoder/files.ts";
 import { localProvider, WITH_MODEL } from "../../services/ai/local/provider.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { ticketCreated } from "../support/services/events.ts";
@@ -52,6 +54,21 @@ async function report(description: string) {
     dangers: await ai.published("ai.danger_found", { ticketId: ticket.ticketId }),
   };
 }
+
+it("runs on those files of its runtime that the package brings", async () => {
+  const dist = mkdtempSync(join(tmpdir(), "runtime-"));
+  try {
+    cpSync(join(ROOT, "services/ai/encoder"), dist, { recursive: true });
+    copyVendored(ROOT, dist);
+    const code = `const embed = await (await import("./runtime.ts")).loadModel(process.argv[1]);
+      console.log((await embed("A tap drips.")).length);`;
+    const args = ["--input-type=module", "--eval", code, installed];
+    const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: dist });
+    expect(Number(stdout)).toBe(WIDTH);
+  } finally {
+    rmSync(dist, { recursive: true });
+  }
+});
 
 it("leaves texts to the rules while the model is missing or broken, and uses it once it is there", async () => {
   const byRules = { verdict: { flagged: false, model: localProvider.model } };

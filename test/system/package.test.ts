@@ -93,7 +93,7 @@ describe("the package", () => {
       const files = filesInPackage();
       expect(
         files.filter((file) =>
-          /(^|\/)(test|proof|lib\/testing)\/|\.test\.|\.ts$/.test(file),
+          /(^|\/)(test|proof|scripts\/[a-z-]+)\/|\.test\.|\.ts$/.test(file),
         ),
       ).toEqual([]);
       expect(files).toEqual(
@@ -130,7 +130,13 @@ describe("the package", () => {
       const url = started.run()?.url;
       expect(started.output()).toContain(`ready ${url}\n`);
       await expectTour({ API: `${url}/api/v1` }, cwd);
-      for (const page of ["/docs", "/console/app.js", "/console/lit-html.js"])
+      for (const page of [
+        "/docs",
+        "/docs/assets/swagger-ui-bundle.js",
+        "/docs/assets/swagger-ui.css",
+        "/console/app.js",
+        "/console/lit-html.js",
+      ])
         expect([page, (await fetch(`${url}${page}`)).status]).toEqual([page, 200]);
       await expect(residents("start")).rejects.toThrow("It is already running");
 

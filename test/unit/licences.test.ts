@@ -8,6 +8,7 @@ import {
   renderLicences,
   renderProductLicences,
 } from "../../scripts/build/licences.ts";
+import { VENDORED } from "../../scripts/build/vendored.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();
@@ -18,6 +19,7 @@ it("the product's notices cover its dependencies, with fonts, data and native li
   const { dependencies } = JSON.parse(read("package.json"));
   const wanted = [
     ...Object.entries(dependencies).map(([name, version]) => `\n${name} ${version}\n`),
+    ...Object.keys(VENDORED).map((name) => `\n${name} `),
     read("LICENSE"),
     read("node_modules/dejavu-fonts-ttf/LICENSE"),
     read("node_modules/@fontsource-variable/noto-emoji/LICENSE"),
@@ -29,6 +31,15 @@ it("the product's notices cover its dependencies, with fonts, data and native li
   ];
   expect(wanted.filter((text) => !notices.includes(text))).toEqual([]);
   expect(notices.includes("\njest ")).toBe(false);
+});
+
+it("only known packages run a script when the product is installed", () => {
+  const { packages } = JSON.parse(read("package-lock.json"));
+  const withScript = Object.keys(packages).filter(
+    (path) => path !== "" && packages[path].hasInstallScript && !packages[path].dev,
+  );
+  // The first only prints a message, and the second brings Node.
+  expect(withScript).toEqual(["node_modules/es5-ext", "node_modules/node"]);
 });
 
 it("a bundled module belongs to the innermost package", () => {
