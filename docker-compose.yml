@@ -66,7 +66,7 @@ services:
       - -c
       - |
         openssl rand -base64 512 > /data/configdb/key && chmod 400 /data/configdb/key && chown mongodb /data/configdb/key
-        exec docker-entrypoint.sh mongod --replSet rs0 --keyFile /data/configdb/key --bind_ip_all
+        exec docker-entrypoint.sh mongod --replSet rs0 --keyFile /data/configdb/key --bind_ip_all --slowOpSampleRate 0
     environment:
       # The image's default (0) is faster, but MongoDB 8.0.23 refuses to start with it on Linux 6.19 and later (SERVER-121912).
       GLIBC_TUNABLES: glibc.pthread.rseq=1

@@ -1,7 +1,6 @@
 /** Selects a backup in a folder: the latest, or the latest before a given time. */
-import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { StartError, say } from "../terminal/say.ts";
+import { StartError } from "../terminal/say.ts";
 import { foldersIn } from "./folder.ts";
 
 /** `2026-12-18T20-15-03Z`, a time without characters that file systems refuse. */
@@ -11,7 +10,7 @@ export const nameOf = (at: string): string => `${at.slice(0, 19).replaceAll(":",
 const momentOf = (name: string): number => Date.parse(name.replace(NAME, "$1:$2:$3Z"));
 
 /** Latest first. */
-const backupsAmong = (names: readonly string[]): string[] =>
+export const backupsAmong = (names: readonly string[]): string[] =>
   names
     .filter((name) => NAME.test(name))
     .sort()
@@ -38,11 +37,4 @@ export function chooseBackup(from: string, moment: Date | undefined): string {
       `the earliest one is ${all.at(-1)}`,
     );
   return from;
-}
-
-export function removeEarlier(to: string, keep: number): void {
-  for (const name of backupsAmong(foldersIn(to)).slice(keep)) {
-    rmSync(join(to, name), { recursive: true, force: true });
-    say(`removed ${name}; the latest ${keep} backups are kept`);
-  }
 }

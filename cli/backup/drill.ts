@@ -7,7 +7,7 @@ import { join, resolve } from "node:path";
 import { MongoClient } from "mongodb";
 import { HOUR_MS } from "#backbone/basics";
 import { BIN_DIR, WORK_DIR } from "../installation/folders.ts";
-import { refuseSecondStart } from "../installation/run-file.ts";
+import { claimDataDir } from "../installation/run-file.ts";
 import { loadDataSettings } from "../servers/connect.ts";
 import { mongoFolder, startMongod } from "../servers/mongod.ts";
 import { stopLeftOver } from "../system/left-over.ts";
@@ -31,7 +31,7 @@ export async function runDrill(
 ): Promise<void> {
   const since = performance.now();
   const dataDir = join(resolve(WORK_DIR, loadDataSettings().DATA_DIR), "drill");
-  refuseSecondStart(dataDir);
+  await claimDataDir(dataDir);
   const remove = async (path: string): Promise<void> => {
     await stopLeftOver(mongoFolder(dataDir), 0);
     rmSync(path, { recursive: true, force: true });

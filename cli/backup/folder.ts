@@ -3,7 +3,7 @@ import { readdirSync, rmSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { partOf } from "#backbone/basics";
-import { isAlive } from "../system/processes.ts";
+import { findCommand } from "../installation/holder.ts";
 import { StartError, say } from "../terminal/say.ts";
 
 const UNFINISHED = `unfinished-${hostname()}-`;
@@ -14,7 +14,7 @@ export const unfinishedName = (): string => `${UNFINISHED}${process.pid}`;
 export function removeUnfinished(to: string): void {
   for (const name of foldersIn(to)) {
     const pid = name.startsWith(UNFINISHED) ? Number(name.slice(UNFINISHED.length)) : 0;
-    if (!(pid > 0) || isAlive(pid)) continue;
+    if (!(pid > 0) || findCommand(pid)) continue;
     rmSync(join(to, name), { recursive: true, force: true });
     say(`removed ${name}, an incomplete backup`);
   }

@@ -22,6 +22,7 @@ import { diskFault, removeUnfinished, unfinishedName } from "./folder.ts";
 import { HistoryWindow } from "./history-window.ts";
 import { FORMAT, filesOf, type Manifest, sumOf, writeManifest } from "./manifest.ts";
 import { megabytes, Progress } from "./progress.ts";
+import { keepReserve } from "./prune.ts";
 
 export interface BackupOptions {
   client: MongoClient;
@@ -30,6 +31,8 @@ export interface BackupOptions {
   to: string;
   /** Version of the program. */
   product: string;
+  /** Old backups may be deleted to make room. */
+  mayDelete?: boolean;
   /** Aborting deletes the incomplete backup. */
   signal?: AbortSignal;
 }
@@ -55,6 +58,8 @@ export async function takeBackup(options: BackupOptions): Promise<Backup> {
   const window = await HistoryWindow.open(client.db("admin"));
   try {
     removeUnfinished(to);
+    makeFolder(to);
+    keepReserve(to, unfinished, options.mayDelete ?? false);
     for (let attempt = 1; ; attempt++) {
       try {
         makeFolder(unfinished);
@@ -148,7 +153,7 @@ async function momentOf(client: MongoClient, prefix: string, session: ClientSess
 }
 
 async function dumpServices(
-  { client, prefix, signal }: BackupOptions,
+  { client, prefix, to, mayDelete = false, signal }: BackupOptions,
   session: ClientSession,
   catalog: readonly CatalogEntry[],
   folder: string,
@@ -164,6 +169,7 @@ async function dumpServices(
     const path = `${service}/${encodeURIComponent(name)}`;
     const onRead = (bytes: number): void => {
       signal?.throwIfAborted();
+      keepReserve(to, folder, mayDelete);
       progress.add(bytes, `${service}/${name}`);
     };
     const files = await dumpCollection(documents, { folder, name: path, onRead });

@@ -2,25 +2,34 @@
  * `npm run backup -- --to FOLDER`: all databases of DB_PREFIX as of one moment, while the cluster keeps running.
  *
  *   --to FOLDER     folder for the backups; each gets a subfolder named after its moment
- *   --keep N        delete all but the latest N backups afterwards
+ *   --keep N        delete all but the latest N backups afterwards, and older ones earlier if the disk is almost full
  *   MONGO_URL       default: the server of `npm start`, or its data if nothing is running
  */
 import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { VERSION } from "#shared/node/version";
-import { recordBackup } from "../../services/ops/backups.ts";
-import { removeEarlier } from "../backup/choose.ts";
+import { recordBackup, recordBackupFailure } from "../../services/ops/backups.ts";
+import { removeEarlier } from "../backup/prune.ts";
 import { takeBackup } from "../backup/take.ts";
 import { commandLine } from "../installation/command-line.ts";
+import { YIELD_SIGNAL } from "../installation/run-file.ts";
 import { reachMongo } from "../servers/connect.ts";
 import { onInterrupt } from "../terminal/interrupt.ts";
-import { run, StartError, say, warn } from "../terminal/say.ts";
+import { describeFailure, run, StartError, say, warn } from "../terminal/say.ts";
 
 run(async () => {
   const { to, keep } = readArguments();
   const interrupted = new AbortController();
-  const work = backUp(resolve(to), interrupted.signal);
+  process.on(YIELD_SIGNAL, () =>
+    interrupted.abort(
+      new StartError(
+        "The service is starting and needs the data, so the incomplete backup was deleted",
+        "run the backup again; the nightly one does so by itself",
+      ),
+    ),
+  );
+  const work = backUp(resolve(to), keep !== undefined, interrupted.signal);
   onInterrupt(async () => {
     interrupted.abort();
     say("interrupted; the incomplete backup was deleted");
@@ -31,23 +40,34 @@ run(async () => {
   process.exit(0);
 });
 
-async function backUp(to: string, signal: AbortSignal): Promise<void> {
+async function backUp(
+  to: string,
+  mayDelete: boolean,
+  signal: AbortSignal,
+): Promise<void> {
   const { client, prefix, close } = await reachMongo({ mayBeNew: false });
+  const ops = client.db(`${prefix}_ops`);
   try {
     const { folder, manifest } = await takeBackup({
       client,
       prefix,
       to,
       product: VERSION,
+      mayDelete,
       signal,
     });
     if (!manifest.services.ops) return;
     const backup = { at: new Date(manifest.at), place: { host: hostname(), folder } };
-    await recordBackup(client.db(`${prefix}_ops`), backup).catch(() =>
+    await recordBackup(ops, backup).catch(() =>
       warn(
         `The backup is complete, but its time could not be recorded for monitoring; the user needs readWrite on ${prefix}_ops`,
       ),
     );
+  } catch (error) {
+    const failure = { at: new Date(), reason: describeFailure(error) };
+    // If this fails too, the age of the latest backup gives the fault away.
+    if (!signal.aborted) await recordBackupFailure(ops, failure).catch(() => {});
+    throw error;
   } finally {
     await close();
   }

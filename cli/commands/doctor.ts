@@ -11,14 +11,17 @@ import { checkConsumers, checkDelivery, checkRights } from "../doctor/events.ts"
 import { checkMail } from "../doctor/mail.ts";
 import { checkProxy } from "../doctor/proxy.ts";
 import { checkBackup, checkDisk } from "../doctor/storage.ts";
-import { commandLine } from "../installation/command-line.ts";
-import { WORK_DIR } from "../installation/folders.ts";
+import { checkVersions } from "../doctor/versions.ts";
+import { commandLine, serviceCommand } from "../installation/command-line.ts";
+import { BIN_DIR, WORK_DIR } from "../installation/folders.ts";
 import { isInstallation } from "../installation/installation.ts";
 import { addressOf } from "../installation/listen.ts";
 import { loadSettings } from "../installation/load-settings.ts";
 import { findRunning, findStartTime, type RunFile } from "../installation/run-file.ts";
 import { checkMongo } from "../servers/mongo-check.ts";
 import { checkRabbit } from "../servers/rabbit-check.ts";
+import { findUpdates } from "../servers/updates.ts";
+import type { Program } from "../servers/versions.ts";
 import { describeReadiness, fetchReadiness, READY_MS } from "../supervisor/readiness.ts";
 import { becomesReady } from "../system/becomes-ready.ts";
 import { Advice, Report } from "../terminal/report.ts";
@@ -98,7 +101,7 @@ async function checkService(env: Env, running: RunFile | undefined): Promise<str
   if (!running && !process.env.MONGO_URL)
     throw new StartError(
       `Nothing is running in ${WORK_DIR}, so servers, events and backup are not checked`,
-      `sudo systemctl start residents; if it does not stay up, see ${LOGS}`,
+      `${serviceCommand("start")}; if it does not stay up, see ${LOGS}`,
     );
   const url = running?.url ?? `http://${addressOf(env.HOST)}:${env.PORT}`;
   const readiness = await fetchReadiness(url);
@@ -119,19 +122,25 @@ async function checkServers(
   const rabbit = process.env.AMQP_URL
     ? { amqpUrl: env.AMQP_URL, transporterUrl: env.TRANSPORTER_URL }
     : running;
+  const versions = new Map<Program, string>();
   const hasRabbit =
     rabbit &&
     (await report.check("RabbitMQ", async () => {
       const version = await checkRabbit(rabbit.amqpUrl, "AMQP_URL", AT_ONCE);
       await checkRabbit(rabbit.transporterUrl, "TRANSPORTER_URL", AT_ONCE);
+      versions.set("RabbitMQ", version);
       return `version ${version}`;
     }));
   const hasMongo =
     mongoUrl &&
-    (await report.check(
-      "MongoDB",
-      async () => `version ${(await checkMongo(mongoUrl, "MONGO_URL", AT_ONCE)).version}`,
-    ));
+    (await report.check("MongoDB", async () => {
+      const { version } = await checkMongo(mongoUrl, "MONGO_URL", AT_ONCE);
+      versions.set("MongoDB", version);
+      return `version ${version}`;
+    }));
+  await report.check("updates", async () =>
+    checkVersions(versions, await findUpdates(BIN_DIR)),
+  );
   if (!hasMongo) return;
   const client = new MongoClient(mongoUrl, mongoFilesOf(mongoUrl));
   const databases = { client, prefix: env.DB_PREFIX };

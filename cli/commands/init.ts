@@ -7,6 +7,8 @@ import { userInfo } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import type { Env, Source } from "#shared/settings/env";
 import { findModelFolder, isInstalled } from "../../services/ai/encoder/files.ts";
+import { latestBefore } from "../backup/choose.ts";
+import { foldersIn } from "../backup/folder.ts";
 import type { Plan } from "../init/plan.ts";
 import { renderCaddyfile, renderNginx } from "../init/proxies.ts";
 import {
@@ -18,7 +20,7 @@ import {
 } from "../init/questions.ts";
 import { createSettings, renderSettings } from "../init/settings.ts";
 import { BACKUP_TIMER, renderBackupService, renderService } from "../init/systemd.ts";
-import { commandLine } from "../installation/command-line.ts";
+import { commandLine, enableCommand } from "../installation/command-line.ts";
 import { BIN_DIR, IS_BUILT, ROOT, WORK_DIR } from "../installation/folders.ts";
 import { checkUserAndFolder, SERVICE_UNIT } from "../installation/installation.ts";
 import { addressOf } from "../installation/listen.ts";
@@ -28,7 +30,11 @@ import { sayIfModelIsMissing } from "../model/folder.ts";
 import { installModel } from "../model/install.ts";
 import { mongoFolder } from "../servers/mongod.ts";
 import { findMongod } from "../servers/mongod-binary.ts";
+import { readMongodVersion } from "../servers/mongod-program.ts";
+import { findRabbitData, rabbitFolder } from "../servers/rabbitmq.ts";
 import { findRabbit } from "../servers/rabbitmq-binary.ts";
+import { readRabbitVersion } from "../servers/rabbitmq-program.ts";
+import { updatePrograms } from "../servers/updates.ts";
 import { makeFolder } from "../system/make-folder.ts";
 import { run, StartError, say, warn } from "../terminal/say.ts";
 
@@ -47,7 +53,7 @@ run(async () => {
   const plan = makePlan(env, options);
   makeFolder(plan.dataDir);
   makeFolder(plan.backups);
-  await findServers(settings ?? process.env);
+  await tryServers(plan.dataDir, settings ?? process.env);
   if (settings) writeNew(".env", renderSettings(settings), 0o600);
   writeNew(SERVICE_UNIT, renderService(plan));
   writeNew("etc/systemd/residents-backup.service", renderBackupService(plan));
@@ -133,10 +139,17 @@ function writeNew(name: string, content: string, mode = 0o644): void {
     );
 }
 
-/** A download or a missing program is better met here than in the journal. */
-async function findServers({ MONGO_URL, AMQP_URL }: Source): Promise<void> {
-  if (!MONGO_URL) say(`MongoDB: ${await findMongod(BIN_DIR)}`);
-  if (!AMQP_URL) say(`RabbitMQ: ${(await findRabbit(BIN_DIR)).server}`);
+/** A download, or a program that is missing or does not run, is better met here than in the journal. */
+async function tryServers(dataDir: string, settings: Source): Promise<void> {
+  await updatePrograms(BIN_DIR, settings);
+  if (!settings.MONGO_URL) {
+    const mongod = await findMongod(BIN_DIR, mongoFolder(dataDir));
+    say(`MongoDB ${await readMongodVersion(mongod)}: ${mongod}`);
+  }
+  if (!settings.AMQP_URL) {
+    const rabbit = await findRabbit(BIN_DIR, findRabbitData(rabbitFolder(dataDir)));
+    say(`RabbitMQ ${await readRabbitVersion(rabbit)}: ${rabbit.server}`);
+  }
 }
 
 /** The product works without it, so a failed download does not end the setup. */
@@ -156,14 +169,18 @@ function printNextSteps({ folder, url, tls, backups, dataDir }: Plan, env: Env):
   const certbot = tls
     ? ""
     : `sudo certbot certonly --nginx -d ${url.hostname} --deploy-hook 'systemctl reload nginx'\n       `;
+  const isRestoreDue =
+    !existsSync(mongoFolder(dataDir)) &&
+    !process.env.MONGO_URL &&
+    latestBefore(foldersIn(backups), undefined) !== undefined;
   const login =
-    existsSync(mongoFolder(dataDir)) || !env.ADMIN_PASSWORD
+    existsSync(mongoFolder(dataDir)) || isRestoreDue || !env.ADMIN_PASSWORD
       ? `with an existing account, or make one with \`${commandLine("admin", env.ADMIN_EMAIL)}\``
       : `as ${env.ADMIN_EMAIL} with the password ${env.ADMIN_PASSWORD}\n     Then remove ADMIN_PASSWORD from .env`;
   console.log(`
-Next steps:
+Next steps${isRestoreDue ? `, after \`${commandLine("restore", `--from "${backups}"`)}\`` : ""}:
   1. Start the service and its nightly backup:
-       sudo cp -rT ${etc("systemd")} /etc/systemd/system && sudo systemctl enable --now residents residents-backup.timer
+       ${enableCommand(folder)}
   2. Give the site to Caddy:
        sudo sh -c 'cat ${etc("Caddyfile")} >> /etc/caddy/Caddyfile && systemctl reload caddy'
      or to nginx:

@@ -26,10 +26,10 @@ import { claimForRestore, emptyQueues } from "../backup/queues.ts";
 import { refuseWhileWorking } from "../backup/refuse-running.ts";
 import { type RestoreOptions, restoreServices } from "../backup/restore.ts";
 import { verifyFiles } from "../backup/verify.ts";
-import { isLater } from "../backup/versions.ts";
 import { commandLine, serviceCommand } from "../installation/command-line.ts";
 import { type Reached, reachMongo } from "../servers/connect.ts";
 import { rabbitFolder } from "../servers/rabbitmq.ts";
+import { isLater } from "../servers/versions.ts";
 import { stopLeftOver } from "../system/left-over.ts";
 import { run, StartError, say } from "../terminal/say.ts";
 

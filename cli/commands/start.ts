@@ -15,15 +15,12 @@ import { BIN_DIR, IS_BUILT, ROOT, WORK_DIR } from "../installation/folders.ts";
 import { addressOf, portOf, refuseForeignAddresses } from "../installation/listen.ts";
 import { loadSettings } from "../installation/load-settings.ts";
 import { refuseRoot } from "../installation/refuse-root.ts";
-import {
-  keepRunFile,
-  refuseSecondStart,
-  removeRunFile,
-} from "../installation/run-file.ts";
+import { claimDataDir, keepRunFile, removeRunFile } from "../installation/run-file.ts";
 import { ensureSecret, generatePassword } from "../installation/secrets.ts";
 import { sayIfModelIsMissing } from "../model/folder.ts";
 import { findStreamRefusal } from "../servers/mongo-check.ts";
 import { type Servers, startServers, stopStarting } from "../servers/servers.ts";
+import { updatePrograms } from "../servers/updates.ts";
 import {
   compileCacheOf,
   knownServices,
@@ -50,7 +47,7 @@ run(async () => {
   await loadFirm(env);
   const dataDir = resolve(WORK_DIR, env.DATA_DIR);
   if (runsProductionServers(env)) refuseRoot();
-  refuseSecondStart(dataDir);
+  await claimDataDir(dataDir, { stopsBackup: true });
   const stopped = Promise.withResolvers<void>();
   for (const signal of ["SIGINT", "SIGTERM"] as const)
     process.on(signal, () => stopped.resolve());
@@ -61,6 +58,8 @@ run(async () => {
   await stopLeftOverNodes(logDir, STOP_MS);
   await refuseForeignAddresses(env);
   const port = await portOf(env);
+  const updating = updatePrograms(BIN_DIR).then(() => true);
+  if (!(await Promise.race([updating, stopped.promise]))) process.exit(0);
   let note = (): void => {};
   const starting = startServers({
     dataDir,

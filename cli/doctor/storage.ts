@@ -30,6 +30,11 @@ export function checkBackup(latest: BackupDoc | null, now: Date): string {
   const isOverdue = hours > MAX_AGE_HOURS;
   const remedy =
     "take one (sudo systemctl start residents-backup), and check that residents-backup.timer is enabled";
+  if (latest?.failure)
+    throw new StartError(
+      `The backup of ${latest.failure.at.toISOString()} has failed (${latest.failure.reason})`,
+      "mend that, and take one (sudo systemctl start residents-backup)",
+    );
   if (!latest?.place)
     throw new (isOverdue ? StartError : Advice)("No backup has been taken yet", remedy);
   const { host, folder } = latest.place;

@@ -1,16 +1,11 @@
 /** `.data/run.json` describes the running processes for other programs, which rely on its field names. */
-import {
-  mkdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { withLock } from "../system/lock.mjs";
 import { makeFolder } from "../system/make-folder.ts";
-import { isAlive } from "../system/processes.ts";
-import { StartError, warnOnce } from "../terminal/say.ts";
+import { stopProcess } from "../system/processes.ts";
+import { StartError, say, warnOnce } from "../terminal/say.ts";
+import { findHolder, type Holder, recordHolder } from "./holder.ts";
 
 export interface RunFile {
   url: string;
@@ -28,9 +23,6 @@ export interface RunFile {
   };
 }
 
-/** `admin`, `backup` and `restore` may start their own MongoDB on the data directory. */
-const WORKS_ON_DATA = /(scripts|commands)\/(start|admin|backup|restore)\.[jt]s/;
-
 const pathOf = (dataDir: string): string => join(dataDir, "run.json");
 
 export function readRunFile(dataDir: string): RunFile | undefined {
@@ -44,14 +36,13 @@ export function readRunFile(dataDir: string): RunFile | undefined {
 /** Like `readRunFile`, but ignores what a killed start or a power cut has left. */
 export function findRunning(dataDir: string): RunFile | undefined {
   const run = readRunFile(dataDir);
-  return run && isSupervisor(run.pids.supervisor) ? run : undefined;
+  return run && findHolder(dataDir, run.pids.supervisor) ? run : undefined;
 }
 
 /** @returns when the living supervisor began, which is before it writes run.json */
 export function findStartTime(dataDir: string): Date | undefined {
-  const file = join(dataDir, "supervisor.pid");
-  const pid = numberIn(file);
-  return pid && isSupervisor(pid) ? statSync(file).mtime : undefined;
+  const holder = findHolder(dataDir);
+  return holder?.command === "start" ? holder.since : undefined;
 }
 
 /** Written atomically. Only its owner can read it, because it contains passwords. */
@@ -76,41 +67,40 @@ export function keepRunFile(dataDir: string, run: RunFile): void {
 export const removeRunFile = (dataDir: string): void =>
   rmSync(pathOf(dataDir), { force: true });
 
+/** Asks a backup that has started its own MongoDB to give the data directory up. */
+export const YIELD_SIGNAL = "SIGUSR2";
+const YIELD_MS = 15_000;
+
 /**
  * Reserves the data directory before run.json exists. Otherwise a second supervisor would stop the processes of the
  * first as leftovers.
- * @throws StartError if another supervisor uses this data directory
+ * @param stopsBackup a backup can be repeated, and must not keep the service down
+ * @throws StartError if another command uses this data directory
  */
-export function refuseSecondStart(dataDir: string): void {
+export async function claimDataDir(
+  dataDir: string,
+  { stopsBackup = false } = {},
+): Promise<void> {
   makeFolder(dataDir);
-  const file = join(dataDir, "supervisor.pid");
-  const run = readRunFile(dataDir);
-  const others = [run?.pids.supervisor, numberIn(file)].filter(
-    (pid) => pid !== undefined && isSupervisor(pid),
-  );
-  if (others.length > 0) {
-    throw new StartError(
-      `It is already running: pid ${others[0]}, ${run?.url ?? "still starting"}`,
-      "use that one, or stop it first (Ctrl-C, or kill the pid), or set another DATA_DIR",
-    );
-  }
-  writeFileSync(file, String(process.pid));
+  await withLock(join(dataDir, "supervisor.lock"), async () => {
+    const run = findRunning(dataDir);
+    const holder = findHolder(dataDir, run?.pids.supervisor);
+    if (holder?.command === "backup" && stopsBackup) {
+      say(`stopping the backup that has opened the data (pid ${holder.pid})`);
+      await stopProcess(holder.pid, YIELD_MS, YIELD_SIGNAL);
+    } else if (holder) throw describeRefusal(holder, run);
+    removeRunFile(dataDir);
+    recordHolder(dataDir);
+  });
 }
 
-function numberIn(file: string): number | undefined {
-  try {
-    return Number(readFileSync(file, "utf8")) || undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-/** After a crash, another program may have the same pid; in a restarted container it may be our own. */
-function isSupervisor(pid: number): boolean {
-  if (pid === process.pid || !isAlive(pid)) return false;
-  try {
-    return WORKS_ON_DATA.test(readFileSync(`/proc/${pid}/cmdline`, "utf8"));
-  } catch {
-    return true;
-  }
-}
+const describeRefusal = ({ pid, command }: Holder, run?: RunFile): StartError =>
+  command === "start"
+    ? new StartError(
+        `It is already running: pid ${pid}, ${run?.url ?? "still starting"}`,
+        "use that one, or stop it first (Ctrl-C, or kill the pid), or set another DATA_DIR",
+      )
+    : new StartError(
+        `The command ${command} is working on the data (pid ${pid})`,
+        "wait until it has ended",
+      );

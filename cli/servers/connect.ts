@@ -13,10 +13,13 @@ import { commandLine } from "../installation/command-line.ts";
 import { BIN_DIR, WORK_DIR } from "../installation/folders.ts";
 import { intoEnvironment } from "../installation/load-settings.ts";
 import { refuseRoot } from "../installation/refuse-root.ts";
-import { findRunning, refuseSecondStart } from "../installation/run-file.ts";
+import { claimDataDir, findRunning, findStartTime } from "../installation/run-file.ts";
+import { becomesReady } from "../system/becomes-ready.ts";
 import { StartError, say } from "../terminal/say.ts";
 import { checkMongo } from "./mongo-check.ts";
 import { mongoFolder, startMongod } from "./mongod.ts";
+
+const SERVERS_MS = 180_000;
 
 export interface Reached {
   client: MongoClient;
@@ -53,6 +56,7 @@ export async function reachMongo({ mayBeNew }: { mayBeNew: boolean }): Promise<R
     return { client, prefix, dataDir, how, amqpUrl, close: () => client.close() };
   };
   if (MONGO_URL) return open(MONGO_URL, "given");
+  await waitForServers(dataDir);
   const running = findRunning(dataDir);
   if (running) return open(running.mongoUrl, "running", running.amqpUrl);
   if (!mayBeNew && !existsSync(mongoFolder(dataDir)))
@@ -62,7 +66,7 @@ export async function reachMongo({ mayBeNew }: { mayBeNew: boolean }): Promise<R
     );
   const requiresLogin = process.env.NODE_ENV === "production";
   if (requiresLogin) refuseRoot();
-  refuseSecondStart(dataDir);
+  await claimDataDir(dataDir);
   say(
     "nothing is running on this data directory, so MongoDB is started for this command",
   );
@@ -78,4 +82,13 @@ export async function reachMongo({ mayBeNew }: { mayBeNew: boolean }): Promise<R
     await server.stop();
   };
   return { ...reached, close };
+}
+
+/** After a boot, the timer may make up for a missed backup while the service is still starting. */
+async function waitForServers(dataDir: string): Promise<void> {
+  const isOver = async (): Promise<boolean> =>
+    !findStartTime(dataDir) || findRunning(dataDir) !== undefined;
+  if (await isOver()) return;
+  say("the service is starting; waiting for its MongoDB");
+  await becomesReady(SERVERS_MS, isOver);
 }

@@ -1,113 +1,88 @@
-/** Finds a mongod: in PATH, from an earlier download, from MongoDB's download site, or from conda-forge. */
-import { existsSync, rmSync, symlinkSync } from "node:fs";
+/** Chooses the mongod to run: for new data the one in PATH or a download, and later always one of the same series. */
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { lastLine, runToEnd, which } from "../system/processes.ts";
-import { StartError, say } from "../terminal/say.ts";
-import { condaInstall, installAlone } from "./install.ts";
-import { seriesOf } from "./rabbitmq-program.ts";
+import { which } from "../system/processes.ts";
+import { StartError } from "../terminal/say.ts";
+import { downloadMongod } from "./mongod-download.ts";
+import { readMongodVersion } from "./mongod-program.ts";
+import { getDefaultSeries, isLater, seriesOf } from "./versions.ts";
 
-const CONDA_PACKAGE = "mongodb=8.0";
-const DOWNLOAD_VERSION = "8.0.21";
-const DOWNLOAD_LIMIT_MS = 7_000;
+const seriesFile = (dbPath: string): string => join(dbPath, "series");
+
+export const hasMongoData = (dbPath: string): boolean =>
+  existsSync(join(dbPath, "WiredTiger"));
+
+/** @returns undefined without data, and for those of releases up to 1.1.0 */
+function readSeries(dbPath: string): string | undefined {
+  const file = seriesFile(dbPath);
+  return existsSync(file) ? seriesOf(readFileSync(file, "utf8")) : undefined;
+}
+
+export function recordSeries(dbPath: string, version: string): void {
+  const series = seriesOf(version);
+  if (series && series !== readSeries(dbPath))
+    writeFileSync(seriesFile(dbPath), series, { flush: true });
+}
 
 /**
+ * MONGODB_VERSION asks for a series, also against that of the data.
  * @param bin folder for downloads
- * @param version asks for that series, such as 7.0
- * @returns path of a mongod that works here
+ * @param dbPath the data that it will open
+ * @throws StartError
  */
-export async function findMongod(
-  bin: string,
-  version = process.env.MONGODB_VERSION,
-): Promise<string> {
-  if (version) return ofSeries(bin, version);
-  const onPath = which("mongod");
-  if (onPath) return onPath;
-  const own = join(bin, "mongod");
-  if (existsSync(own)) return own;
-  return installAlone(bin, async () =>
-    existsSync(own)
-      ? own
-      : ((await downloaded(bin, own)) ?? (await withoutSite(bin, own))),
+export async function findMongod(bin: string, dbPath?: string): Promise<string> {
+  const data = dbPath !== undefined && hasMongoData(dbPath) ? dbPath : undefined;
+  const asked = readAskedSeries();
+  const series = asked ?? (data && readSeries(data));
+  if (series)
+    return (
+      (await findOfSeries(bin, series)) ??
+      downloadSeries(bin, series, asked ? undefined : data)
+    );
+  const link = join(bin, "mongod");
+  const own = existsSync(link) ? link : undefined;
+  // There is a download only if PATH had no mongod, so that one has written the data.
+  const present = data ? (own ?? which("mongod")) : (which("mongod") ?? own);
+  return present ?? downloadMongod(bin, link, getDefaultSeries("MongoDB"));
+}
+
+function downloadSeries(bin: string, series: string, data?: string): Promise<string> {
+  if (series === getDefaultSeries("MongoDB") || which("micromamba"))
+    return downloadMongod(bin, join(bin, `mongod-${series}`), series);
+  throw new StartError(
+    `MongoDB ${series}${data ? `, which wrote ${data},` : ""} was not found`,
+    "put its mongod first in PATH, or install micromamba, which can download it; docs/upgrades.md says how to change the series",
   );
 }
 
-async function ofSeries(bin: string, version: string): Promise<string> {
+function readAskedSeries(): string | undefined {
+  const version = process.env.MONGODB_VERSION;
+  if (!version) return undefined;
   const series = seriesOf(version);
-  if (!series)
-    throw new StartError(
-      `MONGODB_VERSION is ${version}`,
-      "set it to a major and minor version, such as 7.0",
-    );
-  const link = join(bin, `mongod-${series}`);
-  for (const mongod of [link, which("mongod"), join(bin, "mongod")]) {
-    if (!mongod || !existsSync(mongod)) continue;
-    const { output } = await runToEnd(mongod, ["--version"]);
-    if (output.includes(`db version v${series}.`)) return mongod;
-  }
-  if (!which("micromamba"))
-    throw new StartError(
-      `MongoDB ${series} was not found`,
-      "put its mongod first in PATH, or install micromamba, which can download it",
-    );
-  return installAlone(bin, async () => {
-    if (existsSync(link)) return link;
-    say(`mongod: getting ${series} from conda-forge (about 150 MB)`);
-    return fromCondaForge(`mongodb=${series}`, join(bin, `mongodb-${series}`), link);
-  });
-}
-
-/** With the link, later starts do not depend on the download site. */
-async function downloaded(bin: string, link: string): Promise<string | undefined> {
-  say(`mongod: not on PATH, asking MongoDB's download site for ${DOWNLOAD_VERSION}`);
-  const { MongoBinary } = await import("mongodb-memory-server-core");
-  try {
-    // Only the first response has a time limit; the download itself may take longer.
-    const signal = AbortSignal.timeout(DOWNLOAD_LIMIT_MS);
-    await fetch("https://fastdl.mongodb.org/", { method: "HEAD", signal });
-    return linkTo(
-      await MongoBinary.getPath({ version: DOWNLOAD_VERSION, downloadDir: bin }),
-      link,
-    );
-  } catch {
-    return undefined;
-  }
-}
-
-async function withoutSite(bin: string, link: string): Promise<string> {
-  if (!which("micromamba"))
-    throw new StartError(
-      "mongod was not found, and MongoDB's download site does not respond",
-      `${process.platform === "darwin" ? "brew install mongodb/brew/mongodb-community" : "install MongoDB 7 or 8 (or micromamba, which can download it)"}, or set MONGO_URL to a replica set`,
-    );
-  say(
-    `mongod: using ${CONDA_PACKAGE} from conda-forge (about 150 MB), because the download site does not respond`,
+  if (series) return series;
+  throw new StartError(
+    `MONGODB_VERSION is ${version}`,
+    "set it to a major and minor version, such as 7.0",
   );
-  return fromCondaForge(CONDA_PACKAGE, join(bin, "conda"), link);
 }
 
-/** The link is made last, so that the next start never finds an incomplete installation. */
-async function fromCondaForge(
-  name: string,
-  prefix: string,
-  link: string,
-): Promise<string> {
-  const mongod = join(prefix, "bin", "mongod");
-  const reason = (await condaInstall(prefix, name)) ?? (await whyBroken(mongod));
-  if (reason !== undefined)
-    throw new StartError(
-      `micromamba could not install ${name} (${reason})`,
-      "check that conda-forge is reachable, or install MongoDB 7 or 8, or set MONGO_URL",
-    );
-  return linkTo(mongod, link);
-}
-
-function linkTo(mongod: string, link: string): string {
-  rmSync(link, { force: true });
-  symlinkSync(mongod, link);
-  return link;
-}
-
-async function whyBroken(mongod: string): Promise<string | undefined> {
-  const { code, output } = await runToEnd(mongod, ["--version"]);
-  return code === 0 ? undefined : lastLine(output);
+/** The one with the latest patch. If there is none, a program that does not run may be the one, so its fault is thrown. */
+async function findOfSeries(bin: string, series: string): Promise<string | undefined> {
+  let best: { path: string; version: string } | undefined;
+  let fault: unknown;
+  for (const path of [
+    which("mongod"),
+    join(bin, `mongod-${series}`),
+    join(bin, "mongod"),
+  ]) {
+    if (!path || !existsSync(path)) continue;
+    const version = await readMongodVersion(path).catch((error: unknown) => {
+      fault ??= error;
+      return "";
+    });
+    if (seriesOf(version) === series && isLater(version, best?.version ?? ""))
+      best = { path, version };
+  }
+  if (!best && fault) throw fault;
+  return best?.path;
 }

@@ -9,10 +9,11 @@ import { becomesReady } from "../system/becomes-ready.ts";
 import { Kept } from "../system/kept-process.ts";
 import { holds, stopLeftOver } from "../system/left-over.ts";
 import { claimPort, isListening } from "../system/ports.ts";
-import { isAlive, lastLines, runToEnd, startServer } from "../system/processes.ts";
+import { isAlive, lastLines, startServer } from "../system/processes.ts";
 import { StartError, say, seconds } from "../terminal/say.ts";
-import { findMongod } from "./mongod-binary.ts";
+import { findMongod, hasMongoData, recordSeries } from "./mongod-binary.ts";
 import { type MongodLogin, prepareLogin } from "./mongod-login.ts";
+import { readMongodVersion } from "./mongod-program.ts";
 
 /** `totalmem` is the host's, also in a container. */
 const MEMORY = Math.min(totalmem(), process.constrainedMemory() || Infinity);
@@ -60,9 +61,12 @@ export async function startMongod({
   onChange,
 }: MongodOptions): Promise<RunningServer> {
   const since = performance.now();
-  const binary = await findMongod(binDir);
   const dbPath = mongoFolder(dataDir);
+  const binary = await findMongod(binDir, dbPath);
+  const version = await readMongodVersion(binary);
   mkdirSync(dbPath, { recursive: true });
+  // Before the first data, because this start may be interrupted.
+  if (!hasMongoData(dbPath)) recordSeries(dbPath, version);
   await stopLeftOver(dbPath, LEFT_OVER_STOP_MS, "mongod");
   const port = await claimPort(wanted);
   const log = join(dataDir, "mongod.log");
@@ -82,12 +86,11 @@ export async function startMongod({
   };
   try {
     await primary(port, server.start() ?? notStarted(binary), log, login);
+    recordSeries(dbPath, version);
   } catch (error) {
     await stop();
     throw error;
   }
-  const { output } = await runToEnd(binary, ["--version"]);
-  const version = /db version v(\S+)/.exec(output)?.[1] ?? "unknown";
   say(`mongod: ready on port ${port}, ${seconds(since)} (version ${version}, ${binary})`);
   return {
     url: `mongodb://${login?.userInfo ?? ""}127.0.0.1:${port}/?replicaSet=rs0`,
@@ -163,6 +166,9 @@ export function spawnMongod({
     "--wiredTigerEngineConfigString",
     EVICTION,
     "--quiet",
+    // Slow operations would be logged with their names and addresses, which outlive an erased account there.
+    "--slowOpSampleRate",
+    "0",
     // A socket file that another user has left in /tmp would prevent the start.
     "--nounixsocket",
     ...extra,
@@ -247,7 +253,7 @@ function died(log: string): StartError {
   if (/incompatible|featureCompatibilityVersion/i.test(tail)) {
     return new StartError(
       "mongod died: its data was written by another version",
-      "use the mongod that wrote it, or move the data directory away",
+      "set MONGODB_VERSION to the series that wrote it, such as 7.0, or move the data directory away",
     );
   }
   const reason = /"msg":"([^"]+)","attr":\{"error":"([^"]+)"/.exec(tail);

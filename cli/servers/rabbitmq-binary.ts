@@ -1,13 +1,14 @@
 /** Chooses the RabbitMQ to run: the one in PATH, then version 4 from conda-forge, then Debian's. */
-import { existsSync, realpathSync, writeFileSync } from "node:fs";
+import { realpathSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { which } from "../system/processes.ts";
-import { StartError, say, warn } from "../terminal/say.ts";
-import { condaInstall, installAlone } from "./install.ts";
+import { StartError } from "../terminal/say.ts";
+import { condaRabbit } from "./rabbitmq-conda.ts";
 import { debianRabbit, systemRabbit, unpackedRabbit } from "./rabbitmq-debian.ts";
-import { OR_ELSEWHERE, type Rabbit, rabbitAt, seriesOf } from "./rabbitmq-program.ts";
+import { OR_ELSEWHERE, type Rabbit, rabbitAt } from "./rabbitmq-program.ts";
+import { getDefaultSeries, seriesOf } from "./versions.ts";
 
-const SERIES = "4.2";
+const SERIES = getDefaultSeries("RabbitMQ");
 
 /** Data of a RabbitMQ that has run before. */
 export interface RabbitData {
@@ -33,7 +34,7 @@ export const findRabbit = (binDir: string, data?: RabbitData): Promise<Rabbit> =
       path: onPath,
       system: systemRabbit,
       unpacked: () => unpackedRabbit(binDir),
-      conda: (series) => fromCondaForge(binDir, series),
+      conda: (series) => condaRabbit(binDir, series),
       debian: () => debianRabbit(binDir),
     },
     { data, version: process.env.RABBITMQ_VERSION, platform: process.platform },
@@ -120,24 +121,4 @@ function onPath(): Rabbit | undefined {
   return basename(real) === "rabbitmq-script-wrapper"
     ? rabbitAt(join(dirname(real), "rabbitmq-server"), dirname(found))
     : rabbitAt(found);
-}
-
-async function fromCondaForge(
-  binDir: string,
-  series: string,
-): Promise<Rabbit | undefined> {
-  const prefix = join(binDir, `rabbitmq-${series}`);
-  // Written last, so that the next start never finds an incomplete installation.
-  const complete = join(prefix, ".complete");
-  if (!existsSync(complete) && which("micromamba"))
-    await installAlone(binDir, async () => {
-      if (existsSync(complete)) return;
-      say(`RabbitMQ: getting ${series} from conda-forge (about 150 MB)`);
-      const reason = await condaInstall(prefix, `rabbitmq-server=${series}`);
-      if (reason === undefined) writeFileSync(complete, "");
-      else warn(`micromamba could not install RabbitMQ ${series} (${reason})`);
-    });
-  return existsSync(complete)
-    ? rabbitAt(join(prefix, "lib/rabbitmq/sbin/rabbitmq-server"), join(prefix, "bin"))
-    : undefined;
 }

@@ -9,22 +9,30 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { aptInstall } from "../system/apt.ts";
-import { lastLine, runToEnd, which } from "../system/processes.ts";
+import { describeEnd, lastLine, runToEnd, which } from "../system/processes.ts";
 import { StartError, say } from "../terminal/say.ts";
-import { installAlone } from "./install.ts";
-import { OR_ELSEWHERE, type Rabbit, rabbitAt } from "./rabbitmq-program.ts";
+import { DOWNLOAD_MS, installAlone, installBeside, type Update } from "./install.ts";
+import {
+  OR_ELSEWHERE,
+  type Rabbit,
+  rabbitAt,
+  readRabbitVersion,
+} from "./rabbitmq-program.ts";
 
 /** /usr/sbin/rabbitmq-server changes to the user `rabbitmq`, but our node must own its files. */
 const INSTALLED = "/usr/lib/rabbitmq/bin/rabbitmq-server";
-/** Written last, so that the next start never finds an incomplete tree. */
+/** Written last, so that the next start never finds an incomplete tree. It lists the packages' files; releases up to 1.1.0 leave it empty. */
 const COMPLETE = ".relocated";
 
 export const systemRabbit = (): Rabbit | undefined =>
   existsSync(INSTALLED) ? rabbitAt(INSTALLED) : undefined;
 
-export function unpackedRabbit(binDir: string): Rabbit | undefined {
-  const tree = join(binDir, "rabbitmq");
-  if (!existsSync(join(tree, COMPLETE))) return undefined;
+const treeIn = (binDir: string): string => join(binDir, "rabbitmq");
+
+export const unpackedRabbit = (binDir: string): Rabbit | undefined =>
+  existsSync(join(treeIn(binDir), COMPLETE)) ? rabbitIn(treeIn(binDir)) : undefined;
+
+function rabbitIn(tree: string): Rabbit {
   const erlang = join(tree, "usr/lib/erlang");
   const [home = ""] = foldersIn(join(tree, "usr/lib/rabbitmq/lib"), /^rabbitmq_server/);
   const rabbit = rabbitAt(join(home, "sbin/rabbitmq-server"), join(erlang, "bin"));
@@ -41,9 +49,35 @@ export async function debianRabbit(binDir: string): Promise<Rabbit | undefined> 
   if (present() || !which("apt-get")) return present();
   return installAlone(binDir, async () => {
     if (present()) return present();
-    await (process.getuid?.() === 0 ? install() : unpack(join(binDir, "rabbitmq")));
+    await (process.getuid?.() === 0 ? install() : installBeside(treeIn(binDir), unpack));
     return present();
   });
+}
+
+/** Debian keeps a version and mends it, so this compares the unpacked packages with those in apt's lists. */
+export async function findDebianUpdates(binDir: string): Promise<Update[]> {
+  const { series } = unpackedRabbit(binDir) ?? {};
+  if (!series) return [];
+  const link = treeIn(binDir);
+  const present = readFileSync(join(link, COMPLETE), "utf8").split("\n");
+  const names = await packages().catch(() => []);
+  const { output } = await runToEnd("apt-get", ["download", "--print-uris", ...names], {
+    cwd: link,
+  });
+  const offered = [...output.matchAll(/^'\S+' (\S+\.deb) /gm)].map(
+    ([, file = ""]) => file,
+  );
+  if (offered.every((file) => present.includes(file))) return [];
+  const install = async (): Promise<void> => {
+    if (!offered.some((file) => file.startsWith(`rabbitmq-server_${series}.`)))
+      throw new StartError(
+        `The system no longer offers RabbitMQ ${series}`,
+        "change to its series, as docs/upgrades.md says",
+      );
+    await installBeside(link, unpack);
+  };
+  const finding = `RabbitMQ ${series} and its Erlang are not the system's current packages`;
+  return [{ finding, link, install }];
 }
 
 async function install(): Promise<void> {
@@ -66,20 +100,21 @@ async function install(): Promise<void> {
 }
 
 /** Without root: unpacks the same packages in the data directory. */
-async function unpack(tree: string): Promise<void> {
-  say(
-    "RabbitMQ: not installed and not running as root, unpacking Debian's packages in the data directory",
-  );
-  rmSync(tree, { recursive: true, force: true });
+async function unpack(tree: string): Promise<string> {
+  say("RabbitMQ: unpacking Debian's packages in the data directory");
   mkdirSync(tree, { recursive: true });
   const names = await packages();
-  const download = await runToEnd("apt-get", ["download", ...names], { cwd: tree });
+  const download = await runToEnd("apt-get", ["download", ...names], {
+    cwd: tree,
+    timeout: DOWNLOAD_MS,
+  });
   if (download.code !== 0)
     throw new StartError(
-      `apt-get download failed (${lastLine(download.output)})`,
+      `apt-get download failed (${describeEnd(download)})`,
       `ask an administrator for rabbitmq-server, ${OR_ELSEWHERE}`,
     );
-  for (const name of readdirSync(tree).filter((file) => file.endsWith(".deb"))) {
+  const files = readdirSync(tree).filter((file) => file.endsWith(".deb"));
+  for (const name of files) {
     const result = await runToEnd("dpkg-deb", ["-x", join(tree, name), tree]);
     if (result.code !== 0)
       throw new StartError(
@@ -89,7 +124,9 @@ async function unpack(tree: string): Promise<void> {
     rmSync(join(tree, name));
   }
   relocate(tree);
-  writeFileSync(join(tree, COMPLETE), "");
+  await readRabbitVersion(rabbitIn(tree));
+  writeFileSync(join(tree, COMPLETE), files.join("\n"));
+  return tree;
 }
 
 /** RabbitMQ and its Erlang dependencies. */

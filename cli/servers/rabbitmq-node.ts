@@ -8,7 +8,7 @@ import { holds } from "../system/left-over.ts";
 import { isListening } from "../system/ports.ts";
 import { isAlive, lastLines, runToEnd, startServer } from "../system/processes.ts";
 import { StartError } from "../terminal/say.ts";
-import type { Rabbit } from "./rabbitmq-program.ts";
+import { findRabbitmqctl, type Rabbit } from "./rabbitmq-program.ts";
 
 export interface RabbitPorts {
   amqp: number;
@@ -129,7 +129,7 @@ export async function rabbitmqctl(
   spec: RabbitNodeSpec,
   args: readonly string[],
 ): Promise<string> {
-  const file = spec.rabbit.server.replace(/rabbitmq-server$/, "rabbitmqctl");
+  const file = findRabbitmqctl(spec.rabbit);
   const { code, output } = await runToEnd(file, ["-n", spec.name, ...args], {
     env: environment(spec),
   });

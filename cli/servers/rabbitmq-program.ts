@@ -1,6 +1,10 @@
 /** An installed RabbitMQ, wherever it came from. */
-import { existsSync, readdirSync, realpathSync } from "node:fs";
+import { existsSync, mkdtempDisposableSync, readdirSync, realpathSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { describeEnd, runToEnd } from "../system/processes.ts";
+import { StartError } from "../terminal/say.ts";
+import { seriesOf } from "./versions.ts";
 
 export interface Rabbit {
   /** Path of the real `rabbitmq-server` script, because the packages' wrappers change the user or the folder. */
@@ -10,12 +14,11 @@ export interface Rabbit {
   env: NodeJS.ProcessEnv;
 }
 
+const ANSWER_MS = 120_000;
+
 /** The end of every remedy for a missing RabbitMQ. */
 export const OR_ELSEWHERE =
   "or set AMQP_URL, or: docker run -d -p 5672:5672 -p 15672:15672 rabbitmq:4.2-management, then AMQP_URL=amqp://guest:guest@127.0.0.1:5672 npm start";
-
-export const seriesOf = (version: string): string | undefined =>
-  /^\d+\.\d+/.exec(version)?.[0];
 
 /** @param erlang folder of the `erl` that belongs to it, if that is not in PATH */
 export function rabbitAt(server: string, erlang?: string): Rabbit {
@@ -28,4 +31,22 @@ export function rabbitAt(server: string, erlang?: string): Rabbit {
     series: core && seriesOf(core.slice("rabbit_common-".length)),
     env: erlang ? { PATH: `${erlang}:${process.env.PATH}` } : {},
   };
+}
+
+export const findRabbitmqctl = ({ server }: Rabbit): string =>
+  server.replace(/rabbitmq-server$/, "rabbitmqctl");
+
+/** Runs it and its Erlang once, without a node. @throws StartError if they do not work here */
+export async function readRabbitVersion(rabbit: Rabbit): Promise<string> {
+  using home = mkdtempDisposableSync(join(tmpdir(), "residents-rabbitmq-"));
+  const ended = await runToEnd(findRabbitmqctl(rabbit), ["version"], {
+    env: { ...process.env, ...rabbit.env, HOME: home.path, ERL_CRASH_DUMP: "/dev/null" },
+    timeout: ANSWER_MS,
+  });
+  const version = /^\d+\.\d+\S*$/m.exec(ended.output)?.[0];
+  if (ended.code === 0 && version) return version;
+  throw new StartError(
+    `${rabbit.server} does not run here (${describeEnd(ended)})`,
+    "install what it or its Erlang lacks, or put another rabbitmq-server first in PATH, or set AMQP_URL",
+  );
 }

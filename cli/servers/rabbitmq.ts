@@ -17,7 +17,7 @@ import {
   spawnRabbit,
   writeRabbitFiles,
 } from "./rabbitmq-node.ts";
-import { seriesOf } from "./rabbitmq-program.ts";
+import { seriesOf } from "./versions.ts";
 
 export interface RunningRabbit extends RunningServer {
   /** The vhost `transporter`. Whoever can write there can call any action. */
@@ -56,7 +56,7 @@ export async function startRabbit({
 }: RabbitOptions): Promise<RunningRabbit> {
   const since = performance.now();
   const dir = rabbitFolder(base);
-  const data = dataIn(dir);
+  const data = findRabbitData(dir);
   const rabbit = await findRabbit(binDir, data);
   mkdirSync(dir, { recursive: true, mode: 0o700 });
   // Before the first data, because this start may be interrupted.
@@ -115,7 +115,7 @@ export async function startRabbit({
 const versionFile = (dir: string): string => join(dir, "version");
 
 /** RabbitMQ can neither skip versions nor go back, so data stay with the series that wrote them. */
-function dataIn(folder: string): RabbitData | undefined {
+export function findRabbitData(folder: string): RabbitData | undefined {
   if (!existsSync(join(folder, "mnesia"))) return undefined;
   const file = versionFile(folder);
   const version = existsSync(file) ? readFileSync(file, "utf8") : "";

@@ -3,7 +3,7 @@
  * its children. They are found there, whatever happened to their supervisor. Requires /proc; on other systems nothing
  * is found.
  */
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { say } from "../terminal/say.ts";
 import { stopProcess } from "./processes.ts";
 
@@ -36,6 +36,16 @@ export function findFoldersBelow(pids: readonly number[]): string[] {
     (children.get(pid) ?? []).flatMap((child) => [child, ...below(child.pid)]);
   return [...new Set(pids.flatMap(below).flatMap(({ folder }) => folder ?? []))];
 }
+
+/** Whether a process runs this program, or one in this folder. */
+export const isExecuted = (path: string): boolean =>
+  processIds().some((pid) => {
+    try {
+      return `${readlinkSync(`/proc/${pid}/exe`)}/`.startsWith(`${path}/`);
+    } catch {
+      return false;
+    }
+  });
 
 interface Holder {
   pid: number;

@@ -7,3 +7,5 @@ export function withLock<T>(
   work: () => T | Promise<T>,
   onWait?: (holder: string) => void,
 ): Promise<T>;
+
+export function identifyProcess(pid: number): string;

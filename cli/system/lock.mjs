@@ -1,12 +1,26 @@
 /** A lock between processes. Plain JavaScript, because `setup.mjs` needs it before anything is installed. */
-import { mkdirSync, readlinkSync, rmSync, symlinkSync } from "node:fs";
+import { mkdirSync, readFileSync, readlinkSync, rmSync, symlinkSync } from "node:fs";
 import { dirname } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 
 const PATIENCE_MINUTES = 15;
 const held = new Set();
 
-/** The lock is a link to the holder's pid, because a link gets its name and its content in one step. */
+/**
+ * A pid is given out again, above all after a boot. This adds the boot and the time at which the process began, where
+ * /proc tells them.
+ */
+export function identifyProcess(pid) {
+  try {
+    const boot = readFileSync("/proc/sys/kernel/random/boot_id", "utf8").slice(0, 8);
+    const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
+    return `${pid}-${boot}-${stat.slice(stat.lastIndexOf(") ") + 2).split(" ")[19]}`;
+  } catch {
+    return String(pid);
+  }
+}
+
+/** The lock is a link to the holder's identity, because a link gets its name and its content in one step. */
 export async function withLock(file, work, onWait = () => {}) {
   mkdirSync(dirname(file), { recursive: true });
   const deadline = performance.now() + PATIENCE_MINUTES * 60_000;
@@ -14,7 +28,8 @@ export async function withLock(file, work, onWait = () => {}) {
   while (!take(file)) {
     const holder = holderOf(file);
     if (holder === undefined) continue;
-    if (!isHolding(holder, file)) {
+    const pid = Number.parseInt(holder, 10);
+    if (!isHolding(pid, holder, file)) {
       // Under a lock of its own: a second waiter would otherwise remove the lock that the first has just taken.
       await withLock(`${file}.${holder}`, () => {
         if (holderOf(file) === holder && !held.has(file)) rmSync(file);
@@ -23,9 +38,9 @@ export async function withLock(file, work, onWait = () => {}) {
     }
     if (performance.now() > deadline)
       throw new Error(
-        `Process ${holder} has held ${file} for ${PATIENCE_MINUTES} minutes; remedy: stop it, or delete that file.`,
+        `Process ${pid} has held ${file} for ${PATIENCE_MINUTES} minutes; remedy: stop it, or delete that file.`,
       );
-    if (!told) onWait(holder);
+    if (!told) onWait(String(pid));
     told = true;
     await delay(100);
   }
@@ -39,7 +54,7 @@ export async function withLock(file, work, onWait = () => {}) {
 
 function take(file) {
   try {
-    symlinkSync(String(process.pid), file);
+    symlinkSync(identifyProcess(process.pid), file);
     held.add(file);
     return true;
   } catch (error) {
@@ -57,11 +72,13 @@ function holderOf(file) {
   }
 }
 
-function isHolding(holder, file) {
+function isHolding(pid, holder, file) {
   // In a container, every start may get the same pid.
-  if (Number(holder) === process.pid) return held.has(file);
+  if (pid === process.pid) return held.has(file);
+  const identity = identifyProcess(pid);
+  if (identity !== holder && ![identity, holder].includes(String(pid))) return false;
   try {
-    return process.kill(Number(holder), 0);
+    return process.kill(pid, 0);
   } catch (error) {
     return error.code === "EPERM";
   }

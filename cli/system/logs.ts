@@ -1,11 +1,14 @@
 /** The log files of a start. Trouble with them, such as a full disk, costs lines and never a process. */
-import { appendFileSync, existsSync } from "node:fs";
-import { copyFile, rename, stat, truncate } from "node:fs/promises";
-import { partOf } from "#backbone/basics";
+import { appendFileSync, existsSync, statSync } from "node:fs";
+import { copyFile, rename, rm, stat, truncate } from "node:fs/promises";
+import { DAY_MS, partOf } from "#backbone/basics";
 import { warnOnce } from "../terminal/say.ts";
 
 const MAX_BYTES = 20 * 2 ** 20;
 const KEPT_FILES = 5;
+/** An error may quote somebody's data, so no line is kept for longer than these two together. */
+const ROTATE_MS = 7 * DAY_MS;
+const KEEP_MS = 21 * DAY_MS;
 const CHECK_MS = 10_000;
 
 /** In either format of the nodes. moleculer-runner reports code that it can't load without a level. */
@@ -24,8 +27,19 @@ export function appendLog(file: string, text: string): void {
 }
 
 /** Copies and truncates, because the servers keep their files open. `file.1` is the latest copy. */
-export async function rotateLog(file: string, maxBytes = MAX_BYTES): Promise<void> {
-  if (!existsSync(file) || (await stat(file)).size < maxBytes) return;
+export async function rotateLog(
+  file: string,
+  maxBytes = MAX_BYTES,
+  now = Date.now(),
+): Promise<void> {
+  const copiedAt = (age: number): number | undefined =>
+    statSync(`${file}.${age}`, { throwIfNoEntry: false })?.mtimeMs;
+  for (let age = 1; age <= KEPT_FILES; age++)
+    if (now - (copiedAt(age) ?? now) > KEEP_MS) await rm(`${file}.${age}`);
+  if (!existsSync(file)) return;
+  const { size, birthtimeMs } = await stat(file);
+  const isOld = now - Math.max(birthtimeMs, copiedAt(1) ?? 0) > ROTATE_MS;
+  if (size === 0 || (size < maxBytes && !isOld)) return;
   for (let age = KEPT_FILES - 1; age > 0; age--)
     if (existsSync(`${file}.${age}`))
       await rename(`${file}.${age}`, `${file}.${age + 1}`);

@@ -37,16 +37,19 @@ export function isAlive(pid: number): boolean {
   } catch {
     return false;
   }
-  return !isZombie(pid);
+  return !isZombieOrThread(pid);
 }
 
 /**
- * The process has died, but its parent has not collected its status. In containers without an init process, this is
+ * Threads get their ids from the same series as processes, and answer signals.
+ *
+ * A zombie has died, but its parent has not collected its status. In containers without an init process, this is
  * permanent for orphans. Other threads and their ports may remain for some milliseconds.
  */
-function isZombie(pid: number): boolean {
+function isZombieOrThread(pid: number): boolean {
   try {
     const status = readFileSync(`/proc/${pid}/status`, "utf8");
+    if (!status.includes(`\nTgid:\t${pid}\n`)) return true;
     return /^State:\s+Z/m.test(status) && /^Threads:\s+[01]$/m.test(status);
   } catch {
     return false;
@@ -131,12 +134,23 @@ export function which(program: string): string | undefined {
 /** The last line of a failed program's output. */
 export const lastLine = (text: string): string => text.trim().split("\n").at(-1) ?? "";
 
-/** Runs a program to its end. @returns exit code and output */
+/** Why a program has failed. One that is killed says nothing. */
+export const describeEnd = ({ code, signal, output }: Ended): string =>
+  signal ? `killed by ${signal}` : lastLine(output) || `exit code ${code}`;
+
+export interface Ended {
+  code: number;
+  /** What has killed it. */
+  signal?: NodeJS.Signals | null;
+  output: string;
+}
+
+/** Runs a program to its end, or until `timeout` milliseconds have passed. */
 export function runToEnd(
   file: string,
   args: readonly string[],
-  options: { env?: NodeJS.ProcessEnv; cwd?: string } = {},
-): Promise<{ code: number; output: string }> {
+  options: { env?: NodeJS.ProcessEnv; cwd?: string; timeout?: number } = {},
+): Promise<Ended> {
   return new Promise((resolve) => {
     const child = spawn(file, [...args], {
       ...options,
@@ -146,8 +160,8 @@ export function runToEnd(
     for (const stream of [child.stdout, child.stderr])
       stream.on("data", (chunk: Buffer) => chunks.push(chunk));
     child.on("error", (error) => resolve({ code: 127, output: error.message }));
-    child.on("close", (code) =>
-      resolve({ code: code ?? 1, output: Buffer.concat(chunks).toString() }),
+    child.on("close", (code, signal) =>
+      resolve({ code: code ?? 1, signal, output: Buffer.concat(chunks).toString() }),
     );
   });
 }

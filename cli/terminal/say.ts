@@ -6,9 +6,12 @@ const repeats = new Repeats();
 
 /** Ends the command. Its message is shown unchanged. */
 export class StartError extends Error {
+  readonly reason: string;
+
   constructor(reason: string, remedy: string) {
     super(`${reason}; remedy: ${remedy}.`);
     this.name = "StartError";
+    this.reason = reason;
   }
 }
 

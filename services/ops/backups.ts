@@ -8,6 +8,8 @@ export interface BackupDoc {
   at: Date;
   /** null: there is no backup yet. */
   place: { host: string; folder: string } | null;
+  /** Of the latest attempt, if that has failed. */
+  failure?: { at: Date; reason: string };
 }
 
 const LATEST = { _id: "latest" } as const;
@@ -18,9 +20,20 @@ export const findLatestBackup = (db: Db): Promise<BackupDoc | null> =>
 
 export async function recordBackup(
   db: Db,
-  backup: Omit<BackupDoc, "_id">,
+  backup: Pick<BackupDoc, "at" | "place">,
 ): Promise<void> {
-  await backups(db).updateOne(LATEST, { $set: backup }, { upsert: true });
+  await backups(db).updateOne(
+    LATEST,
+    { $set: backup, $unset: { failure: true } },
+    { upsert: true },
+  );
+}
+
+export async function recordBackupFailure(
+  db: Db,
+  failure: Required<BackupDoc>["failure"],
+): Promise<void> {
+  await backups(db).updateOne(LATEST, { $set: { failure } });
 }
 
 export async function sampleBackupAge(backbone: Backbone): Promise<void> {

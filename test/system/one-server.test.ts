@@ -200,7 +200,7 @@ it(
       /✗ service +Nothing is running.+✗ TLS/s,
     );
     expect(await succeed(residents("restore --from backups --replace"))).toMatch(
-      /numbers continue.+sudo systemctl start residents.+npx residents repl/s,
+      /numbers continue.+enable --now residents residents-backup.timer.+npx residents repl/s,
     );
     const output = await succeed(residents(`admin ${ADMIN} --reset`));
     await succeed(run(["sed", "-i", "/^ADMIN_/d", ".env"]));

@@ -47,6 +47,7 @@ export type MongoDBCommunity = Kind<
     type: "ReplicaSet";
     members: number;
     version: string;
+    additionalMongodConfig?: Record<string, unknown>;
     automationConfig?: {
       replicaSet: {
         settings: {

@@ -1,8 +1,13 @@
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { latestBefore, nameOf } from "../../cli/backup/choose.ts";
 import { batchesOf } from "../../cli/backup/load-collection.ts";
 import { nextSteps } from "../../cli/backup/next-steps.ts";
-import { isLater } from "../../cli/backup/versions.ts";
+import { keepReserve } from "../../cli/backup/prune.ts";
+import { isLater } from "../../cli/servers/versions.ts";
+import { newFolder } from "../support/fixtures/package.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 describe("backups", () => {
   it("are chosen by their moment", () => {
@@ -19,6 +24,8 @@ describe("backups", () => {
     expect(isLater("0.10.0", "0.9.9")).toBe(true);
     expect(isLater("0.9.9", "0.10.0")).toBe(false);
     expect(isLater("1.0.0", "1.0.0")).toBe(false);
+    expect(isLater("1.0.0+build.7", "1.0.0")).toBe(false);
+    expect(isLater("27.3.4.10", "27.3.4")).toBe(true);
   });
 
   it("are read document by document, wherever their bytes are cut", async () => {
@@ -64,4 +71,45 @@ describe("after a restore", () => {
     expect(stepsAfter(10)).toContain("The outboxes cover 7 days");
     expect(stepsAfter(40)).toContain("outbox republish --from 2026-12-11T13:00:00.000Z");
   });
+});
+
+describe("a backup on a disk of 4,000 bytes, of which 1,000 must stay free", () => {
+  const defer = deferPerTest();
+
+  /** Four backups of 100 bytes exist. @returns the days of those that remain, and whether it goes on */
+  function write({ free, written, mayDelete = true }) {
+    const to = newFolder(defer);
+    const names = [1, 2, 3, 4].map((day) => `2026-12-0${day}T04-15-00Z`);
+    for (const name of [...names, "unfinished"]) {
+      mkdirSync(join(to, name, "iam"), { recursive: true });
+      const bytes = Buffer.alloc(name === "unfinished" ? written : 100);
+      writeFileSync(join(to, name, "iam/users.1.bson.gz"), bytes);
+    }
+    const days = () =>
+      readdirSync(to)
+        .flatMap((name) => /0(\d)T/.exec(name)?.[1] ?? [])
+        .join("");
+    try {
+      keepReserve(to, join(to, "unfinished"), mayDelete, () => ({
+        bavail: free,
+        blocks: 4_000,
+        bsize: 1,
+      }));
+      return days();
+    } catch (error) {
+      return `${days()}: ${error.message.split(" in ")[0]}`;
+    }
+  }
+
+  it.each([
+    [{ free: 1_000, written: 50 }, "1234"],
+    [{ free: 990, written: 50 }, "234"],
+    [{ free: 750, written: 50 }, "4"],
+    [{ free: 750, written: 0 }, "1234: Not enough space for the backup"],
+    [{ free: 600, written: 500 }, "1234: Not enough space for the backup"],
+    [
+      { free: 990, written: 50, mayDelete: false },
+      "1234: Not enough space for the backup",
+    ],
+  ])("with %o leaves %s", (disk, expected) => expect(write(disk)).toBe(expected));
 });

@@ -10,9 +10,10 @@ import {
 import { join } from "node:path";
 import { parseEnv } from "node:util";
 import { describe, expect, it, jest } from "@jest/globals";
-import { earlier, HOUR_MS } from "#backbone/basics";
+import { DAY_MS, earlier, HOUR_MS } from "#backbone/basics";
 import { jsonLine, readableLine } from "#shared/node/log";
 import { checkBackup, checkDisk } from "../../cli/doctor/storage.ts";
+import { checkVersions } from "../../cli/doctor/versions.ts";
 import { getAnswer, parseOptions } from "../../cli/init/questions.ts";
 import { createSettings, renderSettings } from "../../cli/init/settings.ts";
 import { serviceCommand } from "../../cli/installation/command-line.ts";
@@ -113,6 +114,16 @@ describe("a command", () => {
     expect(serviceCommand("start", prepare(1_000, [".env"]))).toBe("npm start");
   });
 
+  it("names the units' installation on a server that lacks them", () => {
+    const home = prepare(1_000);
+    expect(serviceCommand("start", home, newFolder(defer))).toMatch(
+      /^sudo cp .+ enable --now residents residents-backup.timer$/,
+    );
+    expect(serviceCommand("start", home, join(home, "etc/systemd"))).toBe(
+      "sudo systemctl start residents",
+    );
+  });
+
   it("has a remedy for a file of another user", () => {
     const error = Object.assign(new Error("denied"), { code: "EACCES", path: "/a/.env" });
     expect(describeFailure(error)).toMatch(/no access to \/a\/.env; remedy: .+chown/);
@@ -136,6 +147,24 @@ describe("doctor", () => {
     expect(check(25)).toThrow(Advice);
     expect(check(27)).toThrow("No backup");
     expect(check(27)).not.toThrow(Advice);
+  });
+
+  it("names a failed backup before the latest one is old", () => {
+    const at = new Date();
+    const failure = { at, reason: "No room" };
+    expect(() => checkBackup({ _id: "latest", at, place: null, failure }, at)).toThrow(
+      "has failed (No room)",
+    );
+  });
+
+  it("names a server that is behind, if it knows its series", () => {
+    const check =
+      (version: string, updates = []) =>
+      () =>
+        checkVersions(new Map([["MongoDB", version]]), updates);
+    expect(check("8.0.9")).toThrow(/MongoDB 8.0.9 is behind 8.0.\d+; remedy: update it/);
+    expect(check("8.0.9", [{ finding: "Old" }])).toThrow("Old; remedy: restart");
+    for (const version of ["8.0.100", "8.3.1"]) expect(check(version)).not.toThrow();
   });
 });
 
@@ -163,6 +192,20 @@ describe("logs", () => {
       .sort()
       .map((name) => readFileSync(join(folder, name), "utf8"));
     expect(contents).toEqual(["o", "mn", "kl", "ij", "gh", "ef"]);
+  });
+
+  it("keep no line for more than four weeks, however little is logged", async () => {
+    const folder = newFolder(defer);
+    const file = join(folder, "a.log");
+    appendLog(file, "Olga");
+    const readAfter = async (days: number) => {
+      await rotateLog(file, 100, Date.now() + days * DAY_MS);
+      return readdirSync(folder).map((name) => readFileSync(join(folder, name), "utf8"));
+    };
+    expect(await readAfter(6)).toEqual(["Olga"]);
+    expect(await readAfter(8)).toEqual(["", "Olga"]);
+    expect(await readAfter(20)).toEqual(["", "Olga"]);
+    expect(await readAfter(22)).toEqual([""]);
   });
 
   it("that can't be written cause a warning, and continue once they can", () => {

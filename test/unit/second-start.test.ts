@@ -1,10 +1,19 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { refuseSecondStart } from "../../cli/installation/run-file.ts";
+import { claimDataDir, findRunning } from "../../cli/installation/run-file.ts";
+import { isAlive } from "../../cli/system/processes.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const afterTest = deferPerTest();
@@ -31,7 +40,7 @@ describe("a start on a data directory", () => {
   it("is refused while another supervisor has not even got its servers", async () => {
     const dir = newDir();
     writeFileSync(join(dir, "supervisor.pid"), String(await living("scripts/start.ts")));
-    expect(() => refuseSecondStart(dir)).toThrow(
+    await expect(claimDataDir(dir)).rejects.toThrow(
       /It is already running: pid \d+, still starting; remedy/,
     );
   });
@@ -49,6 +58,37 @@ describe("a start on a data directory", () => {
       JSON.stringify({ url: "http://127.0.0.1:3000", pids }),
     );
     writeFileSync(join(dir, "supervisor.pid"), String(process.pid));
-    expect(() => refuseSecondStart(dir)).not.toThrow();
+    await claimDataDir(dir);
+    expect(existsSync(join(dir, "run.json"))).toBe(false);
+  });
+
+  it("goes on where the pid is now a thread's, or that of a start of a later boot", async () => {
+    const pid = await living("scripts/start.ts");
+    const thread = readdirSync(`/proc/${pid}/task`).find((id) => id !== String(pid));
+    for (const files of [{ pid: thread }, { pid, id: `${pid}-00000000-1` }]) {
+      const dir = newDir();
+      for (const [kind, text] of Object.entries(files))
+        writeFileSync(join(dir, `supervisor.${kind}`), String(text));
+      const pids = { supervisor: Number(files.pid) };
+      writeFileSync(join(dir, "run.json"), JSON.stringify({ pids }));
+      symlinkSync(`${pid}-00000000-1`, join(dir, "supervisor.lock"));
+      expect(findRunning(dir)).toBeUndefined();
+      await claimDataDir(dir);
+      expect(readFileSync(join(dir, "supervisor.pid"), "utf8")).toBe(String(process.pid));
+    }
+  });
+
+  it("stops a backup that came first, but never a restore", async () => {
+    const dir = newDir();
+    const restore = await living("cli/commands/restore.ts");
+    writeFileSync(join(dir, "supervisor.pid"), String(restore));
+    await expect(claimDataDir(dir, { stopsBackup: true })).rejects.toThrow(
+      "The command restore is working on the data",
+    );
+    const backup = await living("cli/commands/backup.js");
+    writeFileSync(join(dir, "supervisor.pid"), String(backup));
+    await expect(claimDataDir(dir)).rejects.toThrow("The command backup");
+    await claimDataDir(dir, { stopsBackup: true });
+    expect([restore, backup].map(isAlive)).toEqual([true, false]);
   });
 });

@@ -7,6 +7,9 @@ spec:
   type: ReplicaSet
   members: 3
   version: 8.0.21
+  # Slow operations would be logged with their names and addresses, which outlive an erased account there.
+  additionalMongodConfig:
+    operationProfiling.slowOpSampleRate: 0
   automationConfig:
     replicaSet:
       # A new primary within 15 s, also when the old one only hangs: docs/deployment.md.

@@ -1,0 +1,124 @@
+/** Gets a mongod from MongoDB's download site or from conda-forge, and keeps it current. */
+import { existsSync, globSync, lstatSync } from "node:fs";
+import { basename, join } from "node:path";
+import { inTime } from "#backbone/basics";
+import { which } from "../system/processes.ts";
+import { describeFailure, StartError, say } from "../terminal/say.ts";
+import {
+  condaInstall,
+  DOWNLOAD_MS,
+  findDownload,
+  installAlone,
+  installBeside,
+  type Update,
+} from "./install.ts";
+import { ProcessorError, readMongodVersion } from "./mongod-program.ts";
+import { CURRENT, findPatch, getDefaultSeries, seriesOf } from "./versions.ts";
+
+const RESPONSE_MS = 7_000;
+const INSTALL =
+  process.platform === "darwin"
+    ? "brew install mongodb/brew/mongodb-community"
+    : "install MongoDB 7 or 8 (or micromamba, which can download it)";
+
+/** With the link, later starts do not depend on the download. @throws StartError */
+export const downloadMongod = (
+  bin: string,
+  link: string,
+  series: string,
+): Promise<string> =>
+  installAlone(bin, async () => {
+    if (existsSync(link)) return link;
+    const reason =
+      series === getDefaultSeries("MongoDB")
+        ? await trySite(link)
+        : `only conda-forge is asked for ${series}`;
+    if (reason === undefined) return link;
+    if (!which("micromamba"))
+      throw new StartError(
+        `mongod was not found, and ${reason}`,
+        `${INSTALL}, or set MONGO_URL to a replica set`,
+      );
+    say(`mongod: getting ${series} from conda-forge (about 150 MB), because ${reason}`);
+    await fromCondaForge(link, `mongodb=${series}`);
+    return link;
+  });
+
+/** An update comes from where the program came from. */
+export async function findMongodUpdates(bin: string): Promise<Update[]> {
+  const updates: Update[] = [];
+  for (const name of globSync("mongod{,-[0-9].[0-9]}", { cwd: bin })) {
+    const link = join(bin, name);
+    const download = findDownload(link);
+    // Somebody else has put it there.
+    if (!download || !lstatSync(link).isSymbolicLink()) continue;
+    const version = await readMongodVersion(link).catch(() => "");
+    const patch = findPatch("MongoDB", version);
+    if (!patch) continue;
+    updates.push({
+      finding: `MongoDB ${version} is behind ${patch}`,
+      link,
+      install: () =>
+        existsSync(join(download, "conda-meta"))
+          ? fromCondaForge(link, `mongodb>=${patch},${seriesOf(patch)}.*`)
+          : fromSite(link, patch),
+    });
+  }
+  return updates;
+}
+
+/** @returns the reason if that failed */
+async function trySite(link: string): Promise<string | undefined> {
+  const [version] = CURRENT.MongoDB;
+  say(`mongod: not on PATH, asking MongoDB's download site for ${version}`);
+  try {
+    await fromSite(link, version);
+    return undefined;
+  } catch (error) {
+    if (error instanceof ProcessorError) throw error;
+    return error instanceof StartError ? error.reason : describeFailure(error);
+  }
+}
+
+/** MONGOMS_DOWNLOAD_MIRROR names another site. */
+const fromSite = (link: string, version: string): Promise<void> =>
+  installBeside(link, async (downloadDir) => {
+    const { DryMongoBinary, MongoBinary } = await import("mongodb-memory-server-core");
+    const { MongoBinaryDownloadUrl } = await import(
+      "mongodb-memory-server-core/lib/util/MongoBinaryDownloadUrl.js"
+    );
+    const options = await DryMongoBinary.generateOptions({ version, downloadDir });
+    await checkArchive(await new MongoBinaryDownloadUrl(options).getDownloadUrl());
+    const mongod = await inTime(
+      DOWNLOAD_MS,
+      MongoBinary.getPath(options),
+      () => new Error("the download from MongoDB's site is too slow"),
+    );
+    await readMongodVersion(mongod);
+    return mongod;
+  });
+
+/** The site answers 403 for a file that it does not have, such as one for Debian on Arm. */
+async function checkArchive(url: string): Promise<void> {
+  const signal = AbortSignal.timeout(RESPONSE_MS);
+  const response = await fetch(url, { method: "HEAD", signal }).catch(() => undefined);
+  if (!response) throw new Error("MongoDB's download site does not respond");
+  if ([403, 404].includes(response.status))
+    throw new Error(
+      `MongoDB's download site has no build for this system and processor (${basename(url)})`,
+    );
+  if (!response.ok) throw new Error(`MongoDB's download site answers ${response.status}`);
+}
+
+const fromCondaForge = (link: string, name: string): Promise<void> =>
+  installBeside(link, async (prefix) => {
+    const reason = await condaInstall(prefix, name);
+    if (reason !== undefined)
+      throw new StartError(
+        `micromamba could not install ${name} (${reason})`,
+        "check that conda-forge is reachable, or install MongoDB 7 or 8, or set MONGO_URL",
+      );
+    const mongod = join(prefix, "bin", "mongod");
+    await readMongodVersion(mongod);
+    return mongod;
+  });

@@ -1,0 +1,222 @@
+/** Choosing, trying and updating the servers' programs. Shell scripts tell a version, and the download site is a local one. */
+import { once } from "node:events";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { createServer } from "node:http";
+import { dirname, join } from "node:path";
+import { beforeEach, describe, expect, it, jest } from "@jest/globals";
+import { findMongod, recordSeries } from "../../cli/servers/mongod-binary.ts";
+import { readMongodVersion } from "../../cli/servers/mongod-program.ts";
+import { rabbitAt, readRabbitVersion } from "../../cli/servers/rabbitmq-program.ts";
+import { findUpdates, updatePrograms } from "../../cli/servers/updates.ts";
+import { CURRENT } from "../../cli/servers/versions.ts";
+import { which } from "../../cli/system/processes.ts";
+import { newFolder } from "../support/fixtures/package.ts";
+import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
+
+const defer = deferPerTest();
+const [[MONGODB], [RABBITMQ], [ERLANG]] = Object.values(CURRENT);
+const TOOLS = ["sh", "cp", "sync"].map((name) => [name, which(name)]);
+
+const site = await setUp(async (defer) => {
+  const site = { url: "", status: 403 };
+  const server = createServer((_, response) => response.writeHead(site.status).end());
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  defer(() => void server.close());
+  site.url = `http://127.0.0.1:${server.address().port}`;
+  return site;
+});
+
+let home: string;
+let bin: string;
+let said: () => string;
+
+function setEnv(values): void {
+  for (const [name, value] of Object.entries(values)) {
+    const before = process.env[name];
+    process.env[name] = value;
+    defer(() => {
+      if (before === undefined) delete process.env[name];
+      else process.env[name] = before;
+    });
+  }
+}
+
+beforeEach(() => {
+  home = newFolder(defer);
+  bin = join(home, "bin");
+  for (const folder of ["bin", "path"]) mkdirSync(join(home, folder));
+  for (const [name, path] of TOOLS) symlinkSync(path, join(home, "path", name));
+  setEnv({
+    PATH: join(home, "path"),
+    MONGODB_VERSION: "",
+    MONGOMS_DOWNLOAD_MIRROR: site.url,
+  });
+  const log = jest.spyOn(console, "log").mockImplementation(() => {});
+  defer(() => log.mockRestore());
+  said = () => log.mock.calls.join("\n");
+});
+
+function script(path: string, text = ""): string {
+  const file = join(home, path);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+  return file;
+}
+
+const mongod = (path: string, version: string) =>
+  script(path, `echo db version v${version}`);
+
+/** As 1.1.0 leaves it. */
+function downloadedMongod(version: string): void {
+  script("bin/conda/conda-meta/history");
+  symlinkSync(mongod("bin/conda/bin/mongod", version), join(bin, "mongod"));
+}
+
+function condaRabbit(prefix: string, rabbit: string, erlang: string): void {
+  for (const name of [`rabbitmq-server-${rabbit}-h1`, `erlang-${erlang}-h1`])
+    script(`${prefix}/conda-meta/${name}.json`);
+  script(`${prefix}/lib/rabbitmq/sbin/rabbitmq-server`);
+  script(`${prefix}/lib/rabbitmq/sbin/rabbitmqctl`, `echo ${rabbit}`);
+}
+
+/** Installs the folder `offer`. */
+const micromamba = () =>
+  script(
+    "path/micromamba",
+    `echo "$@" > ${home}/asked; while [ "$1" != --prefix ]; do shift; done; cp -r ${home}/offer "$2"`,
+  );
+
+function dataOf(version?: string): string {
+  const dbPath = dirname(script("mongo/WiredTiger"));
+  if (version) recordSeries(dbPath, version);
+  return dbPath;
+}
+
+describe("the mongod of a start", () => {
+  it.each([
+    ["new data", null, "6.0.5", "6.0.5"],
+    ["data of 8.0", "8.0.1", "6.0.5", "8.0.9"],
+    ["data of 8.0", "8.0.1", "8.2.1", "8.0.9"],
+    ["data of 8.0", "8.0.1", "8.0.3", "8.0.9"],
+    ["data of 8.0", "8.0.1", "8.0.10", "8.0.10"],
+    ["data of 7.0", "7.0.1", "7.0.2", "7.0.2"],
+    ["data without a record", undefined, "8.2.1", "8.0.9"],
+  ])(
+    "for %s (%s), with %s in PATH and 8.0.9 downloaded, is %s",
+    async (_, wrote, inPath, chosen) => {
+      downloadedMongod("8.0.9");
+      mongod("path/mongod", inPath);
+      const dbPath = wrote === null ? join(home, "new") : dataOf(wrote);
+      expect(await readMongodVersion(await findMongod(bin, dbPath))).toBe(chosen);
+    },
+  );
+
+  it("is of another series than the data only if MONGODB_VERSION says so", async () => {
+    const inPath = mongod("path/mongod", "8.0.9");
+    await expect(findMongod(bin, dataOf("7.0.1"))).rejects.toThrow(
+      /MongoDB 7.0, which wrote .+, was not found; remedy/,
+    );
+    setEnv({ MONGODB_VERSION: "8.0" });
+    expect(await findMongod(bin, dataOf("7.0.1"))).toBe(inPath);
+  });
+
+  it.each([
+    [403, /has no build for this system and processor \(mongodb-.+\); remedy/],
+    [503, /site answers 503; remedy/],
+  ])("is missing with the true reason if the site answers %d", async (status, reason) => {
+    site.status = status;
+    await expect(findMongod(bin)).rejects.toThrow(reason);
+    expect(readdirSync(bin)).toEqual([]);
+  });
+});
+
+describe("a program that does not run here", () => {
+  it.each([
+    ["ulimit -c 0; kill -ILL $$", /SIGILL.+processor with (AVX|ARM)/],
+    ["echo libcurl.so.4 is missing >&2; exit 127", /does not run here \(libcurl.so.4/],
+  ])("is named with its cause: %s", async (text, cause) => {
+    const broken = script("path/mongod", text);
+    await expect(readMongodVersion(broken)).rejects.toThrow(cause);
+    await expect(findMongod(bin, dataOf("8.0.1"))).rejects.toThrow(cause);
+  });
+
+  it("may be RabbitMQ's Erlang", async () => {
+    script("sbin/rabbitmqctl", "echo escript: not found; exit 127");
+    const rabbit = rabbitAt(script("sbin/rabbitmq-server"));
+    await expect(readRabbitVersion(rabbit)).rejects.toThrow("(escript: not found)");
+  });
+});
+
+describe("an update", () => {
+  const findings = async (urls = {}) =>
+    (await findUpdates(bin, urls)).map(({ finding }) => finding);
+
+  it("replaces a downloaded mongod, and deletes the old one", async () => {
+    downloadedMongod("8.0.9");
+    micromamba();
+    mongod("offer/bin/mongod", MONGODB);
+    expect(await findings()).toEqual([`MongoDB 8.0.9 is behind ${MONGODB}`]);
+    expect(await findings({ MONGO_URL: "mongodb://other" })).toEqual([]);
+    await updatePrograms(bin, {});
+    expect(await readMongodVersion(join(bin, "mongod"))).toBe(MONGODB);
+    expect(readdirSync(bin)).toEqual(["mongod", "mongod.a"]);
+    expect(await findings()).toEqual([]);
+  });
+
+  it("that fails or does not run leaves the present program", async () => {
+    downloadedMongod("8.0.9");
+    await updatePrograms(bin, {});
+    micromamba();
+    script("offer/bin/mongod", "exit 1");
+    await updatePrograms(bin, {});
+    expect(said().match(/the update has failed/g)).toHaveLength(2);
+    expect(await readMongodVersion(join(bin, "mongod"))).toBe("8.0.9");
+    expect(readdirSync(bin)).toEqual(["conda", "mongod"]);
+  });
+
+  it("leaves a mongod alone that somebody else has linked", async () => {
+    symlinkSync(mongod("opt/mongod", "8.0.9"), join(bin, "mongod"));
+    expect(await findings()).toEqual([]);
+  });
+
+  it("replaces RabbitMQ and Erlang, first in the folder of 1.1.0 and then behind the link", async () => {
+    condaRabbit("bin/rabbitmq-4.2", "4.2.0", "26.2");
+    micromamba();
+    condaRabbit("offer", RABBITMQ, "26.2");
+    await updatePrograms(bin, {});
+    expect(readFileSync(join(home, "asked"), "utf8")).toContain(
+      `rabbitmq-server>=${RABBITMQ},4.2.* erlang>=${ERLANG}`,
+    );
+    expect(await findings()).toEqual([`Erlang 26.2 is behind ${ERLANG}`]);
+    await updatePrograms(bin, {});
+    expect(readdirSync(bin)).toEqual(["rabbitmq-4.2", "rabbitmq-4.2.b"]);
+    expect(existsSync(join(bin, "rabbitmq-4.2/.complete"))).toBe(true);
+  });
+
+  it("of Debian's packages is due when apt offers others, but never changes the series", async () => {
+    const home = "bin/rabbitmq/usr/lib/rabbitmq/lib/rabbitmq_server-3.10.8";
+    script(`${home}/sbin/rabbitmq-server`);
+    script(`${home}/plugins/rabbit_common-3.10.8`);
+    script("bin/rabbitmq/.relocated", "rabbitmq-server_3.10.8-1_all.deb");
+    script("path/apt-cache", "echo rabbitmq-server");
+    const offer = (version: string) =>
+      script(
+        "path/apt-get",
+        `echo "'file:x' rabbitmq-server_${version}_all.deb 1 SHA256:0"`,
+      );
+    offer("3.10.8-1");
+    expect(await findings()).toEqual([]);
+    offer("3.10.8-1+deb12u1");
+    expect(await findings()).toEqual([expect.stringContaining("RabbitMQ 3.10")]);
+    offer("4.0.5-6");
+    await updatePrograms(bin, {});
+    expect(said()).toContain("no longer offers RabbitMQ 3.10; remedy");
+  });
+});
