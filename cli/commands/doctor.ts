@@ -3,11 +3,13 @@ import { existsSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { MongoClient } from "mongodb";
+import type { Health } from "#backbone/operations";
 import { mongoFilesOf } from "#backbone/support";
 import { canonicalEmail, emailFault } from "#shared/formats/email";
 import type { Env } from "#shared/settings/env";
 import { findLatestBackup } from "../../services/ops/backups.ts";
 import { checkConsumers, checkDelivery, checkRights } from "../doctor/events.ts";
+import { checkFailedWork, countFailedWork } from "../doctor/failed-work.ts";
 import { checkMail } from "../doctor/mail.ts";
 import { checkProxy } from "../doctor/proxy.ts";
 import { checkBackup, checkDisk } from "../doctor/storage.ts";
@@ -22,7 +24,12 @@ import { checkMongo } from "../servers/mongo-check.ts";
 import { checkRabbit } from "../servers/rabbit-check.ts";
 import { findUpdates } from "../servers/updates.ts";
 import type { Program } from "../servers/versions.ts";
-import { describeReadiness, fetchReadiness, READY_MS } from "../supervisor/readiness.ts";
+import {
+  describeReadiness,
+  fetchReadiness,
+  listProblems,
+  READY_MS,
+} from "../supervisor/readiness.ts";
 import { becomesReady } from "../system/becomes-ready.ts";
 import { Advice, Report } from "../terminal/report.ts";
 import { run, StartError, say } from "../terminal/say.ts";
@@ -46,7 +53,13 @@ run(async () => {
   const report = new Report(CHECK_MS);
   await report.check("settings", () => checkSettings(env, findStartTime(dataDir)));
   await report.check("disk", () => checkDisk(existsSync(dataDir) ? dataDir : WORK_DIR));
-  await report.check("service", () => checkService(env, running));
+  const url = running?.url ?? `http://${addressOf(env.HOST)}:${env.PORT}`;
+  const readiness = await fetchReadiness(url);
+  await report.check("service", () => checkService(url, running, readiness));
+  for (const { message, remedy } of listProblems(readiness))
+    await report.check("progress", () => {
+      throw new StartError(message, remedy);
+    });
   await checkServers(report, env, running);
   await report.check("mail", () => checkMail(env, mailTo));
   await checkProxy(report, env);
@@ -97,14 +110,12 @@ function checkSettings(env: Env, startedAt: Date | undefined): string {
   return "valid for production";
 }
 
-async function checkService(env: Env, running: RunFile | undefined): Promise<string> {
+function checkService(url: string, running?: RunFile, readiness?: Health): string {
   if (!running && !process.env.MONGO_URL)
     throw new StartError(
       `Nothing is running in ${WORK_DIR}, so servers, events and backup are not checked`,
       `${serviceCommand("start")}; if it does not stay up, see ${LOGS}`,
     );
-  const url = running?.url ?? `http://${addressOf(env.HOST)}:${env.PORT}`;
-  const readiness = await fetchReadiness(url);
   if (readiness?.status === "ready") return `${url} is ready`;
   throw new StartError(
     `${url} is not ready: ${describeReadiness(readiness)}`,
@@ -148,9 +159,12 @@ async function checkServers(
   await report.check("rights", () => checkRights(databases, runsRelay));
   if (
     hasRabbit &&
-    (await report.check("consumers", () => checkConsumers(databases, rabbit.amqpUrl)))
+    (await report.check("consumers", () => checkConsumers(rabbit.amqpUrl)))
   )
     await report.check("events", () => checkDelivery(databases));
+  await report.check("failed work", async () =>
+    checkFailedWork(await countFailedWork(databases)),
+  );
   await report.check("backup", async () =>
     checkBackup(await findLatestBackup(client.db(`${env.DB_PREFIX}_ops`)), new Date()),
   );

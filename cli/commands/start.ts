@@ -18,6 +18,7 @@ import { refuseRoot } from "../installation/refuse-root.ts";
 import { claimDataDir, keepRunFile, removeRunFile } from "../installation/run-file.ts";
 import { ensureSecret, generatePassword } from "../installation/secrets.ts";
 import { sayIfModelIsMissing } from "../model/folder.ts";
+import { type Running, SelfCheck } from "../self-check/self-check.ts";
 import { findStreamRefusal } from "../servers/mongo-check.ts";
 import { type Servers, startServers, stopStarting } from "../servers/servers.ts";
 import { updatePrograms } from "../servers/updates.ts";
@@ -41,6 +42,10 @@ const STOP_MS = 8_000;
 const runsProductionServers = ({ NODE_ENV }: Env): boolean =>
   NODE_ENV === "production" && !(process.env.MONGO_URL && process.env.AMQP_URL);
 
+/** Of several machines, the one that runs `ops` does. */
+const checksItself = ({ NODE_ENV, SERVICES }: Env): boolean =>
+  NODE_ENV === "production" && (SERVICES.length === 0 || SERVICES.includes("ops"));
+
 run(async () => {
   const since = performance.now();
   const env = loadSettings(WORK_DIR);
@@ -48,6 +53,22 @@ run(async () => {
   const dataDir = resolve(WORK_DIR, env.DATA_DIR);
   if (runsProductionServers(env)) refuseRoot();
   await claimDataDir(dataDir, { stopsBackup: true });
+  const selfCheck = checksItself(env)
+    ? new SelfCheck({ env, dataDir, binDir: BIN_DIR })
+    : undefined;
+  await supervise(env, dataDir, since, selfCheck).catch(async (error: unknown) => {
+    await selfCheck?.reportFailedStart(error);
+    throw error;
+  });
+  process.exit(0);
+});
+
+async function supervise(
+  env: Env,
+  dataDir: string,
+  since: number,
+  selfCheck: SelfCheck | undefined,
+): Promise<void> {
   const stopped = Promise.withResolvers<void>();
   for (const signal of ["SIGINT", "SIGTERM"] as const)
     process.on(signal, () => stopped.resolve());
@@ -59,7 +80,10 @@ run(async () => {
   await refuseForeignAddresses(env);
   const port = await portOf(env);
   const updating = updatePrograms(BIN_DIR).then(() => true);
-  if (!(await Promise.race([updating, stopped.promise]))) process.exit(0);
+  if (!(await Promise.race([updating, stopped.promise]))) return;
+  const url = `http://${env.HOST}:${port}`;
+  const running: Running = { url };
+  selfCheck?.start(running);
   let note = (): void => {};
   const starting = startServers({
     dataDir,
@@ -75,6 +99,7 @@ run(async () => {
   });
   const servers = await Promise.race([starting, stopped.promise]);
   if (!servers) return stopEarly(starting, dataDir);
+  running.mongoUrl = servers.mongoUrl;
   const sandbox = await sandboxOf(env, dataDir, `http://${addressOf(env.HOST)}:${port}`);
   const metricsPorts = await freePorts(
     plan.length,
@@ -82,7 +107,6 @@ run(async () => {
     [port],
     env.METRICS_HOST,
   );
-  const url = `http://${env.HOST}:${port}`;
   const adminPassword = adminPasswordOf(env, dataDir);
   const specs = plan.map((services, index) => ({
     id: `node-${index + 1}`,
@@ -148,6 +172,7 @@ run(async () => {
     await stopped.promise;
     say("stopping");
   } finally {
+    selfCheck?.stop();
     await stopWatching();
     await nodes.stop();
     await sandbox?.close();
@@ -155,8 +180,7 @@ run(async () => {
     note = () => {};
     removeRunFile(dataDir);
   }
-  process.exit(0);
-});
+}
 
 /** Every node checks this too. Doing it here avoids restarting them again and again. */
 async function checkData(mongoUrl: string, env: Env, services: string[]): Promise<void> {

@@ -1,6 +1,5 @@
 /** Checks what events need: rights in MongoDB, the relay, queues and consumers. */
 import { newId } from "#backbone/basics";
-import { DEAD_LETTERS } from "#backbone/operations";
 import type { EventDoc } from "../../services/analytics/event-doc.ts";
 import { EVENTS } from "../../services/analytics/repository.ts";
 import { contracts } from "../../services/contracts.ts";
@@ -87,10 +86,7 @@ export async function checkDelivery(databases: Databases): Promise<string> {
   );
 }
 
-export async function checkConsumers(
-  { client, prefix }: Databases,
-  amqpUrl: string,
-): Promise<string> {
+export async function checkConsumers(amqpUrl: string): Promise<string> {
   const consumed = await consumedAmong(amqpUrl, CONSUMERS);
   const idle = CONSUMERS.filter((service) => !consumed.includes(service));
   if (idle.length > 0)
@@ -98,16 +94,5 @@ export async function checkConsumers(
       `Nobody consumes the events of ${idle.join(", ")}`,
       "check SERVICES, and see the logs of the nodes",
     );
-  let open = 0;
-  for (const service of CONSUMERS)
-    open += await client
-      .db(`${prefix}_${service}`)
-      .collection(DEAD_LETTERS)
-      .countDocuments({ status: "open" });
-  if (open > 0)
-    throw new Advice(
-      `Open dead letters: ${open}`,
-      "replay or discard them at /console (docs/dead-letters.md)",
-    );
-  return `all ${CONSUMERS.length} queues are consumed, and no dead letter is open`;
+  return `all ${CONSUMERS.length} queues are consumed`;
 }

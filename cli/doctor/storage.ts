@@ -4,24 +4,24 @@ import { hostname } from "node:os";
 import { HOUR_MS } from "#backbone/basics";
 import type { BackupDoc } from "../../services/ops/backups.ts";
 import { readManifest } from "../backup/manifest.ts";
+import type { DiskSpace } from "../backup/prune.ts";
 import { Advice } from "../terminal/report.ts";
 import { StartError } from "../terminal/say.ts";
 
 /** As in the alert BackupOld. */
-const MAX_AGE_HOURS = 26;
+export const MAX_AGE_HOURS = 26;
 const GB = 1e9;
 
 /** RabbitMQ stops accepting events at 0.2 GB, and MongoDB exits at none. */
-export function checkDisk(
-  folder: string,
-  { bavail, blocks, bsize }: Record<"bavail" | "blocks" | "bsize", number> = statfsSync(
-    folder,
-  ),
-): string {
+export const isFilling = ({ bavail, blocks, bsize }: DiskSpace): boolean =>
+  bavail * bsize < GB || bavail < blocks / 10;
+
+export function checkDisk(folder: string, space: DiskSpace = statfsSync(folder)): string {
+  const { bavail, blocks, bsize } = space;
   const free = `${((bavail * bsize) / GB).toFixed(1)} GB (${Math.round((100 * bavail) / blocks)} %) are free in ${folder}`;
   const remedy = "free some space, keep fewer backups there, or enlarge the disk";
-  if (bavail * bsize < GB) throw new StartError(`Only ${free}`, remedy);
-  if (bavail < blocks / 10) throw new Advice(`Only ${free}`, remedy);
+  if (isFilling(space))
+    throw new (bavail * bsize < GB ? StartError : Advice)(`Only ${free}`, remedy);
   return free;
 }
 

@@ -23,6 +23,12 @@ export async function fetchReadiness(url: string): Promise<Health | undefined> {
   }
 }
 
+export type Problem = Record<"code" | "subject" | "message" | "remedy", string>;
+
+/** Work that does not move, as the health check measures it. `doctor` and the self-check read it only here. */
+export const listProblems = (readiness?: Health & { problems?: Problem[] }): Problem[] =>
+  readiness?.problems ?? [];
+
 export function describeReadiness(readiness: Health | undefined): string {
   if (!readiness) return "the gateway does not answer";
   const { services, ...servers } = readiness.dependencies;

@@ -59,7 +59,7 @@ export {
 export { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 export { readIdentity } from "../installation/identity.ts";
 export { readReleases, retireService } from "../installation/record.ts";
-export type { JobsOfKind } from "../jobs/state.ts";
+export { type JobsOfKind, jobsState } from "../jobs/state.ts";
 export type { BulkCommand } from "../operations/bulk/command.ts";
 export * as bulk from "../operations/bulk/commands.ts";
 export { checkSelection } from "../operations/bulk/model.ts";
@@ -76,6 +76,7 @@ export { ClusterLetters } from "../operations/letters.ts";
 export { ClusterOutboxes } from "../operations/outboxes.ts";
 export { operationsService } from "../operations/service.ts";
 export { publishedBefore } from "../outbox/expire.ts";
+export { OPEN as FAILED_ROWS } from "../outbox/failed-rows.ts";
 export { JOBS, type JobDoc } from "../outbox/job-row.ts";
 export {
   discardFields,
@@ -87,7 +88,7 @@ export {
   RepublishedSchema,
   RepublishParams,
 } from "../outbox/questions.ts";
-export { OUTBOX } from "../outbox/row.ts";
+export { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 export { inTransaction } from "../outbox/transaction.ts";
 export { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 export { jobActions } from "../service/jobs-mixin.ts";

@@ -1,4 +1,4 @@
-import { Building, UserCog } from "lucide-preact";
+import { Building, Server, UserCog } from "lucide-preact";
 import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 import { isAdmin } from "../shell/person.ts";
@@ -9,6 +9,7 @@ export const admin: Feature = {
   views: [
     { path: "/admin/buildings", load: () => import("./buildings.tsx") },
     { path: "/admin/buildings/new", load: () => import("./new-building.tsx") },
+    { path: "/admin/server", load: () => import("./server.tsx") },
     { path: "/admin/users", load: () => import("./users.tsx") },
     { path: "/admin/users/:id", load: () => import("./user.tsx") },
   ],
@@ -24,6 +25,13 @@ export const admin: Feature = {
       path: "/admin/users",
       icon: UserCog,
       text: () => menu.users,
+      group: "office",
+      isFor: ({ me }) => isAdmin(me),
+    },
+    {
+      path: "/admin/server",
+      icon: Server,
+      text: () => menu.server,
       group: "office",
       isFor: ({ me }) => isAdmin(me),
     },

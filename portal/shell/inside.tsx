@@ -4,6 +4,7 @@ import { Search } from "lucide-preact";
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
+import { ServerNotice } from "../admin/server-notice.tsx";
 import type { Building, User } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { followChanges } from "../api/live.ts";
@@ -80,6 +81,7 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
             )}
           </header>
           <main id="content" class="px-3 pt-3 px-lg-4 pt-lg-4">
+            <ServerNotice />
             <CurrentView />
             <FirmFooter />
           </main>

@@ -30,6 +30,7 @@ import { RelayStatusSchema } from "../relay/contract.ts";
 import { clusterActions } from "./contract-cluster.ts";
 import { deliveryActions } from "./contract-deliveries.ts";
 import { metrics } from "./contract-metrics.ts";
+import { selfCheckActions } from "./contract-self-check.ts";
 import { settings } from "./contract-settings.ts";
 
 export { OVERVIEW_PARTS, type OverviewPart } from "./contract-cluster.ts";
@@ -80,6 +81,7 @@ const start = (path: string): RestDef => ({
 const actions = {
   ...clusterActions,
   ...deliveryActions,
+  ...selfCheckActions,
   listDeadLetters: action({
     summary: "List dead letters, newest first",
     access: observer,

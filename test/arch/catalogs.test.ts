@@ -29,9 +29,10 @@ const listMessages = (folder: string, language = "en") =>
 
 const portal = readSources("portal/**/*.{ts,tsx}");
 const words = new Set(
-  [...portal, ...readSources("{services,mixins/util/errors}/**/*.ts")].flatMap(
-    ({ text }) => text.split(/\W+/),
-  ),
+  [
+    ...portal,
+    ...readSources("{services,cli/{doctor,self-check},mixins/util/errors}/**/*.ts"),
+  ].flatMap(({ text }) => text.split(/\W+/)),
 );
 const isInSource = (key: string) => key.split(/\W/).every((word) => words.has(word));
 

@@ -174,7 +174,7 @@ describe("imports", () => {
 
   it("no import in cli/ runs upwards", () => {
     const order =
-      "terminal system installation servers demo model teams backup supervisor init doctor commands";
+      "terminal system installation servers demo model teams backup supervisor init doctor self-check commands";
     const rank = (file: string) => order.split(" ").indexOf(file.split("/")[1]);
     const isWrong = ({ from, to }) =>
       to.startsWith("cli/") && (rank(to) < 0 || rank(from) < rank(to));

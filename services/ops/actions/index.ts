@@ -10,3 +10,4 @@ export * from "./overview.ts";
 export * from "./queues.ts";
 export * from "./replay-selection.ts";
 export * from "./retention.ts";
+export * from "./self-check.ts";

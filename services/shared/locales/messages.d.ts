@@ -540,6 +540,40 @@ export type Messages = {
     "pay": (values: { amount: string | number }) => string;
     "ignore": string;
   };
+  "selfCheck": {
+    "begunSubject": (values: { host: string | number; count: number }) => string;
+    "endedSubject": (values: { host: string | number; count: number }) => string;
+    "begun": (values: { host: string | number }) => string;
+    "ended": (values: { host: string | number }) => string;
+    "detail": (values: { detail: string | number }) => string;
+    "footer": (values: { link: string | number }) => string;
+  };
+  "selfCheck/faults": {
+    "not_ready": string;
+    "no_progress": (values: { subject: string | number }) => string;
+    "disk_low": (values: { subject: string | number; amount: number }) => string;
+    "backup_failed": string;
+    "backup_old": (values: { amount: number }) => string;
+    "dead_letters": (values: { subject: string | number; amount: number }) => string;
+    "failed_jobs": (values: { subject: string | number; amount: number }) => string;
+    "failed_events": (values: { subject: string | number; amount: number }) => string;
+    "update_due": string;
+    "mail_failed": string;
+    "check_failed": (values: { subject: string | number }) => string;
+  };
+  "selfCheck/remedies": {
+    "not_ready": string;
+    "no_progress": string;
+    "disk_low": string;
+    "backup_failed": string;
+    "backup_old": string;
+    "dead_letters": string;
+    "failed_jobs": string;
+    "failed_events": string;
+    "update_due": string;
+    "mail_failed": string;
+    "check_failed": string;
+  };
   "statement": {
     "title": string;
     "day": string;

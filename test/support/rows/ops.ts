@@ -44,6 +44,7 @@ export const opsRows: Record<string, Row> = {
   "ops.queues": { gets: ADMIN },
   "ops.metrics": { gets: ADMIN },
   "ops.overview": { gets: ADMIN },
+  "ops.selfCheck": { gets: ADMIN },
   "ops.nodes": { gets: ADMIN },
   "ops.jobs": { gets: ADMIN },
   "ops.names": { gets: ADMIN, asks: ({ managerId }) => ({ ids: managerId }) },

@@ -3,6 +3,7 @@ import { expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { generate } from "otplib";
 import type { Body, Person } from "../../../proof/world/product.ts";
+import { recordSelfCheck } from "../../../services/ops/self-check.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";
 import {
@@ -19,7 +20,8 @@ import {
 import { newStaff } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const { rest, clock, admin, manager, buildingId, unitId, logIn } = await setUpPortal();
+const { rest, world, clock, admin, manager, buildingId, unitId, logIn } =
+  await setUpPortal();
 const building = `/buildings/${buildingId}`;
 const get = async (path: string, as = admin): Promise<Body> =>
   (await rest.ok(200, rest.as(as).get(path))).body;
@@ -245,6 +247,27 @@ describeInChromium("an administrator", () => {
     await row(page, "Oak").getByText("Europe/Lisbon").waitFor();
   });
 
+  it("sees a fault of the server above every view, which a manager does not", async () => {
+    const at = clock();
+    await recordSelfCheck(world.client.db(`${world.env.DB_PREFIX}_ops`), {
+      at,
+      faults: [
+        { code: "disk_low", subject: "/srv/residents/.data", amount: 0.8, since: at },
+        { code: "backup_failed", subject: "", detail: "No room <b>here</b>", since: at },
+      ],
+    });
+    const page = await open(admin, "/admin/users");
+    await sees(page, "The server reports 2 faults.");
+    await look(page, "office-server-notice");
+    await link(page, "Show").click();
+    await sees(page, "0.8 GB are left");
+    await sees(page, "No room <b>here</b>");
+    await look(page, "office-server");
+    const other = await open(await rest.login(carl.email, carl.password), "/people");
+    await sees(other, "A1");
+    expect(await other.getByText("The server reports").count()).toBe(0);
+  });
+
   it("has views that fit in German", async () => {
     await rest.ok(200, rest.as(admin).patch("/users/me", { locale: "de" }));
     const page = await open(admin, "/");
@@ -259,6 +282,7 @@ describeInChromium("an administrator", () => {
       ["areas", "/buildings", "Gemeinschaftsbereiche"],
       ["announce", "/posts/announce", "Nicht erreicht"],
       ["users", "/admin/users", "Bewohner"],
+      ["server", "/admin/server", "Datensicherung ist fehlgeschlagen"],
       ["reach", `/posts/${(await get("/posts")).items[0].id}/reach`, "Zustellung"],
     ]) {
       await page.goto(`${rest.url}/app/b/${buildingId}${path}`);

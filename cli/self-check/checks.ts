@@ -1,0 +1,123 @@
+/** The checks of the self-check. They measure with the functions of `doctor`. */
+import { existsSync, statfsSync, statSync } from "node:fs";
+import { hostname } from "node:os";
+import { dirname } from "node:path";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "#backbone/basics";
+import type { Health } from "#backbone/operations";
+import type { Env } from "#shared/settings/env";
+import { type BackupDoc, findLatestBackup } from "../../services/ops/backups.ts";
+import type { Fault } from "../../services/ops/self-check.ts";
+import { countFailedWork } from "../doctor/failed-work.ts";
+import { checkMail } from "../doctor/mail.ts";
+import { isFilling, MAX_AGE_HOURS } from "../doctor/storage.ts";
+import type { Databases } from "../installation/transaction.ts";
+import { findUpdates } from "../servers/updates.ts";
+import { describeReadiness, listProblems } from "../supervisor/readiness.ts";
+import { describeFailure } from "../terminal/say.ts";
+
+export interface Round {
+  /** undefined: the gateway does not answer. */
+  health: Health | undefined;
+  connect: () => Promise<Databases>;
+  now: number;
+}
+
+/** @returns undefined if it can't tell */
+export type Check = (round: Round) => Promise<Fault[] | undefined>;
+
+export interface Server {
+  env: Env;
+  dataDir: string;
+  binDir: string;
+}
+
+export const createChecks = ({
+  env,
+  dataDir,
+  binDir,
+}: Server): Record<string, Check> => ({
+  service: async ({ health }) => judgeService(health),
+  progress: async ({ health }) => health && judgeProgress(health),
+  disk: async () => judgeDisk(dataDir),
+  backup: async ({ connect, now }) => {
+    const { client, prefix } = await connect();
+    const latest = await findLatestBackup(client.db(`${prefix}_ops`));
+    return latest
+      ? [...judgeBackup(latest, now), ...judgeBackupDisk(latest, dataDir)]
+      : [];
+  },
+  "failed work": cache(MINUTE_MS, async ({ connect }) =>
+    (await countFailedWork(await connect())).map(({ code, service, count }) => ({
+      code,
+      subject: service,
+      amount: count,
+    })),
+  ),
+  updates: cache(DAY_MS, async () => {
+    const detail = (await findUpdates(binDir)).map(({ finding }) => finding).join(", ");
+    return detail ? [{ code: "update_due", subject: "", detail }] : [];
+  }),
+  mail: cache(DAY_MS, async () =>
+    env.SMTP_URL
+      ? checkMail(env, undefined).then(
+          () => [],
+          (error: unknown) => [toMailFault(error)],
+        )
+      : [],
+  ),
+});
+
+export const toMailFault = (error: unknown): Fault => ({
+  code: "mail_failed",
+  subject: "",
+  detail: describeFailure(error),
+});
+
+/** For costly checks. A fault is looked at again within ten minutes, so that its end is seen. */
+function cache(ms: number, check: Check): Check {
+  let last: { until: number; faults: Fault[] | undefined } | undefined;
+  return async (round) => {
+    if (last && round.now < last.until) return last.faults;
+    const faults = await check(round);
+    const validMs = faults?.length === 0 ? ms : Math.min(ms, 10 * MINUTE_MS);
+    last = { until: round.now + validMs, faults };
+    return faults;
+  };
+}
+
+export function judgeService(health: Health | undefined): Fault[] | undefined {
+  if (health?.status === "ready") return [];
+  // The problems say it better.
+  if (health?.status === "degraded" && listProblems(health).length > 0) return undefined;
+  return [{ code: "not_ready", subject: "", detail: describeReadiness(health) }];
+}
+
+export const judgeProgress = (health: Health): Fault[] =>
+  listProblems(health).map(({ code, subject, message, remedy }) => ({
+    code: "no_progress",
+    subject: `${subject}, ${code}`,
+    detail: `${message}; remedy: ${remedy}`,
+  }));
+
+function judgeDisk(folder: string): Fault[] {
+  const space = statfsSync(folder);
+  const amount = Math.floor((space.bavail * space.bsize) / 1e8) / 10;
+  return isFilling(space) ? [{ code: "disk_low", subject: folder, amount }] : [];
+}
+
+export function judgeBackup({ at, failure }: BackupDoc, now: number): Fault[] {
+  const hours = (now - at.getTime()) / HOUR_MS;
+  const faults: Fault[] = [];
+  if (failure)
+    faults.push({ code: "backup_failed", subject: "", detail: failure.reason });
+  if (hours > MAX_AGE_HOURS)
+    faults.push({ code: "backup_old", subject: "", amount: Math.floor(hours) });
+  return faults;
+}
+
+function judgeBackupDisk({ place }: BackupDoc, dataDir: string): Fault[] {
+  const folder = place?.host === hostname() ? dirname(place.folder) : "";
+  const isOtherDisk =
+    existsSync(folder) && statSync(folder).dev !== statSync(dataDir).dev;
+  return isOtherDisk ? judgeDisk(folder) : [];
+}

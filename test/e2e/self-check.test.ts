@@ -1,0 +1,110 @@
+/** The supervisor's self-check beside a running product. The tests build on each other, and give each round its time. */
+import { expect, it } from "@jest/globals";
+import { MINUTE_MS } from "#backbone/basics";
+import { DEAD_LETTERS } from "#backbone/operations";
+import { SelfCheck } from "../../cli/self-check/self-check.ts";
+import { randomPort } from "../../cli/system/ports.ts";
+import { recordBackup, recordBackupFailure } from "../../services/ops/backups.ts";
+import { newFolder } from "../support/fixtures/package.ts";
+import { openProduct } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+import { SmtpPeer } from "../support/peers/smtp.ts";
+
+const { rest, admin, world, smtp, create } = await setUp(async (defer) => {
+  const smtp = await SmtpPeer.start();
+  defer(() => smtp.close());
+  const product = await openProduct(defer);
+  const dataDir = newFolder(defer);
+  const env = { ...product.world.env, SMTP_URL: smtp.url };
+  const create = () => {
+    const selfCheck = new SelfCheck({ env, dataDir, binDir: dataDir });
+    defer(() => selfCheck.stop());
+    return selfCheck;
+  };
+  return { ...product, smtp, create };
+});
+const database = (service: string) =>
+  world.client.db(`${world.env.DB_PREFIX}_${service}`);
+let selfCheck = create();
+let now = Date.now();
+
+/** @returns the new mails as recipient and text */
+async function takeMails(work: () => Promise<void>): Promise<string[]> {
+  await work();
+  return smtp.mails
+    .splice(0)
+    .map(({ to, raw }) => `${to} ${raw.replaceAll("=\r\n", "")}`);
+}
+
+function checkIn(minutes: number, running = {}): Promise<string[]> {
+  now += minutes * MINUTE_MS;
+  const { MONGO_URL: mongoUrl } = world.env;
+  return takeMails(() => selfCheck.check({ url: rest.url, mongoUrl, ...running }, now));
+}
+
+const show = async (query = "") =>
+  (await rest.ok(200, rest.as(admin).get(`/ops/self-check${query}`))).body;
+/** This machine's disk may really be full. */
+const listFaults = async (query?: string) =>
+  (await show(query)).items.filter(({ code }) => code !== "disk_low");
+
+it("finds nothing in a sound product", async () => {
+  expect(await show()).toEqual({ checkedAt: null, items: [] });
+  await checkIn(0);
+  expect((await show()).checkedAt).toBe(new Date(now).toISOString());
+  expect(await listFaults()).toEqual([]);
+});
+
+it("mails a failed backup and a dead letter once, also across a restart, and then their end", async () => {
+  await rest.ok(200, rest.as(admin).patch("/users/me", { locale: "de" }));
+  await recordBackupFailure(database("ops"), { at: new Date(), reason: "No room" });
+  const letters = database("search").collection(DEAD_LETTERS);
+  await letters.insertOne({ status: "open" });
+  expect(await checkIn(2)).toEqual([
+    expect.stringMatching(
+      `^${admin.email} (?=[^]*Datensicherung[^]*No room)[^]*search konnte 1`,
+    ),
+  ]);
+  expect(await listFaults("?locale=en")).toEqual(
+    expect.arrayContaining([
+      expect.objectContaining({
+        message: "The last backup has failed.",
+        detail: "No room",
+      }),
+      expect.objectContaining({ code: "dead_letters", subject: "search" }),
+    ]),
+  );
+  selfCheck = create();
+  expect(await checkIn(2)).toEqual([]);
+
+  await recordBackup(database("ops"), { at: new Date(), place: null });
+  await letters.deleteMany();
+  expect(await checkIn(2)).toEqual([]);
+  expect(await listFaults()).toEqual([]);
+  expect(await checkIn(10)).toEqual([expect.stringContaining("nicht mehr zu")]);
+});
+
+it("mails without database and nodes, and again after the mail server has refused", async () => {
+  const down = { url: `http://127.0.0.1:${await randomPort()}`, mongoUrl: undefined };
+  selfCheck = create();
+  smtp.onRecipient = () => ({ code: 451, text: "Try later" });
+  await checkIn(1, down);
+  await checkIn(2, { url: down.url });
+  expect((await listFaults()).map(({ code }) => code)).toEqual([
+    "not_ready",
+    "mail_failed",
+  ]);
+  smtp.onRecipient = () => undefined;
+  expect(await checkIn(1, down)).toEqual([]);
+  expect(await checkIn(10, down)).toEqual([expect.stringContaining("does not answer")]);
+  await checkIn(1);
+  expect(await checkIn(10)).toHaveLength(1);
+});
+
+it("mails once of a start that fails again and again", async () => {
+  const mails = await takeMails(async () => {
+    for (let seconds = 0; seconds < 300; seconds += 10)
+      await create().reportFailedStart(new Error("No mongod"), now + seconds * 1_000);
+  });
+  expect(mails).toEqual([expect.stringContaining("No mongod")]);
+});

@@ -1,0 +1,87 @@
+import { describe, expect, it } from "@jest/globals";
+import { HOUR_MS, MINUTE_MS } from "#backbone/basics";
+import { judgeBackup, judgeProgress, judgeService } from "../../cli/self-check/checks.ts";
+import { composeMail } from "../../cli/self-check/mail.ts";
+import { findNews, markTold, track } from "../../cli/self-check/tracking.ts";
+
+/**
+ * @param seen by minute: `x` the check finds the fault, `-` it does not, `?` it can't tell
+ * @returns the mails, as `minute begun` or `minute ended`
+ */
+function listMails(seen: string, code = "disk_low"): string[] {
+  let tracked = [];
+  return [...seen].flatMap((sign, minute) => {
+    const faults = sign === "x" ? [{ code, subject: "/", amount: minute }] : [];
+    tracked = track(tracked, sign === "?" ? {} : { disk: faults }, minute * MINUTE_MS);
+    const news = findNews(tracked, minute * MINUTE_MS);
+    tracked = JSON.parse(JSON.stringify(markTold(tracked, news)));
+    return Object.entries(news).flatMap(([kind, all]) =>
+      all.map(() => `${minute} ${kind}`),
+    );
+  });
+}
+
+const quiet = (minutes: number): string => "-".repeat(minutes);
+
+describe("the administrators", () => {
+  it("hear once of a fault, however its figures change, and once of its end", () =>
+    expect(listMails(`-xxx${quiet(30)}`)).toEqual(["1 begun", "14 ended"]));
+
+  it("hear of no end while the check can't tell", () =>
+    expect(listMails(`x${"?".repeat(30)}`)).toEqual(["0 begun"]));
+
+  it("hear nothing of a restart, but of a service that stays down", () => {
+    expect(listMails(`xx${quiet(30)}`, "not_ready")).toEqual([]);
+    expect(listMails("xxxx", "not_ready")).toEqual(["2 begun"]);
+  });
+
+  it("get four mails of a fault that comes and goes all day", () =>
+    expect(listMails(`x${quiet(14)}`.repeat(96) + quiet(1_500))).toEqual([
+      "0 begun",
+      "11 ended",
+      "15 begun",
+      "2866 ended",
+    ]));
+
+  it("hear of a fault as a new one when it returns after days", () =>
+    expect(listMails(`x${quiet(1_999)}x${quiet(20)}`).slice(2)).toEqual([
+      "2000 begun",
+      "2011 ended",
+    ]));
+
+  it("read it in their language, with the cause as it is", () => {
+    const fault = { code: "disk_low", subject: "/srv", amount: 0.8, detail: "{a} <b>" };
+    const ended = { code: "dead_letters", subject: "billing", amount: 1 };
+    const news = { begun: [{ fault }], ended: [{ fault: ended }] };
+    const { subject, text } = composeMail(news, "de-AT", "https://example.com");
+    expect(subject).toBe("example.com: Eine Störung muss behoben werden");
+    expect(text).toMatch(
+      /\/srv wird knapp: 0,8 GB.+\{a\} <b>.+nicht mehr zu.+billing konnte 1 Ereignis nicht.+https:\/\/example.com\/app\/admin\/server/s,
+    );
+  });
+});
+
+describe("a fault", () => {
+  it("is a backup that has failed, or is older than 26 hours", () => {
+    const codes = (hours: number, more = {}) =>
+      judgeBackup({ at: new Date(0), ...more }, hours * HOUR_MS).map(({ code }) => code);
+    expect(codes(26)).toEqual([]);
+    expect(codes(27)).toEqual(["backup_old"]);
+    expect(codes(1, { failure: { reason: "No room" } })).toEqual(["backup_failed"]);
+  });
+
+  it("is each problem of the health check, which is not told a second time as a service that is not ready", () => {
+    const problem = {
+      code: "stalled",
+      subject: "ai.q",
+      message: "It stands",
+      remedy: "push",
+    };
+    const health = { status: "degraded", problems: [problem] };
+    expect(judgeProgress(health)).toEqual([
+      expect.objectContaining({ detail: expect.stringMatching(/It stands.+push/) }),
+    ]);
+    expect(judgeService(health)).toBeUndefined();
+    expect(judgeService(undefined)).toMatchObject([{ code: "not_ready" }]);
+  });
+});
