@@ -1,6 +1,6 @@
 /** What the services of a node share: one MongoClient, two RabbitMQ connections, the contracts and the settings. */
 
-import type { ServiceBroker } from "moleculer";
+import type { Context, ServiceBroker } from "moleculer";
 import type { Db, MongoClient } from "mongodb";
 import { EventConnection } from "./amqp/connection.ts";
 import type { EventMeta } from "./amqp/envelope.ts";
@@ -10,6 +10,7 @@ import type { Subscriber } from "./amqp/topology.ts";
 import { createRegistry, type Registry } from "./contracts/registry.ts";
 import { Declarations, isContradiction } from "./installation/declarations.ts";
 import { InstallationRecord } from "./installation/record.ts";
+import { NodeReports } from "./installation/reports.ts";
 import { borrowed, createMongoClient } from "./mongo/client.ts";
 import { withCollectionPrefix } from "./mongo/own-collection.ts";
 import { refuseSharded } from "./mongo/refuse-sharded.ts";
@@ -19,13 +20,9 @@ import type { BackboneOptions, Settings } from "./options.ts";
 import { BlindCommits } from "./outbox/blind-commits.ts";
 import { createHintSender } from "./outbox/commit-hints.ts";
 import { GroupCommit } from "./outbox/group-commit.ts";
-import type { BackgroundStore, GroupOptions } from "./outbox/store.ts";
-import {
-  inTransaction,
-  type TransactionOptions,
-  type Tx,
-  type WakerOf,
-} from "./outbox/transaction.ts";
+import { openStore } from "./outbox/open-store.ts";
+import type { BackgroundStore } from "./outbox/store.ts";
+import type { TransactionOptions, WakerOf } from "./outbox/transaction.ts";
 import type { Metrics } from "./telemetry/metrics.ts";
 import { metricsOf } from "./telemetry/of-broker.ts";
 import { samplePool } from "./telemetry/pool.ts";
@@ -61,6 +58,7 @@ export interface Backbone extends BackboneExtras {
   tracer?: Tracer;
   readonly declarations: Declarations;
   readonly record: InstallationRecord;
+  readonly reports: NodeReports;
   /** Run when MongoDB answers, before the node writes anything. An error ends the start. */
   readonly startChecks: (() => Promise<void>)[];
   /** Those of the contracts, and those of this node. */
@@ -73,8 +71,15 @@ export interface Backbone extends BackboneExtras {
   transactionOptions(service: string, cause: EventMeta): TransactionOptions;
   /** Registers the service's job runner, which is woken when jobs are due. */
   addWaker(service: string, wakerOf: WakerOf): void;
-  /** The service's store. Events written through it carry `cause` and the active trace. */
-  store<O extends string>(service: O, cause: EventMeta): BackgroundStore<O>;
+  /**
+   * The service's store. Events written through it carry `cause` and the active trace.
+   * @param ctx the call that uses it. Default: the one that is running when a transaction begins
+   */
+  store<O extends string>(
+    service: O,
+    cause: EventMeta,
+    ctx?: Context | null,
+  ): BackgroundStore<O>;
 }
 
 declare module "moleculer" {
@@ -143,14 +148,15 @@ export function createBackbone(
     now: clock(),
     cause,
     blindCommits: blindCommitsOf(service),
+    isPlain: settings.plain,
     onCommitted: (row) => {
       const { databaseName } = database(service);
       activity.committed(databaseName, row);
       if (isSharded(client)) sendHint(databaseName, row._id);
     },
-    wakerOf: (lane) => {
+    wakerOf: (lane, kind) => {
       const runners = wakers.get(service) ?? [];
-      const wakes = runners.flatMap((wakerOf) => wakerOf(lane) ?? []);
+      const wakes = runners.flatMap((wakerOf) => wakerOf(lane, kind) ?? []);
       if (runners.length > 0 && wakes.length === 0)
         throw new Error(`${service}: no pool has the lane ${lane}.`);
       return (dueAt, isDue) => {
@@ -163,6 +169,12 @@ export function createBackbone(
     settings,
     declarations,
     record,
+    reports: new NodeReports(
+      client.db(settings.databaseOf("relay")),
+      broker.nodeID,
+      activity,
+      settings.relay.leaseMs,
+    ),
     startChecks: [],
     services: () => declarations.services,
     registry,
@@ -180,20 +192,12 @@ export function createBackbone(
     transactionOptions,
     addWaker: (service, wakerOf) =>
       void wakers.set(service, [...(wakers.get(service) ?? []), wakerOf]),
-    store: <O extends string>(service: O, cause: EventMeta): BackgroundStore<O> => {
-      const optionsNow = () => transactionOptions(service, inActiveTrace(cause));
-      return {
-        db: database(service),
-        inTransaction: <R>(
-          work: (tx: Tx<O>) => Promise<R>,
-          { group, lingerMs }: GroupOptions = {},
-        ) => {
-          if (group === undefined) return inTransaction<O, R>(optionsNow(), work);
-          return groups.run<O, R>(`${service}/${group}`, optionsNow(), work, lingerMs);
-        },
-        inSharedTransaction: (item, all, { group, lingerMs }) =>
-          groups.runAll(`${service}/${group}`, optionsNow(), item, all, lingerMs),
-      };
-    },
+    store: <O extends string>(service: O, cause: EventMeta, ctx?: Context | null) =>
+      openStore<O>(
+        database(service),
+        () => transactionOptions(service, inActiveTrace(cause)),
+        groups,
+        ctx,
+      ),
   };
 }

@@ -14,7 +14,7 @@ export type { BackboneOptions } from "./options.ts";
 export type { NewJob } from "./outbox/job-row.ts";
 export type { Tx } from "./outbox/transaction.ts";
 export { consumerMixin } from "./service/consumer-mixin.ts";
-export type { Consumes } from "./service/consumes.ts";
+export type { ConsumeAll, Consumes } from "./service/consumes.ts";
 export { type IdempotencyMeta, idempotencyMixin } from "./service/idempotency-mixin.ts";
 export { type JobsOptions, jobsMixin } from "./service/jobs-mixin.ts";
 export { idempotencyKeys } from "./service/key-scope.ts";

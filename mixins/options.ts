@@ -35,6 +35,11 @@ export interface BackboneOptions {
   prefetch?: number | undefined;
   /** Services that handle their events in order: one node at a time consumes. Must be the same on all nodes. */
   ordered?: readonly string[] | undefined;
+  /**
+   * Runs every action, handler and job in a transaction of its own, and sends every insert at once. Results are the same,
+   * only slower; use it to check that. Default: false.
+   */
+  plain?: boolean | undefined;
   retention?: Partial<Retention> | undefined;
   /** Whether this node runs a relay. One is active among all nodes, the others stand by. Default: true. */
   relay?: boolean | undefined;
@@ -70,7 +75,7 @@ export interface Retention {
   outboxDays: number;
   /** Ids of handled events. A later duplicate takes effect again. Default: 30. */
   inboxDays: number;
-  /** Resolved and discarded dead letters. Open ones always stay. Default: 0, for ever. */
+  /** Closed dead letters and failed jobs. Open ones always stay. Default: 0, for ever. */
   deadLetterDays: number;
 }
 
@@ -94,6 +99,7 @@ export interface Settings {
   readonly retryDelaysSeconds: readonly number[];
   readonly prefetch: number;
   readonly ordered: readonly string[];
+  readonly plain?: boolean;
   readonly retention: Readonly<Retention>;
   readonly relay: Readonly<RelayLimits>;
   readonly metaKeys: readonly string[];

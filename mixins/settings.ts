@@ -55,6 +55,7 @@ const RULES: Rules<BackboneOptions> = {
   ),
   prefetch: whole(1, 2_000),
   ordered: listOf("a list of service names", (one) => typeof one === "string"),
+  plain: aBoolean,
   retention: {
     outboxDays: whole(1, 3_650),
     inboxDays: whole(1, 3_650),
@@ -125,8 +126,8 @@ export function orderedFault(
 }
 
 function conflictsOf(options: BackboneOptions): string[] {
-  const { mongoUrl, mongoClient, amqpUrl, contracts, ordered = [] } = options;
-  const unordered = contracts && orderedFault(ordered, contracts);
+  const { mongoUrl, mongoClient, amqpUrl, contracts } = options;
+  const unordered = contracts && orderedFault(options.ordered ?? [], contracts);
   return [
     !mongoUrl &&
       !mongoClient &&
@@ -155,6 +156,7 @@ export function settingsOf(options: BackboneOptions): Settings {
     retryDelaysSeconds: options.retryDelaysSeconds ?? RETRY_DELAYS_S,
     prefetch: options.prefetch ?? 128,
     ordered: options.ordered ?? [],
+    plain: options.plain === true,
     retention: {
       outboxDays: retention.outboxDays ?? 7,
       inboxDays: retention.inboxDays ?? 30,

@@ -1,13 +1,12 @@
 /** Our commands for the Moleculer REPL (`npm run repl`): `repl(broker, { customCommands: commands })`. */
 
-import { outbox, queues, type ReplCommand, relay } from "#backbone/repl";
+import { jobs, outbox, queues, type ReplCommand, relay } from "#backbone/repl";
 import { billing } from "./billing.ts";
 import { replCommand } from "./command.ts";
 import { deliveries } from "./deliveries.ts";
 import { dlq } from "./dlq.ts";
 import { event } from "./event.ts";
 import { health } from "./health.ts";
-import { jobs } from "./jobs.ts";
 import { market } from "./market.ts";
 import { retention } from "./retention.ts";
 import { saga } from "./saga.ts";
@@ -25,6 +24,6 @@ export const commands: ReplCommand[] = [
   market,
   saga,
   retention,
-  jobs,
+  replCommand(jobs),
   health,
 ];

@@ -94,7 +94,7 @@ export class EventConnection {
         const final = hasConnected ? undefined : this.#finalOf(error as Error);
         if (final) return this.#end(final);
         this.#options.logger.warn(
-          `RabbitMQ is not reachable or not ready (${messageOfError(error)}); trying again.`,
+          `RabbitMQ is not reachable or not ready (${explain(error, urls)}); trying again.`,
         );
       }
       // Spread a little, so that the nodes do not all return at once.
@@ -225,4 +225,12 @@ async function closed(model: ChannelModel): Promise<void> {
   await inTime(CLOSE_TIMEOUT_MS, closing, late).catch((error: Error) =>
     destroyConnection(model, error),
   );
+}
+
+/** amqplib drops the broker's reason for closing a connection at this step, which is always the vhost. */
+function explain(error: unknown, [url = ""]: readonly string[]): string {
+  const message = messageOfError(error);
+  if (!message.includes("Expected ConnectionOpenOk")) return message;
+  const vhost = decodeURIComponent(targetOf(url).vhost) || "/";
+  return `it refuses the vhost "${vhost}", which is missing, down, full, or closed to this login; remedy: check its spelling in the URL, or run rabbitmqctl add_vhost and set_permissions`;
 }

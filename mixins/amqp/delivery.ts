@@ -50,6 +50,7 @@ export interface Failure {
   firstFailedAt: string;
   code: string;
   message: string;
+  place?: string;
 }
 
 const MAX_ERROR_TEXT = 500;
@@ -72,6 +73,8 @@ export const failureHeaders = (failure: Failure): Record<string, unknown> => ({
   [HEADER.firstFailedAt]: failure.firstFailedAt,
   [HEADER.errorCode]: failure.code.slice(0, MAX_ERROR_TEXT),
   [HEADER.errorMessage]: failure.message.slice(0, MAX_ERROR_TEXT),
+  // Also if it is empty, because the copy has that of the attempt before.
+  [HEADER.errorPlace]: failure.place ?? "",
 });
 
 /**

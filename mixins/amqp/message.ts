@@ -64,9 +64,8 @@ function headersOf(meta: EventMeta): Record<string, unknown> {
   return headers;
 }
 
-/** Ids are converted to their canonical form. */
-const text = (value: unknown): string | undefined =>
-  typeof value === "string" && value !== "" ? canonicalIds(value) : undefined;
+const verbatim = (value: unknown): string | undefined =>
+  typeof value === "string" && value !== "" ? value : undefined;
 
 /** Other publishers send numeric ids as they are. */
 const numberAsText = (value: unknown): unknown =>
@@ -89,8 +88,18 @@ function parseSpan(json: unknown): EventMeta["parentSpan"] {
     : undefined;
 }
 
-/** Never throws. Missing or invalid values are omitted. */
-export function metaOf(message: Pick<ConsumeMessage, "properties">): EventMeta {
+/**
+ * Never throws. Missing or invalid values are omitted.
+ * @param lowersIds UUIDs get their canonical form, as they do in the payloads of contracts
+ */
+export function metaOf(
+  message: Pick<ConsumeMessage, "properties">,
+  lowersIds = true,
+): EventMeta {
+  const text = (value: unknown): string | undefined =>
+    lowersIds && typeof value === "string"
+      ? verbatim(canonicalIds(value))
+      : verbatim(value);
   const {
     headers = {},
     correlationId,

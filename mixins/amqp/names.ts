@@ -62,6 +62,8 @@ export const HEADER = {
   firstFailedAt: "x-first-failed-at",
   errorCode: "x-error-code",
   errorMessage: "x-error-message",
+  /** File, line and column in the program. */
+  errorPlace: "x-error-place",
   /** The service whose consumer failed. */
   consumer: "x-consumer",
   /** 1 for the first episode, increased with every replay of the dead letter. */

@@ -11,9 +11,12 @@ const OF_RABBITMQ = /^(B?CC$|x-death$|x-(first|last)-death-)/;
 /** amqplib takes a larger number for an integer, and fails on its fraction. */
 const MAX_FRACTIONAL = 2 ** 50;
 
+export const isSendableNumber = (value: number): boolean =>
+  Number.isSafeInteger(value) || Math.abs(value) < MAX_FRACTIONAL;
+
 const isSimple = (value: unknown): value is string | number | boolean =>
   typeof value === "number"
-    ? Number.isSafeInteger(value) || Math.abs(value) < MAX_FRACTIONAL
+    ? isSendableNumber(value)
     : typeof value === "string" || typeof value === "boolean";
 
 function findFault(name: string, value: unknown): string | undefined {

@@ -3,6 +3,7 @@
  * silence it opens a new channel and sends everything unconfirmed again in order: this can duplicate messages, but not
  * lose them. While the broker is blocked or unavailable, callers wait; nothing times out or is dropped.
  */
+
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConfirmChannel, Message } from "amqplib";
 import { backOff } from "../util/time/back-off.ts";
@@ -12,6 +13,7 @@ import type { EventConnection } from "./connection.ts";
 import type { OutgoingMessage } from "./message.ts";
 import { Pace } from "./pace.ts";
 import { type InFlight, type Outcome, Unconfirmed } from "./unconfirmed.ts";
+import { checkSize } from "./unsendable.ts";
 
 export type { Outcome } from "./unconfirmed.ts";
 
@@ -150,6 +152,7 @@ export class ConfirmedPublisher {
     this.#unconfirmed.sent(entry);
     const { exchange, routingKey, content, options } = entry.message;
     try {
+      checkSize(channel, options.headers);
       channel.publish(exchange, routingKey, content, options, (error: Error | null) => {
         // A closed channel answers everything at once; its 'close' event follows with the reason.
         const answer = !error

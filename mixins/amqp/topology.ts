@@ -2,7 +2,9 @@
  * The complete topology, derived from all contracts. Every node asserts it before anything is published, so that events
  * are kept even for services that have not started yet.
  */
+
 import type { Channel, ChannelModel, Options } from "amqplib";
+import { SetupError } from "../util/errors/setup-error.ts";
 import {
   DEAD_LETTER_LIMIT,
   DELIVERY_LIMIT,
@@ -260,10 +262,7 @@ function mismatch(name: string, error: unknown): unknown {
     /inequivalent arg '([^']+)' for (?:queue|exchange) '([^']+)'.*?: (received .*?current is .*?)(?:"|$)/.exec(
       text,
     );
-  if (!found)
-    return text.includes("PRECONDITION_FAILED")
-      ? new TopologyMismatchError(name, text)
-      : error;
+  if (!found) return text.includes("PRECONDITION_FAILED") ? refusal(name, text) : error;
   const [, argument, conflicting = name, difference = ""] = found;
   const cause =
     argument === SINGLE_ACTIVE
@@ -274,3 +273,12 @@ function mismatch(name: string, error: unknown): unknown {
     `${argument}: ${difference.trim()}${cause}`,
   );
 }
+
+/** The broker refuses a new queue, for example at the limit of a vhost. Deleting one of ours would not help. */
+const refusal = (name: string, text: string): SetupError =>
+  new SetupError(
+    `RabbitMQ refuses to declare ${name} (${text})`,
+    /limit/.test(text)
+      ? "raise the limit; each consumer needs two queues and one for each of its retryDelaysSeconds, and the installation one more"
+      : "change the setting of RabbitMQ that it names",
+  );

@@ -12,6 +12,7 @@ import {
   countsAsAttempt,
   messageOfError,
 } from "../util/errors/failure.ts";
+import { describeError } from "../util/errors/report.ts";
 import { Seldom } from "../util/process/repeats.ts";
 import { groupBy } from "../util/values/tables.ts";
 import {
@@ -26,7 +27,8 @@ import { isFinalError } from "./handler.ts";
 import type { ConsumerMeter } from "./meter.ts";
 import { mayWait } from "./policy.ts";
 import { traceMove, traceWorks } from "./trace.ts";
-import { runTransaction, type Work, type WorkContext } from "./work.ts";
+import { runTransaction } from "./transaction.ts";
+import type { Work, WorkContext } from "./work.ts";
 
 export interface AttemptsOptions {
   context: WorkContext;
@@ -136,9 +138,10 @@ export class Attempts {
       case "postpone":
         return this.#toRetryQueue(
           this.#options.failures.postpone(
-            work.delivery.message,
+            work,
             step.seconds,
             step.waitedMs,
+            this.#options.context.backbone.clock(),
           ),
         );
       case "hold":
@@ -198,7 +201,7 @@ export class Attempts {
     meter.failed(eventType);
     work.state.errorCode = codeOf(error);
     logger.warn(
-      `${context.service}: ${eventType} ${eventId} failed at attempt ${attempt} (${codeOf(error)}).`,
+      `${context.service}: ${eventType} ${eventId} failed at attempt ${attempt} (${describeError(error)}).`,
     );
     return failures.record(work, attempt, error, context.backbone.clock());
   }

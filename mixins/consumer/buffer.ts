@@ -14,7 +14,7 @@ export interface Candidate {
   readonly event: { readonly meta: { readonly aggregateId?: string } };
   /** undefined: the event is ignored and only gets an inbox entry. */
   readonly handler:
-    | Pick<EventHandler, "batch" | "handleAll" | "lingerMs" | "interactive">
+    | Pick<EventHandler, "batch" | "handleAll" | "lingerMs" | "interactive" | "pure">
     | undefined;
   readonly state: {
     readonly deliveryCount: number;
@@ -48,6 +48,16 @@ export interface Limits {
   readonly singles: number;
 }
 
+/** What batches that were given up have shown about the handlers (`mongo/batch.ts`). */
+export interface Lessons {
+  /** In a batch, a handler that is not pure may only be among this many first calls. */
+  readonly calls: number;
+  /** Handlers that call actions, and so run by themselves. */
+  readonly calling: ReadonlySet<unknown>;
+}
+
+const NO_LESSONS: Lessons = { calls: Number.POSITIVE_INFINITY, calling: new Set() };
+
 /**
  * How much longer all messages can wait to form a larger batch, in milliseconds. 0: at least one is urgent. `now` is
  * monotonic.
@@ -68,7 +78,7 @@ export function lingerOf(
 /**
  * Removes the next chunk from `buffer`, or returns nothing if it must wait for `running` ones.
  * - Messages of one aggregate are never in two transactions at once: these would conflict, and could commit in any
- *   order.
+ *   order. They share one only if the later handler is pure, or takes them in one call.
  * - While a shared transaction is committing, or other services of the node hold all slots (`taken`), another one
  *   starts only if enough messages are waiting. For a few messages, one larger transaction is cheaper than two
  *   (measured).
@@ -82,7 +92,13 @@ export function takeNext<W extends Candidate>(
   buffer: W[],
   running: readonly Plan<W>[],
   limits: Limits,
-  { taken = false, random = Math.random, now = 0, isOrdered = false } = {},
+  {
+    taken = false,
+    random = Math.random,
+    now = 0,
+    isOrdered = false,
+    lessons = NO_LESSONS,
+  } = {},
 ): Plan<W> | undefined {
   if (running.some(({ kind }) => kind === "suspect")) return undefined;
   const hasRoom = running.filter(({ kind }) => kind === "single").length < limits.singles;
@@ -97,22 +113,78 @@ export function takeNext<W extends Candidate>(
   if (isSlow(head)) return take(buffer, [head], "single");
   const shared = running.filter(({ kind }) => kind === "shared");
   // One after the other, because the events of a batch often write to the same documents.
-  if (isAlone(head))
+  if (isAlone(head, lessons))
     return shared.length === 0 ? take(buffer, [head], "shared") : undefined;
   if (shared.length >= limits.shared || shared.some(({ chunk }) => chunk.some(takesAll)))
     return undefined;
   const end = healthy.findIndex(
-    (work, at) =>
-      at === limits.batch ||
-      isSlow(work) ||
-      isAlone(work) ||
-      (shared.length > 0 && takesAll(work)),
+    (work) =>
+      isSlow(work) || isAlone(work, lessons) || (shared.length > 0 && takesAll(work)),
   );
-  const chunk = end === -1 ? healthy : healthy.slice(0, end);
+  const fitting = end === -1 ? healthy : healthy.slice(0, end);
+  const chunk = fillBatch(fitting, limits.batch, lessons, isOrdered);
   const isFirst = shared.length === 0 && !taken;
   return isFirst || chunk.length >= limits.beside || chunk.some(isWatched)
     ? take(buffer, chunk, "shared")
     : undefined;
+}
+
+/** In an ordered service, the events without an aggregate keep their order among themselves. */
+const findAggregate = ({ event }: Candidate, isOrdered: boolean): string | undefined =>
+  event.meta.aggregateId?.toLowerCase() ?? (isOrdered ? "" : undefined);
+
+/** A handler that reads beside `tx` would not see an earlier event of its aggregate, so it waits for the next batch. */
+function fillBatch<W extends Candidate>(
+  works: readonly W[],
+  size: number,
+  lessons: Lessons,
+  isOrdered: boolean,
+): W[] {
+  const chunk: W[] = [];
+  const calls = new Calls();
+  const heldUp = new Set<string | undefined>();
+  for (const work of works) {
+    const aggregate = findAggregate(work, isOrdered);
+    if (heldUp.has(aggregate)) continue;
+    if (chunk.length === size || calls.exceeds(work, lessons.calls)) break;
+    if (calls.add(work, aggregate)) chunk.push(work);
+    else heldUp.add(aggregate);
+  }
+  return chunk;
+}
+
+/** The calls of handlers that a batch will make. Consecutive events of one `handleAll` make one. */
+class Calls {
+  #count = 0;
+  #last: Candidate["handler"];
+  /** By aggregate: the number of the first call that gets one of its events. */
+  readonly #firsts = new Map<string | undefined, number>();
+
+  exceeds({ handler }: Candidate, most: number): boolean {
+    return (
+      handler !== undefined &&
+      !handler.pure &&
+      this.#numberFor(handler) > Math.max(this.#count, most)
+    );
+  }
+
+  /** @returns false if it must wait for an earlier call of its aggregate */
+  add({ handler }: Candidate, aggregate: string | undefined): boolean {
+    if (!handler) return true;
+    const number = this.#numberFor(handler);
+    const first = this.#firsts.get(aggregate) ?? number;
+    if (first < number && !handler.pure) return false;
+    if (aggregate !== undefined) this.#firsts.set(aggregate, first);
+    this.#count = number;
+    this.#last = handler;
+    return true;
+  }
+
+  #numberFor({ handleAll }: NonNullable<Candidate["handler"]>): number {
+    return handleAll && handleAll === this.#last?.handleAll
+      ? this.#count
+      : this.#count + 1;
+  }
 }
 
 /** The messages that no running or waiting one of their aggregate holds up. */
@@ -122,9 +194,7 @@ function selectReady<W extends Candidate>(
   mustWait: (work: W) => boolean,
   isOrdered: boolean,
 ): { healthy: W[]; suspects: W[] } {
-  // In an ordered service, the events without an aggregate keep their order among themselves.
-  const toAggregate = ({ event }: W): string | undefined =>
-    event.meta.aggregateId ?? (isOrdered ? "" : undefined);
+  const toAggregate = (work: W): string | undefined => findAggregate(work, isOrdered);
   const heldUp = new Set(running.flatMap(({ chunk }) => chunk.map(toAggregate)));
   const healthy: W[] = [];
   const suspects: W[] = [];
@@ -156,8 +226,8 @@ const isWatched = ({ handler }: Candidate): boolean => handler?.interactive === 
 
 const takesAll = ({ handler }: Candidate): boolean => handler?.handleAll !== undefined;
 
-const isAlone = ({ split, dueAt }: Candidate): boolean =>
-  split !== undefined || dueAt !== undefined;
+const isAlone = ({ split, dueAt, handler }: Candidate, { calling }: Lessons): boolean =>
+  split !== undefined || dueAt !== undefined || calling.has(handler);
 
 /** A call to a service that is unavailable may last until its timeout. */
 function isSlow(work: Candidate): boolean {

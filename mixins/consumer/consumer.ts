@@ -10,6 +10,7 @@
  * Events wait in the retry queues. In an ordered service they wait in the buffer, where they hold up their aggregate.
  * Such a service returns its messages only all at once, so that no other node gets later ones first.
  */
+
 import { stateOf } from "../amqp/delivery.ts";
 import {
   decode,
@@ -25,6 +26,7 @@ import { CopySender } from "../amqp/send-copy.ts";
 import { type Delivery, Subscription } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
+import { BatchEnded } from "../mongo/batch.ts";
 import { HandlerTimeoutError, UnavailableError } from "../util/errors/errors.ts";
 import {
   isInfrastructureFailure,
@@ -32,7 +34,7 @@ import {
   isServiceUnavailable,
   messageOfError,
 } from "../util/errors/failure.ts";
-import type { Worker } from "../util/process/activity.ts";
+import type { Worker, WorkerReport } from "../util/process/activity.ts";
 import { withLogContext } from "../util/process/log-context.ts";
 import { Pause } from "../util/time/pause.ts";
 import { Attempts } from "./attempts.ts";
@@ -40,10 +42,12 @@ import { type Limits, lingerOf, type Plan, takeNext } from "./buffer.ts";
 import { Failures } from "./failures.ts";
 import { foreignEventsOf } from "./foreign.ts";
 import { concerns, type EventHandler, type Handlers, handlerFor } from "./handler.ts";
+import { BatchLessons } from "./lessons.ts";
 import { ConsumerMeter } from "./meter.ts";
 import { Outage } from "./outage.ts";
 import { isForOtherRelease } from "./skipped.ts";
-import { probeInbox, type Work, type WorkContext } from "./work.ts";
+import { probeInbox } from "./transaction.ts";
+import type { Work, WorkContext } from "./work.ts";
 
 export interface ConsumerOptions {
   service: string;
@@ -53,6 +57,7 @@ export interface ConsumerOptions {
 }
 
 const LIMITS: Limits = { batch: 64, shared: 2, beside: 32, singles: 32 };
+const PLAIN_LIMITS: Limits = { ...LIMITS, batch: 1, shared: 1 };
 /** How long a stop waits for running work, in milliseconds. */
 const DRAIN_MS = 10_000;
 /** Other work does not wait longer than this for a running transaction, in milliseconds. */
@@ -77,6 +82,7 @@ export class Consumer implements Worker {
   readonly #pumpWithSlot = (overdue: boolean): void => this.#pump(overdue);
   /** undefined: the consumer is stopped. */
   #outage: Outage | undefined;
+  readonly #lessons = new BatchLessons();
   readonly #idle = new Pause();
   #endSamples: (() => void) | undefined;
   readonly #meter: ConsumerMeter;
@@ -178,6 +184,16 @@ export class Consumer implements Worker {
     return count > 0 ? `messages wait in ${queue}: ${count}` : undefined;
   }
 
+  /** A redelivered message may be of any age. */
+  report(): WorkerReport {
+    const held = [...this.#buffer, ...this.#running.flatMap(({ chunk }) => chunk)];
+    const now = performance.now();
+    const ages = held.map(({ delivery, since }) =>
+      delivery.message.fields.redelivered ? Number.MAX_SAFE_INTEGER : now - since,
+    );
+    return { consumer: this.#options.service, holdsForMs: Math.max(0, ...ages) };
+  }
+
   hurry(): void {
     this.#pump(true, false);
   }
@@ -198,7 +214,7 @@ export class Consumer implements Worker {
     const { registry } = this.#options.backbone;
     const decoded = decode(
       delivery.message.content,
-      metaOf(delivery.message),
+      metaOf(delivery.message, registry.contracts.length > 0),
       registry,
       (envelope, meta) =>
         this.#isForeign(envelope, meta) ||
@@ -243,9 +259,10 @@ export class Consumer implements Worker {
 
   /** `isOverdue`: the first transaction does not wait for other services of the node. */
   #pump(isOverdue = false, mayLinger = true): void {
-    const { slots } = this.#options.backbone;
+    const { slots, settings } = this.#options.backbone;
+    const limits = settings.plain ? PLAIN_LIMITS : LIMITS;
     // The broker sends no more than the prefetch, so a larger batch would never fill.
-    const full = Math.min(LIMITS.batch, this.#prefetch());
+    const full = Math.min(limits.batch, this.#prefetch());
     while (this.state === "running" && this.#buffer.length > 0) {
       const now = performance.now();
       const lingerMs = lingerOf(this.#buffer, full, now);
@@ -254,10 +271,11 @@ export class Consumer implements Worker {
         slots.taken &&
         !isOverdue &&
         !this.#buffer.some(({ handler }) => handler?.interactive);
-      const plan = takeNext(this.#buffer, this.#running, LIMITS, {
+      const plan = takeNext(this.#buffer, this.#running, limits, {
         taken,
         now,
         isOrdered: this.#isOrdered,
+        lessons: this.#lessons,
       });
       if (!plan) {
         // Work that waits for one of our own transactions is reconsidered when that ends.
@@ -317,11 +335,14 @@ export class Consumer implements Worker {
     try {
       while (left.length > 1) left = await this.#attempts.together(left);
     } catch (error) {
-      if (await this.#isOutage(error)) return this.#putBack(left);
-      this.#meter.counts.fallbacks++;
-      for (const work of left) work.split = toSplitReason(error);
+      if (error instanceof BatchEnded) this.#lessons.ended(error);
+      else if (!(await this.#isOutage(error))) {
+        this.#meter.counts.fallbacks++;
+        for (const work of left) work.split = toSplitReason(error);
+      }
       return this.#putBack(left);
     }
+    this.#lessons.committed();
     for (const work of left) await this.#runOne(work);
   }
 

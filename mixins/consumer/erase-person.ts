@@ -1,7 +1,8 @@
 /**
- * Erases a person's data from the backbone's collections: outbox, dead letters, stored responses. Runs in the
+ * Erases a person's data from the backbone's collections: outbox, dead letters, failed jobs, stored responses. Runs in the
  * transaction of the domain's own handler, which erases the domain's collections.
  */
+
 import type { Filter } from "mongodb";
 import { blankedBody, personalTypes } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
@@ -12,6 +13,7 @@ import {
   type DeadLetterChunk,
 } from "../dead-letters/dead-letter.ts";
 import { blankAnswers } from "../idempotency/blank-answers.ts";
+import { eraseFailedJobs } from "../jobs/failed-jobs.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { DELAYED, type DelayedRow } from "../outbox/delayed.ts";
 import { rememberErased } from "../outbox/erased-people.ts";
@@ -26,6 +28,7 @@ export async function erasePerson(
   await rememberErased(tx, personId);
   await eraseRows(tx, registry, personId);
   await eraseDeadLetters(tx, registry, personId);
+  eraseFailedJobs(tx, personId);
   // If this fails, the archiver's next run repeats it.
   tx.afterCommit(() => void blankAnswers(tx.db).catch(() => {}));
 }

@@ -1,6 +1,6 @@
 /** Records failed attempts, and moves messages to a retry queue or the dead letters: copy, confirm, then ack. */
 import type { ConsumeMessage } from "amqplib";
-import type { Db } from "mongodb";
+import type { Db, UpdateFilter } from "mongodb";
 import { type Failure, failureHeaders } from "../amqp/delivery.ts";
 import type { Refusal } from "../amqp/envelope.ts";
 import { HEADER, type QueueNames } from "../amqp/names.ts";
@@ -12,7 +12,8 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { bookkeeping, codeOf, messageOfError } from "../util/errors/failure.ts";
+import { bookkeeping } from "../util/errors/failure.ts";
+import { RecordedError, reportError } from "../util/errors/report.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import type { Recorded } from "./delivery-steps.ts";
 import type { NextStep } from "./policy.ts";
@@ -39,7 +40,7 @@ export class Failures {
     );
     const failures = ofEpisode(entry, state.episode);
     const last = failures.at(-1);
-    return { attempts: failures.length, error: last && new RecordedFailure(last) };
+    return { attempts: failures.length, error: last && new RecordedError(last) };
   }
 
   /**
@@ -53,24 +54,10 @@ export class Failures {
     error: unknown,
     at: Date,
   ): Promise<number> {
-    const failure = {
-      attempt,
-      episode: state.episode,
-      at,
-      code: codeOf(error),
-      message: messageOfError(error).slice(0, 500),
-    };
+    const failure = { attempt, episode: state.episode, at, ...reportError(error) };
     const update = this.#attempts().findOneAndUpdate(
       { _id: inboxKey(this.#service, event.eventId) },
-      {
-        $set: {
-          consumer: this.#service,
-          eventId: event.eventId,
-          eventType: event.eventType,
-          at,
-        },
-        $push: { failures: failure },
-      },
+      { ...this.#seen(event, at), $push: { failures: failure } },
       { upsert: true, returnDocument: "after", projection: { "failures.episode": 1 } },
     );
     const entry = await bookkeeping("Recording the attempt", update);
@@ -89,8 +76,7 @@ export class Failures {
       consumer: this.#service,
       attempt,
       firstFailedAt: work.state.firstFailedAt ?? at.toISOString(),
-      code: codeOf(error),
-      message: messageOfError(error),
+      ...reportError(error),
     };
     const queue =
       step.kind === "delay"
@@ -123,23 +109,38 @@ export class Failures {
   }
 
   /** Sends a copy to a retry queue. It has a new delivery count, and the attempts that it had. */
-  postpone(message: ConsumeMessage, seconds: number, waitedMs: number): Promise<void> {
-    return this.#sender.send(this.#queues.retry(this.#service, seconds), message, {
-      [HEADER.waitedMs]: waitedMs,
-    });
+  async postpone(
+    { event, delivery }: Work,
+    seconds: number,
+    waitedMs: number,
+    at: Date,
+  ): Promise<void> {
+    // Without the note, the relay may send a copy, which the inbox absorbs.
+    void this.#attempts()
+      .updateOne(
+        { _id: inboxKey(this.#service, event.eventId) },
+        { ...this.#seen(event, at), $setOnInsert: { failures: [] } },
+        { upsert: true },
+      )
+      .catch(() => {});
+    await this.#sender.send(
+      this.#queues.retry(this.#service, seconds),
+      delivery.message,
+      {
+        [HEADER.waitedMs]: waitedMs,
+      },
+    );
+  }
+
+  #seen({ eventId, eventType }: Work["event"], at: Date): UpdateFilter<AttemptsEntry> {
+    return {
+      $set: { consumer: this.#service, eventId, eventType, at },
+      $currentDate: { seenAt: true },
+    };
   }
 
   #attempts() {
     return ownCollection<AttemptsEntry>(this.#db, ATTEMPTS);
-  }
-}
-
-/** A failure recorded by a process that has died since. */
-class RecordedFailure extends Error {
-  readonly code: string;
-  constructor({ code, message }: Pick<FailedAttempt, "code" | "message">) {
-    super(message);
-    this.code = code;
   }
 }
 

@@ -21,6 +21,7 @@ const OPTIONS: readonly (keyof EventHandler)[] = [
   "timeoutMs",
   "retryDelaysSeconds",
   "isFinal",
+  "onDeadLetter",
 ];
 
 const isBetween = (value: unknown, least: number, most: number): boolean =>
@@ -60,6 +61,9 @@ export function checkHandlerOptions(
       "retryDelaysSeconds",
       `in an ordered service, let them add up to at most ${MAX_HELD_S}`,
     );
+  for (const option of ["handleAll", "onDeadLetter"] as const)
+    if (handler[option] && typeof handler[option] !== "function")
+      throw wrong(option, "make it an async function");
   if (!isCondition(when))
     throw wrong(
       "when",

@@ -1,15 +1,18 @@
 /** Event handlers. Each has its own file: `handlers/on-<event>.ts`. */
+
 import type { IncomingEvent } from "../amqp/envelope.ts";
 import { isWildcard } from "../amqp/names.ts";
 import type { EventName, PayloadOf } from "../contracts/contract.ts";
 import type { Tools } from "../contracts/tools.ts";
+import { snapshot } from "../mongo/snapshot.ts";
 import type { Tx } from "../outbox/transaction.ts";
+import type { ErrorReport } from "../util/errors/report.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 
 interface HandlerOptions {
   /**
-   * The handler may share a transaction with other messages (default: true). Set it to false for handlers that are slow
-   * or call other services. After any error, the messages of a batch are handled one by one.
+   * The handler may share a transaction with other events (default: true), as long as that changes no result. With false,
+   * each event gets its own, and several run at once. Use that for a slow handler.
    */
   readonly batch?: boolean;
   /**
@@ -27,9 +30,9 @@ interface HandlerOptions {
    */
   readonly foreign?: boolean;
   /**
-   * The handler is cheap, and does nothing but use `tx`, one operation at a time. Its inbox entry is then sent with its
-   * `later` writes instead of before it, which saves a command. It may run for a duplicate; what it writes or throws
-   * then is discarded.
+   * The handler is cheap, and does nothing but use `tx`, one operation at a time. It may then share a transaction with
+   * earlier events of its aggregate, and with those that write the same documents. Its inbox entry is sent with its `later`
+   * writes instead of before it. It may run for a duplicate; what it writes or throws then is discarded.
    */
   readonly pure?: boolean;
   /** After this time the attempt has failed: its writes are undone, and `signal` aborts. Default and maximum: 60,000. */
@@ -43,6 +46,11 @@ interface HandlerOptions {
 export interface HandlerTools<O extends string = string> extends Tools<O> {
   /** Aborts when the handler's time is up, or when its node stops without it. Pass it to `fetch` and the like. */
   readonly signal: AbortSignal;
+}
+
+export interface DeadLetterTools<O extends string = string> extends Tools<O> {
+  /** That of the last attempt. */
+  readonly error: ErrorReport;
 }
 
 /** A delay that nobody notices, but that allows several events to be handled together at little extra cost. */
@@ -80,6 +88,15 @@ export interface EventHandler<K extends EventName = EventName, O extends string 
    * nothing: they wait to share a transaction for their inbox entries. Must depend on the payload only.
    */
   readonly when?: (payload: PayloadOf<K>) => boolean;
+  /**
+   * Compensates for an event that has become a dead letter. What it writes through `tx` takes effect once, however often
+   * the letter is replayed. If it throws, it is tried again like a job.
+   */
+  readonly onDeadLetter?: (
+    event: IncomingEvent<K>,
+    tx: Tx<O>,
+    tools: DeadLetterTools<O>,
+  ) => Promise<void>;
 }
 
 /** A condition without an answer selects the event, so that a mistake in it neither loses the event nor ends the process. */
@@ -95,7 +112,7 @@ export function concerns(
     return true;
   };
   try {
-    return !when || (when(payload) ?? select("returned nothing"));
+    return !when || (when(snapshot(payload) as never) ?? select("returned nothing"));
   } catch {
     return select("thrown");
   }

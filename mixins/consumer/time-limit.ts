@@ -7,26 +7,43 @@ export const HANDLER_TIMEOUT_MS = 60_000;
 /** In a shared transaction, other events wait for the handler. Passing this limit splits the batch and costs no attempt. */
 const SHARED_TIMEOUT_MS = 5_000;
 
-/** Aborts the attempt when the handler's time is up. The transaction then ends, even if `run` never does. */
-export async function withTimeLimit(
-  { timeoutMs = HANDLER_TIMEOUT_MS }: Pick<EventHandler, "timeoutMs">,
-  isShared: boolean,
-  attempt: AbortController,
-  run: () => Promise<void> | undefined,
-): Promise<void> {
-  const ms = isShared ? Math.min(timeoutMs, SHARED_TIMEOUT_MS) : timeoutMs;
-  const timer = setTimeout(
-    () =>
-      attempt.abort(
-        new HandlerTimeoutError(
-          `The handler did not finish within ${ms} ms. Give its calls a time limit, or move slow work to a job.`,
-        ),
+/** Of all handlers in a shared transaction together, which MongoDB would end after a minute. */
+const BATCH_TIMEOUT_MS = 30_000;
+
+/** Aborts the attempt when a handler's time is up. The transaction then ends, even if the handler never does. */
+export class TimeLimit {
+  readonly #attempt: AbortController;
+  readonly #isShared: boolean;
+  readonly #since = performance.now();
+  #timer: NodeJS.Timeout | undefined;
+  #ms = 0;
+
+  constructor(attempt: AbortController, isShared: boolean) {
+    this.#attempt = attempt;
+    this.#isShared = isShared;
+  }
+
+  /** The next handler begins. */
+  restart({
+    timeoutMs = HANDLER_TIMEOUT_MS,
+  }: Pick<EventHandler, "timeoutMs"> = {}): void {
+    const ms = this.#isShared ? Math.min(timeoutMs, SHARED_TIMEOUT_MS) : timeoutMs;
+    if (performance.now() - this.#since > BATCH_TIMEOUT_MS) return this.#expire();
+    if (ms === this.#ms) return void this.#timer?.refresh();
+    this.stop();
+    this.#ms = ms;
+    this.#timer = setTimeout(() => this.#expire(), ms).unref();
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+  }
+
+  #expire(): void {
+    this.#attempt.abort(
+      new HandlerTimeoutError(
+        `The handler did not finish within ${this.#ms} ms. Give its calls a time limit, or move slow work to a job.`,
       ),
-    ms,
-  ).unref();
-  try {
-    await run();
-  } finally {
-    clearTimeout(timer);
+    );
   }
 }

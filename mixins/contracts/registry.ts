@@ -1,5 +1,6 @@
 /** The registry of all contracts: owner and versions of every event, and the input for the topology. */
 
+import { describeError } from "../util/errors/report.ts";
 import type { Contract, EventDef, Version } from "./contract.ts";
 import { compileDoor } from "./schema/schema.ts";
 
@@ -93,7 +94,12 @@ function knownEvent(type: string, owner: string, def: EventDef): KnownEvent {
         message: `${type} ${version}: ${violations.join("; ")}`,
       };
     }
-    return { ok: true, payload: upcast(def, version, value) };
+    try {
+      return { ok: true, payload: upcast(def, version, value) };
+    } catch (error) {
+      const message = `${type} ${version} can't be converted: ${describeError(error)}`;
+      return { ok: false, code: "CONTRACT_VIOLATED", message };
+    }
   };
   return { type, owner, def, read };
 }

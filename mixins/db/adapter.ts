@@ -17,8 +17,8 @@ import {
   type Sort,
 } from "mongodb";
 import { nameOf } from "../contracts/schema/checked-action.ts";
+import { findOuterTx } from "../outbox/join.ts";
 import { backboneOf } from "../service/member.ts";
-import { scopeOf } from "../service/scope.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { partOf } from "../util/values/part-of.ts";
 import {
@@ -211,6 +211,6 @@ const filterOf = ({ query = {}, search }: Search): Filter<Document> =>
   search ? { ...query, $text: { $search: search } } : query;
 
 function sessionOf({ service }: OutboxAdapter): { session?: ClientSession } {
-  const { tx } = scopeOf(service);
+  const tx = findOuterTx(backboneOf(service).database(nameOf(service)));
   return tx ? { session: tx.session } : {};
 }

@@ -4,9 +4,11 @@ import { BSON, type ClientSession, type Document } from "mongodb";
 import { MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
 import { nameOf } from "../contracts/schema/checked-action.ts";
 import { enterAmbient, findAmbient } from "../mongo/ambient.ts";
+import { findOuterTx } from "../outbox/join.ts";
+import { getScope } from "../outbox/scope.ts";
 import type { GroupOptions } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
-import { scopeOf } from "../service/scope.ts";
+import { backboneOf } from "../service/member.ts";
 import { transaction } from "../service/transaction.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { partOf } from "../util/values/part-of.ts";
@@ -46,7 +48,8 @@ export async function changeEntities<D extends Document>(
       `${service.name} has the OutboxAdapter, but no outbox`,
       "add outboxMixin() to its mixins",
     );
-  const { ctx, tx: running } = scopeOf(service);
+  const { ctx } = getScope();
+  const running = findOuterTx(backboneOf(service).database(nameOf(service)));
   const eventType = `${partOf(service.schema, "entity") ?? nameOf(service)}.${change}`;
   let docs: D[] = [];
   const work = async (tx: Tx): Promise<Document | Document[] | undefined> => {
@@ -67,7 +70,7 @@ export async function changeEntities<D extends Document>(
     return shown.length > 1 ? shown : shown[0];
   };
   if (running) {
-    await work(running);
+    await transaction(service, ctx, work);
     // moleculer-db clears its cache before this commit, and a read in between would fill it with the old state.
     running.afterCommit(() => void service.clearCache().catch(() => {}));
   } else

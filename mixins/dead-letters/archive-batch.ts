@@ -1,13 +1,18 @@
 /** Archives several messages of a dead-letter queue in one transaction. */
+
 import type { ConsumeMessage } from "amqplib";
 import type { ClientSession, Db } from "mongodb";
+import { metaOf } from "../amqp/message.ts";
 import type { Backbone } from "../backbone.ts";
 import { blankedBody, personIn } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
+import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { wasErased } from "../outbox/erased-people.ts";
+import { openTx } from "../outbox/transaction.ts";
+import { continueCause } from "../telemetry/propagation.ts";
 import { archiveDecision } from "./archive.ts";
 import { storedForm, writeChunks } from "./body.ts";
 import {
@@ -22,7 +27,12 @@ export interface Archive {
   backbone: Backbone;
   db: Db;
   service: string;
+  /** Whether the handler of this type has `onDeadLetter`. */
+  isCompensated?: ((eventType: string) => boolean) | undefined;
 }
+
+/** The kind of job that runs it. */
+export const COMPENSATION = "onDeadLetter";
 
 export interface ArchiveCounts {
   archived: number;
@@ -32,41 +42,23 @@ export interface ArchiveCounts {
 }
 
 /** Resolves after the majority commit. Repeating it with the same messages changes nothing. */
-export async function archiveBatch(
-  { backbone, db, service }: Archive,
+export function archiveBatch(
+  archive: Archive,
   messages: readonly ConsumeMessage[],
 ): Promise<ArchiveCounts> {
+  const { backbone, service } = archive;
   const now = backbone.clock();
-  const incoming = messages.map((message) =>
-    incomingOf(message, service, backbone.registry, now),
-  );
-  return withTransaction(backbone.client, async (session) => {
-    const counts: ArchiveCounts = {
-      archived: 0,
-      reopened: 0,
-      dropped: 0,
-      known: 0,
-    };
-    // Sequential, because the batch may contain two copies of one event.
-    for (const one of incoming)
-      counts[
-        await archiveOne(
-          db,
-          session,
-          await withoutErased(db, session, one, backbone.registry, now),
-          now,
-        )
-      ]++;
-    return counts;
-  });
+  const letters = messages.map((one) => incomingOf(one, service, backbone.registry, now));
+  return archiveAll(archive, letters, now);
 }
 
 /** Archives a letter that can't be stored in full: only its bytes and the reason. */
 export async function archivePlain(
-  { backbone, db, service }: Archive,
+  archive: Archive,
   message: ConsumeMessage,
   because: string,
 ): Promise<void> {
+  const { backbone, service } = archive;
   const now = backbone.clock();
   const whole = incomingOf(message, service, backbone.registry, now);
   const plain = {
@@ -74,14 +66,50 @@ export async function archivePlain(
     properties: {},
     message: `${whole.message} Kept without its properties: ${because}`.slice(0, 500),
   };
-  await withTransaction(backbone.client, async (session) => {
-    await archiveOne(
-      db,
-      session,
-      await withoutErased(db, session, plain, backbone.registry, now),
-      now,
-    );
-  });
+  await archiveAll(archive, [plain], now);
+}
+
+async function archiveAll(
+  archive: Archive,
+  letters: readonly Incoming[],
+  now: Date,
+): Promise<ArchiveCounts> {
+  const { backbone, db, isCompensated } = archive;
+  const { counts, hooks } = await withTransaction(
+    backbone.client,
+    async (session, attempt) => {
+      const counts: ArchiveCounts = { archived: 0, reopened: 0, dropped: 0, known: 0 };
+      const hooks: (() => void)[] = [];
+      // Sequential, because the batch may contain two copies of one event.
+      for (const one of letters) {
+        const letter = await withoutErased(db, session, one, backbone.registry, now);
+        const outcome = await archiveOne(db, session, letter, now);
+        counts[outcome]++;
+        if (outcome === "archived" && isCompensated?.(one.eventType))
+          hooks.push(await scheduleCompensation(archive, one, attempt));
+      }
+      return { counts, hooks };
+    },
+  );
+  for (const hook of hooks) hook();
+  return counts;
+}
+
+/** @returns what to call after the commit */
+async function scheduleCompensation(
+  { backbone, service }: Archive,
+  letter: Incoming,
+  attempt: TransactionAttempt,
+): Promise<() => void> {
+  const event = {
+    eventId: letter.eventId,
+    meta: metaOf(letter as unknown as ConsumeMessage),
+  };
+  const cause = continueCause(event, service, backbone.settings.metaKeys);
+  const options = backbone.transactionOptions(service, cause);
+  const { tx, committed } = openTx(options, attempt.session, attempt);
+  await tx.schedule({ kind: COMPENSATION, key: letter.id, data: { id: letter.id } });
+  return committed;
 }
 
 async function archiveOne(

@@ -81,11 +81,12 @@ function reopened(
 }
 
 const failureOf = (
-  { code, message, attempts, episode, properties }: Incoming,
+  { code, message, place, attempts, episode, properties }: Incoming,
   now: Date,
 ) => ({
   code,
   message,
+  place: place ?? null,
   attempts,
   episode,
   properties,

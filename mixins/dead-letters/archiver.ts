@@ -3,6 +3,7 @@
  * transaction, then the ack. A dead letter has nowhere else to go, so the archiver waits for any obstacle: it keeps one
  * letter and retries with back-off, and returns the others to the queue once.
  */
+
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db } from "mongodb";
 import { deliveryCountOf } from "../amqp/delivery.ts";
@@ -14,12 +15,13 @@ import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
 import { blankAnswers } from "../idempotency/blank-answers.ts";
 import { concernsAll, messageOfError } from "../util/errors/failure.ts";
+import type { Archive } from "./archive-batch.ts";
 import { deleteOrphanedChunks } from "./body.ts";
 import { brokerCauseHeaders } from "./incoming.ts";
 import { type Letter, LetterWriter } from "./letter-writer.ts";
 import { resolveHandled, resolveReplays } from "./resolve.ts";
 
-export interface ArchiverOptions {
+export interface ArchiverOptions extends Pick<Archive, "isCompensated"> {
   service: string;
   backbone: Backbone;
   logger: Logger;
@@ -88,7 +90,7 @@ export class DeadLetterArchiver {
       },
     });
     this.#writer = new LetterWriter({
-      archive: { backbone, db: this.#db, service },
+      archive: { backbone, db: this.#db, service, isCompensated: options.isCompensated },
       logger,
       counts: this.counts,
       ack: ({ delivery }) => this.#subscription.ack(delivery),

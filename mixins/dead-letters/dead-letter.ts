@@ -16,6 +16,8 @@ export interface FailedAttempt {
   at: Date;
   code: string;
   message: string;
+  /** File, line and column in the program. */
+  place?: string;
 }
 
 /** One document per consumer and event in the collection `attempts`. */
@@ -24,8 +26,10 @@ export interface AttemptsEntry {
   consumer: string;
   eventId: string;
   eventType: string;
-  /** Time of the latest failure, used by the TTL index. */
+  /** Time of the latest failure or wait, used by the TTL index. */
   at: Date;
+  /** The same by MongoDB's clock. Absent in entries of earlier releases. */
+  seenAt?: Date;
   failures: FailedAttempt[];
 }
 
@@ -51,6 +55,10 @@ export interface DeadLetter {
   /** The code of a refusal or error, `delivery_limit`, or `unknown`. */
   code: RefusalCode | "delivery_limit" | "unknown" | (string & {});
   message: string;
+  /** Where in the program the error arose. */
+  place?: string | null;
+  /** When the handler's `onDeadLetter` took effect. */
+  compensatedAt?: Date;
   /** consumer + code + event type. Groups dead letters by cause. */
   fingerprint: string;
   /** The body for a replay: text, or base64 if it is not UTF-8. Empty if it is stored in chunks. */

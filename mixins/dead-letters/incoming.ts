@@ -24,6 +24,7 @@ export interface Incoming {
   tenant: Tenant;
   code: string;
   message: string;
+  place?: string | undefined;
   attempts: number;
   episode: number;
   firstFailedAt: Date;
@@ -99,7 +100,7 @@ function idOf(
   );
 }
 
-type Cause = Pick<Incoming, "code" | "message" | "attempts">;
+type Cause = Pick<Incoming, "code" | "message" | "place" | "attempts">;
 
 /** The attempts are not taken from the header, which also counts deliveries from the dead-letter queue. */
 const LIMIT_CAUSE: Cause = {
@@ -138,6 +139,7 @@ function causeOf(
     return {
       code,
       message: text(headers[HEADER.errorMessage]) ?? "",
+      place: text(headers[HEADER.errorPlace]),
       attempts,
     };
   const decoded = decode(message.content, {}, registry);

@@ -16,6 +16,7 @@ import {
   word,
 } from "./fields.ts";
 
+const Place = Type.String({ description: "File, line and column in the program." });
 const optionalTime = nullable(Time);
 
 export const Step = oneOf(
@@ -37,6 +38,8 @@ export const Item = Type.Object({
   eventType: Type.String(),
   code: Type.String(),
   message: Type.String(),
+  place: Type.Optional(Place),
+  compensatedAt: Type.Optional(Time),
   fingerprint: Type.String(),
   attempts: Type.Integer(),
   episode: Type.Integer(),
@@ -78,6 +81,7 @@ export const Detail = Type.Object({
       at: Time,
       code: Type.String(),
       message: Type.String(),
+      place: Type.Optional(Place),
     }),
   ),
   audit: Type.Array(AuditItem),

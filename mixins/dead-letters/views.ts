@@ -26,6 +26,8 @@ export const itemView = (
   eventType: letter.eventType,
   code: letter.code,
   message: letter.message,
+  ...(letter.place && { place: letter.place }),
+  ...(letter.compensatedAt && { compensatedAt: letter.compensatedAt.toISOString() }),
   fingerprint: letter.fingerprint,
   attempts: letter.attempts,
   episode: letter.episode,

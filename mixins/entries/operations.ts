@@ -107,7 +107,7 @@ export {
   /** @deprecated */ LEASE_ID,
   /** @deprecated */ type LeaseDoc,
 } from "../relay/lease-rules.ts";
-export { /** @deprecated */ jobActions } from "../service/jobs-mixin.ts";
+export { /** @deprecated */ jobActions } from "../service/job-actions.ts";
 export {
   /** @deprecated */ type EventTrace,
   /** @deprecated */ outboxActions,

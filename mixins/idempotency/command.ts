@@ -4,9 +4,12 @@
  * and the action. Refusals are not stored: they changed nothing, and a repeated request is evaluated again.
  * Of a response with a secret only the fact is stored that it was given, and a repeated request is refused.
  */
+
 import { createHash } from "node:crypto";
+import type { Context } from "moleculer";
 import type { Db } from "mongodb";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
+import { findOuterTx, type KeyedMeta } from "../outbox/join.ts";
 import type { Store } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { concernsAll, isDuplicateKey } from "../util/errors/failure.ts";
@@ -27,7 +30,7 @@ import {
   KeyInUseError,
   KeyReusedError,
 } from "./errors.ts";
-import { waitForEnd } from "./progress.ts";
+import { Progress, waitForEnd } from "./progress.ts";
 import { openAnswer, sealAnswer, sealOf } from "./seal.ts";
 
 export type CommandKey = Pick<AnswerDoc, "_id" | "hash" | "state"> &
@@ -89,14 +92,16 @@ const runningKeys = new WeakMap<Db, Set<string>>();
 
 /**
  * Runs a command unless it has run before, and then repeats its answer.
+ * @param command with a `state`, the answer is what `run` returns in the end. Without, it is what its transaction returns
  * @param project turns a result into the answer
- * @param run gets the store that it must use, for one transaction. The stored answer is what that transaction returns
+ * @param run gets the store that it must use, for one transaction
  */
 export async function runOnce<O extends string>(
   store: Store<O>,
   command: CommandKey,
   project: (value: unknown) => unknown,
   run: (store: Store<O>) => Promise<unknown>,
+  ctx?: Context,
 ): Promise<{ answer: unknown; isRepeated: boolean }> {
   const { db } = store;
   const running = runningKeys.get(db) ?? new Set<string>();
@@ -106,43 +111,85 @@ export async function runOnce<O extends string>(
   if (running.has(command._id)) throw new KeyInUseError();
   running.add(command._id);
   try {
-    let wasUsed = false;
-    const inTransaction: Store<O>["inTransaction"] = (work, options) => {
-      wasUsed = true;
-      return store
-        .inTransaction(async (tx) => {
-          const result = await work(tx);
-          storeAnswer(tx, command, command.shownOnce ? null : project(result));
-          return result;
-        }, options)
-        .catch(async (error: unknown) => {
-          throw (await hasRival(db, command, error)) ? new KeyInUseError() : error;
-        });
+    return {
+      answer: await runKeyed(store, command, project, run, ctx),
+      isRepeated: false,
     };
-    const result = await run({ db, inTransaction });
-    // The command used no transaction. Its answer is stored anyway, for repeated requests.
-    if (!wasUsed) await inTransaction(async () => result);
-    return { answer: project(result), isRepeated: false };
   } finally {
     running.delete(command._id);
   }
 }
 
-/** One more collected write, so a key costs no command, and transactions with keys can share a commit. */
+/** Lets the command commit one transaction, and records how it ends after that. */
+async function runKeyed<O extends string>(
+  store: Store<O>,
+  command: CommandKey,
+  project: (value: unknown) => unknown,
+  run: (store: Store<O>) => Promise<unknown>,
+  ctx?: Context,
+): Promise<unknown> {
+  const { db } = store;
+  /** Set while a transaction runs, and for good if it has committed. */
+  let committed: Promise<{ progress?: Progress } | undefined> | undefined;
+  const inTransaction: Store<O>["inTransaction"] = (work, options) =>
+    findOuterTx(db, ctx) ? store.inTransaction(work) : commitWithKey(work, options);
+  const commitWithKey: Store<O>["inTransaction"] = async (work, options) => {
+    if (committed)
+      throw new Error(
+        `${ctx?.action?.name ?? "An action"} was called with an idempotency key, so all its writes must be in one transaction.`,
+      );
+    let stored = "";
+    const result = store
+      .inTransaction(async (tx) => {
+        const at = new Date(tx.now);
+        const value = await work(tx);
+        stored = storeAnswer(tx, at, command, command.shownOnce ? null : project(value));
+        return value;
+      }, options)
+      .catch(async (error: unknown) => {
+        throw (await hasRival(db, command, error)) ? new KeyInUseError() : error;
+      });
+    committed = result.then(
+      () => (command.state ? { progress: new Progress(db, command._id, stored) } : {}),
+      () => (committed = undefined),
+    );
+    return result;
+  };
+  try {
+    const result = await run({ db, inTransaction });
+    // Without a transaction of its own, its answer is stored anyway, for repeated requests.
+    if (!(await committed)) await inTransaction(async () => result);
+    const answer = project(result);
+    await (await committed)?.progress?.finish(serializeAnswer(answer));
+    return answer;
+  } catch (error) {
+    const { $idempotencyOf: own, $idempotencyCommitted: noted }: KeyedMeta =
+      ctx?.meta ?? {};
+    // What was committed without the key uses it up too. If this fails, the action's error is still the one to tell.
+    if (!(await committed) && command.state && own && noted === own.key)
+      await inTransaction(async () => null).catch(() => {});
+    await (await committed)?.progress?.fail();
+    throw error;
+  }
+}
+
+/** One more collected write, so a key costs no command, and transactions with keys can share a commit. @returns its JSON */
 function storeAnswer(
-  tx: Pick<Tx, "db" | "collection" | "now">,
+  tx: Pick<Tx, "db" | "collection">,
+  at: Date,
   { _id, hash, actorId, state, shownOnce, seal }: CommandKey,
   value: unknown,
-): void {
+): string {
   const answer = shownOnce ? ERASED_ANSWER : serializeAnswer(value);
   ownCollection<AnswerDoc>(tx, IDEMPOTENCY).later.insertOne({
     _id,
     hash,
     actorId,
-    at: tx.now,
+    at,
     ...(state && { state }),
     ...(seal ? { answer: ERASED_ANSWER, sealed: sealAnswer(answer, seal) } : { answer }),
   });
+  return answer;
 }
 
 /** A command can also fail because of what its twin in another process has just done, such as taking the last seat. */

@@ -59,6 +59,9 @@ export {
 export { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 export { readIdentity } from "../installation/identity.ts";
 export { readReleases, retireService } from "../installation/record.ts";
+export { FAILED_JOBS } from "../jobs/failed-jobs.ts";
+export { DiscardJobParams, FailedJobSchema, ListJobsParams } from "../jobs/questions.ts";
+export type { JobsOfKind } from "../jobs/state.ts";
 export { type JobsOfKind, jobsState } from "../jobs/state.ts";
 export type { BulkCommand } from "../operations/bulk/command.ts";
 export * as bulk from "../operations/bulk/commands.ts";
@@ -72,6 +75,7 @@ export { listConsoleFiles } from "../operations/console/files.ts";
 export { type ConsoleOptions, consoleRoute } from "../operations/console/route.ts";
 export { type Gathered, gatherFrom } from "../operations/gather.ts";
 export { checkHealth, type Health } from "../operations/health.ts";
+export { ClusterJobs } from "../operations/jobs.ts";
 export { ClusterLetters } from "../operations/letters.ts";
 export { ClusterOutboxes } from "../operations/outboxes.ts";
 export { operationsService } from "../operations/service.ts";
@@ -91,7 +95,7 @@ export {
 export { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 export { inTransaction } from "../outbox/transaction.ts";
 export { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
-export { jobActions } from "../service/jobs-mixin.ts";
+export { jobActions } from "../service/job-actions.ts";
 export {
   type EventTrace,
   outboxActions,

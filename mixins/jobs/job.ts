@@ -3,10 +3,12 @@
  * exists if and only if the change does. It runs at least once, at or after its due time, on any node. Each run has a
  * lease with a fencing token; its results are committed together with the end of the job, or not at all.
  */
+
 import { randomUUID } from "node:crypto";
 import { isDate } from "node:util/types";
 import type { Collection, Db, Document, Filter } from "mongodb";
 import type { Tools } from "../contracts/tools.ts";
+import { dropIndexes } from "../mongo/drop-indexes.ts";
 import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
@@ -17,7 +19,7 @@ import { DAY_MS } from "../util/time/clock.ts";
 
 export interface JobTools<O extends string> extends Tools<O> {
   readonly store: BackgroundStore<O>;
-  /** Aborted when the run has passed its time limit, or has lost its job. */
+  /** Aborted when the run has passed its time limit or lost its job, and when its node stops without it. */
   readonly signal?: AbortSignal;
 }
 
@@ -55,6 +57,10 @@ interface Work<O extends string, D extends object, E> {
   readonly kind: string;
   /** A run that takes longer has failed. Default: an hour. */
   readonly timeoutMs?: number;
+  /** How many of its jobs run at a time on a node, unless they are in a lane of a pool. Default: 4. */
+  readonly concurrency?: number;
+  /** false: a job that is given up is not kept for operators, because its `giveUp` stores what they need. */
+  readonly keepFailed?: boolean;
   /**
    * The work itself. It may run again after a crash, so pass the job's id as idempotency key if the other side supports
    * one.
@@ -91,12 +97,14 @@ export const untilDone = {
 
 /** @throws SetupError if the application has a collection with that name */
 export const checkJobsName = (db: Db): Promise<void> =>
-  refuseForeignCollections(db, { [JOBS]: lacking("leasedUntil") }, () =>
-    ownCollection(db, JOBS).indexExists("lane_1_dueAt_1"),
+  refuseForeignCollections(db, { [JOBS]: lacking("leasedUntil") }, async () =>
+    (await ownCollection(db, JOBS).indexes()).some(({ key }) => key.lane && key.dueAt),
   );
 
 export async function ensureJobIndexes(db: Db): Promise<void> {
-  await ownCollection<JobDoc>(db, JOBS).createIndex({ lane: 1, dueAt: 1 });
+  const jobs = ownCollection<JobDoc>(db, JOBS);
+  await jobs.createIndex({ lane: 1, kind: 1, dueAt: 1 });
+  await dropIndexes(jobs, ["lane_1_dueAt_1"]);
 }
 
 /** Another node may take a job this many milliseconds after the last renewal of its lease. */
@@ -166,14 +174,13 @@ export async function claimJobs(
   return job ? [job] : [];
 }
 
-/** Whether one of the lanes has a job to claim. A single read, which costs much less than a claim in each lane. */
-export async function hasDueJob(
+/** One of the jobs that can be claimed, if any. A single read, which costs much less than a claim in each lane. */
+export const findDueJob = (
   jobs: Collection<JobDoc>,
   lanes: readonly string[],
   claim: Omit<Claim, "lane">,
-): Promise<boolean> {
-  return (await jobs.findOne(dueOf(lanes, claim), { projection: { _id: 1 } })) !== null;
-}
+): Promise<Pick<JobDoc, "kind"> | null> =>
+  jobs.findOne(dueOf(lanes, claim), { projection: { kind: 1 } });
 
 /** The earliest due time in these lanes, including that of running jobs. */
 export async function firstDueAt(

@@ -15,7 +15,18 @@ const MAX_FAILURES = 25;
 /** The longest delay of Node's timers. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
-const OPTIONS = ["kind", "run", "timeoutMs", "retryAfter", "giveUp", "endTogether"];
+const MAX_CONCURRENCY = 1_000;
+
+const OPTIONS = [
+  "kind",
+  "run",
+  "timeoutMs",
+  "concurrency",
+  "keepFailed",
+  "retryAfter",
+  "giveUp",
+  "endTogether",
+];
 
 const DEFAULTS: Pick<AnyJobKind<never>, Defaults> = {
   retryAfter: (failures) =>
@@ -25,7 +36,7 @@ const DEFAULTS: Pick<AnyJobKind<never>, Defaults> = {
 
 /** @throws SetupError */
 export function completeKind(declared: DeclaredJobKind): AnyJobKind<never> {
-  const { kind, run, timeoutMs = 1 } = declared;
+  const { kind, run, timeoutMs = 1, concurrency = 1 } = declared;
   if (
     typeof kind !== "string" ||
     typeof run !== "function" ||
@@ -34,6 +45,11 @@ export function completeKind(declared: DeclaredJobKind): AnyJobKind<never> {
     throw new SetupError(
       `The kind of job ${kind} has wrong options`,
       `give it { kind: "name", async run(job) {…} }, and a timeoutMs from 1 to ${MAX_TIMEOUT_MS} if any`,
+    );
+  if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > MAX_CONCURRENCY)
+    throw new SetupError(
+      `The kind of job ${kind} has a wrong concurrency`,
+      `give a whole number from 1 to ${MAX_CONCURRENCY}`,
     );
   warnOfUnknownOptions(`The kind of job ${kind}`, declared, OPTIONS);
   const isComplete = declared.retryAfter && declared.giveUp;

@@ -14,9 +14,12 @@ export class Lanes {
   /** Lanes that are currently being checked for further jobs. */
   readonly #lookedInto = new Set<string>();
 
-  /** @param weights share of each lane, above 0 */
-  constructor(weights: Weights) {
+  readonly #isFull: (lane: string) => boolean;
+
+  /** @param weights share of each lane, above 0 @param isFull such a lane gets no turn for now */
+  constructor(weights: Weights, isFull: (lane: string) => boolean = () => false) {
     this.#weights = weights;
+    this.#isFull = isFull;
   }
 
   get names(): string[] {
@@ -24,7 +27,13 @@ export class Lanes {
   }
 
   get anyOpen(): boolean {
-    return this.#open.size > 0 || this.#known.size > 0;
+    return this.#listWaiting().size > 0;
+  }
+
+  #listWaiting(): Set<string> {
+    return new Set(
+      [...this.#open, ...this.#known.keys()].filter((lane) => !this.#isFull(lane)),
+    );
   }
 
   open(lane: string): void {
@@ -36,15 +45,11 @@ export class Lanes {
     if (lane in this.#weights) this.#known.set(lane, (this.#known.get(lane) ?? 0) + 1);
   }
 
-  openAll(): void {
-    for (const lane of this.names) this.#open.add(lane);
-  }
-
   /** Returns the next lane; call `found` or `empty` afterwards. undefined: all lanes are empty. */
   take(): string | undefined {
     let best: string | undefined;
     let total = 0;
-    for (const lane of new Set([...this.#open, ...this.#known.keys()])) {
+    for (const lane of this.#listWaiting()) {
       const weight = this.#weights[lane] ?? 1;
       total += weight;
       this.#credits.set(lane, (this.#credits.get(lane) ?? 0) + weight);

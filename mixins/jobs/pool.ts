@@ -21,8 +21,10 @@ export interface PoolOptions {
 }
 
 export interface PoolWork {
-  /** Whether one of the lanes has a job to claim. */
-  hasDue(lanes: readonly string[]): Promise<boolean>;
+  /** Those of the lanes that may have a job to claim. */
+  findDue(lanes: readonly string[]): Promise<readonly string[]>;
+  /** How many of the pool's jobs may be of this lane. Default: all. */
+  limit?(lane: string): number;
   /** Claims at most `most` jobs. */
   claim(lane: string, most: number): Promise<JobDoc[]>;
   run(job: JobDoc): Promise<void>;
@@ -36,6 +38,8 @@ export class JobPool {
   readonly #work: PoolWork;
   readonly #lanes: Lanes;
   readonly #active = new Set<Promise<void>>();
+  /** By lane: its jobs that run. While turns are given out, those count too. */
+  readonly #taken = new Map<string, number>();
   #timer: NodeJS.Timeout | undefined;
   #running = false;
   #claiming: Promise<void> | undefined;
@@ -48,7 +52,7 @@ export class JobPool {
   constructor(options: PoolOptions, work: PoolWork) {
     this.#options = options;
     this.#work = work;
-    this.#lanes = new Lanes(options.lanes);
+    this.#lanes = new Lanes(options.lanes, (lane) => this.#isFull(lane));
   }
 
   start(): void {
@@ -98,7 +102,19 @@ export class JobPool {
     if (performance.now() < this.#pollAt) return;
     // All pools poll at the same moment, so that an idle process wakes up once.
     this.#pollAt = (Math.floor(performance.now() / POLL_MS) + 1) * POLL_MS;
-    if (await this.#work.hasDue(this.#lanes.names)) this.#lanes.openAll();
+    const lanes = this.#lanes.names.filter((lane) => !this.#isFull(lane));
+    for (const lane of await this.#work.findDue(lanes)) this.#lanes.open(lane);
+  }
+
+  #isFull(lane: string): boolean {
+    return (
+      (this.#taken.get(lane) ?? 0) >=
+      (this.#work.limit?.(lane) ?? Number.POSITIVE_INFINITY)
+    );
+  }
+
+  #count(lane: string, change: number): void {
+    this.#taken.set(lane, (this.#taken.get(lane) ?? 0) + change);
   }
 
   #claim(): void {
@@ -140,7 +156,7 @@ export class JobPool {
           const jobs = await this.#work.claim(lane, count);
           if (jobs.length === count) this.#lanes.found(lane);
           else this.#lanes.empty(lane);
-          for (const job of jobs) await this.#admit(job);
+          for (const job of jobs) await this.#admit(job, lane);
         }
         await this.#pollIfDue();
       }
@@ -160,26 +176,30 @@ export class JobPool {
       const lane = this.#lanes.take();
       if (lane === undefined) break;
       turns.set(lane, (turns.get(lane) ?? 0) + 1);
+      this.#count(lane, 1);
     }
+    for (const [lane, count] of turns) this.#count(lane, -count);
     return turns;
   }
 
-  async #admit(job: JobDoc): Promise<void> {
+  async #admit(job: JobDoc, lane: string): Promise<void> {
     const { gate } = this.#options;
-    if (!gate) return this.#launch(job, 0);
+    if (!gate) return this.#launch(job, lane, 0);
     const { granted, inMs } = await gate.take().catch(async (error: unknown) => {
       await this.#work.release(job);
       throw error;
     });
-    if (granted) return this.#launch(job, inMs);
+    if (granted) return this.#launch(job, lane, inMs);
     this.#shutUntil = performance.now() + inMs;
     // The poll finds the returned job as soon as the limit permits it.
     this.#pollAt = this.#shutUntil;
     await this.#work.release(job);
   }
 
-  #launch(job: JobDoc, inMs: number): void {
+  #launch(job: JobDoc, lane: string, inMs: number): void {
+    this.#count(lane, 1);
     const work = this.#runAfter(job, inMs).finally(() => {
+      this.#count(lane, -1);
       this.#active.delete(work);
       if (this.#running && this.#lanes.anyOpen) this.#claim();
     });

@@ -1,16 +1,30 @@
 /** What holds while a job runs: its lease is renewed, and its time is limited. */
+
 import type { Collection } from "mongodb";
 import type { JobDoc } from "../outbox/job-row.ts";
 import { JobTimeoutError } from "../util/errors/errors.ts";
 import { abortable } from "../util/time/abortable.ts";
-import { LEASE_MS } from "./job.ts";
+import { inTime } from "../util/time/in-time.ts";
+import { LEASE_MS, releaseJob } from "./job.ts";
 
 const TIMEOUT_MS = 3_600_000;
 
 /** Another node has taken over the job, or it was rescheduled, so nothing is written. */
 export class JobLostError extends Error {}
 
+/** The node stops, and can't wait for the run. */
+export class JobStoppedError extends Error {
+  constructor() {
+    super("The node stops. The job runs again.");
+  }
+}
+
+/** How long a run gets to notice that, in milliseconds. */
+const NOTICE_MS = 2_000;
+
 interface Limits {
+  /** Its signal is that of the run. */
+  stop: AbortController;
   timeoutMs?: number | undefined;
   /** Interval of the renewals. Two in a row may fail. */
   renewMs?: number | undefined;
@@ -18,15 +32,15 @@ interface Limits {
 
 /**
  * @param run its signal is aborted when the time is up, or the claim is lost
- * @throws JobTimeoutError, JobLostError, also while `run` hangs
+ * @throws JobTimeoutError, JobLostError, JobStoppedError, also while `run` hangs
  */
 export async function runLeased<R>(
   jobs: Collection<JobDoc>,
-  { _id, token }: JobDoc,
-  { timeoutMs = TIMEOUT_MS, renewMs = LEASE_MS / 4 }: Limits,
+  job: JobDoc,
+  { timeoutMs = TIMEOUT_MS, renewMs = LEASE_MS / 4, stop }: Limits,
   run: (signal: AbortSignal) => Promise<R>,
 ): Promise<R> {
-  const stop = new AbortController();
+  const { _id, token } = job;
   const renew = async (): Promise<void> => {
     const leasedUntil = { $max: ["$leasedUntil", { $add: ["$$NOW", LEASE_MS] }] };
     const { matchedCount } = await jobs.updateOne({ _id, token }, [
@@ -42,8 +56,16 @@ export async function runLeased<R>(
     );
   const renewals = setInterval(() => renew().catch(() => {}), renewMs).unref();
   const limit = setTimeout(timeOut, timeoutMs).unref();
+  const running = run(stop.signal);
   try {
-    return await abortable(run(stop.signal), stop.signal);
+    return await abortable(running, stop.signal);
+  } catch (error) {
+    // A run that goes on keeps its lease, so that no other node works beside it at once.
+    if (error instanceof JobStoppedError)
+      await inTime(NOTICE_MS, Promise.allSettled([running]), Error)
+        .then(() => releaseJob(jobs, job))
+        .catch(() => {});
+    throw error;
   } finally {
     clearInterval(renewals);
     clearTimeout(limit);

@@ -1,109 +1,89 @@
-/** Runs a service's jobs in separate pools, so that one pool can't block another. */
-
-import type { Backbone } from "../backbone.ts";
-import type { Tools } from "../contracts/tools.ts";
+/** Runs a service's jobs so that one kind can't block another, and neither can one pool. */
 import { ownCollection } from "../mongo/own-collection.ts";
 import { registerKinds, storedKind } from "../outbox/job-kinds.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
-import type { Member } from "../outbox/store.ts";
-import type { Tx } from "../outbox/transaction.ts";
-import { continueRequest, continueTrace } from "../telemetry/propagation.ts";
-import { activeSpan, inSpan } from "../telemetry/span.ts";
-import { codeOf, isPassing, messageOfError } from "../util/errors/failure.ts";
+import { inScope } from "../outbox/scope.ts";
+import { continueTrace } from "../telemetry/propagation.ts";
+import { inSpan } from "../telemetry/span.ts";
 import type { Worker } from "../util/process/activity.ts";
 import { withLogContext } from "../util/process/log-context.ts";
-import { later } from "../util/time/clock.ts";
-import { groupBy } from "../util/values/tables.ts";
-import type { JobTools } from "./job.ts";
 import {
-  ACCIDENTS,
   type AnyJobKind,
-  awayPauseMs,
   claimJobs,
   ensureJobIndexes,
+  findDueJob,
   firstDueAt,
-  hasDueJob,
-  isAwayTooLong,
-  type Retry,
   releaseJob,
-  type Settle,
 } from "./job.ts";
-import { planRetry } from "./kinds.ts";
 import { NextDue } from "./next-due.ts";
-import { JobPool, type PoolOptions } from "./pool.ts";
-import { JobLostError, runLeased } from "./run-limits.ts";
+import { JobPool, type PoolOptions, type PoolWork } from "./pool.ts";
+import { JobRun, type RunOptions } from "./run.ts";
 import { jobSpan } from "./trace.ts";
 
-const DEFAULT_POOL: PoolOptions = { concurrency: 4, lanes: { [DEFAULT_LANE]: 1 } };
-/** Jobs that started together usually end within this many milliseconds. */
-const END_LINGER_MS = 10;
-/** Earlier failures are not worth a warning. */
-const TELL_FROM = 3;
+const CONCURRENCY = 4;
+/** How long a stop waits before it aborts running jobs, in milliseconds. */
+const DRAIN_MS = 10_000;
 
-/** @throws JobLostError unless these runs still hold all their claims */
-async function deleteClaimed<O extends string>(
-  tx: Tx<O>,
-  jobs: readonly JobDoc[],
-): Promise<void> {
-  const ends = [...groupBy(jobs, ({ token }) => token)].map(([token, claimed]) => ({
-    deleteMany: { filter: { _id: { $in: claimed.map(({ _id }) => _id) }, token } },
-  }));
-  const { deletedCount } = await ownCollection<JobDoc>(tx, JOBS).bulkWrite(ends);
-  if (deletedCount < jobs.length) throw new JobLostError();
-}
-
-export interface JobRunnerOptions<O extends string> {
-  service: O;
-  backbone: Backbone;
-  tools: Tools<O>;
-  /** Pools in addition to the default one, which has one lane and runs four jobs at a time. */
+export interface JobRunnerOptions<O extends string> extends RunOptions<O> {
+  /** For jobs that name a lane. Of the others, each kind has its own concurrency. */
   pools?: readonly PoolOptions[];
-  /** Interval at which the leases of running jobs are renewed, in milliseconds. */
-  renewMs?: number;
-  /** Wraps each run, and the function that gets its last transaction. */
-  enter?: <R>(tx: Tx<O> | undefined, work: () => R) => R;
+  /** Instead of the usual wait of a stop, in milliseconds. */
+  drainMs?: number;
 }
 
 export class JobRunner<O extends string> implements Worker {
   readonly #options: JobRunnerOptions<O>;
-  /** By the name under which their jobs are stored. */
+  /** By the name that the program gives them. */
   readonly #kinds = new Map<string, AnyJobKind<O>>();
+  /** The jobs without a lane. The lanes of this pool are their kinds. */
+  readonly #byKind: JobPool;
+  readonly #kindWeights: Record<string, number> = Object.create(null);
   readonly #pools: readonly JobPool[];
   readonly #poolOf = new Map<string, JobPool>();
-  /** The jobs that are running. */
-  readonly #begun = new Set<JobDoc>();
+  readonly #runs = new Map<JobRun<O>, JobDoc>();
   readonly #nextDue = new NextDue(() =>
-    firstDueAt(this.#jobs, [...this.#poolOf.keys()], [...this.#kinds.keys()]),
+    firstDueAt(this.#jobs, [DEFAULT_LANE, ...this.#poolOf.keys()], this.#wanted().kinds),
   );
   #running = false;
   #hasIndexes = false;
 
   constructor(options: JobRunnerOptions<O>) {
     this.#options = options;
-    const { tools, pools = [] } = options;
-    const work = {
+    const { tools, backbone, pools = [] } = options;
+    const isReached = (): Promise<boolean> => this.#nextDue.isReached(backbone.clock());
+    const work: PoolWork = {
       logger: tools.logger,
-      hasDue: async (lanes: readonly string[]) =>
-        (await this.#nextDue.isReached(options.backbone.clock())) &&
-        hasDueJob(this.#jobs, lanes, this.#wanted()),
-      claim: (lane: string, most: number) =>
-        claimJobs(this.#jobs, { lane, ...this.#wanted() }, most),
+      findDue: async (lanes) =>
+        (await isReached()) && (await findDueJob(this.#jobs, lanes, this.#wanted()))
+          ? lanes
+          : [],
+      claim: (lane, most) => claimJobs(this.#jobs, { lane, ...this.#wanted() }, most),
       // After a failure, the job is still there.
-      run: (job: JobDoc) => this.#run(job).finally(() => this.#nextDue.expect(job.dueAt)),
-      release: (job: JobDoc) =>
+      run: (job) => this.#run(job).finally(() => this.#nextDue.expect(job.dueAt)),
+      release: (job) =>
         releaseJob(this.#jobs, job).finally(() => this.#nextDue.expect(job.dueAt)),
     };
-    this.#pools = [DEFAULT_POOL, ...pools].map((pool) => {
+    this.#byKind = new JobPool(
+      { concurrency: Number.POSITIVE_INFINITY, lanes: this.#kindWeights },
+      {
+        ...work,
+        limit: (kind) => this.#kinds.get(kind)?.concurrency ?? CONCURRENCY,
+        findDue: async (kinds) => ((await isReached()) ? this.#findDueKinds(kinds) : []),
+        claim: (kind, most) =>
+          claimJobs(this.#jobs, { lane: DEFAULT_LANE, ...this.#wanted([kind]) }, most),
+      },
+    );
+    for (const pool of pools) {
       const made = new JobPool(pool, work);
       for (const lane of Object.keys(pool.lanes)) this.#poolOf.set(lane, made);
-      return made;
-    });
-    options.backbone.addWaker(options.service, (lane) => {
+    }
+    this.#pools = [this.#byKind, ...new Set(this.#poolOf.values())];
+    backbone.addWaker(options.service, (lane, kind = "") => {
       const pool = this.#poolOf.get(lane);
-      if (!pool) return undefined;
+      if (!pool && lane !== DEFAULT_LANE) return undefined;
       return (dueAt, isDue) => {
         this.#nextDue.expect(dueAt);
-        if (isDue) pool.add(lane);
+        if (isDue) (pool ?? this.#byKind).add(pool ? lane : kind);
       };
     });
   }
@@ -111,28 +91,50 @@ export class JobRunner<O extends string> implements Worker {
   /** Call it before `start`. */
   add(kind: AnyJobKind<O>): this {
     this.#kinds.set(kind.kind, kind);
+    this.#kindWeights[kind.kind] = 1;
     return this;
   }
 
   get #jobs() {
-    const { backbone, service } = this.#options;
-    return ownCollection<JobDoc>(backbone.database(service), JOBS);
+    return ownCollection<JobDoc>(this.#db, JOBS);
   }
 
-  #wanted(): { kinds: string[]; now: Date } {
-    return { kinds: [...this.#kinds.keys()], now: this.#options.backbone.clock() };
+  get #db() {
+    return this.#options.backbone.database(this.#options.service);
+  }
+
+  #wanted(kinds: Iterable<string> = this.#kinds.keys()): { kinds: string[]; now: Date } {
+    const stored = [...kinds].map((kind) => storedKind(this.#db, kind));
+    return { kinds: stored, now: this.#options.backbone.clock() };
+  }
+
+  #findKind(stored: string): AnyJobKind<O> {
+    const isIt = ({ kind }: AnyJobKind<O>): boolean =>
+      storedKind(this.#db, kind) === stored;
+    return [...this.#kinds.values()].find(isIt) as AnyJobKind<O>;
+  }
+
+  /** One read for each, and one more. Grouping would read the whole backlog. */
+  async #findDueKinds(kinds: readonly string[]): Promise<string[]> {
+    const job =
+      kinds.length > 0 &&
+      (await findDueJob(this.#jobs, [DEFAULT_LANE], this.#wanted(kinds)));
+    if (!job) return [];
+    const { kind } = this.#findKind(job.kind);
+    return [kind, ...(await this.#findDueKinds(kinds.filter((one) => one !== kind)))];
   }
 
   busy(): string | undefined {
     if (!this.#pools.some((pool) => pool.isBusy)) return undefined;
-    const ids = [...this.#begun].map(({ _id }) => _id);
+    const ids = [...this.#runs.values()].map(({ _id }) => _id);
     return `${this.#options.service} runs jobs: ${ids.join(", ") || "about to begin"}`;
   }
 
   async waiting(): Promise<string | undefined> {
-    const lanes = this.#pools.flatMap((pool) => pool.usableLanes);
+    const [, ...others] = this.#pools;
+    const lanes = [DEFAULT_LANE, ...others.flatMap((pool) => pool.usableLanes)];
     const wanted = this.#wanted();
-    if (!(await hasDueJob(this.#jobs, lanes, wanted))) return undefined;
+    if (!(await findDueJob(this.#jobs, lanes, wanted))) return undefined;
     this.#nextDue.expect(wanted.now);
     for (const pool of this.#pools) pool.wake();
     return `${this.#options.service} has jobs that are due`;
@@ -141,17 +143,8 @@ export class JobRunner<O extends string> implements Worker {
   /** `start` does it too, unless it has been done. */
   async makeIndexes(): Promise<void> {
     if (this.#hasIndexes) return;
-    const { backbone, service } = this.#options;
-    const db = backbone.database(service);
-    await ensureJobIndexes(db);
-    const kinds = [...this.#kinds.values()];
-    await registerKinds(
-      db,
-      service,
-      kinds.map(({ kind }) => kind),
-    );
-    this.#kinds.clear();
-    for (const one of kinds) this.#kinds.set(storedKind(db, one.kind), one);
+    await ensureJobIndexes(this.#db);
+    await registerKinds(this.#db, this.#options.service, [...this.#kinds.keys()]);
     this.#hasIndexes = true;
   }
 
@@ -165,11 +158,16 @@ export class JobRunner<O extends string> implements Worker {
     if (this.#running) for (const pool of this.#pools) pool.start();
   }
 
-  /** Waits for running jobs. */
+  /** Gives running jobs some time, and then aborts them. */
   async stop(): Promise<void> {
+    const { backbone, drainMs = DRAIN_MS } = this.#options;
     this.#running = false;
-    this.#options.backbone.activity.workers.delete(this);
+    backbone.activity.workers.delete(this);
+    const late = setTimeout(() => {
+      for (const run of this.#runs.keys()) run.stop();
+    }, drainMs);
     await Promise.all(this.#pools.map((pool) => pool.stop()));
+    clearTimeout(late);
   }
 
   #run(job: JobDoc): Promise<void> {
@@ -182,139 +180,16 @@ export class JobRunner<O extends string> implements Worker {
       requestId,
       traceparent: span?.traceparent ?? traceparent,
     };
+    const run = new JobRun(this.#options, this.#findKind(job.kind), job);
+    // The pool may have been woken by a call, to which the job does not belong.
     const work = () =>
       withLogContext(context, () =>
-        this.#enter(undefined, () =>
-          continueTrace(backbone.settings.openTelemetry, job.cause, () =>
-            this.#work(job),
-          ),
+        inScope({}, () =>
+          continueTrace(backbone.settings.openTelemetry, job.cause, () => run.run()),
         ),
       );
     backbone.activity.steps++;
-    this.#begun.add(job);
-    return (span ? inSpan(span, work) : work()).finally(() => this.#begun.delete(job));
-  }
-
-  #enter<R>(tx: Tx<O> | undefined, work: () => R): R {
-    const { enter } = this.#options;
-    return enter ? enter(tx, work) : work();
-  }
-
-  async #work(stored: JobDoc): Promise<void> {
-    const { logger } = this.#options.tools;
-    const kind = this.#kinds.get(stored.kind) as AnyJobKind<O>;
-    const job = { ...stored, kind: kind.kind };
-    const { lapses = 0 } = job;
-    if (lapses > ACCIDENTS)
-      logger.error(
-        `job ${job._id}: ${lapses} runs died, or took too long; it has more time now`,
-      );
-    let done = false;
-    try {
-      const limits = { timeoutMs: kind.timeoutMs, renewMs: this.#options.renewMs };
-      const end = await runLeased(this.#jobs, job, limits, async (signal) =>
-        kind.run(job as never, { ...this.#toolsOf(job), signal }),
-      );
-      done = true;
-      await this.#end(job, kind, end);
-    } catch (error) {
-      if (error instanceof JobLostError) return;
-      activeSpan()?.failed(error);
-      // MongoDB is unavailable. The lease expires, and the job runs again.
-      await this.#failed(job, kind, error, done).catch((again: unknown) => {
-        logger.warn(
-          `job ${job._id}: ${codeOf(error)}; the failure could not be recorded (${codeOf(again)})`,
-        );
-      });
-    }
-  }
-
-  /** Events published by a job name the service as actor. */
-  #toolsOf({ cause }: JobDoc): JobTools<O> {
-    const { backbone, service, tools } = this.#options;
-    return {
-      ...tools,
-      call: continueRequest(tools.call, cause, backbone.settings.metaKeys),
-      store: backbone.store(service, { ...cause, actorId: `system:${service}` }),
-    };
-  }
-
-  /** @param done the work itself was completed, which the next run must know */
-  async #failed(
-    job: JobDoc,
-    kind: AnyJobKind<O>,
-    error: unknown,
-    done: boolean,
-  ): Promise<void> {
-    const { tools, backbone } = this.#options;
-    const { logger } = tools;
-    const now = backbone.clock();
-    const failures = (job.failures ?? 0) + 1;
-    // Outages and write conflicts do not count as failures.
-    const retry: Retry | null =
-      isPassing(error) && !isAwayTooLong(job, now)
-        ? { inMs: awayPauseMs(job, now), free: true }
-        : await planRetry(kind, failures, error, job as never, now);
-    if (retry === null) {
-      logger.warn(
-        `job ${job._id}: given up after ${failures} failures (${codeOf(error)})`,
-      );
-      return this.#end(job, kind, await kind.giveUp(job as never, error));
-    }
-    const { inMs, free } =
-      typeof retry === "number" ? { inMs: retry, free: false } : retry;
-    if (!free && failures >= TELL_FROM)
-      logger.warn(
-        `job ${job._id}: failed ${failures} times (${codeOf(error)}), tried again in ${inMs} ms`,
-      );
-    const lastError = {
-      code: codeOf(error),
-      message: messageOfError(error).slice(0, 500),
-      at: now,
-    };
-    await this.#jobs.updateOne(
-      { _id: job._id, token: job.token },
-      {
-        $set: {
-          dueAt: later(now, inMs),
-          leasedUntil: new Date(0),
-          token: null,
-          lastError,
-          ...(free && { awaySince: job.awaySince ?? now }),
-        },
-        ...(!free && !isPassing(error) && { $unset: { awaySince: 1 } }),
-        $inc: { failures: free ? 0 : 1, attempts: free && !done ? -1 : 0 },
-      },
-    );
-  }
-
-  /** Stores the job's result and deletes the job in one transaction. @throws JobLostError */
-  async #end(
-    job: JobDoc,
-    { kind, endTogether }: AnyJobKind<O>,
-    end: unknown,
-  ): Promise<void> {
-    const { store } = this.#toolsOf(job);
-    if (!endTogether)
-      return store.inTransaction(async (tx) => {
-        await deleteClaimed(tx, [job]);
-        // Anything else is what the work happened to return, such as the answer of a mail server.
-        if (typeof end === "function")
-          await this.#enter(tx, () => (end as Settle<O>)(tx));
-      });
-    const endAll = async (
-      members: readonly Member<O, { job: JobDoc; end: unknown }>[],
-    ): Promise<void> => {
-      const [{ tx }] = members as [Member<O, unknown>];
-      await deleteClaimed(
-        tx,
-        members.map(({ item }) => item.job),
-      );
-      await endTogether(members.map(({ tx, item }) => ({ tx, end: item.end as never })));
-    };
-    await store.inSharedTransaction({ job, end }, endAll, {
-      group: `end of ${kind}`,
-      lingerMs: END_LINGER_MS,
-    });
+    this.#runs.set(run, job);
+    return (span ? inSpan(span, work) : work()).finally(() => this.#runs.delete(run));
   }
 }

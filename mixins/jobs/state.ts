@@ -1,8 +1,10 @@
 /** Statistics about a service's jobs by kind, for operators. */
+
 import type { Db } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { readOthersKinds } from "../outbox/job-kinds.ts";
+import { readOthersKinds, storedKind } from "../outbox/job-kinds.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
+import { FAILED_JOBS } from "./failed-jobs.ts";
 
 export interface JobsOfKind {
   kind: string;
@@ -13,10 +15,21 @@ export interface JobsOfKind {
   running: number;
   /** Jobs that have failed at least once, whatever their state. */
   failing: number;
+  /** Jobs that were given up, and wait for an operator. */
+  failed?: number;
   /** Earliest due time of a job that is not running. */
   nextAt: Date | null;
   lastError: JobDoc["lastError"];
 }
+
+const NO_JOBS = {
+  later: 0,
+  due: 0,
+  running: 0,
+  failing: 0,
+  nextAt: null,
+  lastError: null,
+};
 
 const IS_RUNNING = { $gt: ["$leasedUntil", "$$NOW"] };
 const counted = (condition: object) => ({ $sum: { $cond: [condition, 1, 0] } });
@@ -58,5 +71,16 @@ export async function jobsState(
       { $sort: { _id: 1 } },
     ])
     .toArray();
-  return found.map(({ _id, ...state }) => ({ ...state, kind: _id }));
+  const states = new Map(
+    found.map(({ _id, ...state }) => [_id, { ...state, kind: _id, failed: 0 }]),
+  );
+  const givenUp = ownCollection(db, FAILED_JOBS).aggregate<{
+    _id: string;
+    count: number;
+  }>([{ $match: { status: "open", service } }, { $sortByCount: "$kind" }]);
+  for await (const { _id, count } of givenUp) {
+    const kind = storedKind(db, _id);
+    states.set(kind, { ...(states.get(kind) ?? { ...NO_JOBS, kind }), failed: count });
+  }
+  return [...states.values()];
 }

@@ -6,6 +6,7 @@
  * of their collections. A command costs both sides much more than a document does. Awaited inserts are deferred in the
  * same way, because their result is known in advance. If that turns out wrong, the function runs again without it.
  */
+
 import {
   type ClientSession,
   type Collection,
@@ -16,6 +17,15 @@ import {
 } from "mongodb";
 import { TransactionEndedError } from "../util/errors/errors.ts";
 import { BookkeepingError, concernsAll, isDuplicateKey } from "../util/errors/failure.ts";
+import { rethrowFromBackbone } from "../util/errors/origin.ts";
+import {
+  type Batch,
+  BatchEnded,
+  type Ids,
+  listInsertedIds,
+  listMatchedIds,
+} from "./batch.ts";
+import { isOrdinary } from "./catalog.ts";
 import { isTransient } from "./commit.ts";
 import { Operation } from "./operation.ts";
 import { sendWrites, type Write, type WritesOf } from "./send-writes.ts";
@@ -30,7 +40,11 @@ const CAUGHT =
 const MAX_DEFERRED = 100;
 
 /** The function must run again with immediate inserts, so that it sees what they do. */
-export class DeferralFailed extends Error {}
+export class DeferralFailed extends Error {
+  constructor() {
+    super("This run is given up, and repeated with immediate inserts.");
+  }
+}
 
 /** The databases of services that take `tx.session` after an insert. Their functions would run twice every time. */
 const neverDeferring = new WeakSet<Db>();
@@ -50,6 +64,8 @@ interface Failure {
 }
 
 export class TransactionAttempt {
+  /** Set while handlers share it. */
+  batch: Batch | undefined;
   readonly #client: MongoClient;
   readonly #session: ClientSession;
   /** By namespace. Only the order within a collection can matter. */
@@ -67,6 +83,8 @@ export class TransactionAttempt {
   #mayDefer: boolean;
   /** Set while deferred inserts wait to be sent. */
   #deferredTo: Db | undefined;
+  /** Also set while they are on their way. */
+  #hasDeferred = false;
 
   constructor(client: MongoClient, session: ClientSession, mayDefer: boolean) {
     this.#mayDefer = mayDefer;
@@ -83,6 +101,11 @@ export class TransactionAttempt {
   /** Its function has returned, and nothing has failed. */
   get hasSucceeded(): boolean {
     return this.#hasEnded && !this.#failure;
+  }
+
+  /** Whether it matters which collections a read can see. */
+  get watchesReads(): boolean {
+    return this.#collected.size > 0 || this.batch !== undefined;
   }
 
   get hasWritten(): boolean {
@@ -110,11 +133,37 @@ export class TransactionAttempt {
     throw error;
   }
 
+  /** For another service's `tx` in this transaction. */
+  get session(): ClientSession {
+    return this.#session;
+  }
+
+  /**
+   * The function is about to call an action, whose effect stays. That must not happen in a run which a plain program would
+   * not have made, or would have left earlier.
+   * @returns what the call must wait for; it rejects if the call must not be made
+   */
+  prepareCall(): Promise<void> | undefined {
+    const given = this.#failure?.error;
+    if (given instanceof DeferralFailed || given instanceof BatchEnded)
+      return Promise.reject(given);
+    if (this.#hasEnded) return undefined;
+    const refusal = this.batch?.refuseCall();
+    if (refusal) return Promise.reject(this.abort(refusal));
+    const hasDeferred = this.#hasDeferred;
+    this.#mayDefer = false;
+    if (!hasDeferred) return undefined;
+    return this.send().then(() => {
+      this.#hasDeferred = false;
+    });
+  }
+
   /** For operations that the attempt may not see, and that therefore can't wait for deferred inserts. */
   lendSession(): ClientSession {
     this.assertOpen();
     this.#isBlind = false;
     this.#mayDefer = false;
+    this.batch?.writeAnything();
     if (!this.#deferredTo) return this.#session;
     neverDeferring.add(this.#deferredTo);
     throw this.abort(new DeferralFailed());
@@ -147,6 +196,7 @@ export class TransactionAttempt {
       });
     }
     this.#deferredTo = collection.db;
+    this.#hasDeferred = true;
     const result = toResult();
     // It takes longer than the pause in `end`, so that stray code which waits for it is noticed.
     return this.#enqueue(() =>
@@ -166,6 +216,7 @@ export class TransactionAttempt {
     this.assertOpen();
     this.noteWrite();
     const { namespace } = collection;
+    this.batch?.write(namespace, listWrittenIds(collection, write));
     const known = this.#collected.get(namespace);
     if (known) known.writes.push(write);
     else this.#collected.set(namespace, { collection, writes: [write] });
@@ -195,7 +246,7 @@ export class TransactionAttempt {
       this.#queue = this.#queue.then(async () => {
         try {
           this.#throwFailure();
-          resolve(await command());
+          resolve(await command().catch(rethrowFromBackbone));
         } catch (error) {
           const wasTold = operation.isAwaited;
           // The driver has sent nothing then, so a function that handles the error can go on.
@@ -253,10 +304,10 @@ export class TransactionAttempt {
   }
 
   /**
-   * The function has returned. An operation that nobody waits for still becomes part of the transaction. If code waits
+   * A function has returned. An operation that nobody waits for still becomes part of the transaction. If code waits
    * for one, the rest of that code would come too late, so nothing is committed.
    */
-  async end(): Promise<void> {
+  async settle(): Promise<void> {
     await settlePromises();
     while (this.#nested.size > 0)
       await Promise.allSettled(this.#nested).then(settlePromises);
@@ -265,6 +316,18 @@ export class TransactionAttempt {
       await this.#stray.drain(() => this.#queue);
       this.abort(new TransactionEndedError());
     }
+  }
+
+  /** The same between the functions that share the attempt. @throws its first failure */
+  async endMember(): Promise<void> {
+    await this.settle();
+    this.#throwFailure();
+    this.batch?.endMember();
+  }
+
+  /** The last function has returned. */
+  async end(): Promise<void> {
+    await this.settle();
     this.#hasEnded = true;
   }
 
@@ -309,9 +372,9 @@ export class TransactionAttempt {
     this.#deferredTo = undefined;
     return () =>
       send(writes).catch((error: unknown) => {
-        throw hasDeferred && !isTransient(error) && !concernsAll(error)
-          ? new DeferralFailed()
-          : error;
+        if (hasDeferred && !isTransient(error) && !concernsAll(error))
+          throw new DeferralFailed();
+        rethrowFromBackbone(error);
       });
   }
 
@@ -322,4 +385,9 @@ export class TransactionAttempt {
       error.message += CAUGHT;
     throw error;
   }
+}
+
+function listWrittenIds(collection: Collection, write: Write): Ids {
+  if (write.name === "insertOne") return listInsertedIds([write.document]);
+  return isOrdinary(collection) ? listMatchedIds(write.filter) : undefined;
 }

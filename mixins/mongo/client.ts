@@ -1,4 +1,5 @@
 /** One MongoClient per process with explicit concerns: majority and journaled writes, majority reads. */
+import { randomBytes } from "node:crypto";
 import { MongoClient, ReadConcern, type TransactionOptions } from "mongodb";
 import { mongoFilesOf } from "../util/servers/server-urls.ts";
 import { chooseRuntimeOptions } from "./runtime.ts";
@@ -20,21 +21,34 @@ const CONCERNS = {
 /** MongoDB shows it with every session, which tells the backbone's transactions from those of other code. */
 export const DRIVER_NAME = "moleculer-backbone";
 
+/** Those that the URL does not set itself. */
+const DEFAULTS = {
+  maxPoolSize: 50,
+  // Others take a client without a connection for dead, and end its transactions.
+  minPoolSize: 1,
+  // Shorter than the deadline of HTTP requests, so that an outage causes a 503 instead of a time-out.
+  serverSelectionTimeoutMS: 5_000,
+  connectTimeoutMS: 5_000,
+  // A hanging server is detected after the sum of both, and pending operations fail.
+  heartbeatFrequencyMS: 5_000,
+  socketTimeoutMS: 60_000,
+};
+
 export function createMongoClient(url: string, appName: string): MongoClient {
+  // The names of a URL's options are not case-sensitive.
+  const given = new URLSearchParams(url.toLowerCase().split("?")[1]);
+  const defaults = Object.entries(DEFAULTS).filter(
+    ([name]) => !given.has(name.toLowerCase()),
+  );
   return new MongoClient(url, {
     ...mongoFilesOf(url),
     ...chooseRuntimeOptions(url),
+    ...Object.fromEntries(defaults),
     appName,
-    driverInfo: { name: DRIVER_NAME },
+    // The version tells this client from an earlier one of the same node.
+    driverInfo: { name: DRIVER_NAME, version: randomBytes(6).toString("hex") },
     ...CONCERNS,
     retryWrites: true,
-    maxPoolSize: 50,
-    // Shorter than the deadline of HTTP requests, so that an outage causes a 503 instead of a time-out.
-    serverSelectionTimeoutMS: 5_000,
-    connectTimeoutMS: 5_000,
-    // A hanging server is detected after the sum of both, and pending operations fail.
-    heartbeatFrequencyMS: 5_000,
-    socketTimeoutMS: 60_000,
   });
 }
 

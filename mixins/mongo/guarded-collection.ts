@@ -2,10 +2,14 @@
  * The driver's collection as services get it. Filters keep their conditions, and an operation with a transaction's
  * session goes through that attempt. This is done here, because programs also pass `tx.session` themselves.
  */
+
 import type { AbstractCursor, Collection, Document } from "mongodb";
+import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { partOf } from "../util/values/part-of.ts";
 import { refusePromises } from "../util/values/promises.ts";
 import { findAttempt, type TransactionAttempt } from "./attempt.ts";
+import { type Batch, listInsertedIds, listMatchedIds } from "./batch.ts";
+import { isOrdinary } from "./catalog.ts";
 import {
   keepBulkFilters,
   keepConditions,
@@ -15,6 +19,7 @@ import {
 } from "./filters.ts";
 
 type Prepare = (argument: unknown, collection: string) => unknown;
+type Namespaces = readonly string[] | "all";
 type Method = (...args: unknown[]) => unknown;
 
 const identity: Prepare = (argument) => argument;
@@ -54,30 +59,68 @@ export function guard<T extends Document>(collection: Collection<T>): Collection
   const { namespace, collectionName } = collection;
   const guarded = Object.create(collection) as Collection<T>;
   guardedOnes.add(guarded);
+  const own = [namespace];
   for (const [name, prepare] of Object.entries(METHODS)) {
-    // A pipeline can read other collections.
-    const namespaces = name === "aggregate" ? "all" : [namespace];
     const builder = CURSORS[name];
+    const isRead = READS.includes(name);
+    // A pipeline and a view can read other collections.
+    const listRead = (attempt: TransactionAttempt): Namespaces =>
+      name === "aggregate" ||
+      (isRead && attempt.watchesReads && !isOrdinary(collection as never))
+        ? "all"
+        : own;
     const admit = (attempt: TransactionAttempt, args: readonly unknown[]): void => {
       for (const one of args.slice(0, prepare.length - 1))
         refusePromises(one, `${name} on ${collectionName}`);
-      if (!READS.includes(name)) attempt.noteWrite();
+      if (!isRead) attempt.noteWrite();
+      if (attempt.batch) noteInBatch(attempt.batch, collection as never, name, args);
     };
     define(guarded, name, (...given) => {
       const args = given.map((one, place) => prepare[place]?.(one, collectionName));
       const attempt = findAttempt(partOf(args[prepare.length - 1], "session"));
       if (attempt) admit(attempt, args);
       const call = <R>(): R => Reflect.get(collection, name).apply(collection, args);
-      if (!builder) return attempt ? attempt.run(namespaces, call) : call();
+      if (!builder)
+        return attempt
+          ? attempt.run(listRead(attempt), call)
+          : call<Promise<unknown>>().catch(rethrowFromBackbone);
       const cursor: AbstractCursor = call();
       const build: Method = Reflect.get(cursor, builder);
-      define(cursor, builder, (one) =>
-        build.call(cursor, prepare[0]?.(one, collectionName)),
-      );
-      return attempt ? queueReads(cursor, attempt, namespaces) : cursor;
+      define(cursor, builder, (one) => {
+        attempt?.batch?.read(namespace);
+        return build.call(cursor, prepare[0]?.(one, collectionName));
+      });
+      return attempt
+        ? queueReads(cursor, attempt, () => listRead(attempt))
+        : noteOrigin(cursor);
     });
   }
   return guarded;
+}
+
+function noteInBatch(
+  batch: Batch,
+  collection: Collection,
+  method: string,
+  args: readonly unknown[],
+): void {
+  const { namespace } = collection;
+  if (method.startsWith("insert"))
+    return batch.write(namespace, listInsertedIds([args[0]].flat()));
+  const isKnown = method !== "aggregate" && isOrdinary(collection);
+  const ids =
+    isKnown && !partOf(args.at(-1), "collation") ? listMatchedIds(args[0]) : undefined;
+  if (!READS.includes(method)) batch.write(namespace, ids);
+  else if (isKnown) batch.read(namespace, ids);
+  else batch.readAnything();
+}
+
+function noteOrigin(cursor: AbstractCursor): AbstractCursor {
+  const { hasNext, next } = cursor;
+  return Object.assign(cursor, {
+    hasNext: () => hasNext.call(cursor).catch(rethrowFromBackbone),
+    next: () => next.call(cursor).catch(rethrowFromBackbone),
+  });
 }
 
 /**
@@ -87,12 +130,12 @@ export function guard<T extends Document>(collection: Collection<T>): Collection
 function queueReads(
   cursor: AbstractCursor,
   attempt: TransactionAttempt,
-  namespaces: readonly string[] | "all",
+  listRead: () => Namespaces,
 ): AbstractCursor {
   const { hasNext, next } = cursor;
   const fetch = async (): Promise<boolean> =>
     cursor.bufferedCount() > 0 ||
-    attempt.run(cursor.id ? [] : namespaces, () => hasNext.call(cursor));
+    attempt.run(cursor.id ? [] : listRead(), () => hasNext.call(cursor));
   const read = async (): Promise<unknown> => ((await fetch()) ? next.call(cursor) : null);
   // A cursor's other ways to read use these.
   return Object.assign(cursor, { hasNext: fetch, next: read, tryNext: read });

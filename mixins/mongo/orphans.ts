@@ -6,35 +6,32 @@
 import type { MongoClient } from "mongodb";
 import { DRIVER_NAME } from "./client.ts";
 
-/** Longer than any wait in our transactions, so the process must be hanging. Microseconds. */
-const STALE_US = 30_000_000;
 /** Minimum interval between checks, in milliseconds. */
 const EVERY_MS = 250;
 
 export interface Operation {
   type?: string;
-  connectionId?: number;
   /** A UUID in the driver's form. */
   lsid?: { id: unknown };
   active?: boolean;
   clientMetadata?: { driver?: { name?: string } };
-  transaction?: { timeInactiveMicros?: number };
+  transaction?: object;
 }
 
-/** Sessions of the backbone's clients with an idle transaction whose connection is closed, or that has been idle for too long. */
+/**
+ * Sessions with an idle transaction whose client has no connection left. A handler may wait for a long time, and a pool
+ * may close the connection that it has used, so neither proves that a process has died.
+ */
 export function orphansAmong(operations: readonly Operation[]): { id: unknown }[] {
-  const open = new Set(
-    operations.flatMap(({ type, connectionId }) => (type === "op" ? [connectionId] : [])),
-  );
-  return operations.flatMap(
-    ({ type, connectionId, lsid, transaction, active, clientMetadata }) => {
-      if (type !== "idleSession" || active || !lsid || !transaction) return [];
-      if (!clientMetadata?.driver?.name?.includes(DRIVER_NAME)) return [];
-      const isLeft =
-        !open.has(connectionId) || (transaction.timeInactiveMicros ?? 0) > STALE_US;
-      return isLeft ? [{ id: lsid.id }] : [];
-    },
-  );
+  const identify = ({ clientMetadata }: Operation): string =>
+    JSON.stringify(clientMetadata);
+  const connected = new Set(operations.filter(({ type }) => type === "op").map(identify));
+  return operations.flatMap((operation) => {
+    const { type, lsid, transaction, active, clientMetadata } = operation;
+    if (type !== "idleSession" || active || !lsid || !transaction) return [];
+    if (!clientMetadata?.driver?.name?.includes(DRIVER_NAME)) return [];
+    return connected.has(identify(operation)) ? [] : [{ id: lsid.id }];
+  });
 }
 
 const lastLook = new WeakMap<MongoClient, number>();

@@ -1,5 +1,7 @@
 /** Reads from several collections with one command, which costs half as much as four separate ones (measured). */
+
 import type { ClientSession, Db, Document, Filter, WithId } from "mongodb";
+import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { findAttempt } from "./attempt.ts";
 import { MAX_TIME_MS } from "./client.ts";
 import { keepConditions } from "./filters.ts";
@@ -48,6 +50,9 @@ export async function readTogether<Q extends Queries>(
       )
       .toArray();
   const namespaces = all.map(([, { from }]) => `${db.databaseName}.${from}`);
-  const [found] = await (findAttempt(session)?.run(namespaces, read) ?? read());
+  const attempt = findAttempt(session);
+  for (const namespace of namespaces) attempt?.batch?.read(namespace);
+  const [found] = await (attempt?.run(namespaces, read) ??
+    read().catch(rethrowFromBackbone));
   return found as Found<Q>;
 }

@@ -1,4 +1,5 @@
-/** Copies of what a transaction sends later. */
+/** Copies of what a transaction sends later, and of what a program is handed. */
+import { isPlainObject } from "../util/values/checkpoint.ts";
 import { partOf } from "../util/values/part-of.ts";
 
 const IMMUTABLE: readonly unknown[] = [
@@ -15,22 +16,27 @@ export function snapshot(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(snapshot);
   if (value instanceof Date) return new Date(value);
-  if (!isPlain(value)) return value;
+  if (!isPlainObject(value)) return copyContainer(value);
   const copy: Record<string, unknown> = { ...value };
   for (const key of Object.keys(copy)) copy[key] = snapshot(copy[key]);
   return copy;
 }
 
-/** Also for objects of another realm, whose `Object.prototype` is not ours. */
-function isPlain(value: object): boolean {
-  const prototype: unknown = Object.getPrototypeOf(value);
-  return prototype === null || Object.getPrototypeOf(prototype) === null;
+function copyContainer(value: object): unknown {
+  if (Buffer.isBuffer(value)) return Buffer.from(value);
+  if (value.constructor === Set)
+    return new Set([...(value as Set<unknown>)].map(snapshot));
+  return value.constructor === Map
+    ? new Map(
+        [...(value as Map<unknown, unknown>)].map(([key, one]) => [key, snapshot(one)]),
+      )
+    : value;
 }
 
 /** Whether its snapshot shares nothing with it that can change, as a Buffer or an instance of a class can. */
 export function isCopyable(value: unknown, depth = 0): boolean {
   if (typeof value !== "object" || value === null) return typeof value !== "function";
-  if (!Array.isArray(value) && !isPlain(value))
+  if (!Array.isArray(value) && !isPlainObject(value))
     return value instanceof Date || IMMUTABLE.includes(partOf(value, "_bsontype"));
   return (
     depth < MAX_DEPTH && Object.values(value).every((one) => isCopyable(one, depth + 1))

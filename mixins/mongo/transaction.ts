@@ -2,10 +2,12 @@
  * The transaction runner, through which actions, handlers, jobs and the backbone's own bookkeeping commit. The driver's
  * `withTransaction` shares one session between attempts, retries for 120 s, and does not always tell an unknown outcome.
  */
+
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClientSession, MongoClient, Timestamp } from "mongodb";
 import { CommitUnknownError, SelfConflictError } from "../util/errors/errors.ts";
 import { isWriteConflict } from "../util/errors/failure.ts";
+import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { type CrashPoint, crashPoint } from "../util/process/crash-point.ts";
 import { abortable } from "../util/time/abortable.ts";
 import { enterAmbient } from "./ambient.ts";
@@ -16,7 +18,7 @@ import { endOrphans } from "./orphans.ts";
 import type { WritesOf } from "./send-writes.ts";
 import { createMissingCollections } from "./sharding.ts";
 
-const DEADLINE_MS = 5_000;
+export const DEADLINE_MS = 5_000;
 /** Competing transactions of live processes have committed by then. Milliseconds. */
 const CONFLICT_MS = 100;
 
@@ -25,10 +27,14 @@ type Work<R> = (session: ClientSession, attempt: TransactionAttempt) => Promise<
 export interface RunOptions {
   /** No new attempt starts after this many milliseconds. Default: 5,000. */
   deadlineMs?: number;
+  /** The same after a write conflict. Default: `deadlineMs`. */
+  conflictMs?: number;
   /** Ends the transaction with the signal's reason, also while `work` hangs. A commit that has begun goes on. */
   signal?: AbortSignal | undefined;
   /** Commits the transactions that consist of nothing but collected writes. */
   blindCommits?: { commit(writes: readonly WritesOf[]): Promise<void> } | undefined;
+  /** Awaited inserts are sent at once. */
+  isPlain?: boolean | undefined;
   /** Reached when everything is sent, and nothing committed. */
   beforeCommit?: CrashPoint;
 }
@@ -42,10 +48,10 @@ export async function withTransaction<R>(
   work: Work<R>,
   options: RunOptions = {},
 ): Promise<R> {
-  const { deadlineMs = DEADLINE_MS, signal } = options;
+  const { signal } = options;
   const since = performance.now();
   let seen: Timestamp | undefined;
-  let mayDefer = true;
+  let mayDefer = !options.isPlain;
   let mayCreate = true;
   for (let tries = 1; ; tries++) {
     signal?.throwIfAborted();
@@ -65,12 +71,20 @@ export async function withTransaction<R>(
         continue;
       }
       const spent = performance.now() - since;
-      if (!isTransient(error) || spent > deadlineMs) throw explain(error, attempt);
+      if (!mayRetry(error, spent, options))
+        return rethrowFromBackbone(explain(error, attempt));
       seen = session.operationTime;
       await prepareRetry(client, error, tries, spent);
     }
   }
 }
+
+const mayRetry = (
+  error: unknown,
+  spentMs: number,
+  { deadlineMs = DEADLINE_MS, conflictMs = deadlineMs }: RunOptions,
+): boolean =>
+  isTransient(error) && spentMs < (isWriteConflict(error) ? conflictMs : deadlineMs);
 
 /** Unlike a conflict, a SelfConflictError counts as a failure, so that handlers and jobs do not try for a day. */
 const explain = (error: unknown, attempt: TransactionAttempt): unknown =>

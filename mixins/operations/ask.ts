@@ -1,9 +1,11 @@
 /** Answers the REPL and the console in a cluster that has only the library. The broker's registry names its services. */
+
 import type { ServiceBroker } from "moleculer";
 import { nameOf } from "../contracts/schema/checked-action.ts";
 import { allQueues } from "../relay/queues.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { checkHealth } from "./health.ts";
+import { ClusterJobs } from "./jobs.ts";
 import { ClusterLetters } from "./letters.ts";
 import { ClusterOutboxes } from "./outboxes.ts";
 
@@ -53,6 +55,10 @@ function questionsTo(
     (service, action, params) =>
       call(`${publishers.get(service) ?? service}.${action}`, params),
   );
+  const workers = servicesWith(broker, "jobsState");
+  const jobs = new ClusterJobs([...workers.keys()], (service, action, params) =>
+    call(`${workers.get(service) ?? service}.${action}`, params),
+  );
   return {
     ...(broker.backbone && { health: () => checkHealth(broker) }),
     queues: () =>
@@ -65,6 +71,10 @@ function questionsTo(
     listFailedRows: (params) => outboxes.listFailed(params),
     retryFailedRow: (params) => outboxes.retryFailed(params),
     discardFailedRow: (params) => outboxes.discardFailed(params),
+    jobs: () => jobs.states(),
+    listFailedJobs: (params) => jobs.listFailed(params),
+    retryFailedJob: (params) => jobs.retryFailed(params),
+    discardFailedJob: (params) => jobs.discardFailed(params),
     listDeadLetters: (params) => letters.list(params),
     groupDeadLetters: (params) => letters.groups(params),
     showDeadLetter: (params) => letters.askOwner("show", params),

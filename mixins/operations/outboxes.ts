@@ -14,9 +14,13 @@ import { groupBy } from "../util/values/tables.ts";
 import { type Gathered, gatherFrom } from "./gather.ts";
 
 /** Calls an action of a service. */
-type AskService = (service: string, action: string, params: object) => Promise<unknown>;
+export type AskService = (
+  service: string,
+  action: string,
+  params: object,
+) => Promise<unknown>;
 
-const iso = (date: Date | string | null): string | null =>
+export const iso = (date: Date | string | null): string | null =>
   date === null ? null : new Date(date).toISOString();
 
 /** Methods that are given a service without an outbox throw NotFoundError. */

@@ -5,11 +5,10 @@
  */
 import type { MongoClient } from "mongodb";
 import { sendWrites, type WritesOf } from "../mongo/send-writes.ts";
-import { withTransaction } from "../mongo/transaction.ts";
-import { concernsAll, isWriteConflict } from "../util/errors/failure.ts";
-import { crashPoint } from "../util/process/crash-point.ts";
+import { DEADLINE_MS, withTransaction } from "../mongo/transaction.ts";
 import { formatId } from "../util/values/ids.ts";
 import { groupBy } from "../util/values/tables.ts";
+import { commitTogether } from "./shared-commit.ts";
 
 /** With fewer running commits, the next one starts at once. */
 const AT_A_TIME = 2;
@@ -18,17 +17,14 @@ const FULL = 200;
 const LONGEST_WAIT_MS = 50;
 /** The same for a group that changes a document of a running commit, with which it would only conflict. */
 const CONTENDED_WAIT_MS = 1_000;
-/** A group stays together through this many conflicts, such as with other nodes over a counter. */
-const CONFLICTS = 5;
+/** See `SharedCommit`. */
+const TOGETHER_MS = 100;
 
 interface Blind {
   writes: readonly WritesOf[];
   resolve: () => void;
   reject: (error: unknown) => void;
 }
-
-/** Nothing was committed, and only one of the group may be to blame. No MongoError, because the runner would retry. */
-class OneHasFailed extends Error {}
 
 /** For one database, so that a database that refuses writes does not delay others. */
 export class BlindCommits {
@@ -92,25 +88,20 @@ const listTargets = ({ collection, writes }: WritesOf): string[] =>
       : `${collection.namespace} ${formatId(write.filter?._id)}`,
   );
 
-/** Never rejects. After a failed commit nothing is sent again, because it may have taken effect. */
-async function commitGroup(client: MongoClient, group: readonly Blind[]): Promise<void> {
-  let conflicts = 0;
-  try {
-    await withTransaction(client, async (session) => {
-      await sendWrites(client, session, merged(group)).catch((error: unknown) => {
-        const staysTogether =
-          concernsAll(error) || (isWriteConflict(error) && ++conflicts <= CONFLICTS);
-        throw group.length > 1 && !staysTogether ? new OneHasFailed() : error;
-      });
-      crashPoint("service.in-transaction");
-    });
-    for (const { resolve } of group) resolve();
-  } catch (error) {
-    if (error instanceof OneHasFailed)
-      await Promise.all(group.map((one) => commitGroup(client, [one])));
-    else for (const { reject } of group) reject(error);
-  }
-}
+const commitGroup = (client: MongoClient, group: readonly Blind[]): Promise<void> =>
+  commitTogether(group, {
+    client,
+    togetherMs: TOGETHER_MS,
+    deadlineMs: DEADLINE_MS,
+    async commit(members, conflictMs) {
+      await withTransaction(
+        client,
+        (session) => sendWrites(client, session, merged(members)),
+        { conflictMs, beforeCommit: "service.in-transaction" },
+      );
+      for (const { resolve } of members) resolve();
+    },
+  });
 
 function merged(group: readonly Blind[]): WritesOf[] {
   const all = group.flatMap(({ writes }) => writes);

@@ -1,6 +1,8 @@
 /** Reads a job as a JavaScript program may give it: with the text of a payload as its time, or an ObjectId as its key. */
+
 import { isDate } from "node:util/types";
 import { formatId, newId } from "../util/values/ids.ts";
+import { refuseLoss } from "../util/values/losses.ts";
 import type { JobKey, NewJob } from "./job-row.ts";
 
 /** A day, or an instant with its zone. Other texts depend on the machine that reads them. */
@@ -25,6 +27,7 @@ export function checkJobKey({ kind, key }: JobKey): JobKey {
 /** Without a key, a job is unlike any other. @throws TypeError */
 export function checkJob(job: NewJob): NewJob {
   const checked = { ...job, ...checkJobKey({ ...job, key: job?.key ?? newId() }) };
+  refuseLoss(job.data, "BSON", `The data of a job ${job.kind}`);
   if ("dueAt" in job)
     return job.dueAt === undefined ? checked : { ...checked, dueAt: parseDueAt(job) };
   const other = Object.keys(job).find((name) => OTHER_NAMES.test(name));

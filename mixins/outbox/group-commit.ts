@@ -1,16 +1,21 @@
 /**
  * Group commit for transactions that would otherwise wait for each other, because they write to the same document.
- * While one is committing, others collect and then share a transaction. If one of them fails, each runs separately, so
- * nobody fails because of another. If everything is slow, a group closes early to meet its deadline. Other processes
+ * While one is committing, others collect and then share a transaction. Nobody fails because of another
+ * (`shared-commit.ts`). If everything is slow, a group closes early to meet its deadline. Other processes
  * still compete for the document, but with fewer and longer transactions.
  */
 
 import { withTransaction } from "../mongo/transaction.ts";
-import { isPassing } from "../util/errors/failure.ts";
 import type { BackgroundSlots } from "../util/process/background-slots.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
+import { commitTogether } from "./shared-commit.ts";
 import type { Member } from "./store.ts";
-import { openTx, type TransactionOptions, type Tx } from "./transaction.ts";
+import {
+  findTxAttempt,
+  openTx,
+  type TransactionOptions,
+  type Tx,
+} from "./transaction.ts";
 
 /** Maximum number of tasks in one transaction. Each has a few writes, so this is well below MongoDB's limits. */
 const GROUP = 25;
@@ -23,6 +28,8 @@ const CLOSES_AFTER_MS = 1_000;
  * the time limit of requests (10 s).
  */
 const DEADLINE_MS = 9_000;
+/** See `SharedCommit`. */
+const TOGETHER_MS = 3_000;
 
 /** @returns the results of the first tasks, at least one; the others must wait for the next transaction */
 type RunAll = (members: readonly Member<never, unknown>[]) => Promise<readonly unknown[]>;
@@ -103,7 +110,8 @@ export class GroupCommit {
   async #drain(key: string, queue: QueuedWork[], needsSlot: boolean): Promise<void> {
     while (queue[0]) {
       const free = needsSlot ? await this.#slots.take() : undefined;
-      queue.unshift(...(await commitGroup(queue.splice(0, queue[0].most))));
+      const most = queue[0].options.isPlain ? 1 : queue[0].most;
+      queue.unshift(...(await commitGroup(queue.splice(0, most))));
       free?.();
     }
     this.#waiting.delete(key);
@@ -112,17 +120,15 @@ export class GroupCommit {
 
 /** Never rejects. @returns the tasks for which there was no time */
 async function commitGroup(members: readonly QueuedWork[]): Promise<QueuedWork[]> {
-  try {
-    return await together(members);
-  } catch (error) {
-    // A single task keeps its own error. Outages, conflicts and an unknown outcome affect all of them.
-    if (members.length === 1 || isPassing(error)) {
-      for (const { reject } of members) reject(error);
-      return [];
-    }
-  }
-  for (const member of members) await commitGroup([member]);
-  return [];
+  const left: QueuedWork[] = [];
+  await commitTogether(members, {
+    client: (members[0] as QueuedWork).options.client,
+    togetherMs: TOGETHER_MS,
+    deadlineMs: DEADLINE_MS,
+    commit: async (some, conflictMs) =>
+      void left.push(...(await together(some, conflictMs))),
+  });
+  return left;
 }
 
 const oneByOne: RunAll = async (members) => {
@@ -130,13 +136,17 @@ const oneByOne: RunAll = async (members) => {
   const results: unknown[] = [];
   for (const { tx, item } of members) {
     results.push(await (item as (tx: Tx<never>) => Promise<unknown>)(tx));
+    await findTxAttempt(tx)?.endMember();
     if (performance.now() - since > CLOSES_AFTER_MS) break;
   }
   return results;
 };
 
 /** @returns the tasks for which there was no time */
-async function together(members: readonly QueuedWork[]): Promise<QueuedWork[]> {
+async function together(
+  members: readonly QueuedWork[],
+  conflictMs: number,
+): Promise<QueuedWork[]> {
   const [first] = members as [QueuedWork];
   const done = await withTransaction(
     first.options.client,
@@ -151,7 +161,12 @@ async function together(members: readonly QueuedWork[]): Promise<QueuedWork[]> {
         .slice(0, values.length)
         .map(({ committed }, index) => ({ committed, value: values[index] }));
     },
-    { deadlineMs: DEADLINE_MS, beforeCommit: "service.in-transaction" },
+    {
+      deadlineMs: DEADLINE_MS,
+      conflictMs,
+      isPlain: first.options.isPlain,
+      beforeCommit: "service.in-transaction",
+    },
   );
   crashPoint("service.after-commit");
   done.forEach(({ value, committed }, index) => {

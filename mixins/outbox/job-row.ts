@@ -37,7 +37,7 @@ export interface JobDoc<D extends object = object> extends Doc {
   isTimer?: boolean;
   /** Metadata of the change that scheduled it, passed on to the events it publishes. */
   cause: EventMeta;
-  lastError: { code: string; message: string; at: Date } | null;
+  lastError: { code: string; message: string; place?: string; at: Date } | null;
   /** Since then, every run has failed because of an outage. Absent if the last one did not. */
   awaySince?: Date;
   /** How often it was scheduled while it existed. */

@@ -1,16 +1,20 @@
 /** The options of `tx.publish`. They are checked at the call, because the relay could only fail long after the commit. */
 import { isDate } from "node:util/types";
 import type { EventMeta } from "../amqp/envelope.ts";
-import { MAX_HEADER_BYTES, pickOwnHeaders } from "../amqp/own-headers.ts";
+import {
+  isSendableNumber,
+  MAX_HEADER_BYTES,
+  pickOwnHeaders,
+} from "../amqp/own-headers.ts";
 import type { Version } from "../contracts/contract.ts";
 import { warnOfUnknownOptions } from "../util/process/warnings.ts";
 import { formatId } from "../util/values/ids.ts";
 import { ContractViolatedError } from "./errors.ts";
 
 export interface FactOptions {
-  /** A number or an ObjectId arrives as a text. */
+  /** A number or an ObjectId arrives as a text. At most 8 KiB. */
   aggregateId?: string | number | { toHexString(): string };
-  /** Version of the aggregate after the change. */
+  /** Version of the aggregate after the change. A text of digits and a Date arrive as numbers. */
   aggregateVersion?: number;
   /** When it happened. Default: the transaction's clock, or a later `dueAt`. */
   timestamp?: Date;
@@ -43,18 +47,41 @@ const isAggregateId = (value: unknown): boolean =>
   typeof value === "string" ||
   (!Number.isNaN(value) && !/^(\{|\[object )/.test(formatId(value) ?? "{"));
 
-function checkValues(
-  options: FactOptions,
-  refuse: (name: string, fault: string) => never,
-): void {
-  const { aggregateVersion } = options;
+type Refuse = (name: string, fault: string) => never;
+
+/** Together with the other headers, these stay well below the 64 KiB that amqplib can encode. */
+function checkTexts(texts: Record<string, string | undefined>, refuse: Refuse): void {
+  for (const [name, text] of Object.entries(texts)) {
+    if (text === undefined) continue;
+    if (Buffer.byteLength(text) > MAX_HEADER_BYTES)
+      refuse(name, `has more than ${MAX_HEADER_BYTES} bytes; let an id travel instead`);
+    if (!text.isWellFormed()) refuse(name, "has half of a character");
+  }
+}
+
+function readVersion(given: unknown, refuse: Refuse): number | undefined {
+  if (given === undefined || given === null) return undefined;
+  const text = isDate(given)
+    ? given.getTime()
+    : typeof given === "number"
+      ? given
+      : formatId(given);
+  const version =
+    Array.isArray(given) || !String(text).trim() ? Number.NaN : Number(text);
+  return isSendableNumber(version)
+    ? version
+    : refuse(
+        "aggregateVersion",
+        `must be a number up to 2^53, but is ${String(given).slice(0, 40)}`,
+      );
+}
+
+function checkValues(options: FactOptions, refuse: Refuse): void {
   if (!isAggregateId(options.aggregateId ?? ""))
     refuse("aggregateId", "must be a text, a number or an ObjectId, such as order._id");
-  if (!Number.isFinite(Number(aggregateVersion ?? 0)))
-    refuse("aggregateVersion", `must be a number, but is ${aggregateVersion}`);
-  if (!isTime(options.dueAt ?? new Date(0)))
+  if (options.dueAt !== undefined && options.dueAt !== null && !isTime(options.dueAt))
     refuse("dueAt", "must be a valid Date, such as new Date(Date.now() + 60_000)");
-  if (options.timestamp && Number.isNaN(options.timestamp.getTime?.() ?? Number.NaN))
+  if (options.timestamp && !isTime(options.timestamp))
     refuse("timestamp", "must be a valid Date");
 }
 
@@ -69,7 +96,7 @@ export function checkOptions(
   };
   warnOfUnknownOptions(`tx.publish("${eventType}")`, options, NAMES);
   checkValues(options, refuse);
-  const { aggregateVersion } = options;
+  const aggregateVersion = readVersion(options.aggregateVersion, refuse);
   if (
     cause.context &&
     Buffer.byteLength(JSON.stringify(cause.context)) > MAX_HEADER_BYTES
@@ -84,6 +111,7 @@ export function checkOptions(
     options.headers &&
     pickOwnHeaders(options.headers, (name, fault) => refuse(`header ${name}`, fault));
   const aggregateId = formatId(options.aggregateId);
+  checkTexts({ aggregateId, actor: cause.actorId }, refuse);
   return {
     ...cause,
     ...(aggregateId !== undefined && { aggregateId }),

@@ -124,6 +124,11 @@ export function outboxRow(
   }
   const version = known.owner === "" ? undeclaredVersion(fact) : known.def.current;
   const json = JSON.stringify(payload);
+  // An id or a date is an object too, but its JSON is a text.
+  if (json?.[0] !== "{" && known.owner === "")
+    throw new ContractViolatedError(
+      `The payload of ${eventType} must be an object, such as { orderId }.`,
+    );
   const bytes = Buffer.byteLength(json);
   if (bytes > MAX_PAYLOAD_BYTES) {
     throw new PayloadTooLargeError(

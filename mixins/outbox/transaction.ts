@@ -6,16 +6,16 @@
 
 import type { ClientSession, Db, Document, MongoClient } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
-import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { leaveAmbient } from "../mongo/ambient.ts";
 import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
+import { SessionCollection } from "../mongo/session-collection.ts";
+import { snapshot } from "../mongo/snapshot.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
-import { refusePromises } from "../util/values/promises.ts";
+import { refuseLoss } from "../util/values/losses.ts";
 import type { BlindCommits } from "./blind-commits.ts";
 import { checkJob, checkJobKey } from "./check-job.ts";
 import { DELAYED, delayWakers, toDelayed } from "./delayed.ts";
@@ -23,49 +23,14 @@ import {
   DEFAULT_LANE,
   deleteJob,
   insertJobs,
-  type JobKey,
   type NewJob,
   replaceJob,
 } from "./job-row.ts";
-import { type FactOptions, OUTBOX, type OutboxRow, outboxRow } from "./row.ts";
+import { OUTBOX, type OutboxRow, outboxRow } from "./row.ts";
+import { leaveScope } from "./scope.ts";
+import type { Tx } from "./tx.ts";
 
-/** A transaction of service `O`. */
-export interface Tx<O extends string = string> {
-  /** For operations that `collection` does not offer. Pass it to every one of them. */
-  readonly session: ClientSession;
-  readonly db: Db;
-  /** The same time throughout the transaction. */
-  readonly now: Date;
-  readonly cause: EventMeta;
-  /** Without a type, the documents of a service with a contract have texts as ids. */
-  collection<T extends Document = string extends O ? Document : Doc>(
-    name: string,
-  ): SessionCollection<T>;
-  /**
-   * Writes an event to the outbox. The relay publishes it after the commit.
-   * @returns its eventId
-   * @throws NotOwnerError, ContractViolatedError, PayloadTooLargeError
-   */
-  publish<K extends OwnEvent<O>>(
-    eventType: K,
-    payload: PayloadOf<K>,
-    options?: FactOptions,
-  ): string;
-  /**
-   * Schedules jobs. They exist only if this transaction commits, and start afterwards or when they
-   * are due. An existing job with the same key is left unchanged.
-   * @throws Error if no pool of the service has the lane
-   */
-  schedule(...jobs: readonly NewJob[]): Promise<void>;
-  /** The same, but replaces an existing job with the same key. */
-  reschedule(job: NewJob): Promise<void>;
-  /** Cancels the job with that key, if it exists. */
-  unschedule(job: JobKey): Promise<void>;
-  /** Writes a prepared row, for replays. */
-  enqueue(row: OutboxRow): void;
-  /** Runs after the commit, unless the process dies. Use it only for optimisations. Must not throw. */
-  afterCommit(hook: () => void): void;
-}
+export type { Tx };
 
 export interface TransactionOptions {
   client: MongoClient;
@@ -79,6 +44,8 @@ export interface TransactionOptions {
   wakerOf?: WakerOf;
   /** Those of `db`. Absent: every transaction commits by itself. */
   blindCommits?: BlindCommits;
+  /** The option `plain`: nothing is shared or deferred. */
+  isPlain?: boolean | undefined;
   /** Called for each outbox row after the commit. */
   onCommitted?: (row: OutboxRow) => void;
 }
@@ -86,6 +53,7 @@ export interface TransactionOptions {
 /** Returns a function that tells the runner of a job in this lane, or undefined if the lane does not exist. */
 export type WakerOf = (
   lane: string,
+  kind?: string,
 ) => ((dueAt: Date, isDue: boolean) => void) | undefined;
 
 const nobody: WakerOf = () => undefined;
@@ -97,14 +65,15 @@ export async function inTransaction<O extends string, R>(
   options: TransactionOptions,
   work: (tx: Tx<O>) => Promise<R>,
 ): Promise<R> {
-  const { client, blindCommits } = options;
+  const { client, isPlain } = options;
+  const blindCommits = isPlain ? undefined : options.blindCommits;
   const { result, committed } = await withTransaction(
     client,
     async (session, attempt) => {
       const { tx, committed } = openTx<O>(options, session, attempt);
       return { result: await work(tx), committed };
     },
-    { blindCommits, beforeCommit: "service.in-transaction" },
+    { blindCommits, isPlain, beforeCommit: "service.in-transaction" },
   );
   crashPoint("service.after-commit");
   committed();
@@ -138,8 +107,8 @@ export function openTx<O extends string>(
   const collection = <T extends Document>(name: string) =>
     new SessionCollection<T>(db.collection<T>(name), session, isShared, attempt);
   const writer = { db, now, cause, collection };
-  const wakeWhenDue = ({ lane = DEFAULT_LANE, dueAt = now }: NewJob): void => {
-    const wake = wakerOf(lane);
+  const wakeWhenDue = ({ kind, lane = DEFAULT_LANE, dueAt = now }: NewJob): void => {
+    const wake = wakerOf(lane, kind);
     if (wake) hooks.push(() => wake(dueAt, dueAt <= now));
   };
   const enqueue = (row: OutboxRow): void => {
@@ -165,9 +134,13 @@ export function openTx<O extends string>(
     get session() {
       return attempt.lendSession();
     },
-    ...writer,
+    db,
+    collection,
+    // Copies, because other transactions and later runs have the same.
+    now: new Date(now),
+    cause: snapshot(cause) as EventMeta,
     publish: (eventType, payload, factOptions = {}) => {
-      refusePromises(payload, `The payload of ${eventType}`);
+      refuseLoss(payload, "JSON", `The payload of ${eventType}`);
       const row = outboxRow(
         { eventType, payload: payload as object, options: factOptions },
         service,
@@ -204,7 +177,7 @@ export function openTx<O extends string>(
 /** A failing hook must not look like a failed transaction, which would be repeated although it was committed. */
 async function runHook(hook: () => unknown): Promise<void> {
   try {
-    await leaveAmbient(hook);
+    await leaveAmbient(() => leaveScope(hook));
   } catch (error) {
     process.emitWarning(`A hook after a commit has failed: ${messageOfError(error)}`);
   }

@@ -1,13 +1,18 @@
 /**
  * RabbitMQ confirms an event that reaches any queue, and tells nobody that a binding or an idle queue was deleted. So a
- * receipt names the services that expect its events. Some time after a service's queue was empty, each earlier event must
- * be in its inbox or among its dead letters. The others are sent straight to its queue, once.
+ * receipt names the services that expect its events. Once a service's queue was empty, and its nodes hold nothing from
+ * before, each earlier event must be in its inbox, among its dead letters, or waiting for a retry. The others are sent straight
+ * to its queue, once.
  */
 import type { Db } from "mongodb";
 import { ignoreReplies, onOwnChannel, REPLY } from "../amqp/own-channel.ts";
 import type { Subscriber } from "../amqp/topology.ts";
 import { matchesAny } from "../consumer/handler.ts";
-import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
+import {
+  ATTEMPTS,
+  type AttemptsEntry,
+  DEAD_LETTERS,
+} from "../dead-letters/dead-letter.ts";
 import { doneOf, INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { type Expected, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
@@ -15,10 +20,10 @@ import type { OutboxRow } from "../outbox/row.ts";
 import { DAY_MS } from "../util/time/clock.ts";
 import { type Resending, resend } from "./resend.ts";
 
-/** How long consumers get for what they have taken from the queue. A slower one gets a copy, which its inbox absorbs. */
+/** The least time that consumers get for what they have taken from the queue. Nodes before 1.2.0 do not report what they hold. */
 const GRACE_LEASES = 8;
-/** The same while messages wait in the service's other queues, where nobody can look for an event. */
-const RETRYING_LEASES = 120;
+/** The same while messages wait in the queue of dead letters, where nobody can look for an event. */
+const ARCHIVING_LEASES = 120;
 /** Receipts read at once, of up to 1,000 events each. */
 const PAGE = 20;
 
@@ -58,6 +63,20 @@ async function findMissing(
   return open.filter((eventId) => !dead.has(eventId));
 }
 
+/** @param since they have failed or begun to wait after this, and so are not due yet */
+async function findRetrying(
+  db: Db,
+  consumer: string,
+  eventIds: readonly string[],
+  since: Date,
+): Promise<string[]> {
+  if (eventIds.length === 0) return [];
+  return ownCollection<AttemptsEntry>(db, ATTEMPTS).distinct("eventId", {
+    _id: { $in: eventIds.map((eventId) => inboxKey(consumer, eventId)) },
+    $expr: { $gte: [{ $ifNull: ["$seenAt", "$at"] }, since] },
+  });
+}
+
 export class DeliveryCheck {
   readonly #options: Resending;
   /** By service: when its queue was empty, by the clock that dates the receipts and by the monotonic one. */
@@ -90,14 +109,14 @@ export class DeliveryCheck {
     const queue = backbone.settings.queues.main(service);
     const drained = this.#drained.get(service);
     if (drained && !this.#hasRestarted(service, drained.at)) {
-      if (!(await this.#isDue(service, drained.since))) return;
+      if (!(await this.#isDue(service, drained))) return;
       let sent = 0;
       for (const outbox of outboxes)
         sent += await this.#sendMissing(service, db, outbox, drained.at);
       this.#drained.delete(service);
       if (sent > 0)
         logger.warn(
-          `Relay: sent ${service} ${sent} events again that it had not finished. If ${queue} was not deleted, purged or unbound, its handlers are slow.`,
+          `Relay: sent ${service} ${sent} events again that had not reached it. One of its queues was deleted or purged, or ${queue} was unbound.`,
         );
     }
     const { localTime: at } = await db.command({ hello: 1 });
@@ -113,18 +132,28 @@ export class DeliveryCheck {
     );
   }
 
-  async #isDue(service: string, since: number): Promise<boolean> {
-    const { settings, declarations } = this.#options.backbone;
+  async #isDue(
+    service: string,
+    { at, since }: { at: Date; since: number },
+  ): Promise<boolean> {
+    const { settings, reports } = this.#options.backbone;
     const { queues, relay } = settings;
     const leases = (performance.now() - since) / relay.leaseMs;
     if (leases < GRACE_LEASES) return false;
-    return (
-      leases >= RETRYING_LEASES ||
-      this.#areEmpty([
-        queues.deadLetters(service),
-        ...declarations.listDelays(service).map((delay) => queues.retry(service, delay)),
-      ])
+    // A message that had left the queue took a moment to arrive.
+    const arrivedBy = at.getTime() + relay.leaseMs;
+    const isHeld = (await reports.read()).some((node) =>
+      node.workers.some(
+        ({ consumer, holdsForMs }) =>
+          consumer === service && node.at.getTime() - holdsForMs <= arrivedBy,
+      ),
     );
+    // What a node has held may have returned to the queue.
+    const waiting = [
+      queues.main(service),
+      ...(leases < ARCHIVING_LEASES ? [queues.deadLetters(service)] : []),
+    ];
+    return !isHeld && this.#areEmpty(waiting);
   }
 
   /** A queue that is missing holds nothing. */
@@ -146,29 +175,44 @@ export class DeliveryCheck {
     before: Date,
   ): Promise<number> {
     const { backbone, mayGoOn } = this.#options;
-    const { client, connection, settings } = backbone;
+    const { client, connection, settings, declarations } = backbone;
     const receipts = ownCollection<Receipt>(client.db(outbox), RECEIPTS);
     // In an old backup, the inbox has forgotten events that were handled. They must not take effect again.
     const oldest = before.getTime() - (settings.retention.inboxDays * DAY_MS) / 2;
+    const delayMs = 1_000 * Math.max(0, ...declarations.listDelays(service));
+    const retryingSince = new Date(before.getTime() - delayMs - settings.relay.leaseMs);
     let sent = 0;
+    /** Receipts that stay open, because some of their events wait for a retry. */
+    const kept: Receipt["_id"][] = [];
     while (mayGoOn()) {
       const page = await receipts
         .find<Required<Pick<Receipt, "_id" | "at" | "expected">>>(
-          { "expected.service": service, at: { $lt: before } },
+          { "expected.service": service, at: { $lt: before }, _id: { $nin: kept } },
           { projection: { at: 1, expected: { $elemMatch: { service } } } },
         )
         .limit(PAGE)
         .toArray();
       if (page.length === 0) break;
-      const expected = page.flatMap((one) => (+one.at > oldest ? one.expected : []));
-      const ids = new Set(expected.flatMap(({ eventIds }) => eventIds));
-      const missing = await findMissing(db, service, [...ids]);
+      const listIds = (one: (typeof page)[number]): string[] =>
+        +one.at > oldest ? one.expected.flatMap(({ eventIds }) => eventIds) : [];
+      const open = await findMissing(db, service, [...new Set(page.flatMap(listIds))]);
+      const retrying = new Set(await findRetrying(db, service, open, retryingSince));
+      const missing = open.filter((eventId) => !retrying.has(eventId));
       if (missing.length > 0 && sent === 0) await connection.repair();
       const from = { ...this.#options, databases: [outbox] };
       sent += (await resend(from, missing, settings.queues.main(service))).size;
-      await receipts.updateMany(
-        { _id: { $in: page.map(({ _id }) => _id) } },
-        { $pull: { expected: { service } } },
+      await receipts.bulkWrite(
+        page.map((one) => {
+          const left = listIds(one).filter((eventId) => retrying.has(eventId));
+          if (left.length > 0) kept.push(one._id);
+          const update =
+            left.length > 0
+              ? { $set: { "expected.$.eventIds": left } }
+              : { $pull: { expected: { service } } };
+          return {
+            updateOne: { filter: { _id: one._id, "expected.service": service }, update },
+          };
+        }),
       );
     }
     return sent;

@@ -1,8 +1,10 @@
 /** Reads an outbox in order of arrival and finds the rows without a result. */
+
 import { type Db, type MongoClient, Timestamp } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { publicationTimes } from "../outbox/receipts.ts";
 import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
+import { UnavailableError } from "../util/errors/errors.ts";
 import type { Place, Scan, Scanned } from "./sweep.ts";
 import { settledUpTo } from "./verified.ts";
 
@@ -22,6 +24,8 @@ type Id = Pick<OutboxRow, "_id" | "arrived">;
 /** A shard may be behind a router's time, but the next command carries that time to it, so later rows arrive after it. */
 export async function clusterTime(client: MongoClient): Promise<bigint> {
   const { operationTime } = await client.db("admin").command({ ping: 1 });
+  // A member that is starting answers pings before it has a time.
+  if (!operationTime) throw new UnavailableError("MongoDB is still starting.");
   return (operationTime as Timestamp).toBigInt();
 }
 

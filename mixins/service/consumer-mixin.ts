@@ -1,14 +1,19 @@
 /** `consumerMixin()`: the queue of a service, with inbox, retries and dead letters. */
+
 import type { Service, ServiceSchema } from "moleculer";
+import { createCompensation, hasCompensation } from "../consumer/compensation.ts";
 import { Consumer } from "../consumer/consumer.ts";
 import { listExtraDelays } from "../consumer/handler-options.ts";
 import { listHandled } from "../consumer/skipped.ts";
 import { nameOf } from "../contracts/schema/checked-action.ts";
 import { deadLetterActions } from "../dead-letters/actions.ts";
 import { DeadLetterArchiver } from "../dead-letters/archiver.ts";
+import { checkJobsName } from "../jobs/job.ts";
+import { JobRunner } from "../jobs/runner.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { mixinOf } from "../util/process/moleculer.ts";
 import { handlersOf } from "./consumes.ts";
+import { jobActions } from "./job-actions.ts";
 import { backboneOf, toolsOf } from "./member.ts";
 import { outboxMixin } from "./outbox-mixin.ts";
 import { startStep } from "./start-step.ts";
@@ -17,6 +22,9 @@ export interface ConsumingService extends Service {
   consumer: Consumer;
   archiver: DeadLetterArchiver;
 }
+
+/** Runs the `onDeadLetter` of a service's handlers, if one of them has it. */
+const compensations = new WeakMap<Service, JobRunner<string>>();
 
 /** Handles the events of the service's `consumes`. It includes `outboxMixin()`, because handlers and replays publish. */
 export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
@@ -27,7 +35,7 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
     );
   return mixinOf({
     mixins: [outboxMixin()],
-    actions: deadLetterActions,
+    actions: { ...deadLetterActions, ...jobActions },
     events: {
       // Actions can't be called in started(), so consuming begins when the broker is ready.
       async "$broker.started"(this: ConsumingService) {
@@ -45,17 +53,34 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       const handles = listHandled(handlers, backbone.registry);
       const handlerKeys = Object.keys(handlers).sort();
       backbone.declarations.add({ service, consumes, extraDelays, handles, handlerKeys });
-      this.consumer = new Consumer({ service, backbone, handlers, tools: toolsOf(this) });
-      this.archiver = new DeadLetterArchiver({ service, backbone, logger: this.logger });
+      const tools = toolsOf(this);
+      this.consumer = new Consumer({ service, backbone, handlers, tools });
+      const isCompensated = (type: string): boolean => hasCompensation(handlers, type);
+      this.archiver = new DeadLetterArchiver({
+        service,
+        backbone,
+        logger: this.logger,
+        isCompensated,
+      });
+      if (!Object.values(handlers).some((one) => "onDeadLetter" in one)) return;
+      const db = backbone.database(service);
+      const kind = createCompensation({ backbone, db, service }, handlers);
+      compensations.set(this, new JobRunner({ service, backbone, tools }).add(kind));
+      backbone.startChecks.push(() => checkJobsName(db));
     },
     async started(this: ConsumingService) {
       const { declarations, connection } = backboneOf(this);
       await startStep(this.broker, () => declarations.catchUp(connection));
+      await startStep(this.broker, () => compensations.get(this)?.makeIndexes());
       if (this.broker.started) await begin(this);
     },
     async stopped(this: ConsumingService) {
       backboneOf(this).declarations.leave(nameOf(this));
-      await Promise.all([this.consumer.stop(), this.archiver.stop()]);
+      await Promise.all([
+        this.consumer.stop(),
+        this.archiver.stop(),
+        compensations.get(this)?.stop(),
+      ]);
     },
   });
 }
@@ -75,7 +100,12 @@ function refuseRival(service: Service): void {
     );
 }
 
-async function begin({ broker, consumer, archiver }: ConsumingService): Promise<void> {
+async function begin(service: ConsumingService): Promise<void> {
+  const { broker, consumer, archiver } = service;
   if (broker.backbone.settings.hasAmqp)
-    await Promise.all([consumer.start(), archiver.start()]);
+    await Promise.all([
+      consumer.start(),
+      archiver.start(),
+      compensations.get(service)?.start(),
+    ]);
 }

@@ -1,4 +1,5 @@
 /** `idempotencyMixin()`: a call with `meta.idempotencyKey` runs once, and later ones get its answer. */
+
 import {
   type ActionSchema,
   type Context,
@@ -8,7 +9,7 @@ import {
 } from "moleculer";
 import type { Db } from "mongodb";
 import { nameOf } from "../contracts/schema/checked-action.ts";
-import { readAnswer, serializeAnswer } from "../idempotency/answer.ts";
+import { readAnswer } from "../idempotency/answer.ts";
 import { type Command, commandKey, runOnce } from "../idempotency/command.ts";
 import {
   ActionIncompleteError,
@@ -16,7 +17,7 @@ import {
   KeyInUseError,
   KeyReusedError,
 } from "../idempotency/errors.ts";
-import { Progress } from "../idempotency/progress.ts";
+import type { KeyedMeta } from "../outbox/join.ts";
 import type { Store } from "../outbox/store.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { FINGERPRINT, fingerprintUser, SYSTEM } from "../util/process/actor.ts";
@@ -24,15 +25,11 @@ import { mixinOf } from "../util/process/moleculer.ts";
 import { partOf } from "../util/values/part-of.ts";
 import { backboneOf, causeOf } from "./member.ts";
 
-export interface IdempotencyMeta {
+export interface IdempotencyMeta extends KeyedMeta {
   /** Chosen by the caller. It holds for one actor and one action, for 24 hours. */
   idempotencyKey?: string;
   /** Set in the answer if it is that of an earlier call. */
   idempotencyReplayed?: boolean;
-  /** Tells the actions that a running one calls that the key in their `meta` is not theirs. */
-  $idempotencyOf?: { action: string; key: string };
-  /** Tells that action, by its key, of a commit that a second run would repeat. */
-  $idempotencyCommitted?: string;
 }
 
 type Handler = (ctx: Context) => Promise<unknown>;
@@ -40,18 +37,11 @@ type Handler = (ctx: Context) => Promise<unknown>;
 /** The store of each call that has a key. */
 const stores = new WeakMap<Context, Store<string>>();
 
-export const storeOf = (
+/** The key belongs to the database of the call's own service. */
+export const findKeyedStore = (
   service: Service,
   ctx: Context | null | undefined,
-): Store<string> =>
-  (ctx && stores.get(ctx)) ||
-  backboneOf(service).store(nameOf(service), causeOf(service, ctx));
-
-/** Moleculer returns `meta` to the caller, so this also reaches an action with a key on another node. */
-export function noteCommit(ctx: Context): void {
-  const meta: IdempotencyMeta | undefined = ctx.meta;
-  if (meta?.$idempotencyOf) meta.$idempotencyCommitted = meta.$idempotencyOf.key;
-}
+): Store<string> | undefined => (ctx?.service === service ? stores.get(ctx) : undefined);
 
 /** Use it beside `outboxMixin()` or `consumerMixin()`: the key is stored in the action's own transaction. */
 export const idempotencyMixin = (): Partial<ServiceSchema> =>
@@ -112,7 +102,7 @@ async function once(
   next: Handler,
 ): Promise<unknown> {
   const cause = causeOf(service, ctx);
-  const store = backboneOf(service).store(nameOf(service), cause);
+  const store = backboneOf(service).store(nameOf(service), cause, ctx);
   const params = readParams(ctx);
   const { actorId = SYSTEM } = cause;
   const asked = { actorId, action, key, params };
@@ -132,8 +122,14 @@ async function once(
     (value) => value,
     async (keyed) => {
       if (await earlier) throw new KeyReusedError();
-      return runAction(ctx, next, keyed, command._id);
+      stores.set(ctx, keyed);
+      try {
+        return await next(ctx);
+      } finally {
+        stores.delete(ctx);
+      }
     },
+    ctx,
   );
   (ctx.meta as IdempotencyMeta).idempotencyReplayed = isRepeated;
   return answer;
@@ -165,47 +161,6 @@ function wasUsedByAnyone(db: Db, asked: Command): Promise<boolean> {
     (doc) => doc?.hash === hash && !doc.state,
     () => false,
   );
-}
-
-/** Lets the action commit one transaction, and records how it ends after that. */
-async function runAction(
-  ctx: Context,
-  next: Handler,
-  keyed: Store<string>,
-  id: string,
-): Promise<unknown> {
-  const { db } = keyed;
-  /** Set while a transaction runs, and for good if it has committed. */
-  let committed: Promise<Progress | undefined> | undefined;
-  const inTransaction: Store<string>["inTransaction"] = async (work, options) => {
-    if (committed)
-      throw new Error(
-        `${ctx.action?.name} was called with an idempotency key, so all its writes must be in one transaction.`,
-      );
-    const result = keyed.inTransaction(work, options);
-    committed = result.then(
-      (value) => new Progress(db, id, serializeAnswer(value)),
-      () => (committed = undefined),
-    );
-    return result;
-  };
-  stores.set(ctx, { db, inTransaction });
-  try {
-    const answer = await next(ctx);
-    if (!(await committed)) await inTransaction(async () => answer);
-    await (await committed)?.finish(serializeAnswer(answer));
-    return answer;
-  } catch (error) {
-    const { $idempotencyOf: own, $idempotencyCommitted: noted }: IdempotencyMeta =
-      ctx.meta;
-    // What was committed without the key uses it up too. If this fails, the action's error is still the one to tell.
-    if (!(await committed) && own && noted === own.key)
-      await inTransaction(async () => null).catch(() => {});
-    await (await committed)?.fail();
-    throw error;
-  } finally {
-    stores.delete(ctx);
-  }
 }
 
 /** Moleculer's gateway reads the status from `code`, and its retry policy reads `retryable`. */

@@ -1,4 +1,5 @@
 /** Collections and indexes that the backbone needs in every service's database. Idempotent. */
+
 import type { Collection, Db, IndexDescription } from "mongodb";
 import {
   ATTEMPTS,
@@ -8,6 +9,7 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { IDEMPOTENCY } from "../idempotency/answer.ts";
 import { INBOX } from "../idempotency/inbox.ts";
+import { FAILED_JOBS } from "../jobs/failed-jobs.ts";
 import { dropIndexes } from "../mongo/drop-indexes.ts";
 import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
 import { lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
@@ -104,6 +106,14 @@ export async function ensureBackboneIndexes(
       {
         key: { updatedAt: 1 },
         partialFilterExpression: { status: { $in: ["resolved", "discarded"] } },
+        expireAfterSeconds: lifeOf(deadLetterDays),
+      },
+    ]),
+    makeIndexes(ownCollection(db, FAILED_JOBS), [
+      { key: { status: 1, service: 1, _id: 1 } },
+      {
+        key: { closedAt: 1 },
+        partialFilterExpression: { closedBy: { $exists: true } },
         expireAfterSeconds: lifeOf(deadLetterDays),
       },
     ]),

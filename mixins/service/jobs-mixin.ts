@@ -1,20 +1,14 @@
 /** `jobsMixin()`: work outside MongoDB, and timers, which a transaction schedules. */
 import type { Service, ServiceSchema } from "moleculer";
-import Type from "typebox";
-import {
-  type Actions,
-  checkedAction,
-  nameOf,
-} from "../contracts/schema/checked-action.ts";
+import { nameOf } from "../contracts/schema/checked-action.ts";
 import type { AnyJobKind } from "../jobs/job.ts";
 import { completeKind, type DeclaredJobKind } from "../jobs/kinds.ts";
 import type { PoolOptions } from "../jobs/pool.ts";
 import { JobRunner } from "../jobs/runner.ts";
-import { jobsState } from "../jobs/state.ts";
 import { mixinOf } from "../util/process/moleculer.ts";
+import { jobActions } from "./job-actions.ts";
 import { backboneOf, toolsOf } from "./member.ts";
 import { outboxMixin } from "./outbox-mixin.ts";
-import { inScope } from "./scope.ts";
 import { startStep } from "./start-step.ts";
 
 interface WorkingService extends Service {
@@ -26,13 +20,6 @@ export interface JobsOptions<K = AnyJobKind<never>> {
   /** Pools in addition to the default one. */
   pools?: ((deps: never) => readonly PoolOptions[]) | undefined;
 }
-
-export const jobActions: Actions = {
-  jobsState: checkedAction(Type.Object({}), ({ self, service }) => {
-    const { database, clock } = backboneOf(self);
-    return jobsState(database(service), service, clock());
-  }),
-};
 
 /** Runs the jobs that `tx.schedule` has written. It includes `outboxMixin()`. */
 export const jobsMixin = ({
@@ -54,7 +41,6 @@ export const jobsMixin = ({
         service: nameOf(this),
         backbone: backboneOf(this),
         tools,
-        enter: (tx, work) => inScope({ service: this, tx }, work),
         pools: pools?.(tools.deps) ?? [],
       });
       for (const kind of kinds) this.jobs.add(completeKind(kind));

@@ -15,12 +15,12 @@ import { settingsOf } from "../settings.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { middlewareOf, serviceOf } from "../util/process/moleculer.ts";
 import { partOf } from "../util/values/part-of.ts";
+import { type Call, guardCalls, scopeAction, scopeListener } from "./calls.ts";
 import { checkClient, checkMongoose } from "./data-layers.ts";
 import { enterInstallation } from "./enter-installation.ts";
 import { withIdempotency } from "./idempotency-mixin.ts";
 import { scopeKeys } from "./key-scope.ts";
 import { relayMixin } from "./relay-mixin.ts";
-import { withScope } from "./scope.ts";
 import { beginStart, endStart, startStep } from "./start-step.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
@@ -55,6 +55,7 @@ export function backbone(options: BackboneOptions): Middleware {
         throw error;
       }
     },
+    started: warnOfUnknownOrdered,
     stopping: endStart,
     stopped: disconnect,
     serviceCreated(service: Service) {
@@ -65,13 +66,27 @@ export function backbone(options: BackboneOptions): Middleware {
           "add consumerMixin() to its mixins",
         );
     },
-    call: scopeKeys,
+    call: (next: Call): Call => guardCalls(scopeKeys(next)),
     localAction(next: Handler, action: ActionSchema & { service: Service }): Handler {
-      return withScope(action.service, withIdempotency(next, action));
+      return scopeAction(withIdempotency(next, action));
     },
-    localEvent: (next: Handler, { service }: { service: Service }): Handler =>
-      withScope(service, next),
+    localEvent: scopeListener,
   });
+}
+
+/** No error, because the list is the same on all nodes, and the service may start later on another one. */
+function warnOfUnknownOrdered(broker: ServiceBroker): void {
+  const { settings, record, services } = broker.backbone;
+  const known = [...services(), ...record.subscribers].flatMap(({ service, consumes }) =>
+    consumes.length > 0 ? service : [],
+  );
+  for (const name of settings.hasAmqp ? settings.ordered : [])
+    if (!known.includes(name))
+      broker
+        .getLogger("EVENTS")
+        .warn(
+          `The option ordered names ${name}, but no consumer of that name has started, so it orders nothing; remedy: name one of ${[...new Set(known)].join(", ") || "the consumers"}, without its version.`,
+        );
 }
 
 async function connect(broker: ServiceBroker, signal: AbortSignal): Promise<void> {
@@ -87,13 +102,14 @@ async function connect(broker: ServiceBroker, signal: AbortSignal): Promise<void
     }
   }
   signal.throwIfAborted();
-  if (settings.hasAmqp) record.start();
+  if (settings.hasAmqp) for (const one of [record, broker.backbone.reports]) one.start();
   metrics.start();
 }
 
 async function disconnect({ backbone }: ServiceBroker): Promise<void> {
   backbone.metrics.stop();
   backbone.record.stop();
+  backbone.reports.stop();
   await backbone.consuming.stop();
   await backbone.connection.stop();
   await flushFinished();

@@ -1,7 +1,9 @@
 /** `outboxMixin()`: a database of its own for a service, with transactions that publish events. */
+
 import type { Context, Service, ServiceSchema } from "moleculer";
 import { nameOf } from "../contracts/schema/checked-action.ts";
 import { recordDatabase } from "../installation/databases.ts";
+import { readCatalog } from "../mongo/catalog.ts";
 import { startDelayTimer } from "../outbox/delay-timer.ts";
 import { registerKinds } from "../outbox/job-kinds.ts";
 import type { Tx } from "../outbox/transaction.ts";
@@ -21,13 +23,25 @@ export interface OutboxOptions {
   entity?: string;
 }
 
+export interface TransactionGroup {
+  /**
+   * Simultaneous transactions of this service with the same group take turns on a node, and share a commit. Their functions
+   * must use nothing but `tx`, because each runs again if another one fails.
+   */
+  group?: string;
+}
+
 export interface OutboxMethods {
   /**
    * Commits the writes and the events of `work` together, or neither. `work` may run several times, so it must have no
    * effect outside MongoDB. Inside a transaction or a handler of this service, it joins that transaction.
    * @param ctx the call, whose request id and actor the events carry; null outside of calls
    */
-  transaction<R>(ctx: Context | null, work: (tx: Tx) => Promise<R>): Promise<R>;
+  transaction<R>(
+    ctx: Context | null,
+    work: (tx: Tx) => Promise<R>,
+    options?: TransactionGroup,
+  ): Promise<R>;
 }
 
 /** Ends the timers of a started service. A mixin that is reached twice runs twice, but starts once. */
@@ -53,8 +67,9 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
         this: Service,
         ctx: Context | null,
         work: (tx: Tx) => Promise<R>,
+        options?: TransactionGroup,
       ): Promise<R> {
-        return transaction(this, ctx, work);
+        return transaction(this, ctx, work, options);
       },
     },
     created(this: Service) {
@@ -78,6 +93,7 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
           backbone.settings.retention,
         );
         await registerKinds(backbone.database(service), service);
+        await readCatalog(backbone.database(service));
       });
       const consumes = backbone
         .services()

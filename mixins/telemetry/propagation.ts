@@ -1,6 +1,8 @@
 /** Lets a handler or a job continue the request that has caused it: its id, its trace and the chosen keys of its `meta`. */
+
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { Call } from "../contracts/tools.ts";
+import { refuseLoss } from "../util/values/losses.ts";
 import { partOf } from "../util/values/part-of.ts";
 
 /** The part of `@opentelemetry/api` that is used. The application passes its own copy, which knows its SDK. */
@@ -37,10 +39,28 @@ export function pickContext(
   keys: readonly string[],
 ): EventMeta["context"] {
   if (!meta || keys.length === 0) return undefined;
-  const json = JSON.stringify(
-    Object.fromEntries(keys.map((key) => [key, partOf(meta, key)])),
-  );
+  const picked = Object.fromEntries(keys.map((key) => [key, partOf(meta, key)]));
+  refuseLoss(picked, "JSON", "ctx.meta, whose metaKeys travel as JSON,");
+  const json = JSON.stringify(picked);
   return json === "{}" ? undefined : JSON.parse(json);
+}
+
+/** Metadata for what a service publishes or schedules because of this event. */
+export function continueCause(
+  { eventId, meta }: { eventId: string | null; meta: EventMeta },
+  service: string,
+  metaKeys: readonly string[],
+): EventMeta {
+  const { correlationId, traceparent, parentSpan } = meta;
+  const context = pickContext(meta.context, metaKeys);
+  return {
+    ...(eventId && { causationId: eventId }),
+    actorId: `system:${service}`,
+    ...(correlationId && { correlationId }),
+    ...(traceparent && { traceparent }),
+    ...(parentSpan && { parentSpan }),
+    ...(context && { context }),
+  };
 }
 
 /** The caller's own options come first. */

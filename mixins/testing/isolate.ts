@@ -9,7 +9,7 @@ import {
 import type { Db } from "mongodb";
 import { decode, type Envelope, type IncomingEvent } from "../amqp/envelope.ts";
 import { concerns, handlerFor, matches } from "../consumer/handler.ts";
-import { runTransaction } from "../consumer/work.ts";
+import { runTransaction } from "../consumer/transaction.ts";
 import type { Untyped } from "../contracts/contract.ts";
 import { nameOf } from "../contracts/schema/checked-action.ts";
 import { isAlreadyDone } from "../idempotency/inbox.ts";

@@ -14,7 +14,7 @@ import { surfaceBreaks } from "./breaks.ts";
 import { HARMLESS } from "./harmless.ts";
 import { librarySurface, readEntries, toSpecifier } from "./of-library.ts";
 import type { Files, Surface } from "./offer.ts";
-import { findExample, joinExamples } from "./readme-programs.ts";
+import { findExample, joinExamples, readManual } from "./readme-programs.ts";
 import { LABEL, toTypeChecks } from "./type-checks.ts";
 
 export interface FrozenLibrary {
@@ -60,7 +60,7 @@ export async function readLibrary(folder = LIBRARY): Promise<FrozenLibrary> {
   const declarations = globSync("**/*.d.ts", { cwd: scratch.path })
     .sort()
     .map((file) => [file.replace(".d.ts", ".ts"), read(scratch.path, file)]);
-  const readme = read(folder, "README.md");
+  const readme = readManual(folder);
   return {
     entries: readEntries(folder),
     surface: await librarySurface(folder),

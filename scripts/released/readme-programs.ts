@@ -1,11 +1,19 @@
-/** Joins the examples of the library's README into programs that run. */
+/** Joins the examples of the library's manual into programs that run. */
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+
+/** @param folder the library's. @returns its README, followed by all its pages */
+export const readManual = (folder: string): string =>
+  ["README.md", ...globSync("docs/*.md", { cwd: folder }).sort()]
+    .map((page) => readFileSync(join(folder, page), "utf8"))
+    .join("\n");
 
 export function findExample(readme: string, text: string): string {
   const examples = [...readme.matchAll(/^```[jt]s\n(.*?)^```/gms)].map(
     ([, code]) => code,
   );
   const found = examples.find((code) => code?.includes(text));
-  if (!found) throw new Error(`The library's README has no example with ${text}.`);
+  if (!found) throw new Error(`The library's manual has no example with ${text}.`);
   return found;
 }
 
@@ -17,8 +25,8 @@ export function joinExamples(readme: string): string {
   return `${head}
 import { jobsMixin } from "@residents/backbone";
 const sendMail = async (sku) => console.log("mail for", sku);
-${findExample(readme, "OutboxAdapter")}
-${findExample(readme, "jobsMixin")}
+${findExample(readme, "new OutboxAdapter(),")}
+${findExample(readme, "sendMail(")}
 await broker.start(); ${tail}
 const { _id } = await broker.call("products.create", { name: "Lamp" });
 console.log("found", (await broker.call("products.get", { id: _id })).name);

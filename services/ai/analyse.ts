@@ -56,6 +56,7 @@ export const analyse: JobKind<"ai", Analysis, Judgement> = {
   },
   retryAfter,
   // The provider's answers are unusable, so the built-in rules decide.
+  keepFailed: false,
   giveUp({ data }) {
     const input = inputOf(data);
     const found = TRIAGED.includes(data.subject.type) ? triage(input) : null;

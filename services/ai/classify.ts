@@ -26,6 +26,7 @@ export const MODEL_POOL: PoolOptions = {
 const fewAttempts = {
   retryAfter: (failures: number): Retry | null =>
     failures < 10 ? untilDone.retryAfter(failures) : null,
+  keepFailed: false,
   giveUp: untilDone.giveUp,
 };
 

@@ -55,5 +55,6 @@ export const summariseJob: JobKind<"ai", LongThread> = {
   },
   retryAfter,
   // Nobody is waiting for it, and the next ten comments start a new attempt.
+  keepFailed: false,
   giveUp: () => async () => {},
 };

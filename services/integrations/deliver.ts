@@ -67,6 +67,7 @@ export const deliver: JobKind<"integrations", DeliverData> = {
     );
   },
   retryAfter: pauseAfter,
+  keepFailed: false,
   giveUp:
     ({ data: { deliveryId } }) =>
     async (tx) => {

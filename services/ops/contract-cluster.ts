@@ -1,6 +1,12 @@
 /** State of the cluster: recent metrics, nodes, background jobs, and the names behind ids in logs. */
+
 import Type from "typebox";
-import { bulkSchemas } from "#backbone/operations";
+import {
+  bulkSchemas,
+  DiscardJobParams,
+  FailedJobSchema,
+  ListJobsParams,
+} from "#backbone/operations";
 import { action } from "#shared/contract";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 
@@ -57,12 +63,19 @@ const Node = Type.Object({
   ),
 });
 
+const JobOwner = Type.String({
+  minLength: 1,
+  maxLength: 60,
+  description: "The service whose job it is",
+});
+
 const JobsOfKind = Type.Object({
   service: Type.String(),
   kind: Type.String(),
   later: Type.Integer({ description: "Timers that are not due yet." }),
   due: Type.Integer({ description: "Due jobs that wait for a free worker." }),
   running: count,
+  failed: Type.Integer({ description: "Given up, and waiting for an operator" }),
   failing: Type.Integer({
     description: "Jobs that have failed before, whatever their state.",
   }),
@@ -128,6 +141,28 @@ export const clusterActions = {
     params: {},
     result: Type.Object({ items: Type.Array(JobsOfKind), unavailable }),
     rest: { method: "GET", path: "/ops/jobs" },
+  }),
+  listFailedJobs: action({
+    summary:
+      "List the jobs that were given up, with the reason, or those that were retried or discarded",
+    access: "observer",
+    params: { ...ListJobsParams.properties, service: Type.Optional(JobOwner) },
+    result: Type.Object({ items: Type.Array(FailedJobSchema), unavailable }),
+    rest: { method: "GET", path: "/ops/jobs/failed" },
+  }),
+  retryFailedJob: action({
+    summary: "Run a job again that was given up, after its cause was fixed",
+    access: "admin",
+    params: { service: JobOwner, id: Id },
+    result: FailedJobSchema,
+    rest: { method: "POST", path: "/ops/jobs/{service}/{id}/retry" },
+  }),
+  discardFailedJob: action({
+    summary: "Discard a job that was given up, with a reason",
+    access: "admin",
+    params: { service: JobOwner, ...DiscardJobParams.properties },
+    result: FailedJobSchema,
+    rest: { method: "POST", path: "/ops/jobs/{service}/{id}/discard" },
   }),
   names: action({
     summary: "Return the names of people and buildings for ids found in logs",

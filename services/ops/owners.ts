@@ -3,6 +3,7 @@ import type { Tools } from "#backbone";
 import { hasOutbox, type Registry } from "#backbone/contracts";
 import {
   type Asked,
+  ClusterJobs,
   ClusterLetters,
   ClusterOutboxes,
   type Gathered,
@@ -31,6 +32,14 @@ export const outboxesIn = ({
   call,
 }: Pick<Asking, "registry" | "call">): ClusterOutboxes =>
   new ClusterOutboxes(publishersIn(registry), (service, action, params) =>
+    askInside(call, `${service}.${action}`, params),
+  );
+
+export const jobsIn = ({
+  registry,
+  call,
+}: Pick<Asking, "registry" | "call">): ClusterJobs =>
+  new ClusterJobs(publishersIn(registry), (service, action, params) =>
     askInside(call, `${service}.${action}`, params),
   );
 

@@ -85,6 +85,7 @@ export const rebuildJob: JobKind<"search", RebuildStep> = {
   },
   retryAfter: (failures) =>
     failures >= MOST_TRIES ? null : backOff(failures, 1_000, 60_000),
+  keepFailed: false,
   giveUp: ({ data }, error) =>
     failed(data, `${codeOf(error)}: ${messageOfError(error).slice(0, 300)}`),
 };

@@ -22,7 +22,11 @@ import { ROOT } from "../../proof/world/root.ts";
 import { createVhost, testServers } from "../../proof/world/servers.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { buildLibrary } from "../../scripts/build/library.ts";
-import { findExample, joinExamples } from "../../scripts/released/readme-programs.ts";
+import {
+  findExample,
+  joinExamples,
+  readManual,
+} from "../../scripts/released/readme-programs.ts";
 import { chromiumPath } from "../../scripts/testing/chromium.ts";
 import { compile } from "../support/compiler.ts";
 import { openChromium } from "../support/fixtures/chromium.ts";
@@ -75,8 +79,8 @@ const { apps, tarball, mongoUrl, client } = await setUp(async (defer) => {
   // Not in the checkout, where other tests would see the build.
   const staged = join(scratch, "staged");
   await buildLibrary(ROOT, join(staged, "dist"));
-  for (const file of ["package.json", "README.md"])
-    cpSync(join(ROOT, "mixins", file), join(staged, file));
+  for (const file of ["package.json", "README.md", "docs"])
+    cpSync(join(ROOT, "mixins", file), join(staged, file), { recursive: true });
   const tarball = join(
     staged,
     (await run({ folder: staged }, "npm", "pack", "--ignore-scripts", "--silent")).trim(),
@@ -107,7 +111,7 @@ const [, newest] = apps;
 const defer = deferPerTest();
 const openPage = await setUp(openChromium);
 
-const readme = readFileSync(join(ROOT, "mixins/README.md"), "utf8");
+const readme = readManual(join(ROOT, "mixins"));
 const exampleWith = (text) => findExample(readme, text);
 const program = exampleWith("await broker.start()");
 const asCommonJs = (code) => {
@@ -245,7 +249,11 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
       }
       const broker = new ServiceBroker({ middlewares: [mongooseTransactions(mongoose)] });
       broker.createService(shipping);
-      new Orders(broker);`;
+      new Orders(broker);
+      broker.createService({ name: "bulk", mixins: [consumerMixin()], consumes: {
+        "a.b": { async handleAll([{ event, tx }]) { tx.publish("c.d", { id: event.eventId }); } },
+        "c.d": { handle() {}, onDeadLetter: (_, tx, { error }) => tx.publish("e.f", { code: error.code }) },
+      }, actions: { a(ctx) { return this.transaction(ctx, async () => 1, { group: "all" }); } } });`;
     expect(check("adopted", { "a.mts": adopted, "b.cts": adopted })).toBe("");
   });
 
@@ -280,6 +288,23 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
         eventType: "product.created",
       }),
     ).toBe(1);
+  });
+
+  it("runs the order process of the packed manual, with the output that the page shows", async () => {
+    const page = readFileSync(
+      join(folder, "node_modules/@residents/backbone/docs/order-process.md"),
+      "utf8",
+    );
+    writeFileSync(join(folder, "process.mjs"), findExample(page, "onDeadLetter"));
+    const started = (await emptyServers(app))(["process.mjs"]);
+    const shown = [...page.matchAll(/^ {4}(\w+: \w+, stock .*)$/gm)].map(
+      ([, line]) => line,
+    );
+    expect(shown).toHaveLength(3);
+    expect([await started.ended, started.output()]).toEqual([
+      0,
+      expect.stringContaining(shown.join("\n")),
+    ]);
   });
 
   it("isolates a service in jest's CommonJS mode", async () => {

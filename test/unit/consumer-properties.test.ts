@@ -20,7 +20,8 @@ import {
   nextStep,
   nextWait,
 } from "../../mixins/consumer/policy.ts";
-import { groupsOf, type Work } from "../../mixins/consumer/work.ts";
+import { groupsOf } from "../../mixins/consumer/run-handlers.ts";
+import type { Work } from "../../mixins/consumer/work.ts";
 
 describe("the consumer", () => {
   const handleAll = async () => {};

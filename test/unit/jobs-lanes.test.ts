@@ -13,7 +13,7 @@ const turns = (lanes: Lanes, count: number): string[] =>
 describe("lanes", () => {
   it("share the turns by weight, and none of them waits longer than one round", () => {
     const lanes = new Lanes({ a: 4, b: 2, c: 1 });
-    lanes.openAll();
+    for (const lane of lanes.names) lanes.open(lane);
     const round = turns(lanes, 7);
     expect([...round].sort()).toEqual(["a", "a", "a", "a", "b", "b", "c"]);
     expect(turns(lanes, 7)).toEqual(round);
@@ -43,7 +43,7 @@ describe("lanes", () => {
 
   it("a lane in which a look has found one may hold more; one that came meanwhile is not forgotten", () => {
     const lanes = new Lanes({ a: 1 });
-    lanes.openAll();
+    for (const lane of lanes.names) lanes.open(lane);
     lanes.take();
     lanes.found("a");
     expect(lanes.take()).toBe("a");
@@ -67,7 +67,7 @@ describe("lanes", () => {
           const lanes = new Lanes(
             Object.fromEntries(weights.map((weight, index) => [`l${index}`, weight])),
           );
-          lanes.openAll();
+          for (const lane of lanes.names) lanes.open(lane);
           const total = weights.reduce((sum, weight) => sum + weight, 0);
           const got = turns(lanes, total * 3);
           weights.forEach((weight, index) => {

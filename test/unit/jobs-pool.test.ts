@@ -11,9 +11,9 @@ function startPool() {
   const pool = new JobPool(
     { concurrency: 2, lanes: { urgent: 1, bulk: 1 } },
     {
-      hasDue: async () => {
+      findDue: async (lanes) => {
         asked.push("poll");
-        return due.urgent.length + due.bulk.length > 0;
+        return due.urgent.length + due.bulk.length > 0 ? lanes : [];
       },
       claim: async (lane: keyof typeof due, most) => {
         asked.push("claim");

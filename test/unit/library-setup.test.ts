@@ -107,9 +107,12 @@ it.each([
   expect(() => mongooseTransactions(mongoose)).toThrow(`Remedy: ${remedy}`);
 });
 
-it("the README describes every option", () => {
-  const readme = readFileSync(new URL("../../mixins/README.md", import.meta.url), "utf8");
-  const table = readme.split("## `backbone(options)`")[1].split("\n## ")[0];
+it("the manual describes every option", () => {
+  const page = readFileSync(
+    new URL("../../mixins/docs/options.md", import.meta.url),
+    "utf8",
+  );
+  const [table] = page.split("\n## ");
   const described = [...table.matchAll(/^\| `(\w+)`/gm)].map(([, name]) => name);
   expect(() => backbone({ unknown: 1 })).toThrow(`there are ${described.join(", ")}.`);
 });

@@ -1,41 +1,53 @@
 import { describe, expect, it } from "@jest/globals";
-import { DRIVER_NAME } from "../../mixins/mongo/client.ts";
-import { type Operation, orphansAmong } from "../../mixins/mongo/orphans.ts";
+import { createMongoClient, DRIVER_NAME } from "../../mixins/mongo/client.ts";
+import { orphansAmong } from "../../mixins/mongo/orphans.ts";
 
-const idle = (id: string, connectionId: number, inactiveMs: number): Operation => ({
+const of = (version, name = `nodejs|${DRIVER_NAME}`) => ({
+  clientMetadata: { driver: { name, version } },
+});
+const idle = (id, client) => ({
   type: "idleSession",
-  connectionId,
   lsid: { id },
   active: false,
-  clientMetadata: { driver: { name: `nodejs|${DRIVER_NAME}` } },
-  transaction: { timeInactiveMicros: inactiveMs * 1_000 },
+  transaction: { timeInactiveMicros: 55_000_000 },
+  ...client,
 });
-const connection = (connectionId: number): Operation => ({ type: "op", connectionId });
 
 describe("orphansAmong", () => {
-  it("finds the transactions whose connection is gone, and those that were left alone for half a minute", () => {
+  it("finds the transactions of clients without a connection, and no others, however long they wait", () => {
     const operations = [
-      connection(1),
-      idle("living", 1, 10),
-      idle("dead", 2, 10),
-      idle("hung", 1, 31_000),
+      { type: "op", ...of("b") },
+      idle("living", of("b")),
+      idle("dead", of("a")),
     ];
-    expect(orphansAmong(operations)).toEqual([{ id: "dead" }, { id: "hung" }]);
+    expect(orphansAmong(operations)).toEqual([{ id: "dead" }]);
   });
 
   it("leaves the transactions of other code alone", () => {
-    const clientMetadata = { driver: { name: "nodejs" } };
-    expect(orphansAmong([{ ...idle("theirs", 2, 45_000), clientMetadata }])).toEqual([]);
+    expect(orphansAmong([idle("theirs", of("a", "nodejs"))])).toEqual([]);
   });
 
   it("leaves sessions without a transaction, and running operations, alone", () => {
-    const session: Operation = {
-      type: "idleSession",
-      connectionId: 2,
-      lsid: { id: "a" },
-      active: false,
-    };
-    const running: Operation = { ...idle("b", 2, 60_000), type: "op", active: true };
+    const session = { ...idle("a", of("a")), transaction: undefined };
+    const running = { ...idle("b", of("a")), type: "op", active: true };
     expect(orphansAmong([session, running])).toEqual([]);
+  });
+});
+
+describe("the backbone's client", () => {
+  const create = (query = "") =>
+    createMongoClient(`mongodb://db/${query}`, "node-1").options;
+
+  it("differs from an earlier one of the same node", () => {
+    expect(create().driverInfo.version).not.toBe(create().driverInfo.version);
+  });
+
+  it("takes its pool and its time limits from the URL, if that has them", () => {
+    expect(create()).toMatchObject({ maxPoolSize: 50, socketTimeoutMS: 60_000 });
+    expect(create("?maxpoolsize=5&socketTimeoutMS=7&w=1")).toMatchObject({
+      maxPoolSize: 5,
+      socketTimeoutMS: 7,
+      writeConcern: { w: "majority" },
+    });
   });
 });

@@ -63,7 +63,7 @@ it("reports planted breaks, and no additions", async () => {
   ]);
 });
 
-it("lists every export in the README, unless it is released and deprecated", () => {
+it("lists every export in the manual, unless it is released and deprecated", () => {
   const read = (file) => readFileSync(join(ROOT, "mixins", file), "utf8");
   const released = new Map(libraries).get("1.0.0").declarations;
   for (const entry of readEntries(join(ROOT, "mixins"))) {
@@ -72,7 +72,7 @@ it("lists every export in the README, unless it is released and deprecated", () 
     ]
       .flatMap(([, list]) => list.split(","))
       .filter((one) => one.trim());
-    const row = read("README.md")
+    const row = read("docs/options.md")
       .split("\n")
       .find((line) => line.startsWith(`| \`${join("/", entry)}\` |`));
     for (const one of names)

@@ -1,10 +1,12 @@
 /** `mongooseTransactions()`: models take part in the transaction in whose function they are used. */
+
 import type { Context, Middleware, ServiceBroker } from "moleculer";
 import { enableAmbient, leaveAmbient } from "../../mongo/ambient.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
 import { middlewareOf } from "../../util/process/moleculer.ts";
 import { partOf } from "../../util/values/part-of.ts";
 import { redirectCollections } from "./collections.ts";
+import { restoreDocuments } from "./documents.ts";
 import { warnOfDriverWrites } from "./driver-writes.ts";
 import { trackModels } from "./models.ts";
 import { CONNECTING, type Mongoose } from "./types.ts";
@@ -46,6 +48,7 @@ export function mongooseTransactions(instance: { version: string }): Middleware 
     wrapped.add(mongoose.Model);
     redirectCollections(mongoose, takesPart);
     trackModels(mongoose, takesPart);
+    restoreDocuments(mongoose);
     warnOfDriverWrites(mongoose, isTheirs);
   }
   return middlewareOf({

@@ -10,6 +10,7 @@ export interface Mongoose {
   };
   readonly connections: readonly Connection[];
   readonly Collection: { prototype: ModelCollection };
+  readonly Document: { prototype: Entity };
   readonly Model: { prototype: Entity };
   readonly Query: { prototype: object };
   readonly Aggregate: { prototype: object };

@@ -77,6 +77,7 @@ export const createBulkJob = <O extends string>(
   },
   retryAfter: (failures) =>
     failures >= MAX_FAILURES ? null : backOff(failures, 500, 60_000),
+  keepFailed: false,
   giveUp({ data }, error) {
     const note = `The operation can't continue (${codeOf(error)}: ${messageOfError(error).slice(0, 300)}).`;
     return (tx) => ended(tx, data, "stopped", note);

@@ -2,6 +2,7 @@ import { askCluster } from "../ask.ts";
 import { bulkCommands } from "./bulk.ts";
 import { commandOf, operatorId, type ReplCommand } from "./command.ts";
 import { dlqWith } from "./dlq.ts";
+import { jobs } from "./jobs.ts";
 import { outbox } from "./outbox.ts";
 import { queues } from "./queues.ts";
 import { relay } from "./relay.ts";
@@ -14,11 +15,11 @@ export interface ReplOptions {
 }
 
 /**
- * `outbox`, `relay`, `queues` and `dlq`. The node needs no backbone of its own.
+ * `outbox`, `relay`, `queues`, `dlq` and `jobs`. The node needs no backbone of its own.
  * @example new ServiceBroker({ replOptions: { customCommands: replCommands() } })
  */
 export const replCommands = ({ meta, print }: ReplOptions = {}): ReplCommand[] =>
-  [outbox, relay, queues, dlqWith(bulkCommands)].map((def) =>
+  [outbox, relay, queues, dlqWith(bulkCommands), jobs].map((def) =>
     commandOf(
       def,
       (broker) => askCluster(broker, meta ?? { user: { id: operatorId() } }),

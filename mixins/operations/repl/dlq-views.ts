@@ -49,6 +49,8 @@ export function shownLetter(letter: Answer<"show">): string {
     ["status", letter.reason ? `${letter.status} (${letter.reason})` : letter.status],
     ["event", `${letter.eventType} ${letter.eventId ?? "without a readable id"}`],
     ["failed", `${letter.code}: ${letter.message}`],
+    ["in the code", letter.place ?? "-"],
+    ["compensated", letter.compensatedAt ? when(letter.compensatedAt) : "no"],
     [
       "attempts",
       `${letter.attempts}, episode ${letter.episode}, first failed ${when(letter.firstFailedAt)}, died ${when(letter.deadAt)}`,

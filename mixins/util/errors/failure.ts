@@ -1,4 +1,4 @@
-/** Classifies errors by class and code, never by their message. */
+/** Classifies errors by their origin, class and code, never by their message. */
 import { Errors } from "moleculer";
 import {
   MongoAPIError,
@@ -14,6 +14,7 @@ import {
 import { partOf } from "../values/part-of.ts";
 import { DATA_ERRORS } from "./data-errors.ts";
 import { CommitUnknownError } from "./errors.ts";
+import { isFromProgram, rethrowFromBackbone } from "./origin.ts";
 
 const WRITE_CONFLICT = 112;
 const UNAUTHORIZED = 13;
@@ -97,9 +98,8 @@ export async function bookkeeping<T>(what: string, work: Promise<T>): Promise<T>
   try {
     return await work;
   } catch (error) {
-    throw isPassing(error) || isDuplicateKey(error)
-      ? error
-      : new BookkeepingError(what, error);
+    const isPlain = isPassing(error) || isDuplicateKey(error);
+    return rethrowFromBackbone(isPlain ? error : new BookkeepingError(what, error));
   }
 }
 
@@ -108,6 +108,7 @@ export async function bookkeeping<T>(what: string, work: Promise<T>): Promise<T>
  * jobs wait, and requests are answered with 503.
  */
 export function isInfrastructureFailure(error: unknown): boolean {
+  if (isFromProgram(error)) return false;
   if (error instanceof MongoError) return isMongoAway(error);
   return (
     error instanceof BookkeepingError ||
@@ -121,15 +122,18 @@ const NOT_SERVED: readonly unknown[] = [404, 429, 502, 503, 504];
 
 /** A called service has not served the call. Moleculer calls an error 500 retryable too, but that is the service's answer. */
 export const isServiceUnavailable = (error: unknown): boolean =>
-  error instanceof Errors.MoleculerRetryableError
+  !isFromProgram(error) &&
+  (error instanceof Errors.MoleculerRetryableError
     ? NOT_SERVED.includes(error.code)
-    : partOf(error, "code") === "UNAVAILABLE";
+    : partOf(error, "code") === "UNAVAILABLE");
 
 /** There was no response: the server or the network is down. */
 export const isServerOutOfReach = (error: unknown): boolean =>
-  error instanceof MongoError
+  !isFromProgram(error) &&
+  (error instanceof MongoError
     ? !(error instanceof MongoServerError) && isMongoAway(error)
-    : error instanceof CommitUnknownError || SOCKET_ENDED.includes(partOf(error, "code"));
+    : error instanceof CommitUnknownError ||
+      SOCKET_ENDED.includes(partOf(error, "code")));
 
 /** States of the server: no primary, stepping or shutting down, missing permissions, full disk, blocked writes. */
 const OF_THE_SERVER = new Set<unknown>([
@@ -139,11 +143,13 @@ const OF_THE_SERVER = new Set<unknown>([
 /** Any other operation would fail in the same way. Other errors may concern only one of several operations. */
 export const concernsAll = (error: unknown): boolean =>
   isServerOutOfReach(error) ||
-  (error instanceof MongoServerError && OF_THE_SERVER.has(error.code));
+  (error instanceof MongoServerError &&
+    OF_THE_SERVER.has(error.code) &&
+    !isFromProgram(error));
 
 /** An outage or a conflict. The work itself is not to blame and can be repeated. */
 export const isPassing = (error: unknown): boolean =>
-  isInfrastructureFailure(error) || isWriteConflict(error);
+  isInfrastructureFailure(error) || (isWriteConflict(error) && !isFromProgram(error));
 
 /** MongoDB is overloaded: it has timed out on a lock or a pool, is short of cache, or limits the rate. */
 const OVERLOADED: readonly unknown[] = [24, 202, 262, 365, 462];
@@ -173,5 +179,11 @@ export function codeOf(error: unknown): string {
   return typeof name === "string" && name !== "" ? name : "UNKNOWN";
 }
 
-export const messageOfError = (error: unknown): string =>
-  error instanceof Error ? error.message : String(error);
+/** A program can throw anything, also an object that has no text. */
+export function messageOfError(error: unknown): string {
+  try {
+    return String(error instanceof Error ? error.message : error);
+  } catch {
+    return "";
+  }
+}

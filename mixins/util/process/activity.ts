@@ -8,6 +8,14 @@ export interface Worker {
   waiting(): Promise<string | undefined>;
   /** Begins work that only waits for a larger batch. */
   hurry?(): void;
+  report?(): WorkerReport;
+}
+
+/** What a worker tells the other nodes with every heartbeat. */
+export interface WorkerReport {
+  consumer: string;
+  /** How long it has had its oldest unacknowledged message. RabbitMQ does not tell. */
+  holdsForMs: number;
 }
 
 interface Row {

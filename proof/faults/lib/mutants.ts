@@ -85,7 +85,7 @@ export const mutants: readonly Mutant[] = [
     what: "the inbox entry is written beside the handler's transaction",
     edits: [
       {
-        file: "mixins/consumer/work.ts",
+        file: "mixins/consumer/transaction.ts",
         find: "claim(db, collected, entries);",
         replace: 'await db.collection<InboxEntry>("inbox").insertMany(entries);',
       },
@@ -107,15 +107,27 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "unknown-commit-repeated",
-    what: "the transactions of a shared commit whose result is unknown are committed again, one by one",
+    what: "the transactions of a shared commit whose result is unknown are committed again, in halves",
     edits: [
       {
-        file: "mixins/outbox/blind-commits.ts",
-        find: "if (error instanceof OneHasFailed)",
-        replace: "if (group.length > 1)",
+        file: "mixins/outbox/shared-commit.ts",
+        find: "if (part.length > 1 && !concernsAll(error))",
+        replace: "if (part.length > 1)",
       },
     ],
     noticedBy: { test: "test/integration/backbone/collected-writes.test.ts" },
+  },
+  {
+    name: "batch-members-overlap",
+    what: "a batch commits although a handler has touched what an earlier one has written",
+    edits: [
+      {
+        file: "mixins/mongo/batch.ts",
+        find: "if (writer < this.#member) this.#hasOverlap = true;",
+        replace: "if (writer < 0) this.#hasOverlap = true;",
+      },
+    ],
+    noticedBy: { test: "test/integration/library/plain-mode.test.ts" },
   },
   {
     name: "key-without-consumer",

@@ -7,7 +7,6 @@ import { event } from "./views/event.js";
 import { events } from "./views/events.js";
 import { failedDeliveries } from "./views/failed-deliveries.js";
 import { find } from "./views/find.js";
-import { jobs } from "./views/jobs.js";
 import { maintenance } from "./views/maintenance.js";
 import { nodes } from "./views/nodes.js";
 import { overview } from "./views/overview.js";
@@ -56,7 +55,7 @@ export const MENU = [
       { path: "/nodes", title: "Nodes", view: nodes, everyMs: 5_000 },
       PAGES.queues,
       PAGES.outboxes,
-      { path: "/jobs", title: "Jobs and timers", view: jobs, everyMs: LIST_MS },
+      PAGES.jobs,
       { path: "/maintenance", title: "Maintenance", view: maintenance, changes: true },
       PAGES.audit,
     ],

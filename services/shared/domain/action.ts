@@ -64,6 +64,7 @@ export function actionSchema(
       command,
       project,
       (store) => implementation.run({ ...context, store } as never),
+      ctx,
     );
     if (isRepeated) ctx.meta.idempotencyReplayed = true;
     return answer;
@@ -141,7 +142,7 @@ function actionContext(
     sendFile: (info) => {
       ctx.meta.file = info;
     },
-    store: backbone.store(name as never, cause),
+    store: backbone.store(name as never, cause, ctx),
     reads: readsOf(service, ctx),
     ...toolsOf(service),
     // Keeps the actor and the correlation id.

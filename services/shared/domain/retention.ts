@@ -7,6 +7,7 @@ import { DAY_MS, DAY_S, earlier } from "#backbone/basics";
 import {
   ATTEMPTS,
   DEAD_LETTERS,
+  FAILED_JOBS,
   INBOX,
   OUTBOX,
   publishedBefore,
@@ -25,6 +26,10 @@ export const BACKBONE_EXPIRES: Readonly<Record<string, Expiring>> = {
   },
   [DEAD_LETTERS]: {
     what: "resolved and discarded dead letters",
+    setting: "DEAD_LETTER_RETENTION_DAYS",
+  },
+  [FAILED_JOBS]: {
+    what: "failed jobs that were retried or discarded",
     setting: "DEAD_LETTER_RETENTION_DAYS",
   },
   [ERASED]: {

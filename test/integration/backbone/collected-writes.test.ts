@@ -147,7 +147,7 @@ describe("collected writes", () => {
     await store.inTransaction(async (tx) => {
       for await (const { _id } of things(tx).find({})) {
         things(tx).later.updateOne({ _id }, { $set: { n: 1 } });
-        await tx.collection("jobs").findOne({});
+        await tx.collection("attempts").findOne({});
       }
     });
     expect(commands).toEqual(["find", "find", "find", "update"]);

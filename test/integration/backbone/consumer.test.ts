@@ -208,7 +208,7 @@ describe("a consumer", () => {
     expect(
       await db("search")
         .collection<{ _id: string }>("attempts")
-        .countDocuments({ _id: { $in: ids } }),
+        .countDocuments({ _id: { $in: ids }, failures: { $ne: [] } }),
     ).toBe(0);
     const entries = await db("search")
       .collection<{ _id: string; attempt: number }>("inbox")

@@ -5,6 +5,7 @@ import { MongoServerError } from "mongodb";
 import { UnavailableError } from "#backbone/basics";
 import { awayPauseMs } from "../../../mixins/jobs/job.ts";
 import { POLL_MS } from "../../../mixins/jobs/pool.ts";
+import { rethrowFromBackbone } from "../../../mixins/util/errors/origin.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { kind, settles, setUpJobs } from "../../support/fixtures/jobs.ts";
 
@@ -199,9 +200,7 @@ it.each([
       kind(async (job) => {
         attempts.push(job.attempts);
         if (attempts.length > 1) return settles(job);
-        return async () => {
-          throw error;
-        };
+        return async () => rethrowFromBackbone(error);
       }),
     );
     await on.start();

@@ -1,7 +1,10 @@
 /** A failure holds up only what it must. */
+
 import { describe, expect, it } from "@jest/globals";
 import { Errors } from "moleculer";
+import { MongoClient } from "mongodb";
 import { consumerMixin, outboxMixin } from "#backbone";
+import { freePort } from "../../../cli/system/ports.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -61,6 +64,12 @@ const deadLetter = (service, eventId) =>
   });
 const counts = (service) => shop.getLocalService(service).consumer.counts;
 const fail = (message) => () => Promise.reject(new Error(message));
+const failWith = (fields) => () =>
+  Promise.reject(Object.assign(new Error("Theirs."), fields));
+const askOtherMongo = async () =>
+  MongoClient.connect(
+    `mongodb://127.0.0.1:${await freePort(29_900)}/?serverSelectionTimeoutMS=100`,
+  );
 const callMissing = ({ call }) => call("missing.get", {});
 
 describe("a handler that hangs", () => {
@@ -112,6 +121,29 @@ describe("a dead letter has the real cause", () => {
     ],
     ["an unlisted code of MongoDB", "order.placed", refusedByMongo, "$size", 4],
     ["the handler's own delays", "order.paid", fail("Not yet."), "Not yet.", 3],
+    ["a partner's reset", "order.paid", failWith({ code: "ECONNRESET" }), "Theirs.", 1],
+    [
+      "a partner's UNAVAILABLE",
+      "order.paid",
+      failWith({ code: "UNAVAILABLE" }),
+      "Theirs.",
+      1,
+    ],
+    [
+      "its own 503",
+      "order.paid",
+      () => Promise.reject(new Errors.MoleculerRetryableError("Busy.", 503)),
+      "Busy.",
+      1,
+    ],
+    ["another MongoDB's outage", "order.paid", askOtherMongo, "ECONNREFUSED", 1],
+    [
+      "an object without a text",
+      "order.paid",
+      () => Promise.reject(Object.create(null)),
+      "",
+      1,
+    ],
     ["a final error", "order.paid", fail("Never."), "Never.", 1],
   ])("after %s", async (name, type, failure, message, attempts) => {
     before.set(name, failure);
@@ -124,27 +156,21 @@ describe("a dead letter has the real cause", () => {
   });
 });
 
-describe("an event waits at no cost, and alone", () => {
-  const reset = () =>
-    Promise.reject(Object.assign(new Error("reset"), { code: "ECONNRESET" }));
-
-  it.each([
-    ["service", callMissing, 22],
-    ["socket", reset, 5],
-  ])("for a %s that is away", async (name, failure, waits) => {
-    const { postponed } = counts("shipping");
-    before.set(name, failure);
-    const ids = await publish("order.paid", name, `beside-${name}`);
-    await handled("shipping", `beside-${name}`);
-    await waitFor(() => counts("shipping").postponed >= postponed + waits, {
-      message: `${waits} waits`,
-    });
-    before.delete(name);
-    await ground.settled();
-    expect(await effects("shipping", [name])).toEqual([name]);
-    expect(await attempts("shipping", ids)).toEqual([]);
-    expect(counts("shipping").pauses).toBe(0);
+it("an event waits at no cost, and alone, for a service that is away", async () => {
+  const { postponed } = counts("shipping");
+  before.set("service", callMissing);
+  const ids = await publish("order.paid", "service", "beside-service");
+  await handled("shipping", "beside-service");
+  await waitFor(() => counts("shipping").postponed >= postponed + 22, {
+    message: "22 waits",
   });
+  before.delete("service");
+  await ground.settled();
+  expect(await effects("shipping", ["service"])).toEqual(["service"]);
+  expect((await attempts("shipping", ids)).flatMap(({ failures }) => failures)).toEqual(
+    [],
+  );
+  expect(counts("shipping").pauses).toBe(0);
 });
 
 describe("in an ordered service, later events of the aggregate wait", () => {

@@ -78,3 +78,53 @@ it("sends each service what a deleted binding or queue has lost, and nothing els
   ]);
   expect(await ground.all("failing", "dead_letters")).toHaveLength(3);
 });
+
+it("sends no copy of an event that is being handled, waits for its turn, or waits for a retry", async () => {
+  const ground = await libraryGround(defer);
+  const answer = Promise.withResolvers();
+  defer(() => answer.resolve());
+  const runs = [];
+  const failing = {
+    handle: () => runs.push("failing") && null.field,
+    retryDelaysSeconds: [600],
+  };
+  const shop = await ground.start(
+    [
+      { name: "orders", mixins: [outboxMixin()] },
+      consumer("slow", {
+        handle: () => runs.push("slow") && answer.promise,
+        batch: false,
+      }),
+      consumer("retrying", failing),
+      consumer("quick"),
+    ],
+    { relayOptions: { leaseMs: 500, sweepMs: 500 } },
+  );
+  const warn = jest.spyOn(shop.getLocalService("relay").logger, "warn");
+  const isChecked = async (service) =>
+    (await ground.all("orders", "outbox_receipts", { "expected.service": service }))
+      .length === 0;
+  const place = async (type) => {
+    const eventId = await shop
+      .getLocalService("orders")
+      .transaction(null, async (tx) => tx.publish(type, {}, { aggregateId: "one" }));
+    await waitFor(
+      async () =>
+        (await ground.all("orders", "outbox_receipts", { rows: eventId })).length,
+      { message: "the receipt" },
+    );
+  };
+  // Each round lasts until a service that has finished is checked.
+  for (const type of ["order.placed", "order.paid"]) {
+    await place(type);
+    await waitFor(() => isChecked("quick"), { message: "a check", deadlineMs: 60_000 });
+  }
+  expect([await isChecked("slow"), await isChecked("retrying")]).toEqual([false, false]);
+  expect(runs.sort()).toEqual(["failing", "failing", "failing", "failing", "slow"]);
+  answer.resolve();
+  await waitFor(() => isChecked("slow"), {
+    message: "the last check",
+    deadlineMs: 60_000,
+  });
+  expect(warn.mock.calls.join()).not.toMatch(/sent \w+ \d+ events again/);
+});

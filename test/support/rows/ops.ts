@@ -47,6 +47,15 @@ export const opsRows: Record<string, Row> = {
   "ops.selfCheck": { gets: ADMIN },
   "ops.nodes": { gets: ADMIN },
   "ops.jobs": { gets: ADMIN },
+  "ops.listFailedJobs": { gets: ADMIN },
+  "ops.retryFailedJob": {
+    gets: ADMIN.replace("ok", "404"),
+    asks: () => ({ service: "tickets", id: newId() }),
+  },
+  "ops.discardFailedJob": {
+    gets: ADMIN.replace("ok", "404"),
+    asks: () => ({ service: "tickets", id: newId(), reason: "Old." }),
+  },
   "ops.names": { gets: ADMIN, asks: ({ managerId }) => ({ ids: managerId }) },
   "ops.relays": { gets: ADMIN },
   "ops.listFailedRows": { gets: ADMIN },

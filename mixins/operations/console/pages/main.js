@@ -34,6 +34,7 @@ startConsole({
         { path: "/", title: "Overview", view: overview },
         PAGES.queues,
         PAGES.outboxes,
+        PAGES.jobs,
       ],
     },
     { title: "Failures", places: [PAGES.deadLetters, PAGES.bulks, PAGES.audit] },

@@ -1,9 +1,11 @@
 /** The pages that every console has. */
+
 import { audit } from "./views/audit.js";
 import { bulk } from "./views/bulk.js";
 import { bulks } from "./views/bulks.js";
 import { deadLetter } from "./views/dead-letter.js";
 import { deadLetters } from "./views/dead-letters.js";
+import { jobs } from "./views/jobs.js";
 import { outboxes } from "./views/outboxes.js";
 import { queues } from "./views/queues.js";
 import { republish } from "./views/republish.js";
@@ -15,6 +17,7 @@ export const LIST_MS = 10_000;
 export const PAGES = {
   queues: { path: "/queues", title: "Queues", view: queues, everyMs: LIST_MS },
   outboxes: { path: "/outboxes", title: "Outboxes", view: outboxes, everyMs: LIST_MS },
+  jobs: { path: "/jobs", title: "Jobs and timers", view: jobs, everyMs: LIST_MS },
   deadLetters: {
     path: "/dead-letters",
     search: "?status=open",

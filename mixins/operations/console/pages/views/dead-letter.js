@@ -60,6 +60,8 @@ export async function deadLetter({ id, reload, fail, pause }) {
           : "not readable",
       ],
       ["Failed with", `${letter.code}: ${letter.message}`],
+      ["In the code", letter.place ?? "–"],
+      ["Compensated", letter.compensatedAt ? when(letter.compensatedAt) : "no"],
       ["Attempts", `${letter.attempts}, episode ${letter.episode}`],
       ["Dead since", when(letter.deadAt)],
       [

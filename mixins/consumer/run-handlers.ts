@@ -1,0 +1,100 @@
+/** Calls the handlers of the events that share one attempt of a transaction. */
+import type { EventName } from "../contracts/contract.ts";
+import { goneIn } from "../contracts/personal.ts";
+import type { TransactionAttempt } from "../mongo/attempt.ts";
+import { Batch } from "../mongo/batch.ts";
+import { snapshot } from "../mongo/snapshot.ts";
+import { openTx } from "../outbox/transaction.ts";
+import {
+  continueCause,
+  continueRequest,
+  continueTrace,
+} from "../telemetry/propagation.ts";
+import { withSpan } from "../telemetry/span.ts";
+import { rethrowFromProgram } from "../util/errors/origin.ts";
+import { erasePerson } from "./erase-person.ts";
+import type { Arrival, EventHandler } from "./handler.ts";
+import { TimeLimit } from "./time-limit.ts";
+import type { Handled, WorkContext } from "./work.ts";
+
+type Arrivals = [Arrival<EventName, string>, ...Arrival<EventName, string>[]];
+
+interface Running {
+  attempt: TransactionAttempt;
+  abort: AbortController;
+  now: Date;
+}
+
+/** @returns what to call after the commit @throws BatchEnded, or the error of a handler */
+export async function runHandlers(
+  context: WorkContext,
+  works: readonly Handled[],
+  { attempt, abort, now }: Running,
+): Promise<(() => void)[]> {
+  const { backbone, service } = context;
+  const { registry, settings } = backbone;
+  const findGone = ({ event }: Handled) =>
+    goneIn(registry.event(event.eventType)?.def, event.payload);
+  const isShared = works.length > 1;
+  const hooks: (() => void)[] = [];
+  const open = ({ event }: Handled): Arrival<EventName, string> => {
+    const cause = continueCause(event, service, settings.metaKeys);
+    const options = Object.assign(backbone.transactionOptions(service, cause), { now });
+    const { tx, committed } = openTx(options, attempt.session, attempt, isShared);
+    hooks.push(committed);
+    // A handler may change what it gets, and may run again.
+    return { event: snapshot(event) as typeof event, tx };
+  };
+  if (isShared) attempt.batch = new Batch();
+  const limit = new TimeLimit(abort, isShared);
+  try {
+    for (const group of groupsOf(
+      works.filter((work) => work.handler ?? findGone(work)),
+    )) {
+      const [first] = group;
+      limit.restart(first.handler);
+      // A handler that has passed its time limit may still return.
+      abort.signal.throwIfAborted();
+      attempt.batch?.beginMember(first.handler);
+      const arrivals = group.map(open) as Arrivals;
+      await runHandler(context, first, arrivals, abort.signal).catch(rethrowFromProgram);
+      for (const personId of group.flatMap((work) => findGone(work) ?? []))
+        await erasePerson(arrivals[0].tx, registry, personId);
+      if (isShared) await attempt.endMember();
+    }
+  } finally {
+    limit.stop();
+  }
+  return hooks;
+}
+
+async function runHandler(
+  { backbone: { settings }, tools }: WorkContext,
+  { event: { meta }, handler, span }: Handled,
+  arrivals: Arrivals,
+  signal: AbortSignal,
+): Promise<void> {
+  // The events of one call come from different requests, so it continues none.
+  if (arrivals.length > 1) return handler?.handleAll?.(arrivals, { ...tools, signal });
+  const [{ event, tx }] = arrivals;
+  const call = continueRequest(tools.call, meta, settings.metaKeys);
+  const handle = () =>
+    continueTrace(settings.openTelemetry, meta, () =>
+      handler?.handle(event, tx, { ...tools, call, signal }),
+    );
+  return span ? withSpan(span, handle) : handle();
+}
+
+/** Groups consecutive events that their handler takes in one call. All others stay separate. */
+export function groupsOf<
+  W extends { handler: Pick<EventHandler, "handleAll"> | undefined },
+>(works: readonly W[]): [W, ...W[]][] {
+  const groups: [W, ...W[]][] = [];
+  for (const work of works) {
+    const last = groups.at(-1);
+    const handleAll = work.handler?.handleAll;
+    if (last && handleAll && last[0].handler?.handleAll === handleAll) last.push(work);
+    else groups.push([work]);
+  }
+  return groups;
+}

@@ -1,0 +1,7 @@
+import { conflict } from "../util/errors/errors.ts";
+
+/** The job was retried or discarded already, its data were erased, or its key is in use again. */
+export const FailedJobStateError = conflict(
+  "FAILED_JOB_STATE",
+  (message: string) => message,
+);

@@ -1,0 +1,170 @@
+/**
+ * Jobs that were given up. They stay until an operator retries or discards them, in a collection of their own, so that their
+ * keys are free. A closed one keeps who has decided what, and loses its data.
+ */
+import type { Db, UpdateFilter } from "mongodb";
+import type { EventMeta } from "../amqp/envelope.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
+import { whoHasLeft } from "../outbox/erased-people.ts";
+import { storedKind } from "../outbox/job-kinds.ts";
+import { JOBS, type JobDoc } from "../outbox/job-row.ts";
+import type { Tx } from "../outbox/transaction.ts";
+import { NotFoundError } from "../util/errors/errors.ts";
+import { type ErrorReport, reportError } from "../util/errors/report.ts";
+import { isPlainObject } from "../util/values/checkpoint.ts";
+import { formatId, newId, UUID } from "../util/values/ids.ts";
+import { FailedJobStateError } from "./errors.ts";
+import type { FailedJob, ListJobs } from "./questions.ts";
+
+export const FAILED_JOBS = "failed_jobs";
+
+export interface FailedJobDoc {
+  _id: string;
+  service: string;
+  kind: string;
+  key: string;
+  lane?: string;
+  data?: object;
+  cause: EventMeta;
+  failures: number;
+  error: ErrorReport;
+  /** Its `giveUp` has failed too, and has stored nothing. */
+  giveUpError?: ErrorReport;
+  failedAt: Date;
+  status: FailedJob["status"];
+  /** What may be the id of a person in its key and data. */
+  mentions?: string[];
+  isErased?: true;
+  closedAt?: Date;
+  closedBy?: string;
+  reason?: string;
+}
+
+/** Longer texts are no ids, and a longer list is about nobody in particular. */
+const MAX_ID_LENGTH = 100;
+const MAX_MENTIONS = 10_000;
+const UUIDS = new RegExp(UUID, "g");
+
+/** Messages may quote the data. */
+const ERASE: UpdateFilter<FailedJobDoc> = {
+  $set: { isErased: true, key: "", "error.message": "" },
+  $unset: { data: 1, mentions: 1, giveUpError: 1 },
+};
+
+const failedJobs = (tx: Tx) => ownCollection<FailedJobDoc>(tx, FAILED_JOBS);
+
+function listMentions(value: unknown): string[] {
+  if (
+    typeof value === "object" &&
+    value &&
+    (Array.isArray(value) || isPlainObject(value))
+  )
+    return Object.values(value).flatMap(listMentions);
+  const text = formatId(value) ?? "";
+  return [
+    ...(text && text.length <= MAX_ID_LENGTH ? [text] : []),
+    ...(text.match(UUIDS) ?? []),
+  ];
+}
+
+export interface Failure {
+  service: string;
+  /** With the kind as the program names it. */
+  job: JobDoc;
+  failures: number;
+  error: unknown;
+  giveUpError?: ErrorReport | undefined;
+}
+
+/** Call it in the transaction that ends the job. */
+export async function keepFailedJob(
+  tx: Tx,
+  { service, job, failures, error, giveUpError }: Failure,
+): Promise<void> {
+  const { kind, lane, data, cause } = job;
+  const key = job._id.slice(storedKind(tx.db, kind).length + 1);
+  const mentions = [...new Set(listMentions([key, data]))].slice(0, MAX_MENTIONS);
+  const _id = newId();
+  failedJobs(tx).later.insertOne({
+    ...{ _id, service, kind, key, data, cause, mentions, failures },
+    ...(lane && { lane }),
+    error: reportError(error),
+    ...(giveUpError && { giveUpError }),
+    failedAt: tx.now,
+    status: "open",
+  });
+  if ((await whoHasLeft(tx, mentions)).size > 0)
+    failedJobs(tx).later.updateOne({ _id }, ERASE);
+}
+
+/** Operators still see that such a job has failed, but can only discard it. */
+export const eraseFailedJobs = (tx: Tx, personId: string): void =>
+  failedJobs(tx).later.updateMany({ mentions: personId }, ERASE);
+
+/** Newest first, and without their data, which may be personal. */
+export async function listFailedJobs(
+  db: Db,
+  service: string,
+  { status = "open", kind, limit = 100 }: ListJobs,
+): Promise<FailedJob[]> {
+  const found = await ownCollection<FailedJobDoc>(db, FAILED_JOBS)
+    .find(
+      { status, service, ...(kind && { kind }) },
+      { sort: { _id: -1 }, limit, projection: { data: 0, mentions: 0 } },
+    )
+    .toArray();
+  return found.map(toView);
+}
+
+interface Step {
+  service: string;
+  id: string;
+  status: "retried" | "discarded";
+  by: string;
+  reason?: string | undefined;
+}
+
+/** @throws NotFoundError, FailedJobStateError */
+export async function closeFailedJob(
+  tx: Tx,
+  { service, id, status, by, reason }: Step,
+): Promise<FailedJob> {
+  const doc = await failedJobs(tx).findOne({ _id: id, service });
+  if (!doc) throw new NotFoundError(`The failed job ${id} of ${service}`);
+  if (doc.status !== "open")
+    throw new FailedJobStateError(`The job was ${doc.status} already.`);
+  if (status === "retried") await scheduleAgain(tx, doc);
+  const closed = { status, closedAt: tx.now, closedBy: by, ...(reason && { reason }) };
+  failedJobs(tx).later.updateOne({ _id: id }, { $set: closed, $unset: { data: 1 } });
+  return toView({ ...doc, ...closed });
+}
+
+async function scheduleAgain(tx: Tx, doc: FailedJobDoc): Promise<void> {
+  const { kind, key, lane, data, cause } = doc;
+  if (doc.isErased)
+    throw new FailedJobStateError(
+      "The job's data were erased with a person's, so it can only be discarded.",
+    );
+  const _id = `${storedKind(tx.db, kind)}/${key}`;
+  if (await ownCollection<JobDoc>(tx, JOBS).findOne({ _id }))
+    throw new FailedJobStateError(
+      "A new job has the same key. Discard this one, or retry it when that has ended.",
+    );
+  await tx.schedule({ kind, key, data: data as object, cause, ...(lane && { lane }) });
+}
+
+const toView = (doc: FailedJobDoc): FailedJob => ({
+  id: doc._id,
+  service: doc.service,
+  kind: doc.kind,
+  key: doc.key,
+  status: doc.status,
+  failures: doc.failures,
+  error: doc.error,
+  giveUpError: doc.giveUpError ?? null,
+  failedAt: doc.failedAt.toISOString(),
+  isErased: doc.isErased === true,
+  closedAt: doc.closedAt?.toISOString() ?? null,
+  closedBy: doc.closedBy ?? null,
+  reason: doc.reason ?? null,
+});

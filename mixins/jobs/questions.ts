@@ -1,0 +1,50 @@
+/** Schemas of the actions on failed jobs, used by their owners (`{service}.failedJobs.*`) and by those who call them. */
+import Type, { type Static } from "typebox";
+import { closed, Id, nullable, oneOf, Time, text } from "../contracts/schema/fields.ts";
+
+const Status = oneOf("open", "retried", "discarded");
+const Cause = Type.Object({
+  code: Type.String(),
+  message: Type.String(),
+  place: Type.Optional(
+    Type.String({ description: "File, line and column in the program" }),
+  ),
+});
+
+export const ListJobsParams = Type.Object(
+  {
+    status: Type.Optional(Status),
+    kind: Type.Optional(Type.String({ minLength: 1, maxLength: 200 })),
+    limit: Type.Optional(
+      Type.Integer({
+        minimum: 1,
+        maximum: 500,
+        description: "Jobs per service, 100 by default",
+      }),
+    ),
+  },
+  closed,
+);
+export const RetryJobParams = Type.Object({ id: Id }, closed);
+export const DiscardJobParams = Type.Object({ id: Id, reason: text(500) }, closed);
+
+export const FailedJobSchema = Type.Object({
+  id: Type.String(),
+  service: Type.String(),
+  kind: Type.String(),
+  key: Type.String(),
+  status: Status,
+  failures: Type.Integer(),
+  error: Cause,
+  giveUpError: nullable(Cause),
+  failedAt: Time,
+  isErased: Type.Boolean({
+    description: "Its data were erased with a person's, so it can't be retried",
+  }),
+  closedAt: nullable(Time),
+  closedBy: nullable(Type.String()),
+  reason: nullable(Type.String()),
+});
+
+export type ListJobs = Static<typeof ListJobsParams>;
+export type FailedJob = Static<typeof FailedJobSchema>;

@@ -1,0 +1,235 @@
+/** One run of a claimed job: the work, and then its end, a later retry, or giving up. */
+import type { Collection } from "mongodb";
+import type { Backbone } from "../backbone.ts";
+import type { Tools } from "../contracts/tools.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
+import { snapshot } from "../mongo/snapshot.ts";
+import { JOBS, type JobDoc } from "../outbox/job-row.ts";
+import type { Member } from "../outbox/store.ts";
+import type { Tx } from "../outbox/transaction.ts";
+import { continueRequest } from "../telemetry/propagation.ts";
+import { activeSpan } from "../telemetry/span.ts";
+import { JobTimeoutError } from "../util/errors/errors.ts";
+import { codeOf, isPassing } from "../util/errors/failure.ts";
+import { rethrowFromProgram } from "../util/errors/origin.ts";
+import { describeError, reportError } from "../util/errors/report.ts";
+import { later } from "../util/time/clock.ts";
+import { inTime } from "../util/time/in-time.ts";
+import { Checkpoint } from "../util/values/checkpoint.ts";
+import { groupBy } from "../util/values/tables.ts";
+import { keepFailedJob } from "./failed-jobs.ts";
+import {
+  ACCIDENTS,
+  type AnyJobKind,
+  awayPauseMs,
+  isAwayTooLong,
+  type JobTools,
+  type Retry,
+  type Settle,
+} from "./job.ts";
+import { planRetry } from "./kinds.ts";
+import { JobLostError, JobStoppedError, runLeased } from "./run-limits.ts";
+
+/** Jobs that started together usually end within this many milliseconds. */
+const END_LINGER_MS = 10;
+/** MongoDB ends a transaction after this many milliseconds. */
+const END_TIMEOUT_MS = 60_000;
+/** Earlier failures are not worth a warning. */
+const TELL_FROM = 3;
+
+export interface RunOptions<O extends string> {
+  service: O;
+  backbone: Backbone;
+  tools: Tools<O>;
+  /** Interval at which the leases of running jobs are renewed, in milliseconds. */
+  renewMs?: number;
+}
+
+/** What a run or `giveUp` has returned, and how the job ends. */
+interface Ending<O extends string> {
+  job: JobDoc;
+  end: unknown;
+  /** Of the copy of the job that they were given, which `end` may use. */
+  checkpoint: Checkpoint;
+  keep?: ((tx: Tx<O>) => Promise<void>) | undefined;
+}
+
+/** @throws JobLostError unless these runs still hold all their claims */
+async function deleteClaimed<O extends string>(
+  tx: Tx<O>,
+  jobs: readonly JobDoc[],
+): Promise<void> {
+  const ends = [...groupBy(jobs, ({ token }) => token)].map(([token, claimed]) => ({
+    deleteMany: { filter: { _id: { $in: claimed.map(({ _id }) => _id) }, token } },
+  }));
+  const { deletedCount } = await ownCollection<JobDoc>(tx, JOBS).bulkWrite(ends);
+  if (deletedCount < jobs.length) throw new JobLostError();
+}
+
+const endsLate = (): Error =>
+  new JobTimeoutError(`The job's transaction took more than ${END_TIMEOUT_MS} ms.`);
+
+export class JobRun<O extends string> {
+  readonly #options: RunOptions<O>;
+  readonly #kind: AnyJobKind<O>;
+  /** As it was claimed. The program gets copies, which it may change. */
+  readonly #job: JobDoc;
+  readonly #tools: JobTools<O>;
+  readonly #stop = new AbortController();
+
+  constructor(options: RunOptions<O>, kind: AnyJobKind<O>, stored: JobDoc) {
+    const { backbone, service, tools } = options;
+    this.#options = options;
+    this.#kind = kind;
+    this.#job = { ...stored, kind: kind.kind };
+    this.#tools = {
+      ...tools,
+      call: continueRequest(tools.call, stored.cause, backbone.settings.metaKeys),
+      // Events published by a job name the service as actor.
+      store: backbone.store(service, { ...stored.cause, actorId: `system:${service}` }),
+    };
+  }
+
+  get #jobs(): Collection<JobDoc> {
+    return ownCollection<JobDoc>(this.#tools.store.db, JOBS);
+  }
+
+  /** Aborts the signal of the work. That is no failure, and the job runs again. */
+  stop(): void {
+    this.#stop.abort(new JobStoppedError());
+  }
+
+  /** Never rejects. */
+  async run(): Promise<void> {
+    const { logger } = this.#tools;
+    const job = this.#job;
+    const { lapses = 0 } = job;
+    if (lapses > ACCIDENTS)
+      logger.error(
+        `job ${job._id}: ${lapses} runs died, or took too long; it has more time now`,
+      );
+    let done = false;
+    try {
+      const { timeoutMs } = this.#kind;
+      const limits = { timeoutMs, renewMs: this.#options.renewMs, stop: this.#stop };
+      const ending = await runLeased(this.#jobs, job, limits, (signal) =>
+        this.#ask((own) => this.#kind.run(own, { ...this.#tools, signal })),
+      );
+      done = true;
+      await this.#end(ending);
+    } catch (error) {
+      if (error instanceof JobLostError || error instanceof JobStoppedError) return;
+      activeSpan()?.failed(error);
+      // MongoDB is unavailable. The lease expires, and the job runs again.
+      await this.#failed(error, done).catch((again: unknown) => {
+        logger.warn(
+          `job ${job._id}: ${describeError(error)}; the failure could not be recorded (${codeOf(again)})`,
+        );
+      });
+    }
+  }
+
+  async #ask(program: (job: never) => unknown): Promise<Ending<O>> {
+    const own = snapshot(this.#job);
+    try {
+      const end = await program(own as never);
+      return { job: this.#job, end, checkpoint: new Checkpoint(own) };
+    } catch (error) {
+      return rethrowFromProgram(error);
+    }
+  }
+
+  /** @param done the work itself was completed, which the next run must know */
+  async #failed(error: unknown, done: boolean): Promise<void> {
+    const job = this.#job;
+    const now = this.#options.backbone.clock();
+    const failures = (job.failures ?? 0) + 1;
+    // Outages and write conflicts do not count as failures.
+    const retry: Retry | null =
+      isPassing(error) && !isAwayTooLong(job, now)
+        ? { inMs: awayPauseMs(job, now), free: true }
+        : await planRetry(
+            this.#kind,
+            failures,
+            error,
+            snapshot(job) as never,
+            new Date(now),
+          );
+    if (retry === null) return this.#giveUp(failures, error);
+    const { inMs, free } =
+      typeof retry === "number" ? { inMs: retry, free: false } : retry;
+    if (!free && failures >= TELL_FROM)
+      this.#tools.logger.warn(
+        `job ${job._id}: failed ${failures} times (${describeError(error)}), tried again in ${inMs} ms`,
+      );
+    await this.#jobs.updateOne(
+      { _id: job._id, token: job.token },
+      {
+        $set: {
+          dueAt: later(now, inMs),
+          leasedUntil: new Date(0),
+          token: null,
+          lastError: { ...reportError(error), at: now },
+          ...(free && { awaySince: job.awaySince ?? now }),
+        },
+        ...(!free && !isPassing(error) && { $unset: { awaySince: 1 } }),
+        $inc: { failures: free ? 0 : 1, attempts: free && !done ? -1 : 0 },
+      },
+    );
+  }
+
+  /** If `giveUp` fails, the job ends without it, and is kept in any case. During an outage of MongoDB, that fails too. */
+  async #giveUp(failures: number, error: unknown): Promise<void> {
+    const { logger, store } = this.#tools;
+    const job = this.#job;
+    const failure = { service: this.#options.service, job, failures, error };
+    logger.warn(
+      `job ${job._id}: given up after ${failures} failures (${describeError(error)})`,
+    );
+    const keep = (tx: Tx<O>): Promise<void> => keepFailedJob(tx, failure);
+    try {
+      const asking = this.#ask((own) => this.#kind.giveUp(own, error));
+      const ending = await inTime(END_TIMEOUT_MS, asking, endsLate);
+      await this.#end({
+        ...ending,
+        keep: this.#kind.keepFailed === false ? undefined : keep,
+      });
+    } catch (again) {
+      if (again instanceof JobLostError) return;
+      logger.warn(`job ${job._id}: giveUp has failed too (${describeError(again)})`);
+      await store.inTransaction(async (tx) => {
+        await deleteClaimed(tx, [job]);
+        await keepFailedJob(tx, { ...failure, giveUpError: reportError(again) });
+      });
+    }
+  }
+
+  /** Stores the job's result and deletes the job in one transaction. @throws JobLostError */
+  async #end(ending: Ending<O>): Promise<void> {
+    const { store } = this.#tools;
+    const { kind, endTogether } = this.#kind;
+    const endAll = async (members: readonly Member<O, Ending<O>>[]): Promise<void> => {
+      const [{ tx, item }] = members as [Member<O, Ending<O>>];
+      await deleteClaimed(
+        tx,
+        members.map(({ item }) => item.job),
+      );
+      for (const { tx, item } of members) {
+        item.checkpoint.restore();
+        await item.keep?.(tx);
+      }
+      const ends = members.map(({ tx, item }) => ({ tx, end: item.end as never }));
+      // Anything but a function is what the work happened to return, such as the answer of a mail server.
+      const settle = async (): Promise<void> => {
+        if (endTogether) await endTogether(ends);
+        else if (typeof item.end === "function") await (item.end as Settle<O>)(tx);
+      };
+      await inTime(END_TIMEOUT_MS, settle(), endsLate);
+    };
+    if (!endTogether) return store.inTransaction((tx) => endAll([{ tx, item: ending }]));
+    await store.inSharedTransaction(ending, endAll, {
+      group: `end of ${kind}`,
+      lingerMs: END_LINGER_MS,
+    });
+  }
+}

@@ -1,0 +1,49 @@
+/**
+ * Which collections are ordinary ones. A view shows the documents of others, and under a collation, different ids can name
+ * the same document. Whatever is not known to be ordinary is treated as neither, which only costs time.
+ */
+import type { Collection, CollectionInfo, Db, MongoClient } from "mongodb";
+
+/** Milliseconds until the list is read again: for a name that it lacks, and for any. */
+const UNKNOWN_MS = 1_000;
+const KNOWN_MS = 60_000;
+
+interface Catalog {
+  isOrdinary: ReadonlyMap<string, boolean>;
+  readAt: number;
+}
+
+const catalogs = new WeakMap<MongoClient, Map<string, Catalog>>();
+
+function getCatalog({ client, databaseName }: Db): Catalog {
+  const all = catalogs.get(client) ?? new Map<string, Catalog>();
+  const known = all.get(databaseName);
+  if (known) return known;
+  const catalog = { isOrdinary: new Map(), readAt: Number.NEGATIVE_INFINITY };
+  catalogs.set(client, all.set(databaseName, catalog));
+  return catalog;
+}
+
+/** Never rejects. */
+export async function readCatalog(db: Db): Promise<void> {
+  const catalog = getCatalog(db);
+  catalog.readAt = performance.now();
+  const found = await db
+    .listCollections<CollectionInfo>()
+    .toArray()
+    .catch(() => []);
+  catalog.isOrdinary = new Map(
+    found.map(({ name, type, options }) => [
+      name,
+      type === "collection" && !options?.collation,
+    ]),
+  );
+}
+
+export function isOrdinary({ db, collectionName }: Collection): boolean {
+  const catalog = getCatalog(db);
+  const known = catalog.isOrdinary.get(collectionName);
+  const age = performance.now() - catalog.readAt;
+  if (age > (known === undefined ? UNKNOWN_MS : KNOWN_MS)) void readCatalog(db);
+  return known === true;
+}

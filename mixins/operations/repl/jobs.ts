@@ -1,0 +1,108 @@
+/** `jobs`: background jobs and timers by kind, and those that were given up. */
+import type { FailedJob } from "../../jobs/questions.ts";
+import type { ClusterJobs } from "../jobs.ts";
+import {
+  type Arguments,
+  type Ask,
+  type CommandDef,
+  defined,
+  integerOption,
+  type Output,
+  stringOption,
+  UsageError,
+  verbOf,
+} from "./command.ts";
+import { away, table, when } from "./table.ts";
+
+async function state(ask: Ask): Promise<Output> {
+  const data: Awaited<ReturnType<ClusterJobs["states"]>> = await ask("jobs");
+  const text = table(data.items, [
+    { title: "service", value: ({ service }) => service, whole: true },
+    { title: "kind", value: ({ kind }) => kind },
+    { title: "later", value: ({ later }) => later, right: true },
+    { title: "due", value: ({ due }) => due, right: true },
+    { title: "running", value: ({ running }) => running, right: true },
+    { title: "failing", value: ({ failing }) => failing, right: true },
+    { title: "given up", value: ({ failed }) => failed, right: true },
+    { title: "next", value: ({ nextAt }) => when(nextAt) },
+    { title: "last error", value: ({ lastError }) => lastError?.code },
+  ]);
+  return { data, text: text + away(data.unavailable) };
+}
+
+async function failed(ask: Ask, args: Arguments): Promise<Output> {
+  const params = defined({
+    service: stringOption(args, "service"),
+    kind: stringOption(args, "kind"),
+    status: stringOption(args, "status"),
+    limit: integerOption(args, "limit"),
+  });
+  const data: Awaited<ReturnType<ClusterJobs["listFailed"]>> = await ask(
+    "listFailedJobs",
+    params,
+  );
+  const text = table(
+    data.items,
+    [
+      { title: "id", value: ({ id }) => id, whole: true },
+      { title: "service", value: ({ service }) => service, whole: true },
+      { title: "job", value: ({ kind, key }) => `${kind}/${key}` },
+      { title: "failed", value: ({ failedAt }) => when(failedAt) },
+      { title: "why", value: ({ error }) => `${error.code}: ${error.message}` },
+      { title: "in the code", value: ({ error }) => error.place, whole: true },
+      { title: "closed by", value: ({ closedBy }) => closedBy },
+    ],
+    "There are no such jobs.",
+  );
+  return { data, text: text + away(data.unavailable) };
+}
+
+async function retry(ask: Ask, args: Arguments): Promise<Output> {
+  const data: FailedJob = await ask("retryFailedJob", readJob(args, "retry"));
+  return { data, text: `${data.kind}/${data.key} of ${data.service} runs again.` };
+}
+
+async function discard(ask: Ask, args: Arguments): Promise<Output> {
+  const job = readJob(args, "discard");
+  const reason = stringOption(args, "reason");
+  if (reason === undefined) throw new UsageError('jobs discard needs --reason "why".');
+  const data: FailedJob = await ask("discardFailedJob", { ...job, reason });
+  return { data, text: `${data.kind}/${data.key} of ${data.service} was discarded.` };
+}
+
+function readJob(args: Arguments, verb: string): { id: string; service: string } {
+  const service = stringOption(args, "service");
+  if (typeof args.id !== "string" || service === undefined)
+    throw new UsageError(
+      `jobs ${verb} needs the job's id and --service, both as \`jobs failed\` shows them.`,
+    );
+  return { id: args.id, service };
+}
+
+const verbs = { failed, retry, discard };
+
+export const jobs: CommandDef = {
+  command: "jobs [verb] [id]",
+  description:
+    "Background jobs and timers: waiting, running and failing. `jobs failed` lists those that were given up; " +
+    "`jobs retry` runs one again, `jobs discard` closes it.",
+  example: "jobs failed",
+  options: [
+    {
+      option: "--service <name>",
+      description: "failed: only of this service; retry, discard: whose job it is",
+    },
+    { option: "--kind <kind>", description: "failed: only of this kind" },
+    {
+      option: "--status <status>",
+      description: "failed: open (default), retried or discarded",
+    },
+    { option: "--limit <n>", description: "failed: maximum number per service" },
+    { option: "--reason <text>", description: "discard: why" },
+  ],
+  words: async (before) => (before.length === 0 ? Object.keys(verbs) : []),
+  async run(ask, args) {
+    if (args.verb === undefined) return state(ask);
+    return verbOf(verbs, "jobs", args)(ask, args);
+  },
+};

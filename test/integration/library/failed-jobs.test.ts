@@ -1,0 +1,239 @@
+/** A job holds up only its own kind, is kept when it is given up, and compensates for a dead letter. */
+import { once } from "node:events";
+import { describe, expect, it, jest } from "@jest/globals";
+import Type from "typebox";
+import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { defineContract, event } from "#backbone/contracts";
+import { replCommands } from "#backbone/repl";
+import { JobRunner } from "../../../mixins/jobs/runner.ts";
+import { newId } from "../../../mixins/util/values/ids.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { deadLetter, libraryGround } from "./ground.ts";
+
+const HERE = /^test\/integration\/library\/failed-jobs\.test\.ts:\d+:\d+$/;
+const broken = new Set();
+const runs = [];
+let hookFailures = 0;
+const slow = Promise.withResolvers();
+const note = (tx, what) => tx.collection("effects").insertOne({ what });
+const charge = (kind, more = {}) => ({
+  kind,
+  async run({ data }) {
+    runs.push(data.name);
+    data.cents *= 100;
+    if (broken.has(data.name))
+      throw Object.assign(new Error(`Reset for ${data.name}.`), { code: "ECONNRESET" });
+    return (tx) => note(tx, `charged ${data.name} ${data.cents}`);
+  },
+  retryAfter: () => null,
+  ...more,
+});
+const kinds = [
+  charge("charge", {
+    giveUp:
+      ({ data }) =>
+      (tx) =>
+        note(tx, `gave up ${data.name} ${data.cents}`),
+  }),
+  charge("throwing", { giveUp: () => null.field }),
+  charge("refused", { giveUp: () => (tx) => note(tx, "half").then(() => null.field) }),
+  charge("unkept", { keepFailed: false }),
+  { kind: "slow", concurrency: 2, run: () => runs.push("slow") && slow.promise },
+];
+const contracts = [
+  defineContract({
+    service: "orders",
+    events: {
+      "order.placed": event({ name: Type.String() }),
+      "user.deleted": event({ userId: Type.String() }, { erases: "userId" }),
+    },
+    consumes: [],
+  }),
+  defineContract({
+    service: "cards",
+    events: {},
+    consumes: ["order.placed", "user.deleted"],
+  }),
+];
+
+const { ground, broker } = await setUp(async (defer) => {
+  const ground = await libraryGround(defer);
+  defer(() => slow.resolve());
+  const consumes = {
+    "order.placed": {
+      handle: ({ payload }, tx) =>
+        broken.has(payload.name) ? payload.no.such : note(tx, `took ${payload.name}`),
+      isFinal: () => true,
+      async onDeadLetter({ payload }, tx, { error }) {
+        await note(tx, `${this.name} cancelled ${payload.name} for ${error.code}`);
+        if (hookFailures-- > 0) throw new Error("Not yet.");
+      },
+    },
+  };
+  const services = [
+    { name: "orders", mixins: [outboxMixin()] },
+    { name: "cards", mixins: [consumerMixin(), jobsMixin({ kinds })], consumes },
+  ];
+  return { ground, broker: await ground.start(services, { contracts }) };
+});
+const transact = (name, work) =>
+  broker.getLocalService(name).transaction(null, async (tx) => work(tx));
+const effects = async (part) =>
+  (await ground.all("cards", "effects", { what: new RegExp(part) })).map(
+    ({ what }) => what,
+  );
+const listFailed = async (params = {}) =>
+  (await broker.call("cards.failedJobs.list", params)).items;
+
+async function giveUp(kind, name, data = {}) {
+  broken.add(name);
+  await transact("cards", (tx) =>
+    tx.schedule({ kind, key: name, data: { name, cents: 7, ...data } }),
+  );
+  await ground.settled();
+  return (await listFailed({ kind }))[0];
+}
+
+async function typed(line, options = {}) {
+  const [name, verb, id] = line.split(" ");
+  let printed = "";
+  await replCommands({ print: (text) => (printed += text) })
+    .find(({ completable }) => completable.name === name)
+    .action(broker, { verb, id, options });
+  return printed;
+}
+
+describe("a job that is given up", () => {
+  it("is kept with its cause and place, and an operator runs it again with its first data", async () => {
+    const job = await giveUp("charge", "kim");
+    expect(job).toMatchObject({
+      key: "kim",
+      status: "open",
+      failures: 1,
+      error: { code: "ECONNRESET", place: expect.stringMatching(HERE) },
+    });
+    expect(runs).toEqual(["kim"]);
+    expect(await typed("jobs")).toMatch(/cards +charge +0 +0 +0 +0 +1/);
+    expect(await typed("jobs failed")).toContain(job.id);
+    broken.delete("kim");
+    expect(await typed(`jobs retry ${job.id}`, { service: "cards" })).toContain(
+      "runs again",
+    );
+    await ground.settled();
+    expect(await effects("kim")).toEqual(["gave up kim 7", "charged kim 700"]);
+    await expect(
+      broker.call("cards.failedJobs.retry", { id: job.id }),
+    ).rejects.toMatchObject({ code: "FAILED_JOB_STATE" });
+    expect(await listFailed({ status: "retried" })).toMatchObject([
+      { id: job.id, closedBy: expect.stringMatching(/^operator:/) },
+    ]);
+  });
+
+  it("frees its key, does not replace a new job, and loses its data when it is discarded", async () => {
+    const { id } = await giveUp("charge", "lee");
+    await transact("cards", (tx) =>
+      tx.schedule({ kind: "charge", key: "lee", dueAt: Date.now() + 3_600_000 }),
+    );
+    await expect(broker.call("cards.failedJobs.retry", { id })).rejects.toThrow(
+      "the same key",
+    );
+    await typed(`jobs discard ${id}`, { service: "cards", reason: "Paid in cash." });
+    const [stored] = await ground.all("cards", "failed_jobs", { _id: id });
+    expect([stored.status, stored.reason, stored.data]).toEqual([
+      "discarded",
+      "Paid in cash.",
+      undefined,
+    ]);
+  });
+
+  it.each(["throwing", "refused"])("ends although its giveUp fails: %s", async (kind) => {
+    expect(await giveUp(kind, kind)).toMatchObject({
+      error: { code: "ECONNRESET" },
+      giveUpError: { code: "TypeError" },
+    });
+    expect(await ground.all("cards", "jobs", { kind })).toEqual([]);
+    expect(await effects("half")).toEqual([]);
+  });
+
+  it("is not kept if its kind says so", async () => {
+    expect(await giveUp("unkept", "unkept")).toBeUndefined();
+  });
+
+  it("is erased with a person, also if it fails afterwards", async () => {
+    const userId = newId();
+    const before = await giveUp("charge", "ann", { to: [{ userId }] });
+    await transact("orders", (tx) => tx.publish("user.deleted", { userId }));
+    await ground.settled();
+    const after = await giveUp("charge", "ann", { userId });
+    const stored = await ground.all("cards", "failed_jobs", {
+      _id: { $in: [before.id, after.id] },
+    });
+    expect(stored.map(({ isErased }) => isErased)).toEqual([true, true]);
+    expect(JSON.stringify(stored)).not.toMatch(new RegExp(`\\bann\\b|${userId}`));
+    await expect(broker.call("cards.failedJobs.retry", { id: after.id })).rejects.toThrow(
+      "erased",
+    );
+  });
+});
+
+it("a dead letter names its place in the code, and is compensated once, although the hook and a replay fail", async () => {
+  const warn = jest.spyOn(broker.getLocalService("cards").logger, "warn");
+  broken.add("max");
+  hookFailures = 1;
+  await transact("orders", (tx) => tx.publish("order.placed", { name: "max" }));
+  const { id, place, errors } = await deadLetter(broker, "cards");
+  expect([place, errors[0].place]).toEqual([expect.stringMatching(HERE), place]);
+  expect(warn.mock.calls.join()).toContain(`(TypeError at ${place})`);
+  await waitFor(async () => (await effects("max")).length, {
+    message: "the compensation",
+  });
+  await broker.call("cards.deadLetters.replay", { id });
+  await waitFor(async () => (await deadLetter(broker, "cards")).episode === 2, {
+    message: "the second failure",
+  });
+  await ground.settled();
+  expect(await effects("max")).toEqual(["cards cancelled max for TypeError"]);
+  expect((await deadLetter(broker, "cards")).compensatedAt).toBeDefined();
+});
+
+it("a stop aborts the signal of a long job, which costs it no attempt", async () => {
+  const signals = [];
+  const runner = new JobRunner({
+    service: "orders",
+    backbone: broker.backbone,
+    tools: { logger: broker.logger },
+    drainMs: 10,
+  });
+  await runner
+    .add({
+      kind: "export",
+      run: (_, tools) => signals.push(tools.signal) && once(tools.signal, "abort"),
+    })
+    .start();
+  await transact("orders", (tx) => tx.schedule({ kind: "export" }));
+  const signal = await waitFor(() => signals[0], { message: "the run" });
+  await runner.stop();
+  expect(signal.aborted).toBe(true);
+  expect(await ground.all("orders", "jobs")).toMatchObject([
+    { attempts: 0, failures: 0, token: null },
+  ]);
+});
+
+it("slow jobs hold up only their own kind", async () => {
+  await transact("cards", (tx) =>
+    tx.schedule(...[1, 2, 3, 4, 5].map((key) => ({ kind: "slow", key }))),
+  );
+  await transact("cards", (tx) =>
+    tx.schedule({
+      kind: "charge",
+      data: { name: "eve", cents: 1 },
+      dueAt: Date.now() + 200,
+    }),
+  );
+  await waitFor(async () => (await effects("eve")).length, { message: "the timer" });
+  expect(runs.filter((one) => one === "slow")).toHaveLength(2);
+  slow.resolve();
+  await ground.settled();
+  expect(runs.filter((one) => one === "slow")).toHaveLength(5);
+});

@@ -1,0 +1,186 @@
+/** What a program gives arrives as it is, or is refused at the call; and no stored row halts the others. */
+import { describe, expect, it } from "@jest/globals";
+import { Long, ObjectId } from "mongodb";
+import Type from "typebox";
+import { backbone, consumerMixin, outboxMixin } from "#backbone";
+import { defineContract, olderVersion, versionedEvent } from "#backbone/contracts";
+import { createRegistry } from "../../../mixins/contracts/registry.ts";
+import { management, testServers } from "../../../proof/world/servers.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const defer = deferPerTest();
+const arrived = new Map();
+const calls = [];
+const remember = (event) => void arrived.set(event.eventId, event);
+const { ground, broker } = await setUp(async (defer) => {
+  const ground = await libraryGround(defer);
+  const inner = {
+    consumes: { "user.deleted": remember, "probe.sent": () => null.field },
+  };
+  const consumes = {
+    "probe.sent": remember,
+    "line.added": {
+      lingerMs: 200,
+      handleAll(arrivals) {
+        calls.push([this.name, ...arrivals.map(({ event }) => event.payload.n)]);
+      },
+    },
+  };
+  const probe = {
+    name: "probe",
+    mixins: [consumerMixin(), { mixins: [inner] }],
+    consumes,
+  };
+  return {
+    ground,
+    broker: await ground.start([{ name: "orders", mixins: [outboxMixin()] }, probe]),
+  };
+});
+const transact = (work) =>
+  broker.getLocalService("orders").transaction(null, async (tx) => work(tx));
+async function send(options, type = "probe.sent") {
+  const eventId = await transact((tx) => tx.publish(type, {}, options));
+  return waitFor(() => arrived.get(eventId), { message: "the event" });
+}
+
+it.each([
+  ["a Map as v", { v: new Map([["lamp", 2]]) }],
+  ["a Set as 0", { v: [new Set(["lamp"])] }],
+  ["an Error as v", { v: new Error("Lost.") }],
+  ["NaN as v", { v: Number.NaN }],
+  ["an invalid Date as v", { v: new Date("soon") }],
+  ["an iterator as v", { v: new Map().keys() }],
+  ["must be an object", new ObjectId()],
+  ["more than 8192 bytes", {}, { aggregateId: "7".repeat(70_000) }],
+  ["half of a character", {}, { aggregateId: "😀".slice(0, 1) }],
+  ["must be a number", {}, { aggregateVersion: "" }],
+  ["must be a number", {}, { aggregateVersion: 2n ** 60n }],
+  ["valid Date", {}, { timestamp: new Date(8e15) }],
+])("publish refuses: %s", (message, payload, options = {}) =>
+  expect(transact((tx) => tx.publish("probe.sent", payload, options))).rejects.toThrow(
+    message,
+  ),
+);
+
+it("schedule refuses what BSON would empty", () =>
+  expect(
+    transact((tx) => tx.schedule({ kind: "x", data: { v: new Set([1]) } })),
+  ).rejects.toThrow("a Set as v"));
+
+it.each([
+  ["3", 3],
+  [new Date(5_000), 5_000],
+  [Long.fromNumber(4), 4],
+  [0, 0],
+])("the aggregateVersion %p arrives as a number", async (aggregateVersion, number) => {
+  expect((await send({ aggregateVersion })).meta.aggregateVersion).toBe(number);
+});
+
+it("an aggregateId keeps its capitals", async () => {
+  const aggregateId = "0A1B2C3D-4E5F-4A6B-8C7D-9E0F1A2B3C4D";
+  expect((await send({ aggregateId })).meta.aggregateId).toBe(aggregateId);
+});
+
+it("a stored row with too long a header is set aside, and later ones go on", async () => {
+  const { eventId } = await send({});
+  const [row] = await ground.all("orders", "outbox", { _id: eventId });
+  const meta = { aggregateId: "7".repeat(70_000) };
+  await ground.client
+    .db(ground.options.database("orders"))
+    .collection("outbox")
+    .insertOne({ ...row, _id: "long", meta });
+  await send({});
+  const failed = await waitFor(
+    async () => (await broker.call("orders.failedRows.list")).items[0],
+    { message: "the row" },
+  );
+  expect(failed).toMatchObject({
+    id: "long",
+    failure: expect.stringContaining("Its headers have"),
+  });
+});
+
+it("a mixin's handlers get their events, unless the service has its own for the same", async () => {
+  expect((await send({}, "user.deleted")).eventType).toBe("user.deleted");
+});
+
+it("handleAll gets the events of one aggregate in one call", async () => {
+  await transact((tx) =>
+    [1, 2, 3].map((n) => tx.publish("line.added", { n }, { aggregateId: "a" })),
+  );
+  await waitFor(() => calls.length, { message: "the call" });
+  expect(calls).toEqual([["probe", 1, 2, 3]]);
+});
+
+it("a conversion that throws refuses its event", () => {
+  const events = {
+    "a.made": versionedEvent([olderVersion({}, (v1) => v1.no.such)], {
+      n: Type.Integer(),
+    }),
+  };
+  const registry = createRegistry([
+    defineContract({ service: "a", events, consumes: [] }),
+  ]);
+  expect(registry.event("a.made").read("v1", {})).toMatchObject({
+    code: "CONTRACT_VIOLATED",
+    message: expect.stringMatching(/can't be converted: TypeError at test.*on-the-way/),
+  });
+});
+
+describe("a start names", () => {
+  const shipping = (more = {}) => ({
+    name: "shipping",
+    mixins: [consumerMixin()],
+    consumes: { "a.b"() {} },
+    ...more,
+  });
+  function create(ground, options) {
+    const logs = [];
+    const broker = ground.create(
+      {},
+      {
+        logger: { type: "Console", options: { level: "fatal" } },
+        middlewares: [
+          { newLogEntry: (_, words) => logs.push(words.join(" ")) },
+          backbone({ ...ground.options, ...options }),
+        ],
+      },
+    );
+    return { broker, logs };
+  }
+
+  it("a limit of queues", async () => {
+    const ground = await libraryGround(defer);
+    const vhost = new URL(ground.options.amqpUrl).pathname.slice(1);
+    await management(
+      "PUT",
+      `/api/vhost-limits/${vhost}/max-queues`,
+      { value: 3 },
+      testServers(),
+    );
+    await expect(ground.start([shipping()])).rejects.toThrow(
+      /limit.*Remedy: raise the limit/,
+    );
+  });
+
+  it("an ordered service that does not exist", async () => {
+    const { broker, logs } = create(ground, { ordered: ["v2.shipping"], relay: false });
+    broker.createService(shipping({ version: 2 }));
+    await broker.start();
+    expect(logs.join()).toMatch(/ordered names v2.shipping.*name one of shipping/);
+  });
+
+  it("a missing vhost", async () => {
+    const { broker, logs } = create(ground, {
+      amqpUrl: ground.options.amqpUrl.replace(/[^/]*$/, "evnets"),
+    });
+    const starting = broker.start().catch(() => {});
+    await waitFor(() => logs.join().includes('the vhost "evnets"'), {
+      message: "the warning",
+    });
+    await broker.stop();
+    await starting;
+  });
+});

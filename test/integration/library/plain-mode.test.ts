@@ -1,0 +1,75 @@
+/** A program behaves as if every action, handler and job ran by itself, on its own input. */
+import { expect, it } from "@jest/globals";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { openComparison } from "../../support/programs/compare.ts";
+import { ALL_WAYS, everyStep } from "../../support/programs/generate.ts";
+
+const { compare, search } = await setUp(openComparison);
+
+const crowd = (way, size, steps, odd = {}) =>
+  Array.from({ length: size }, (_, at) => ({
+    way,
+    input: {
+      owner: `0.${at}`,
+      crowd: "0",
+      amount: 7,
+      lines: ["a"],
+      steps: odd[at] ?? steps,
+    },
+  }));
+const parse = (rows) => rows.map((row) => JSON.parse(row));
+
+it.each(ALL_WAYS)("every step has the plain result: %s", async (way) => {
+  await compare(everyStep(way));
+});
+
+it("random programs have the plain result", () => search(12, 1));
+
+// Both modes could be wrong in the same way, so these know the right values.
+it.each(ALL_WAYS)("every run starts from the same input: %s", async (way) => {
+  const steps = ["changeInput", "changeTime", "saveModel"];
+  const programs = crowd(way, 3, steps, { 1: [...steps, "conflict"], 2: ["throw"] });
+  const result = await compare({ programs });
+  const { logs } = way === "ordered" ? result.queue : result.shop;
+  const version = ["action", "group", "job"].includes(way) ? null : 2;
+  const seen = [[700, "a", version], 1, ["hash(secret)", 1, 1]];
+  expect(parse(logs).map((log) => log.seen)).toEqual([seen, seen]);
+});
+
+it.each(ALL_WAYS)("inner transactions fail with the outer one: %s", async (way) => {
+  const steps = [
+    "nest",
+    "nestOwnContext",
+    "nestStore",
+    "nestOtherService",
+    "updateModel",
+  ];
+  const { shop, queue, other } = await compare({
+    programs: crowd(way, 1, [...steps, "throw"]),
+  });
+  for (const { rows, members, events } of [shop, queue, other]) {
+    expect([rows.length, members]).toEqual([1, []]);
+    expect(events.join()).not.toContain("stock.taken");
+  }
+});
+
+it.each([
+  ["ordered", "depositByAction"],
+  ["handler", "depositByAction"],
+  ["handler", "depositByClient"],
+])("twenty deposits of 1 make 20: %s, %s", async (way, step) => {
+  const result = await compare({ programs: crowd(way, 20, [step]) });
+  const { totals } = way === "ordered" ? result.queue : result.shop;
+  expect(parse(totals)).toContainEqual({ _id: "balance", n: 20 });
+});
+
+it("two duplicates among 200 calls fail alone, without a fight over the counter", async () => {
+  const duplicate = ["duplicate", "countLater"];
+  const programs = crowd("action", 200, ["insert", "countLater"], {
+    50: duplicate,
+    150: duplicate,
+  });
+  const { answers, shop } = await compare({ programs, isRush: true });
+  expect(answers.filter((one) => one === "failed: 11000")).toHaveLength(2);
+  expect(parse(shop.totals)).toContainEqual({ _id: "count", n: 198 });
+});

@@ -1,0 +1,32 @@
+/** Runs programs with the option `plain` and without it. Data, events, answers, dead letters and failed jobs must be the same. */
+import { expect } from "@jest/globals";
+import fc from "fast-check";
+import { rounds } from "./generate.ts";
+import { openStage } from "./stage.ts";
+
+export async function openComparison(defer) {
+  const [plain, usual] = await Promise.all([
+    openStage(defer, true),
+    openStage(defer, false),
+  ]);
+  async function compare({ programs, isRush }) {
+    const [expected, seen] = await Promise.all([plain(programs), usual(programs)]);
+    expect(seen.result).toEqual(expected.result);
+    // Each call begins one. The shared ones must not become a fight over the counter.
+    if (isRush) expect(seen.transactions).toBeLessThan(2 * programs.length + 10);
+    return seen.result;
+  }
+  /** `PLAIN_RUNS` and `PLAIN_SEED` search further. */
+  const search = (runs, seed) =>
+    fc.assert(
+      fc.asyncProperty(rounds, async (round) => void (await compare(round))),
+      {
+        numRuns: Number(process.env.PLAIN_RUNS ?? runs),
+        seed: Number(process.env.PLAIN_SEED ?? seed),
+        interruptAfterTimeLimit: 500_000,
+        includeErrorInReport: true,
+        endOnFailure: true,
+      },
+    );
+  return { compare, search };
+}

@@ -1,0 +1,126 @@
+/**
+ * Random programs whose result does not depend on the order in which they run. A round is a few crowds; the members of a crowd
+ * start together, and take the same steps unless they have an accident.
+ */
+import fc from "fast-check";
+
+/** Steps on the program's own rows that use nothing but `tx`. */
+const THROUGH_TX = [
+  "insert",
+  "insertLater",
+  "update",
+  "remove",
+  "read",
+  "readView",
+  "changeInput",
+  "changeTime",
+  "publish",
+  "schedule",
+  "nest",
+  "nestOwnContext",
+  "nestStore",
+  "nestOtherService",
+  "saveModel",
+  "updateModel",
+];
+/** Steps on documents that all programs share. */
+const SHARED = ["count", "countLater", "deposit"];
+const BESIDE_TX = ["depositByAction", "depositByDatabase", "depositByClient", "compare"];
+const ACCIDENTS = ["duplicate", "duplicateCaught", "throw", "forEach"];
+/** They make a function run again, also in the plain mode. */
+const REPEATS = ["conflict", "failOnce"];
+
+/** The first two have promised to use nothing but `tx`. */
+const WAYS = ["pure", "group", "action", "job", "handler", "handler", "ordered"];
+
+const steps = (names) =>
+  fc.array(fc.constantFrom(...names), { minLength: 1, maxLength: 4 });
+
+const crowd = (way, usual, accidents, size = fc.integer({ min: 2, max: 5 })) =>
+  fc.record({
+    way: fc.constant(way),
+    size,
+    steps: usual,
+    accidents: fc.array(
+      fc.record({ member: fc.nat(), at: fc.nat(), step: fc.constantFrom(...accidents) }),
+      { minLength: 1, maxLength: 2 },
+    ),
+  });
+
+const mixed = fc.constantFrom(...WAYS).chain((way) => {
+  const beside = way === "pure" || way === "group" ? [] : BESIDE_TX;
+  // Only there is it certain which events are earlier.
+  const inOrder = way === "ordered" ? ["countEarlier", "countEarlier"] : [];
+  const usual = steps([...THROUGH_TX, ...SHARED, ...beside, ...inOrder]);
+  return crowd(way, usual, [...ACCIDENTS, ...REPEATS, "read", "read"]);
+});
+
+/** A called action commits by itself in every run, so nothing but the library may cause a second one. */
+const calling = fc
+  .constantFrom("action", "handler")
+  .chain((way) =>
+    crowd(
+      way,
+      steps(["insert", "read", "publish", "callWriter", "callWriter"]),
+      ACCIDENTS,
+    ),
+  );
+
+/** Calls that only write, and so can share their commits. */
+const rush = crowd(
+  "action",
+  steps(["insert", "publish", "changeInput"]).map((some) => [
+    ...new Set(some),
+    "countLater",
+  ]),
+  ["duplicate"],
+  fc.integer({ min: 30, max: 50 }),
+);
+
+const toPrograms = (crowds) =>
+  crowds.flatMap(({ way, size, steps, accidents }, number) =>
+    Array.from({ length: size }, (_, member) => {
+      const own = [...steps];
+      for (const { at, step } of accidents.filter((one) => one.member % size === member))
+        own.splice(at % (own.length + 1), 0, step);
+      const input = { owner: `${number}.${member}`, amount: 7, lines: ["a", "b"] };
+      return { way, input: { ...input, crowd: String(number), steps: own } };
+    }),
+  );
+
+export const rounds = fc.oneof(
+  {
+    weight: 5,
+    arbitrary: fc
+      .array(fc.oneof(mixed, mixed, mixed, calling), { minLength: 1, maxLength: 4 })
+      .map((crowds) => ({ programs: toPrograms(crowds), isRush: false })),
+  },
+  {
+    weight: 1,
+    arbitrary: rush.map((one) => ({ programs: toPrograms([one]), isRush: true })),
+  },
+);
+
+export const STEP_NAMES = [...THROUGH_TX, ...SHARED, ...BESIDE_TX, "callWriter"];
+
+/** Each step by itself in every way, with the accidents that make it run again. Chance alone would need long for them. */
+export const everyStep = (way) => ({
+  isRush: false,
+  programs: toPrograms(
+    [...STEP_NAMES, ...(way === "ordered" ? ["countEarlier"] : [])]
+      .filter((step) => {
+        const isBeside = step === "callWriter" || BESIDE_TX.includes(step);
+        return !isBeside || (way !== "pure" && way !== "group");
+      })
+      .map((step) => ({
+        way,
+        size: 3,
+        steps: [step === "readView" ? "insert" : "publish", step],
+        accidents: [
+          ...(step === "callWriter" ? [] : [{ member: 1, at: 2, step: "conflict" }]),
+          { member: 2, at: 2, step: "duplicate" },
+        ],
+      })),
+  ),
+});
+export const ALL_WAYS = [...new Set(WAYS)];

@@ -1,0 +1,226 @@
+/** An installation that runs generated programs, and reports everything that they have left. */
+import { Mongoose } from "mongoose";
+import { backbone, consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { mongooseTransactions } from "../../../mixins/entries/mongoose.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { libraryGround } from "../../integration/library/ground.ts";
+import { STEPS } from "./steps.ts";
+
+const SERVICES = ["shop", "queue", "other"];
+const DATA = ["rows", "totals", "turns", "fences", "logs", "members"];
+const OWN = ["outbox", "inbox", "dead_letters", "failed_jobs"];
+
+export async function openStage(defer, plain) {
+  const ground = await libraryGround(defer);
+  const dbOf = (service) => ground.client.db(ground.options.database(service));
+  const mongoose = new Mongoose();
+  await mongoose.connect(ground.options.mongoUrl, { dbName: dbOf("shop").databaseName });
+  defer(() => mongoose.disconnect());
+  const schema = new mongoose.Schema({
+    _id: String,
+    password: String,
+    visits: { type: Number, default: 0 },
+    tags: [String],
+  });
+  schema.pre("save", function () {
+    if (this.isModified("password")) this.password = `hash(${this.password})`;
+  });
+  schema.post("updateOne", function () {
+    const payload = { owner: this.getFilter()._id };
+    return shop.transaction(null, async (tx) =>
+      tx.publish("stock.taken", payload, { optional: true }),
+    );
+  });
+  const Member = mongoose.model("Member", schema);
+  const happened = new Set();
+
+  /** @returns the function of the transaction */
+  function prepare(service, { input, meta, ctx = null, call }) {
+    const { owner } = input;
+    const member = new Member({ _id: owner, password: "secret" });
+    const isFirst = (what) =>
+      !happened.has(`${owner} ${what}`) && Boolean(happened.add(`${owner} ${what}`));
+    const given = { service, input, meta, ctx, call, owner, Member, member, isFirst };
+    return async (tx) => {
+      const [seen, last] = [[], []];
+      let ids = 0;
+      const run = {
+        ...given,
+        tx,
+        outside: dbOf(service.name),
+        newId: () => `${owner}/${ids++}`,
+        log: (value) => seen.push(value),
+        atEnd: (step) => last.push(step),
+      };
+      for (const name of input.steps) await STEPS[name](run);
+      tx.collection("logs").later.insertOne({ _id: owner, seen });
+      for (const step of last) step();
+      return seen;
+    };
+  }
+
+  function handle({ payload, meta }, tx, { call }) {
+    return prepare(this, { input: payload, meta, call })(tx);
+  }
+  const player = (name, consumes) => ({
+    name,
+    mixins: [
+      consumerMixin(),
+      jobsMixin({
+        kinds: [
+          {
+            kind: "play",
+            run: async ({ data }, { call }) =>
+              prepare(broker.getLocalService(name), { input: data, call }),
+            retryAfter: (failures) => (failures < 2 ? 0 : null),
+          },
+        ],
+      }),
+    ],
+    actions: {
+      play(ctx) {
+        const call = (...args) => ctx.call(...args);
+        const work = prepare(this, { input: ctx.params, ctx, call });
+        return this.transaction(ctx, work, ctx.meta.options);
+      },
+      balance: () =>
+        dbOf(name)
+          .collection("totals")
+          .findOne({ _id: "balance" }, { readConcern: "local" }),
+    },
+    consumes,
+  });
+  const other = {
+    name: "other",
+    mixins: [outboxMixin()],
+    actions: {
+      write(ctx) {
+        return this.transaction(ctx, (tx) =>
+          tx
+            .collection("totals")
+            .updateOne({ _id: ctx.params.owner }, { $inc: { n: 1 } }, { upsert: true }),
+        ).then(() => {});
+      },
+    },
+  };
+  for (const db of SERVICES.map(dbOf)) {
+    for (const name of DATA) await db.createCollection(name);
+    await db.createCollection("rows_view", { viewOn: "rows", pipeline: [] });
+  }
+  const options = {
+    ...ground.options,
+    plain,
+    ordered: ["queue"],
+    retryDelaysSeconds: [],
+    relayOptions: { unrouted: "drop" },
+  };
+  const broker = await ground.start(
+    [
+      player("shop", { "handler.wanted": handle, "pure.wanted": { handle, pure: true } }),
+      player("queue", { "ordered.wanted": handle }),
+      other,
+    ],
+    {},
+    { middlewares: [backbone(options), mongooseTransactions(mongoose)] },
+  );
+  const shop = broker.getLocalService("shop");
+  let transactions = 0;
+  const { client } = broker.backbone;
+  const startSession = client.startSession.bind(client);
+  client.startSession = (given) => {
+    // The driver passes options for its own sessions.
+    if (!given) transactions++;
+    return startSession(given);
+  };
+
+  async function reset() {
+    happened.clear();
+    for (const db of SERVICES.map(dbOf)) {
+      await Promise.all(
+        [...DATA, ...OWN].map((name) => db.collection(name).deleteMany()),
+      );
+      await db.collection("rows").insertOne({ _id: "taken" });
+      await db
+        .collection("totals")
+        .insertMany(["count", "balance"].map((_id) => ({ _id, n: 0 })));
+    }
+    transactions = 0;
+  }
+
+  const call = ({ way, input }) =>
+    broker
+      .call("shop.play", structuredClone(input), {
+        meta: { options: way === "group" ? { group: "all" } : undefined },
+      })
+      .catch((error) => `failed: ${error.code}`);
+
+  const send = (programs) =>
+    shop.transaction(null, async (tx) => {
+      for (const { way, input } of programs)
+        if (way === "job") tx.schedule({ kind: "play", key: input.owner, data: input });
+        else
+          tx.publish(`${way}.wanted`, input, {
+            aggregateVersion: 1,
+            ...(way === "ordered" && { aggregateId: input.crowd }),
+          });
+    });
+
+  async function readAll(service) {
+    const read = (name) => ground.all(service, name);
+    const data = await Promise.all(DATA.map(read));
+    const sorted = (all) => all.map((one) => JSON.stringify(one, sortFields)).sort();
+    const events = (await read("outbox")).map(({ body }) => JSON.parse(body));
+    return {
+      ...Object.fromEntries(DATA.map((name, at) => [name, sorted(data[at])])),
+      events: sorted(
+        events.map(({ eventType, payload, timestamp }) => [
+          eventType,
+          payload,
+          Math.abs(Date.parse(timestamp) - Date.now()) < 3_600_000,
+        ]),
+      ),
+      deadLetters: sorted(
+        (await read("dead_letters")).map(({ body, code }) => [
+          JSON.parse(body).payload,
+          code,
+        ]),
+      ),
+      failedJobs: sorted(
+        (await read("failed_jobs")).map(({ data, error }) => [data, error.code]),
+      ),
+    };
+  }
+
+  const count = async (name) =>
+    (await ground.all("shop", name)).length + (await ground.all("queue", name)).length;
+
+  /** The yardstick also makes its calls one after the other. */
+  return async function play(programs) {
+    await reset();
+    const isCall = ({ way }) => way === "action" || way === "group";
+    const [calls, sent] = [
+      programs.filter(isCall),
+      programs.filter((one) => !isCall(one)),
+    ];
+    const sending = sent.length > 0 && send(sent);
+    const answers = plain
+      ? await Array.fromAsync(calls, call)
+      : await Promise.all(calls.map(call));
+    await sending;
+    await ground.settled();
+    const events = sent.filter(({ way }) => way !== "job").length;
+    await waitFor(
+      async () => (await count("inbox")) + (await count("dead_letters")) === events,
+      {
+        message: "the dead letters",
+      },
+    );
+    const [shop, queue, other] = await Promise.all(SERVICES.map(readAll));
+    return { transactions, result: { answers, shop, queue, other } };
+  };
+}
+
+const sortFields = (_, value) =>
+  value?.constructor === Object
+    ? Object.fromEntries(Object.entries(value).sort())
+    : value;

@@ -1,0 +1,124 @@
+/** What the steps of a generated program do. Whatever a step has seen goes into the program's log. */
+import { Context } from "moleculer";
+
+const rows = ({ tx }) => tx.collection("rows");
+const totals = ({ tx }) => tx.collection("totals");
+const addRow = (run) => (tx) =>
+  tx.collection("rows").insertOne({ _id: run.newId(), owner: run.owner, n: 0 });
+
+/** The snapshot begins before the read, so a simultaneous deposit causes a conflict. */
+const deposit = (read) => async (run) => {
+  await rows(run).findOne({ _id: "taken" });
+  const { n } = await read(run);
+  await totals(run).updateOne({ _id: "balance" }, { $set: { n: n + 1 } });
+};
+
+export const STEPS = {
+  insert: (run) => addRow(run)(run.tx),
+  insertLater: (run) =>
+    rows(run).later.insertOne({ _id: run.newId(), owner: run.owner, n: 0 }),
+  update: (run) => rows(run).updateMany({ owner: run.owner }, { $inc: { n: 1 } }),
+  remove: (run) => rows(run).deleteOne({ _id: `${run.owner}/0` }),
+  read: async (run) => run.log(await rows(run).countDocuments({ owner: run.owner })),
+  readView: async ({ tx, owner, log }) =>
+    log(await tx.collection("rows_view").countDocuments({ owner })),
+
+  changeInput({ input, meta, log }) {
+    input.amount *= 100;
+    if (meta) meta.aggregateVersion++;
+    log([input.amount, input.lines.shift() ?? null, meta?.aggregateVersion ?? null]);
+  },
+  changeTime({ tx, log }) {
+    const year = new Date().getUTCFullYear();
+    tx.now.setUTCFullYear(tx.now.getUTCFullYear() + 10);
+    log(Math.round((tx.now.getUTCFullYear() - year) / 10));
+  },
+  publish: ({ tx, owner, input }) =>
+    tx.publish("thing.made", { owner, amount: input.amount }, { optional: true }),
+  schedule: ({ tx, owner, newId }) =>
+    tx.schedule({
+      kind: "play",
+      key: newId(),
+      data: {
+        owner: `${newId()} job`,
+        amount: 7,
+        lines: [owner],
+        steps: ["changeInput"],
+      },
+    }),
+
+  nest: (run) => run.service.transaction(run.ctx, addRow(run)),
+  nestOwnContext: (run) =>
+    run.service.transaction(Context.create(run.service.broker), addRow(run)),
+  nestStore: (run) =>
+    run.service.broker.backbone.store(run.service.name, {}).inTransaction(addRow(run)),
+  nestOtherService: (run) =>
+    run.service.broker.getLocalService("other").transaction(null, addRow(run)),
+
+  /** An action's or a job's document is older than its transaction. */
+  async saveModel({ member, log }) {
+    member.visits += 1;
+    member.tags.push("seen");
+    await member.save();
+    log([member.password, member.visits, member.tags.length]);
+  },
+  /** The query begins only when its caller waits for it. */
+  updateModel: ({ Member, owner }) =>
+    Member.updateOne(
+      { _id: `${owner} stock` },
+      { $inc: { visits: 1 } },
+      { upsert: true },
+    ),
+
+  count: (run) => totals(run).updateOne({ _id: "count" }, { $inc: { n: 1 } }),
+  countLater: (run) => totals(run).later.updateOne({ _id: "count" }, { $inc: { n: 1 } }),
+  deposit: deposit((run) => totals(run).findOne({ _id: "balance" })),
+  depositByAction: deposit(({ call, service }) => call(`${service.name}.balance`, {})),
+  depositByDatabase: deposit(({ tx }) =>
+    tx.db.collection("totals").findOne({ _id: "balance" }, { readConcern: "local" }),
+  ),
+  depositByClient: deposit(({ outside }) =>
+    outside.collection("totals").findOne({ _id: "balance" }, { readConcern: "local" }),
+  ),
+  /** What others have written and a transaction sees is committed, so everybody sees it. */
+  async compare(run) {
+    const others = { owner: { $ne: run.owner }, isCompared: true };
+    const inside = await rows(run).countDocuments(others);
+    const outside = await run.outside
+      .collection("rows")
+      .countDocuments(others, { readConcern: "local" });
+    run.log(outside >= inside);
+    await rows(run).insertOne({ _id: run.newId(), owner: run.owner, isCompared: true });
+  },
+  async countEarlier({ tx, outside, input: { crowd }, owner, newId, log }) {
+    log(await outside.collection("turns").countDocuments({ crowd }));
+    await tx.collection("turns").insertOne({ _id: newId(), crowd, owner });
+  },
+  callWriter: ({ call, owner }) => call("other.write", { owner }),
+
+  duplicate: (run) => rows(run).insertOne({ _id: "taken" }),
+  duplicateCaught: (run) => STEPS.duplicate(run).catch(() => {}),
+  throw() {
+    throw Object.assign(new Error("Broken."), { code: "BROKEN" });
+  },
+  forEach(run) {
+    run.atEnd(() =>
+      [1, 2].forEach(async () => {
+        await rows(run).findOne({ _id: "taken" });
+        await addRow(run)(run.tx);
+      }),
+    );
+  },
+  /** A real one: somebody else changes a document between the snapshot and the write. */
+  async conflict({ tx, outside, owner, isFirst }) {
+    const fences = tx.collection("fences");
+    await fences.findOne({ _id: owner });
+    if (isFirst("conflict"))
+      await outside.collection("fences").insertOne({ _id: owner, by: "another" });
+    await fences.updateOne({ _id: owner }, { $set: { by: "it" } }, { upsert: true });
+  },
+  /** Nobody repeats an action. */
+  failOnce({ isFirst, ctx }) {
+    if (!ctx && isFirst("failure")) throw new Error("Not yet.");
+  },
+};
