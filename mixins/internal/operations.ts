@@ -61,7 +61,7 @@ export { readIdentity } from "../installation/identity.ts";
 export { readReleases, retireService } from "../installation/record.ts";
 export { FAILED_JOBS } from "../jobs/failed-jobs.ts";
 export { DiscardJobParams, FailedJobSchema, ListJobsParams } from "../jobs/questions.ts";
-export type { JobsOfKind } from "../jobs/state.ts";
+export { type JobsOfKind, jobsState } from "../jobs/state.ts";
 export type { BulkCommand } from "../operations/bulk/command.ts";
 export * as bulk from "../operations/bulk/commands.ts";
 export { checkSelection } from "../operations/bulk/model.ts";
