@@ -11,10 +11,7 @@ export function callOf(caller: Context | ServiceBroker): Call {
     try {
       return (await caller.call(action, params, options)) as never;
     } catch (error) {
-      if (
-        error instanceof Errors.MoleculerRetryableError &&
-        isServiceUnavailable(error)
-      ) {
+      if (error instanceof Errors.MoleculerError && isServiceUnavailable(error)) {
         throw new UnavailableError(
           `${String(action).split(".")[0]} is currently unavailable.`,
           {

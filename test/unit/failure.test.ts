@@ -133,6 +133,7 @@ describe("a handler's error", () => {
     new Errors.ServiceNotFoundError(call),
     new Errors.ServiceNotAvailableError(call),
     new Errors.RequestTimeoutError(call),
+    new Errors.RequestSkippedError(call),
     new Errors.RequestRejectedError(call),
     new Errors.QueueIsFullError(call),
     new Errors.BrokerDisconnectedError(),

@@ -125,7 +125,9 @@ export const isServiceUnavailable = (error: unknown): boolean =>
   !isFromProgram(error) &&
   (error instanceof Errors.MoleculerRetryableError
     ? NOT_SERVED.includes(error.code)
-    : partOf(error, "code") === "UNAVAILABLE");
+    : // A call is skipped if the caller's time has ended before it.
+      error instanceof Errors.RequestSkippedError ||
+      partOf(error, "code") === "UNAVAILABLE");
 
 /** There was no response: the server or the network is down. */
 export const isServerOutOfReach = (error: unknown): boolean =>
