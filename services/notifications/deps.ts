@@ -11,6 +11,7 @@ import { OUTSIDE, type OutsideChannel } from "./channels/schemas.ts";
 import { type Senders, sendersOf } from "./channels/senders.ts";
 import { FOLLOW_LANE } from "./delivery/follow-job.ts";
 import { counted } from "./delivery/metrics.ts";
+import { INVITATION_LANE } from "./letters/invitation.ts";
 import { type Links, linksOf } from "./mail/links.ts";
 import { BROADCAST_LANES } from "./planning/broadcast.ts";
 import { LANE_WEIGHTS, LANES, laneName } from "./planning/plan.ts";
@@ -56,13 +57,25 @@ const KEPT_AT_A_TIME = 200;
 
 /** Each channel has its own pool, so that a slow or unavailable provider does not delay the others. */
 export function poolsOf({ senders, gates }: NotificationDeps): PoolOptions[] {
-  const channels = OUTSIDE.map((channel): PoolOptions => {
-    const lanes = LANES.map((lane) => [laneName(channel, lane), LANE_WEIGHTS[lane]]);
-    const places = { lanes: Object.fromEntries(lanes) };
-    // Without a provider there is no rate limit.
-    if (senders[channel].perSecond === null)
-      return { ...places, concurrency: KEPT_AT_A_TIME };
-    return { ...places, concurrency: CONCURRENCY, gate: gates[channel] };
+  const channels = OUTSIDE.flatMap((channel): PoolOptions[] => {
+    const lanes = Object.fromEntries(
+      LANES.map((lane) => [laneName(channel, lane), LANE_WEIGHTS[lane]]),
+    );
+    const invitations =
+      channel === "email" ? [{ [INVITATION_LANE]: LANE_WEIGHTS.bulk }] : [];
+    if (senders[channel].perSecond !== null)
+      return [
+        {
+          lanes: Object.assign(lanes, ...invitations),
+          concurrency: CONCURRENCY,
+          gate: gates[channel],
+        },
+      ];
+    // Without a provider there is no rate limit. Each invitation calls two services, so hundreds at once would hold up everything else.
+    return [
+      { lanes, concurrency: KEPT_AT_A_TIME },
+      ...invitations.map((own) => ({ lanes: own, concurrency: CONCURRENCY })),
+    ];
   });
   return [
     ...channels,

@@ -1,6 +1,7 @@
 /** Notifies people about invitations and offered flats. */
-import type { Handle, HandlersOf, Tx } from "#backbone";
+import { type Handle, type HandlersOf, onTogether, type Tx } from "#backbone";
 import { later } from "#backbone/basics";
+import { SOON } from "#shared/flow/lingering";
 import { findBuilding } from "../directory/directory.ts";
 import { invitationJob } from "../letters/invitation.ts";
 import { notify } from "../planning/notify.ts";
@@ -32,18 +33,29 @@ const inviteToWork: Handle<
   );
 };
 
-export const onInvitation = {
-  "invitation.created": async (event, tx) => {
-    const { invitationId, locale, actorId } = event.payload;
-    const { eventId } = event;
+/** A whole building is invited at once. In batches its events leave the queue soon, where an emergency may wait behind them. */
+const inviteResidents = onTogether<"invitation.created", "notifications">(
+  async (arrivals) => {
+    const [{ tx }] = arrivals;
+    const locales = new Map<string, string>();
+    for (const actorId of new Set(arrivals.map(({ event }) => event.payload.actorId)))
+      locales.set(actorId, await localeFor(tx, null, actorId));
     await tx.schedule(
-      invitationJob({
-        eventId,
-        invitationId,
-        locale: await localeFor(tx, locale, actorId),
-      }),
+      ...arrivals.map(({ event: { eventId, payload }, tx: { cause } }) => ({
+        ...invitationJob({
+          eventId,
+          invitationId: payload.invitationId,
+          locale: payload.locale ?? locales.get(payload.actorId) ?? "en",
+        }),
+        cause,
+      })),
     );
   },
+  SOON,
+);
+
+export const onInvitation = {
+  "invitation.created": inviteResidents,
   "staff_invitation.created": inviteToWork,
   "manager_invitation.created": inviteToWork,
   "residency.offered": async (event, tx) => {

@@ -5,11 +5,11 @@
 import type { JobKind, NewJob } from "#backbone";
 import { type DeliverTools, retryAfter } from "../delivery/deliver.ts";
 import { letterFailed } from "../delivery/failures.ts";
-import { laneName } from "../planning/plan.ts";
 import { render } from "../templates/render.ts";
 import { type Letter, sendLetter } from "./letter.ts";
 
 const INVITE = "mail-invitation";
+export const INVITATION_LANE = "email:invitations";
 
 interface InvitationData {
   eventId: string;
@@ -24,7 +24,7 @@ export const invitationJob = (data: InvitationData): NewJob<InvitationData> => (
   kind: INVITE,
   key: data.eventId,
   data,
-  lane: laneName("email", "bulk"),
+  lane: INVITATION_LANE,
 });
 
 /** @returns undefined if the invitation was withdrawn or accepted */
