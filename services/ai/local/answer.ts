@@ -34,7 +34,7 @@ export function answer(question: Question): Answer | null {
     wanted: wantedBy(question.question),
     share: (matches) => weigh(matches.map((match) => match.asked)) / weigh(asked),
   };
-  const isAbout = (matches: Matches): boolean => {
+  const isAbout = ({ matches }: Passage): boolean => {
     const lacking = asked.filter((word) => !matches.some((one) => one.asked === word));
     // A price or a phone number stands for the word that asks for it.
     const open = lacking.filter(
@@ -49,13 +49,11 @@ export function answer(question: Question): Answer | null {
   };
   // The search has put first what matches in the title, and by the words themselves.
   for (const [index, passage] of passages.entries()) {
-    const text = isAbout(passage.matches) ? quoteOf(passage, sought) : null;
+    const text = isAbout(passage) ? quoteOf(passage, sought) : null;
     if (text === null || text.length > MAX_QUOTATION) continue;
     // A document has many subjects, so the words of the question must meet in the quotation.
-    if (
-      passage.type !== "document" ||
-      isAbout(matchesIn(`${passage.title} ${text}`, passage))
-    )
+    const inQuote = matchesIn(`${passage.title} ${text}`, passage);
+    if (passage.type !== "document" || sought.share(inQuote) > 0.5)
       return { text, sources: [index] };
   }
   return null;
