@@ -1,8 +1,8 @@
-import type { Db } from "mongodb";
+import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { dropIndexes } from "#backbone/support";
-import type { Actor } from "#shared/actor";
+import { type Actor, isStaffOf } from "#shared/actor";
 import { ATTACHMENTS, type AttachmentDoc } from "./attachments.ts";
 import { deskOf } from "./desk/desk.ts";
 import { deskIndexes } from "./desk/indexes.ts";
@@ -107,6 +107,27 @@ export async function findVisible(db: Db, id: string, actor: Actor): Promise<Tic
   const ticket = await tickets(db).findOne({ _id: id });
   if (!ticket || !canWorkOn(actor, ticket)) throw new NotFoundError("The ticket");
   return ticket;
+}
+
+/** The filter for the attachments of a ticket and of its duplicates. */
+export async function filterWithDuplicates(
+  db: Db,
+  id: string,
+): Promise<Filter<AttachmentDoc>> {
+  const duplicateIds = await tickets(db).distinct("_id", { "mergedInto.id": id });
+  return { ticketId: { $in: [id, ...duplicateIds] } };
+}
+
+/** Those who work on a ticket also see the photos of its duplicates. A reporter sees none of a neighbour's. @throws NotFoundError */
+export async function filterAttachments(
+  db: Db,
+  id: string,
+  actor: Actor,
+): Promise<Filter<AttachmentDoc>> {
+  const { reporterId, buildingId } = await findVisible(db, id, actor);
+  return reporterId === actor.userId && !isStaffOf(actor, buildingId)
+    ? { ticketId: id }
+    : filterWithDuplicates(db, id);
 }
 
 export interface ChangeRequest {

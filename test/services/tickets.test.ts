@@ -1,5 +1,8 @@
-import { expect, it } from "@jest/globals";
+import { hash } from "node:crypto";
+import { Readable } from "node:stream";
+import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { PNG } from "../../proof/world/product.ts";
 import schema from "../../services/tickets/tickets.service.ts";
 import { newActor, newResident } from "../support/services/actors.ts";
 import { setUpService } from "../support/services/service.ts";
@@ -15,6 +18,7 @@ const membership = {
 const tickets = await setUpService(schema, {
   answers: {
     "residency.membership": membership,
+    "residency.contactOf": { contact: null },
     "iam.displayNames": { names: [] },
     "residency.placeNames": { names: [] },
   },
@@ -111,4 +115,77 @@ it("gives the general advice for a guessed danger, until a later text is clear",
   ).toMatchObject([{ danger: "other" }]);
   expect(await kindAfter(id, "There is a fire")).toBe("fire");
   expect(await kindAfter((await open("There is a fire")).id, guessed)).toBe("fire");
+});
+
+describe("a merge", () => {
+  const asManager = tickets.as(newActor("manager", buildingId));
+  const bob = newResident(buildingId, unitId);
+  const reportGas = () =>
+    tickets.as(bob)("tickets.create", {
+      unitId,
+      category: "other",
+      title: "Cellar",
+      description: "It smells of gas.",
+    });
+  const merge = ({ id }, duplicate) =>
+    asManager("tickets.merge", { id, duplicateIds: [duplicate.id] });
+
+  it("keeps the priority, the deadline, the danger and the assignee of a duplicate", async () => {
+    const [older, urgent, assigneeId] = [await report(), await reportGas(), newId()];
+    tickets.answers["iam.hasRole"] = { allowed: true };
+    await asManager("tickets.assign", { id: urgent.id, assigneeId });
+    expect(await merge(older, urgent)).toMatchObject({
+      priority: "urgent",
+      dueAt: urgent.dueAt,
+      danger: { kind: "gas" },
+      assigneeId,
+    });
+    expect(await asManager("tickets.get", { id: urgent.id })).toMatchObject({
+      assigneeId,
+    });
+    const ofOlder = { ticketId: older.id };
+    expect(await tickets.published("ticket.danger_reported", ofOlder)).toEqual([]);
+    await tickets.clock.advance(
+      Date.parse(urgent.dueAt) - tickets.clock().getTime() + 1_000,
+    );
+    expect(await tickets.published("ticket.sla_breached", ofOlder)).toMatchObject([
+      { clock: "solution", dueAt: urgent.dueAt },
+    ]);
+  });
+
+  it("opens a resolved ticket again for a pressing duplicate, and for no other", async () => {
+    const main = await report();
+    await asManager("tickets.transition", { id: main.id, to: "in_progress" });
+    await asManager("tickets.transition", {
+      id: main.id,
+      to: "resolved",
+      resolution: "Done.",
+    });
+    const alike = await report();
+    expect((await merge(main, alike)).status).toBe("resolved");
+    expect(await merge(main, await reportGas())).toMatchObject({
+      status: "open",
+      priority: "urgent",
+    });
+    expect((await asManager("tickets.get", { id: alike.id })).status).toBe("open");
+  });
+
+  it("shows a duplicate's photo to staff, and not to the other reporter", async () => {
+    const [main, duplicate] = [await report(), await reportGas()];
+    const photo = await tickets.as(bob)(
+      "tickets.createAttachment",
+      { id: duplicate.id, name: "pipe.png", sha256: hash("sha256", PNG) },
+      { stream: Readable.from([PNG]) },
+    );
+    await merge(main, duplicate);
+    const { id } = main;
+    expect((await asManager("tickets.listAttachments", { id })).items).toMatchObject([
+      { id: photo.id },
+    ]);
+    expect((await tickets.call("tickets.listPhotos", { id })).items).toHaveLength(1);
+    expect((await tickets.as(ann)("tickets.listAttachments", { id })).items).toEqual([]);
+    await expect(
+      tickets.as(ann)("tickets.getAttachment", { id, attachmentId: photo.id }),
+    ).rejects.toMatchObject({ code: "NOT_FOUND" });
+  });
 });

@@ -4,17 +4,12 @@ import { implement } from "#shared/domain/implement";
 import { fileSecret, linksOf } from "#shared/files/links";
 import { findPage } from "#shared/mongo/find-page";
 import { LINKS, viewAttachment } from "../attachments.ts";
-import { attachments, findVisible } from "../repository.ts";
+import { attachments, filterAttachments } from "../repository.ts";
 
 export const listAttachments = implement("tickets.listAttachments", async (context) => {
   const { params, actor, store, now } = context;
-  await findVisible(store.db, params.id, actor);
-  const page = await findPage(
-    attachments(store.db),
-    { ticketId: params.id },
-    params,
-    asItIs,
-  );
+  const filter = await filterAttachments(store.db, params.id, actor);
+  const page = await findPage(attachments(store.db), filter, params, asItIs);
   const names = await namesOf(context, {
     people: page.items.map(({ uploaderId }) => uploaderId),
   });

@@ -1,13 +1,13 @@
 import { implement } from "#shared/domain/implement";
 import { fileSecret, linksOf } from "#shared/files/links";
 import { LINKS } from "../attachments.ts";
-import { attachments } from "../repository.ts";
+import { attachments, filterWithDuplicates } from "../repository.ts";
 
 export const listPhotos = implement(
   "tickets.listPhotos",
   async ({ params, store: { db }, now }) => {
     const files = await attachments(db)
-      .find({ ticketId: params.id })
+      .find(await filterWithDuplicates(db, params.id))
       .sort({ _id: 1 })
       .toArray();
     const links = linksOf(LINKS, await fileSecret(db), now);

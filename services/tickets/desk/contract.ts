@@ -80,7 +80,7 @@ export const deskActions = {
   }),
   merge: action({
     summary:
-      "Merge duplicates into this ticket. They follow its status and leave the desk, until their own status is changed",
+      "Merge duplicates into this ticket. It takes their highest priority, earliest deadline and danger. They follow its status and leave the desk, until their own status is changed",
     access: "staff",
     params: {
       id: Id,

@@ -2,14 +2,16 @@
  * Several people may report the same problem. Staff work on one ticket; the duplicates follow its status, so every
  * reporter is informed.
  */
+import { DANGERS } from "#shared/danger/kinds";
+import { findStandingDanger } from "../danger.ts";
 import {
   DuplicateElsewhereError,
   MergedAlreadyError,
   MergeIntoItselfError,
   TicketFinalError,
 } from "../errors.ts";
-import type { TicketDoc } from "../model.ts";
-import { pause } from "../sla.ts";
+import { dueStep, respond, type TicketDoc } from "../model.ts";
+import { type ClockName, type Priority, pause, type SlaClock } from "../sla.ts";
 import { FINAL } from "../states.ts";
 
 /** Limit, because all duplicates change in the same transaction. */
@@ -19,6 +21,73 @@ export const MOST_FOLLOWERS = 50;
 export function checkMain(main: TicketDoc): void {
   if (FINAL.includes(main.status)) throw new TicketFinalError(main.status);
   if (main.mergedInto) throw new MergedAlreadyError(main.number, main.mergedInto.number);
+}
+
+const PRIORITIES: readonly Priority[] = ["urgent", "high", "normal", "low"];
+const rank = ({ priority }: TicketDoc): number => PRIORITIES.indexOf(priority);
+
+const isOnDesk = ({ status }: TicketDoc): boolean =>
+  status === "open" || status === "in_progress";
+
+/** A clock that has stopped keeps its state. */
+function chooseEarliest(
+  name: ClockName,
+  main: TicketDoc,
+  others: readonly TicketDoc[],
+): SlaClock {
+  if (main.sla[name].leftMs !== null) return main.sla[name];
+  return others
+    .map(({ sla }) => sla[name])
+    .filter(({ leftMs }) => leftMs === null)
+    .reduce((best, one) => (one.dueAt < best.dueAt ? one : best), main.sla[name]);
+}
+
+function mergeDangers(
+  all: readonly TicketDoc[],
+): Pick<TicketDoc, "dangers" | "toldDanger"> {
+  const standing = all.map(findStandingDanger);
+  const toldDanger = [...DANGERS, "other" as const].find((kind) =>
+    standing.includes(kind),
+  );
+  return toldDanger
+    ? { toldDanger, dangers: [...new Set(all.flatMap(({ dangers = [] }) => dangers))] }
+    : {};
+}
+
+/**
+ * The duplicates leave the desk, so the main ticket takes over what made them pressing: the highest priority, the
+ * earliest deadlines, the gravest danger, and somebody in charge if it has nobody.
+ */
+export function absorb(
+  main: TicketDoc,
+  duplicates: readonly TicketDoc[],
+  now: Date,
+): TicketDoc {
+  const others = duplicates
+    .filter(({ status }) => status !== "resolved")
+    .toSorted((a, b) => rank(a) - rank(b));
+  const isPressing = (one: TicketDoc): boolean =>
+    isOnDesk(one) && (rank(one) < rank(main) || findStandingDanger(one) !== undefined);
+  const base =
+    !isOnDesk(main) && others.some(isPressing)
+      ? dueStep(main, { to: "open" }, now)
+      : main;
+  const all = [base, ...(base.status === "resolved" ? [] : others)];
+  const inCharge = all.find(({ assigneeId }) => assigneeId !== null) ?? base;
+  const merged: TicketDoc = {
+    ...base,
+    ...mergeDangers(all),
+    priority: PRIORITIES[Math.min(...all.map(rank))] ?? base.priority,
+    assigneeId: inCharge.assigneeId,
+    teamId: inCharge.teamId ?? base.teamId ?? null,
+    sla: {
+      first_response: chooseEarliest("first_response", base, others),
+      solution: chooseEarliest("solution", base, others),
+    },
+    version: main.version + 1,
+    updatedAt: now,
+  };
+  return inCharge === base ? merged : respond(merged, now);
 }
 
 /** @throws MergeIntoItselfError, DuplicateElsewhereError, TicketFinalError */

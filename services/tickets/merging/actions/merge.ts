@@ -1,23 +1,38 @@
+import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { TooManyFollowersError } from "../../errors.ts";
-import { publishMerged, publishStep } from "../../facts.ts";
+import {
+  publishAssigned,
+  publishMerged,
+  publishStep,
+  publishUpdated,
+} from "../../facts.ts";
+import type { By } from "../../history.ts";
 import type { TicketDoc } from "../../model.ts";
-import { namesBefore } from "../../names.ts";
-import { saveTicket, TICKETS } from "../../repository.ts";
+import { namesOfTickets } from "../../names.ts";
+import { saveTicket, TICKETS, tickets as ticketsIn } from "../../repository.ts";
 import { FINAL } from "../../states.ts";
+import { stepTaken } from "../../steps.ts";
+import { setTimers } from "../../timers.ts";
 import { viewTicket } from "../../views.ts";
-import { checkMain, follow, MOST_FOLLOWERS } from "../merge.ts";
+import { absorb, checkMain, follow, MOST_FOLLOWERS } from "../merge.ts";
 
 /** Duplicates of a duplicate follow the main ticket too. */
 export const merge = implement("tickets.merge", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id, duplicateIds } = params;
-  const names = await namesBefore(context, id);
+  const asked = { _id: { $in: [id, ...duplicateIds] } };
+  // The main ticket may take over the assignee and the team of any duplicate.
+  const known = await ticketsIn(store.db).find(asked).toArray();
+  const names = await namesOfTickets(
+    context,
+    known.filter(({ buildingId }) => isStaffOf(actor, buildingId)),
+  );
   return store.inTransaction(async (tx) => {
     const tickets = tx.collection<TicketDoc>(TICKETS);
-    const named = await tickets.find({ _id: { $in: [id, ...duplicateIds] } }).toArray();
+    const named = await tickets.find(asked).toArray();
     const seen = new Map(
       named
         .filter((one) => isStaffOf(actor, one.buildingId))
@@ -41,19 +56,33 @@ export const merge = implement("tickets.merge", async (context) => {
       ]),
     );
     if (all.size > MOST_FOLLOWERS) throw new TooManyFollowersError(MOST_FOLLOWERS);
-    for (const before of all.values()) {
-      if (before.mergedInto?.id === id) continue;
-      const after = follow(before, main, tx.now);
-      await saveTicket(tx, before, after, { actorId: actor.userId });
-      publishMerged(tx, after, main, actor.userId);
-      if (after.status !== before.status) publishStep(tx, before, after, actor.userId);
-    }
-    const next = { ...main, version: main.version + 1, updatedAt: tx.now };
+    const joining = [...all.values()].filter(({ mergedInto }) => mergedInto?.id !== id);
+    const next = absorb(main, joining, tx.now);
     const numbers = duplicateIds.flatMap((one) => seen.get(one)?.number ?? []).join(", ");
-    await saveTicket(tx, main, next, {
+    await saveMain(tx, main, next, {
       actorId: actor.userId,
       reason: `Merged duplicates: ${numbers}.`,
     });
+    for (const before of joining) {
+      const after = follow(before, next, tx.now);
+      await saveTicket(tx, before, after, { actorId: actor.userId });
+      publishMerged(tx, after, next, actor.userId);
+      if (after.status !== before.status) publishStep(tx, before, after, actor.userId);
+    }
     return viewTicket(next, names);
   });
 });
+
+async function saveMain(
+  tx: Tx<"tickets">,
+  before: TicketDoc,
+  after: TicketDoc,
+  by: By,
+): Promise<void> {
+  await saveTicket(tx, before, after, by);
+  if (after.status === before.status) await setTimers(tx, after);
+  else await stepTaken(tx, before, after, by.actorId);
+  if (after.priority !== before.priority) publishUpdated(tx, after, by.actorId);
+  if (after.assigneeId !== null && before.assigneeId === null)
+    publishAssigned(tx, after, after.assigneeId, by.actorId);
+}
