@@ -6,10 +6,12 @@ import { App } from "./shell/app.tsx";
 import { watchHistory } from "./ui/back-closes.ts";
 
 const dark = matchMedia("(prefers-color-scheme: dark)");
-const followTheme = (): void =>
-  document.documentElement.setAttribute("data-bs-theme", dark.matches ? "dark" : "light");
-dark.addEventListener("change", followTheme);
-followTheme();
+const setTheme = (isDark: boolean): void =>
+  document.documentElement.setAttribute("data-bs-theme", isDark ? "dark" : "light");
+dark.addEventListener("change", () => setTheme(dark.matches));
+addEventListener("beforeprint", () => setTheme(false));
+addEventListener("afterprint", () => setTheme(dark.matches));
+setTheme(dark.matches);
 
 addEventListener("sessionchange", () => queries.clear());
 watchHistory();

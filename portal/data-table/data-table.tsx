@@ -3,11 +3,13 @@ import { ArrowDown, ArrowUp, Download } from "lucide-preact";
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
+import { PrintButton } from "../print/print.tsx";
 import { withQuery } from "../shell/address.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { common } from "../ui/words.ts";
 import { type Column, formatSum, formatValue } from "./column.ts";
 import { saveCsv } from "./save-csv.ts";
+import { usePrinted } from "./use-printed.ts";
 import { useRows } from "./use-rows.ts";
 import { t } from "./words.ts";
 
@@ -32,6 +34,8 @@ interface Props<Row> {
     count: string;
     sortable: readonly string[];
     exportAll: () => Promise<void>;
+    loadAll: () => Promise<readonly Row[]>;
+    isPartial: boolean;
     hasFilter?: true;
   };
 }
@@ -40,10 +44,10 @@ const cellClass = <Row,>({ numeric, currency, wideOnly }: Column<Row>): string =
   `${numeric || currency ? "numeric" : ""} ${wideOnly ? "d-none d-md-table-cell" : ""}`;
 
 export function DataTable<Row extends object>(props: Props<Row>): VNode {
-  const { label, rows, actions, remote } = props;
+  const { label, rows, rowId, actions, remote, initialSort = "" } = props;
   const columns = props.columns.filter(({ exportOnly }) => !exportOnly);
   const { path, query, route } = useLocation();
-  const { q: filter = "", sort = props.initialSort ?? "" } = query;
+  const { q: filter = "", sort = initialSort } = query;
   const table = useRows({
     ...props,
     ...(remote ? { filter: "", sort: "" } : { filter, sort }),
@@ -56,13 +60,18 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
     .filter((row) => row.getIsSelected())
     .map(({ original }) => original);
   const isAllSelected = selected.length > 0 && selected.length === found.length;
+  const count = remote?.count ?? t.shown({ rows: found.length, total: rows.length });
   const setQuery = (changes: Record<string, string>): void =>
     route(withQuery(path, { ...query, cursor: "", ...changes }), true);
 
-  async function exportRows(): Promise<void> {
-    if (remote && selected.length === 0) return remote.exportAll();
-    saveCsv(label, props.columns, selected.length > 0 ? selected : found);
-  }
+  const { printed, load } = usePrinted({
+    rows,
+    found,
+    selected,
+    loadAll: remote?.loadAll,
+  });
+  const hasTicks = Boolean(actions) && !printed;
+  const shown = printed ?? found.slice(0, drawn);
 
   return (
     <div class="data-table card mb-3">
@@ -79,20 +88,19 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
         )}
         {props.toolbar}
         <span class="small text-body-secondary me-auto px-1" aria-live="polite">
-          {selected.length > 0
-            ? t.selected({ rows: selected.length })
-            : (remote?.count ?? t.shown({ rows: found.length, total: rows.length }))}
+          {selected.length > 0 ? t.selected({ rows: selected.length }) : count}
         </span>
         {selected.length > 0 && actions?.(selected, () => table.resetRowSelection(true))}
-        <ActionButton onClick={exportRows}>
+        <ActionButton onClick={() => exportRows(props, found, selected)}>
           <Download aria-hidden="true" /> {t.export}
         </ActionButton>
+        <PrintButton prepare={load} />
       </div>
       <div class="table-responsive position-relative rounded-bottom">
         <table class="table table-sm table-hover align-middle mb-0" aria-label={label}>
           <thead>
             <tr>
-              {actions && (
+              {hasTicks && (
                 <td class="tick">
                   <input
                     class="form-check-input"
@@ -119,46 +127,38 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
             </tr>
           </thead>
           <tbody>
-            {matches.slice(0, drawn).map((row) => (
-              <tr key={row.id}>
-                {actions && (
+            {shown.map((row) => (
+              <tr key={rowId(row)}>
+                {hasTicks && (
                   <td class="tick">
                     <input
                       class="form-check-input"
                       type="checkbox"
                       aria-label={t.select({
-                        name: String(columns[0]?.value(row.original)),
+                        name: String(columns[0]?.value(row)),
                       })}
-                      checked={row.getIsSelected()}
-                      onClick={row.getToggleSelectedHandler()}
+                      checked={table.getRow(rowId(row)).getIsSelected()}
+                      onClick={table.getRow(rowId(row)).getToggleSelectedHandler()}
                     />
                   </td>
                 )}
                 {columns.map((column) => (
                   <td key={column.id} class={cellClass(column)}>
-                    {column.cell
-                      ? column.cell(row.original)
-                      : formatValue(column, row.original)}
+                    {column.cell ? column.cell(row) : formatValue(column, row)}
                   </td>
                 ))}
               </tr>
             ))}
           </tbody>
-          {found.length > 1 && !remote && columns.some(({ currency }) => currency) && (
-            <tfoot class="fw-semibold">
-              <tr>
-                {actions && <td />}
-                {columns.map((column, index) => (
-                  <td key={column.id} class={cellClass(column)}>
-                    {index === 0 ? t.sum : formatSum(column, found)}
-                  </td>
-                ))}
-              </tr>
-            </tfoot>
+          {!remote && (
+            <Sums columns={columns} rows={printed ?? found} hasTicks={hasTicks} />
           )}
         </table>
       </div>
-      {found.length === 0 && <p class="text-body-secondary text-center my-4">{t.none}</p>}
+      <Notes
+        found={found.length}
+        isPrintPartial={remote?.isPartial === true && printed === found}
+      />
       {found.length > drawn && (
         <button
           type="button"
@@ -169,6 +169,47 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
         </button>
       )}
     </div>
+  );
+}
+
+async function exportRows<Row>(
+  { label, columns, remote }: Props<Row>,
+  found: Row[],
+  selected: Row[],
+): Promise<void> {
+  if (remote && selected.length === 0) return remote.exportAll();
+  saveCsv(label, columns, selected.length > 0 ? selected : found);
+}
+
+function Notes({
+  found,
+  isPrintPartial,
+}: {
+  found: number;
+  isPrintPartial: boolean;
+}): VNode | null {
+  if (found === 0) return <p class="text-body-secondary text-center my-4">{t.none}</p>;
+  return isPrintPartial ? <p class="small mt-1">{t.onlyPage({ rows: found })}</p> : null;
+}
+
+function Sums<Row>(props: {
+  columns: readonly Column<Row>[];
+  rows: readonly Row[];
+  hasTicks: boolean;
+}): VNode | null {
+  const { columns, rows } = props;
+  if (rows.length < 2 || !columns.some(({ currency }) => currency)) return null;
+  return (
+    <tfoot class="fw-semibold">
+      <tr>
+        {props.hasTicks && <td />}
+        {columns.map((column, index) => (
+          <td key={column.id} class={cellClass(column)}>
+            {index === 0 ? t.sum : formatSum(column, rows)}
+          </td>
+        ))}
+      </tr>
+    </tfoot>
   );
 }
 

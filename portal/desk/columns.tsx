@@ -1,7 +1,7 @@
 import type { Ticket } from "../api/api.ts";
 import type { Column } from "../data-table/data-table.tsx";
-import { ago } from "../language/format.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
+import { Ago } from "../print/print.tsx";
 import { inBuilding } from "../shell/address.ts";
 import { PlaceLink, ReporterLink } from "../tickets/links.tsx";
 import {
@@ -30,9 +30,9 @@ const timeColumn = (
   value: (row) => at(row) && wallClock(at(row), undefined).replace("T", " "),
   cell: (row) => (
     <span
-      class={`text-nowrap ${id === "due" && isOverdue(row) ? "text-danger-emphasis fw-semibold" : ""}`}
+      class={`desk-time ${id === "due" && isOverdue(row) ? "text-danger-emphasis fw-semibold" : ""}`}
     >
-      {at(row) && ago(at(row))}
+      {at(row) && <Ago at={at(row)} />}
     </span>
   ),
   wideOnly: true,
@@ -58,6 +58,9 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
         >
           {row.title}
         </a>
+        {row.description !== row.title && (
+          <div class="d-none d-print-block">{row.description}</div>
+        )}
         <div class="d-flex flex-wrap align-items-center gap-1 d-md-none text-body-secondary">
           {terms.numbered({ number: row.number })} ·{" "}
           {namesBuildings ? `${row.unitName}, ${row.buildingName}` : row.unitName}
@@ -91,7 +94,12 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
     id: "reporter",
     header: ticket.reporter,
     value: ({ caller, reporterName }) => caller?.name ?? reporterName,
-    cell: (row) => <ReporterLink of={row} />,
+    cell: (row) => (
+      <>
+        <ReporterLink of={row} />
+        <div class="d-none d-print-block text-nowrap">{row.caller?.phone}</div>
+      </>
+    ),
     wideOnly: true,
   },
   {

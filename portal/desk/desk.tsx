@@ -3,7 +3,7 @@ import { keepPreviousData, useQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { api } from "../api/api.ts";
+import { api, type Ticket } from "../api/api.ts";
 import { loadAll, useApi } from "../api/hooks.ts";
 import { DataTable } from "../data-table/data-table.tsx";
 import { saveCsv } from "../data-table/save-csv.ts";
@@ -36,8 +36,10 @@ export default function Desk(): VNode {
   const count = isPaged ? totals.data?.total : page.data?.items.length;
   const [refused, setRefused] = useState<Refusal[]>([]);
   const columns = listColumns(!buildingId);
+  const loadTickets = (): Promise<Ticket[]> =>
+    loadAll("/tickets", { query: { ...filter, sort } });
   const exportAll = async (): Promise<void> =>
-    saveCsv(t.desk, columns, await loadAll("/tickets", { query: { ...filter, sort } }));
+    saveCsv(t.desk, columns, await loadTickets());
   useEffect(() => {
     rememberDesk(url, buildingId);
     setRefused([]);
@@ -74,6 +76,8 @@ export default function Desk(): VNode {
                 count: count === undefined ? "" : t.count({ count }),
                 sortable: ["created", "due", "priority"],
                 exportAll,
+                loadAll: loadTickets,
+                isPartial: isPaged,
               }}
               actions={(selected, clear) => (
                 <BulkActions

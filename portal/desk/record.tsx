@@ -5,6 +5,7 @@ import { useLocation } from "preact-iso/router";
 import { api, type Ticket } from "../api/api.ts";
 import { useAll } from "../api/hooks.ts";
 import { useBuilding } from "../shell/person.ts";
+import { type Places, usePlaces } from "../tickets/place-field.tsx";
 import { ProblemFields, problemOf } from "../tickets/problem-fields.tsx";
 import { priorities } from "../tickets/terms.tsx";
 import { t as ticket } from "../tickets/words.ts";
@@ -15,38 +16,21 @@ import { Card, Page } from "../ui/page.tsx";
 import { deskAddress } from "./address.ts";
 import { t } from "./words.ts";
 
-type Places = readonly { id: string; name: string }[];
-
 export default function Record(): VNode {
-  const path = { id: useBuilding().id };
-  const units = useAll("/buildings/{id}/units", { path });
-  const areas = useAll("/buildings/{id}/common-areas", { path });
+  const { id } = useBuilding();
   return (
-    <Page title={t.record} back={deskAddress(path.id)}>
-      <Loaded from={units}>
-        {(flats) => (
-          <Loaded from={areas}>
-            {(all) => (
-              <RecordForm units={flats} areas={all.filter(({ retired }) => !retired)} />
-            )}
-          </Loaded>
-        )}
-      </Loaded>
+    <Page title={t.record} back={deskAddress(id)}>
+      <Loaded from={usePlaces(id)}>{(places) => <RecordForm {...places} />}</Loaded>
     </Page>
   );
 }
 
-const byName = (places: Places): Choices =>
-  places
-    .toSorted((a, b) => a.name.localeCompare(b.name, undefined, { numeric: true }))
-    .map(({ id, name }) => [id, name]);
-
-function RecordForm({ units, areas }: { units: Places; areas: Places }): VNode {
+function RecordForm({ units, areas }: Places): VNode {
   const { route } = useLocation();
   const buildingId = useBuilding().id;
   const [unitId, setUnitId] = useState("");
   const [reporterId, setReporterId] = useState("");
-  const isFlat = units.some(({ id }) => id === unitId);
+  const isFlat = units.some(([id]) => id === unitId);
   const members =
     useAll("/members", { query: { buildingId, unitId } }, { enabled: isFlat }).data ?? [];
   const residents: Choices = members.map(({ userId, displayName }) => [
@@ -78,7 +62,7 @@ function RecordForm({ units, areas }: { units: Places; areas: Places }): VNode {
         <Select
           name="unitId"
           label={ticket.place}
-          choices={[["", t.choose], ...byName(areas), ...byName(units)]}
+          choices={[["", t.choose], ...areas, ...units]}
           onChange={(id) => {
             setUnitId(id);
             setReporterId("");

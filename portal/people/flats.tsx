@@ -72,6 +72,8 @@ function Table({ of: { items, totals, nextCursor } }: { of: Households }): VNode
     count: t.firstFlats({ count: items.length, all: totals.units }),
     sortable: columns.map((column) => column.id),
     hasFilter: true as const,
+    isPartial: true,
+    loadAll: async () => (await loadHouseholds(id, true)).items,
     async exportAll(): Promise<void> {
       const all = (await loadHouseholds(id, true)).items;
       saveCsv(t.flats, listColumns(id, all), all);

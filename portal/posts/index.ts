@@ -11,6 +11,11 @@ export const posts: Feature = {
     { path: "/posts/announce", load: () => import("./announce.tsx"), inBuilding: true },
     { path: "/posts/:id", record: "/posts/{id}", load: () => import("./post.tsx") },
     {
+      path: "/posts/:id/notice",
+      load: () => import("./notice.tsx"),
+      record: "/posts/{id}",
+    },
+    {
       path: "/posts/:id/reach",
       load: () => import("./reach.tsx"),
       record: "/posts/{id}",

@@ -93,9 +93,14 @@ function Actions({ post }: { post: Post }): VNode {
         </ActionButton>
       )}
       {isManager && post.kind !== "post" && post.audience.type !== "role" && (
-        <a class={`btn btn-secondary ${QUIET}`} href={`/app/posts/${id}/reach`}>
-          {t.reach}
-        </a>
+        <>
+          <a class={`btn btn-secondary ${QUIET}`} href={`/app/posts/${id}/reach`}>
+            {t.reach}
+          </a>
+          <a class={`btn btn-secondary ${QUIET}`} href={`/app/posts/${id}/notice`}>
+            {t.printNotice}
+          </a>
+        </>
       )}
       {(isOwn || isManager) && (
         <Remove kind="posts" id={id} onDone={() => route("/app/posts", true)} />

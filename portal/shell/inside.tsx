@@ -9,7 +9,9 @@ import type { Building, User } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { followChanges } from "../api/live.ts";
 import { features } from "../features.ts";
+import { moment } from "../language/format.ts";
 import { setLocale } from "../language/texts.ts";
+import { useIsPrinting } from "../print/print.tsx";
 import { renewPush } from "../settings/push.ts";
 import { SetupPrompt } from "../setup/prompt.tsx";
 import { draftsBelongTo } from "../ui/drafts.ts";
@@ -82,6 +84,7 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
           </header>
           <main id="content" class="px-3 pt-3 px-lg-4 pt-lg-4">
             <ServerNotice />
+            <PrintHead />
             <CurrentView />
             <FirmFooter />
           </main>
@@ -123,6 +126,18 @@ function Place(): VNode {
             ))}
         </select>
       )}
+    </div>
+  );
+}
+
+/** On paper, in place of the menu: which building, and of when. */
+function PrintHead(): VNode | null {
+  const { building } = usePerson();
+  if (!useIsPrinting()) return null;
+  return (
+    <div class="print-head d-none d-print-flex justify-content-between gap-3 small border-bottom pb-1 mb-3">
+      <span>{building ? `${building.name}, ${building.address}` : SITE_NAME}</span>
+      <span>{moment(new Date().toISOString())}</span>
     </div>
   );
 }

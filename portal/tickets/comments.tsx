@@ -1,8 +1,8 @@
 import type { VNode } from "preact";
 import { api, type Ticket } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
-import { ago } from "../language/format.ts";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
+import { Ago } from "../print/print.tsx";
 import { ThreadSummary } from "../summary/summary.tsx";
 import { Check, TextArea } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
@@ -61,7 +61,9 @@ export function Comments({
               >
                 <div class="small">
                   <strong>{authorName}</strong>{" "}
-                  <span class="text-body-secondary">· {ago(createdAt)}</span>{" "}
+                  <span class="text-body-secondary">
+                    · <Ago at={createdAt} />
+                  </span>{" "}
                   {visibility === "internal" && (
                     <Badge tone="warning">{t.internal}</Badge>
                   )}

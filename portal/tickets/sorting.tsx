@@ -1,4 +1,4 @@
-/** A ticket's assignee, priority and category. */
+/** A ticket's assignee, priority, category and place. */
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { api, type Ticket } from "../api/api.ts";
@@ -8,6 +8,7 @@ import type { Choices } from "../ui/fields.tsx";
 import { Problem } from "../ui/problem.tsx";
 import { tell } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
+import { CorrectPlace } from "./place-field.tsx";
 import { categories, priorities } from "./terms.tsx";
 import { explain, t } from "./words.ts";
 
@@ -49,6 +50,7 @@ export function Sorting({ ticket }: { ticket: Ticket }): VNode {
           })
         }
       />
+      <CorrectPlace ticket={ticket} />
     </div>
   );
 }

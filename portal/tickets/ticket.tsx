@@ -6,6 +6,7 @@ import { useAll, useApi } from "../api/hooks.ts";
 import { deskAddress } from "../desk/address.ts";
 import { moment } from "../language/format.ts";
 import { Gallery } from "../photos/gallery.tsx";
+import { PrintButton } from "../print/print.tsx";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Card, Facts, Page } from "../ui/page.tsx";
@@ -37,6 +38,7 @@ function Whole({ ticket }: { ticket: Ticket }): VNode {
       title={ticket.title}
       back={isStaff ? deskAddress(ticket.buildingId) : above}
       wide={isStaff}
+      actions={!isReporter && <PrintButton />}
     >
       <Danger of={ticket} />
       <div class={isStaff ? "ticket-desk" : ""}>
@@ -48,7 +50,7 @@ function Whole({ ticket }: { ticket: Ticket }): VNode {
           <Details ticket={ticket} zone={zone} isReporter={isReporter} />
         </div>
         {isStaff && (
-          <div class="ticket-side">
+          <div class="ticket-side d-print-none">
             <Handling ticket={ticket} />
             <Duplicates ticket={ticket} />
             <History ticket={ticket} zone={zone} />

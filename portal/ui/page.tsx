@@ -30,7 +30,7 @@ export function Page({ title, back, actions, wide, children }: PageProps): VNode
   return (
     <div class={wide ? "page-wide" : "page"}>
       {back && (
-        <a class="icon-link text-decoration-none mb-1 py-1" href={back}>
+        <a class="icon-link text-decoration-none mb-1 py-1 d-print-none" href={back}>
           <ChevronLeft /> {common.back}
         </a>
       )}
