@@ -17,7 +17,7 @@ export interface BackboneOptions {
    * writes to outboxes, and neither relays nor consumes.
    */
   amqpUrl: string | false | undefined;
-  /** RabbitMQ's management API. With it, the metrics also count the retries that RabbitMQ holds after a crash. */
+  /** RabbitMQ's management API. With it, health counts the replicas of the queues, and the metrics the retries that RabbitMQ holds. */
   managementUrl?: string | undefined;
   /** The topic exchange for all events. Default: `app.events`. */
   exchange?: string | undefined;
@@ -105,6 +105,7 @@ export interface Settings {
   readonly metaKeys: readonly string[];
   readonly openTelemetry: OpenTelemetryApi | undefined;
   readonly hasAmqp: boolean;
+  readonly hasManagement?: boolean;
   readonly databaseOf: (service: string) => string;
   readonly actorOf: (ctx: Context) => string | undefined;
 }

@@ -171,6 +171,7 @@ export function settingsOf(options: BackboneOptions): Settings {
     metaKeys: options.metaKeys ?? [],
     openTelemetry: options.openTelemetry,
     hasAmqp: options.amqpUrl !== false,
+    hasManagement: Boolean(options.managementUrl),
     databaseOf: options.database ?? ((service) => `app_${service}`),
     actorOf: (ctx) => formatId((options.actorOf ?? defaultActor)(ctx)),
   };

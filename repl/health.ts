@@ -4,7 +4,7 @@
  */
 
 import { inTime } from "#backbone/basics";
-import { wantsConsumer } from "#backbone/operations";
+import { type Problem, wantsConsumer } from "#backbone/operations";
 import { type Ask, age, facts } from "#backbone/repl";
 import { replCommand } from "./command.ts";
 
@@ -26,7 +26,7 @@ interface Relay {
 
 export const health = replCommand({
   command: "health",
-  description: "Services, outboxes, queues and dead letters at a glance.",
+  description: "Outboxes, queues, dead letters, and work that does not move.",
   example: "health",
   async run(ask) {
     const lines = await Promise.all([
@@ -110,14 +110,22 @@ export const health = replCommand({
           detail: `${sum(items, "count")} open of ${items.length} causes${missing(unavailable)}`,
         }),
       ),
+      look("progress", ask, "ops.problems", ({ items }: { items: Problem[] }) => ({
+        fine: items.length === 0,
+        detail:
+          items
+            .map(({ message, remedy }) => `${message}; remedy: ${remedy}.`)
+            .join("\n") || "all work moves",
+      })),
     ]);
     const width = Math.max(...lines.map(({ what }) => what.length));
     // Reasons are shown completely, because operators need them.
     const text = facts(
-      lines.map(({ what, state, detail }) => [
-        `${what.padEnd(width)}  ${state.padEnd(4)}`,
-        detail,
-      ]),
+      lines.flatMap(({ what, state, detail }) =>
+        detail
+          .split("\n")
+          .map((part) => [`${what.padEnd(width)}  ${state.padEnd(4)}`, part] as const),
+      ),
     );
     return { data: lines, text };
   },

@@ -3,7 +3,7 @@ import { existsSync, statfsSync, statSync } from "node:fs";
 import { hostname } from "node:os";
 import { dirname } from "node:path";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "#backbone/basics";
-import type { Health } from "#backbone/operations";
+import type { Health, Problem } from "#backbone/operations";
 import type { Env } from "#shared/settings/env";
 import { type BackupDoc, findLatestBackup } from "../../services/ops/backups.ts";
 import type { Fault } from "../../services/ops/self-check.ts";
@@ -12,7 +12,12 @@ import { checkMail } from "../doctor/mail.ts";
 import { isFilling, MAX_AGE_HOURS } from "../doctor/storage.ts";
 import type { Databases } from "../installation/transaction.ts";
 import { findUpdates } from "../servers/updates.ts";
-import { describeReadiness, listProblems } from "../supervisor/readiness.ts";
+import {
+  describeReadiness,
+  hasStarted,
+  isOutage,
+  listProblems,
+} from "../supervisor/readiness.ts";
 import { describeFailure } from "../terminal/say.ts";
 
 export interface Round {
@@ -85,19 +90,28 @@ function cache(ms: number, check: Check): Check {
   };
 }
 
-export function judgeService(health: Health | undefined): Fault[] | undefined {
-  if (health?.status === "ready") return [];
-  // The problems say it better.
-  if (health?.status === "degraded" && listProblems(health).length > 0) return undefined;
-  return [{ code: "not_ready", subject: "", detail: describeReadiness(health) }];
+/** An outage often ends by itself, so it is `not_ready`, which has a grace period. The other problems have had theirs. */
+export function judgeService(health: Health | undefined): Fault[] {
+  const outages = listProblems(health).filter(isOutage).map(describeProblem);
+  if (hasStarted(health) && outages.length === 0) return [];
+  const detail = outages.join(". ") || describeReadiness(health);
+  return [{ code: "not_ready", subject: "", detail }];
 }
 
-export const judgeProgress = (health: Health): Fault[] =>
-  listProblems(health).map(({ code, subject, message, remedy }) => ({
-    code: "no_progress",
-    subject: `${subject}, ${code}`,
-    detail: `${message}; remedy: ${remedy}`,
-  }));
+/** Without a relay, nobody measures. */
+export const judgeProgress = (health: Health): Fault[] | undefined =>
+  health.dependencies.relay.state === "down"
+    ? undefined
+    : listProblems(health)
+        .filter((problem) => !isOutage(problem))
+        .map((problem) => ({
+          code: "no_progress",
+          subject: `${problem.subject}, ${problem.code}`,
+          detail: describeProblem(problem),
+        }));
+
+const describeProblem = ({ message, remedy }: Problem): string =>
+  `${message}; remedy: ${remedy}`;
 
 function judgeDisk(folder: string): Fault[] {
   const space = statfsSync(folder);

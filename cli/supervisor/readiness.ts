@@ -1,6 +1,6 @@
 /** What the gateway says about the cluster's health. */
 import { setTimeout as delay } from "node:timers/promises";
-import type { Health } from "#backbone/operations";
+import { classify, type Health, type Problem } from "#backbone/operations";
 import { commandLine } from "../installation/command-line.ts";
 import { StartError, warnOnce } from "../terminal/say.ts";
 
@@ -23,11 +23,17 @@ export async function fetchReadiness(url: string): Promise<Health | undefined> {
   }
 }
 
-export type Problem = Record<"code" | "subject" | "message" | "remedy", string>;
+/** The gateway may run an earlier release, which has no list. */
+export const listProblems = (readiness?: Health): Problem[] => readiness?.problems ?? [];
 
-/** Work that does not move, as the health check measures it. `doctor` and the self-check read it only here. */
-export const listProblems = (readiness?: Health & { problems?: Problem[] }): Problem[] =>
-  readiness?.problems ?? [];
+export const isOutage = (problem: Problem): boolean => classify(problem) === "outage";
+
+/** A stall, such as jobs that nobody takes, outlasts a restart, so no start waits for its end. */
+export function hasStarted(readiness: Health | undefined): boolean {
+  if (!readiness || !["ready", "degraded"].includes(readiness.status)) return false;
+  const { rabbitmq, relay } = readiness.dependencies;
+  return rabbitmq.state === "up" && relay.state === "up";
+}
 
 export function describeReadiness(readiness: Health | undefined): string {
   if (!readiness) return "the gateway does not answer";
@@ -55,8 +61,9 @@ export async function waitUntilReady(
     const readiness = await fetchReadiness(url);
     const now = performance.now();
     const status = readiness?.status ?? "unavailable";
-    const reason =
-      status === "ready" ? await findFault?.() : describeReadiness(readiness);
+    const reason = hasStarted(readiness)
+      ? await findFault?.()
+      : describeReadiness(readiness);
     if (!reason) return true;
     if (["ready", "degraded"].includes(status)) servesSince ??= now;
     if (servesSince === undefined && now > deadline)

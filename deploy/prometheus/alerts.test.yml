@@ -288,3 +288,49 @@ tests:
             exp_annotations:
               summary: "No backup was taken for more than 26 hours"
               runbook: docs/operations.md#backupold
+  - name: each problem of the health check has one alert, and a short outage none
+    interval: 1m
+    input_series:
+      - series: 'residents_health_problems{kind="stall",code="no_consumer",subject="ai.q",node="node-1"}'
+        values: "1 1 0x12"
+      - series: 'residents_health_problems{kind="stall",code="no_consumer",subject="ai.q",node="node-2"}'
+        values: "1 1 0x12"
+      - series: 'residents_health_problems{kind="stall",code="queue_growing",subject="search.q"}'
+        values: "1x14"
+      - series: 'residents_health_problems{kind="outage",code="writes_unconfirmed",subject="mongodb"}'
+        values: "1x14"
+      - series: 'residents_health_problems{kind="outage",code="rabbitmq_unavailable",subject="rabbitmq"}'
+        values: "0 1 0x12"
+      - series: 'residents_health_problems{kind="warning",code="too_few_replicas",subject="rabbitmq"}'
+        values: "1x14"
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: WorkStalled
+        exp_alerts:
+          - exp_labels: { code: no_consumer, subject: ai.q, severity: page }
+            exp_annotations:
+              summary: "The work of ai.q does not move: no_consumer"
+              runbook: docs/operations.md#workstalled
+      - { eval_time: 2m, alertname: WorkStalled }
+      - eval_time: 0m
+        alertname: BacklogGrowing
+        exp_alerts:
+          - exp_labels: { code: queue_growing, subject: search.q, severity: ticket }
+            exp_annotations:
+              summary: "The backlog of search.q keeps growing"
+              runbook: docs/operations.md#backloggrowing
+      - eval_time: 1m
+        alertname: ServerFailing
+        exp_alerts:
+          - exp_labels: { code: writes_unconfirmed, subject: mongodb, severity: page }
+            exp_annotations:
+              summary: "mongodb fails: writes_unconfirmed"
+              runbook: docs/operations.md#serverfailing
+      - { eval_time: 9m, alertname: ClusterAtRisk }
+      - eval_time: 10m
+        alertname: ClusterAtRisk
+        exp_alerts:
+          - exp_labels: { code: too_few_replicas, subject: rabbitmq, severity: ticket }
+            exp_annotations:
+              summary: "Work moves, but rabbitmq needs attention: too_few_replicas"
+              runbook: docs/operations.md#clusteratrisk

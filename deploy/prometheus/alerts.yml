@@ -10,6 +10,34 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer"
           runbook: docs/operations.md#nodedown
+      # The next four read the problems of the health check. A stall has already lasted when it appears there.
+      - alert: WorkStalled
+        expr: max by (code, subject) (residents_health_problems{kind="stall",code!~".*_growing"}) == 1
+        labels: { severity: page }
+        annotations:
+          summary: "The work of {{ $labels.subject }} does not move: {{ $labels.code }}"
+          runbook: docs/operations.md#workstalled
+      - alert: BacklogGrowing
+        expr: max by (code, subject) (residents_health_problems{code=~".*_growing"}) == 1
+        labels: { severity: ticket }
+        annotations:
+          summary: "The backlog of {{ $labels.subject }} keeps growing"
+          runbook: docs/operations.md#backloggrowing
+      # NoRelay and RelayStalled cover the other two outages.
+      - alert: ServerFailing
+        expr: max by (code, subject) (residents_health_problems{kind="outage",code!~"no_relay|relay_stalled"}) == 1
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.subject }} fails: {{ $labels.code }}"
+          runbook: docs/operations.md#serverfailing
+      - alert: ClusterAtRisk
+        expr: max by (code, subject) (residents_health_problems{kind="warning",code!="letters_parked"}) == 1
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "Work moves, but {{ $labels.subject }} needs attention: {{ $labels.code }}"
+          runbook: docs/operations.md#clusteratrisk
       - alert: NoRelay
         expr: sum(residents_relay_holder) != 1
         for: 1m

@@ -10,7 +10,8 @@ export interface ManagementUrls {
 
 export interface ManagementApi {
   readonly vhost: string;
-  get<T>(path: readonly string[]): Promise<T | undefined>;
+  /** @param columns only these fields, separated by commas */
+  get<T>(path: readonly string[], columns?: string): Promise<T | undefined>;
   delete(path: readonly string[]): Promise<void>;
 }
 
@@ -60,13 +61,14 @@ export function openManagement(urls: ManagementUrls): ManagementApi {
   };
   if (!urls.managementUrl) fail("is missing, and AMQP can't list bindings");
   if (!urls.amqpUrl) fail("needs amqpUrl");
-  const send = (method: string, path: readonly string[]): Promise<string> =>
-    request(urls, method, path.map(encodeURIComponent).join("/")).catch((error: Error) =>
-      fail(error.message),
+  const send = (method: string, path: readonly string[], query = ""): Promise<string> =>
+    request(urls, method, path.map(encodeURIComponent).join("/") + query).catch(
+      (error: Error) => fail(error.message),
     );
   return {
     vhost: readVhost(urls),
-    get: async (path) => JSON.parse(await send("GET", path)),
+    get: async (path, columns) =>
+      JSON.parse(await send("GET", path, columns && `?columns=${columns}`)),
     delete: async (path) => void (await send("DELETE", path)),
   };
 }

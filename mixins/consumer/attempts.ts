@@ -70,7 +70,7 @@ export class Attempts {
       logger.warn(
         `${context.service}: ${eventType} ${eventId} waits, ${messageOfError(error)}`,
       );
-    meter.postponed();
+    meter.postponed(codeOf(error), work.state.waitedMs);
     const delays = context.backbone.settings.retryDelaysSeconds;
     return this.#follow(waitingSteps(work.state, { delays, isOrdered }), work);
   }

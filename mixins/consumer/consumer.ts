@@ -45,6 +45,7 @@ import { concerns, type EventHandler, type Handlers, handlerFor } from "./handle
 import { BatchLessons } from "./lessons.ts";
 import { ConsumerMeter } from "./meter.ts";
 import { Outage } from "./outage.ts";
+import { describeHeld } from "./report.ts";
 import { isForOtherRelease } from "./skipped.ts";
 import { probeInbox } from "./transaction.ts";
 import type { Work, WorkContext } from "./work.ts";
@@ -184,14 +185,13 @@ export class Consumer implements Worker {
     return count > 0 ? `messages wait in ${queue}: ${count}` : undefined;
   }
 
-  /** A redelivered message may be of any age. */
   report(): WorkerReport {
-    const held = [...this.#buffer, ...this.#running.flatMap(({ chunk }) => chunk)];
-    const now = performance.now();
-    const ages = held.map(({ delivery, since }) =>
-      delivery.message.fields.redelivered ? Number.MAX_SAFE_INTEGER : now - since,
-    );
-    return { consumer: this.#options.service, holdsForMs: Math.max(0, ...ages) };
+    return {
+      consumer: this.#options.service,
+      isPaused: this.state === "paused",
+      ...this.#meter.report(),
+      ...describeHeld(this.#buffer, this.#running, performance.now()),
+    };
   }
 
   hurry(): void {

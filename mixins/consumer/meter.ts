@@ -1,6 +1,7 @@
 /** Counts a consumer's results, for its own decisions and for the metrics. */
 import type { DeliveryState } from "../amqp/delivery.ts";
 import type { Backbone } from "../backbone.ts";
+import type { ConsumerReport } from "../util/process/activity.ts";
 import type { Work } from "./work.ts";
 
 /** An event that still waits is postponed again within this time: its delay, and a call that times out. */
@@ -11,6 +12,9 @@ export class ConsumerMeter {
   readonly #consumer: string;
   /** Until then, events count as waiting for something. Monotonic milliseconds. */
   #waitingUntil = 0;
+  /** The first and the latest time at which an event was postponed again, without a gap of `WAITING_MS`. */
+  #streak: { code: string; first: number; latest: number } | undefined;
+  #failures = 0;
   readonly counts = {
     handled: 0,
     duplicates: 0,
@@ -71,17 +75,36 @@ export class ConsumerMeter {
     this.counts.deadLettered++;
     this.#count("dead_lettered");
   }
-  postponed(): void {
+  /** @param code of the error @param waitedMs by this event so far */
+  postponed(code: string, waitedMs: number): void {
     this.counts.postponed++;
     this.#count("postponed");
     this.#waitingUntil = performance.now() + WAITING_MS;
+    if (waitedMs === 0) return;
+    const latest = performance.now();
+    this.#streak = { code, first: this.#currentStreak?.first ?? latest, latest };
   }
   sentToRetryQueue(): void {
     this.#backbone.activity.countRetry(this.#consumer, 1);
   }
   failed(eventType: string): void {
+    this.#failures++;
     const labels = { consumer: this.#consumer, event_type: eventType };
     this.#backbone.metrics.increment("consumer.attempts.failed.total", labels);
+  }
+
+  report(): Pick<ConsumerReport, "results" | "postponed"> {
+    const { handled, duplicates, postponed, deadLettered, refused } = this.counts;
+    const streak = this.#currentStreak;
+    return {
+      results: handled + duplicates + postponed + deadLettered + refused + this.#failures,
+      postponed: streak && { code: streak.code, forMs: streak.latest - streak.first },
+    };
+  }
+
+  get #currentStreak() {
+    const streak = this.#streak;
+    return streak && performance.now() - streak.latest < WAITING_MS ? streak : undefined;
   }
 
   /** Called when metrics are read. */

@@ -1,8 +1,9 @@
 /** The health check, the console, and the service behind it. */
 
 export { type ConsoleOptions, consoleRoute } from "../operations/console/route.ts";
-export { checkHealth, type Health } from "../operations/health.ts";
 export { operationsService } from "../operations/service.ts";
+export { checkHealth, type Health } from "../progress/health.ts";
+export type { Problem } from "../progress/problem.ts";
 
 // These keep working for the programs that use them. New programs need only what README.md lists.
 

@@ -8,6 +8,8 @@ export const REPORTS = "node_reports";
 
 /** A node counts as running for this many heartbeats after its last one. */
 const GRACE_BEATS = 4;
+/** A majority confirms a write within this many milliseconds, even on a busy machine. */
+const CONFIRM_MS = 3_000;
 const DEADLINE = { timeoutMS: 5_000 };
 
 export interface NodeReport {
@@ -28,6 +30,9 @@ export class NodeReports {
   readonly #activity: Activity;
   readonly #beatMs: number;
   #heartbeat: NodeJS.Timeout | undefined;
+  #beating: Promise<void> | undefined;
+  /** When the first heartbeat since the last confirmed one began, in monotonic milliseconds. */
+  #unconfirmedSince: number | undefined;
 
   /** @param db the relay's */
   constructor(db: Db, node: string, activity: Activity, leaseMs: number) {
@@ -42,12 +47,28 @@ export class NodeReports {
     return this.#collection.find({ $expr: IS_RUNNING }, DEADLINE).toArray();
   }
 
+  /** MongoDB answers pings and reads while no majority confirms its writes. */
+  get isUnconfirmed(): boolean {
+    return performance.now() - (this.#unconfirmedSince ?? Number.NaN) >= CONFIRM_MS;
+  }
+
+  /** Simultaneous callers share one write. Never rejects. */
+  beat(): Promise<void> {
+    if (!this.#heartbeat) return Promise.resolve();
+    this.#unconfirmedSince ??= performance.now();
+    this.#beating ??= this.#write()
+      .then(() => {
+        this.#unconfirmedSince = undefined;
+      })
+      .catch(() => {})
+      .finally(() => {
+        this.#beating = undefined;
+      });
+    return this.#beating;
+  }
+
   start(): void {
-    // The relay and the consumers report an outage of MongoDB.
-    this.#heartbeat ??= setInterval(
-      () => this.#beat().catch(() => {}),
-      this.#beatMs,
-    ).unref();
+    this.#heartbeat ??= setInterval(() => void this.beat(), this.#beatMs).unref();
     void this.#collection
       .deleteMany({ $expr: { $not: IS_RUNNING } }, DEADLINE)
       .catch(() => {});
@@ -58,9 +79,8 @@ export class NodeReports {
     this.#heartbeat = undefined;
   }
 
-  async #beat(): Promise<void> {
+  async #write(): Promise<void> {
     const workers = [...this.#activity.workers].flatMap((one) => one.report?.() ?? []);
-    if (workers.length === 0) return;
     const times = {
       at: "$$NOW",
       runsUntil: { $add: ["$$NOW", GRACE_BEATS * this.#beatMs] },

@@ -73,7 +73,6 @@ export { createBulkJob } from "../operations/bulk/step.ts";
 export { listConsoleFiles } from "../operations/console/files.ts";
 export { type ConsoleOptions, consoleRoute } from "../operations/console/route.ts";
 export { type Gathered, gatherFrom } from "../operations/gather.ts";
-export { checkHealth, type Health } from "../operations/health.ts";
 export { ClusterJobs } from "../operations/jobs.ts";
 export { ClusterLetters } from "../operations/letters.ts";
 export { ClusterOutboxes } from "../operations/outboxes.ts";
@@ -93,6 +92,8 @@ export {
 } from "../outbox/questions.ts";
 export { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 export { inTransaction } from "../outbox/transaction.ts";
+export { checkHealth, type Health } from "../progress/health.ts";
+export { classify, type Problem } from "../progress/problem.ts";
 export { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 export { jobActions } from "../service/job-actions.ts";
 export {

@@ -48,6 +48,8 @@ export class JobPool {
   /** Time of the next poll (`performance.now()`). */
   #pollAt = 0;
   readonly #beforeJobs = new Pause();
+  /** The code of the error with which the last claim has failed. */
+  fault: string | undefined;
 
   constructor(options: PoolOptions, work: PoolWork) {
     this.#options = options;
@@ -160,8 +162,10 @@ export class JobPool {
         }
         await this.#pollIfDue();
       }
+      this.fault = undefined;
       return true;
     } catch (error) {
+      this.fault = codeOf(error);
       this.#pollAt = performance.now() + POLL_MS;
       this.#work.logger.warn(`jobs: can't be read (${codeOf(error)}); trying again`);
       return false;

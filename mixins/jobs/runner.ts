@@ -5,7 +5,7 @@ import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { inScope } from "../outbox/scope.ts";
 import { continueTrace } from "../telemetry/propagation.ts";
 import { inSpan } from "../telemetry/span.ts";
-import type { Worker } from "../util/process/activity.ts";
+import type { Worker, WorkerReport } from "../util/process/activity.ts";
 import { withLogContext } from "../util/process/log-context.ts";
 import {
   type AnyJobKind,
@@ -138,6 +138,15 @@ export class JobRunner<O extends string> implements Worker {
     this.#nextDue.expect(wanted.now);
     for (const pool of this.#pools) pool.wake();
     return `${this.#options.service} has jobs that are due`;
+  }
+
+  report(): WorkerReport {
+    return {
+      database: this.#db.databaseName,
+      kinds: this.#wanted().kinds,
+      lanes: [DEFAULT_LANE, ...this.#poolOf.keys()],
+      fault: this.#pools.find(({ fault }) => fault)?.fault,
+    };
   }
 
   /** `start` does it too, unless it has been done. */

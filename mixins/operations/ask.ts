@@ -2,9 +2,9 @@
 
 import type { ServiceBroker } from "moleculer";
 import { nameOf } from "../contracts/schema/checked-action.ts";
+import { checkHealth } from "../progress/health.ts";
 import { allQueues } from "../relay/queues.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
-import { checkHealth } from "./health.ts";
 import { ClusterJobs } from "./jobs.ts";
 import { ClusterLetters } from "./letters.ts";
 import { ClusterOutboxes } from "./outboxes.ts";

@@ -8,6 +8,7 @@ import {
   operatorOf,
 } from "../contracts/schema/checked-action.ts";
 import { closed } from "../contracts/schema/fields.ts";
+import { checkHealth } from "../progress/health.ts";
 import { jobsMixin } from "../service/jobs-mixin.ts";
 import { backboneOf } from "../service/member.ts";
 import { startStep } from "../service/start-step.ts";
@@ -17,7 +18,6 @@ import type { BulkCommand } from "./bulk/command.ts";
 import * as commands from "./bulk/commands.ts";
 import { ensureBulkIndexes } from "./bulk/repository.ts";
 import { createBulkJob } from "./bulk/step.ts";
-import { checkHealth } from "./health.ts";
 import { findStaleBindings } from "./stale-bindings.ts";
 
 const toAction = ({ params, run }: BulkCommand<never, unknown>): ActionSchema =>

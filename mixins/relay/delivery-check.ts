@@ -144,8 +144,10 @@ export class DeliveryCheck {
     const arrivedBy = at.getTime() + relay.leaseMs;
     const isHeld = (await reports.read()).some((node) =>
       node.workers.some(
-        ({ consumer, holdsForMs }) =>
-          consumer === service && node.at.getTime() - holdsForMs <= arrivedBy,
+        (one) =>
+          "consumer" in one &&
+          one.consumer === service &&
+          node.at.getTime() - one.holdsForMs <= arrivedBy,
       ),
     );
     // What a node has held may have returned to the queue.

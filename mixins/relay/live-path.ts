@@ -213,7 +213,7 @@ export class LivePath {
       this.#fault = `The relay may not read the change stream, so events are late.${RIGHTS_REMEDY}`;
     else if (this.#place.failures > 2)
       this.#fault =
-        "The change stream keeps failing, so events are late. The relay's log has the cause.";
+        "The change stream keeps failing, so events are late. Remedy: remove the cause that the relay's log names.";
     if (verdict === "lost") {
       this.#lostPlaces += 1;
       this.#readToken = undefined;

@@ -72,6 +72,11 @@ export class Relay {
     return this.#tenure !== undefined;
   }
 
+  /** undefined: this relay does not hold the lease. */
+  get term(): { epoch: number; oldestWaitingSeconds: number } | undefined {
+    return this.#tenure && { epoch: this.#lease.epoch, ...this.#tenure.status() };
+  }
+
   hint(hint: Hint): void {
     this.#tenure?.hints?.add(hint);
   }

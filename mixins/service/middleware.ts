@@ -11,6 +11,7 @@ import { flushFinished } from "../idempotency/finished.ts";
 import { endOrphans } from "../mongo/orphans.ts";
 import { waitForMongo } from "../mongo/wait.ts";
 import type { BackboneOptions } from "../options.ts";
+import { sampleProblems } from "../progress/health.ts";
 import { settingsOf } from "../settings.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { middlewareOf, serviceOf } from "../util/process/moleculer.ts";
@@ -41,6 +42,7 @@ export function backbone(options: BackboneOptions): Middleware {
           "list backbone() once in its middlewares",
         );
       broker.backbone = createBackbone(options, settings, broker) as Backbone;
+      sampleProblems(broker);
       if (options.relay ?? settings.hasAmqp)
         broker.createService(serviceOf("relay", { mixins: [relayMixin()] }));
     },
@@ -102,7 +104,8 @@ async function connect(broker: ServiceBroker, signal: AbortSignal): Promise<void
     }
   }
   signal.throwIfAborted();
-  if (settings.hasAmqp) for (const one of [record, broker.backbone.reports]) one.start();
+  if (settings.hasAmqp) record.start();
+  broker.backbone.reports.start();
   metrics.start();
 }
 

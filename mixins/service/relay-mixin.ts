@@ -5,6 +5,7 @@ import { checkedAction } from "../contracts/schema/checked-action.ts";
 import { readDatabases } from "../installation/databases.ts";
 import { retireService } from "../installation/record.ts";
 import { HINT_EVENT, HINT_GROUP, type Hint } from "../outbox/commit-hints.ts";
+import { ProgressMonitor } from "../progress/monitor.ts";
 import { allQueues } from "../relay/queues.ts";
 import { Relay, type RelayStatus } from "../relay/relay.ts";
 import type { Metrics } from "../telemetry/metrics.ts";
@@ -13,6 +14,7 @@ import { backboneOf } from "./member.ts";
 
 interface RelayService extends Service {
   relay: Relay;
+  monitor: ProgressMonitor;
   endSamples?: () => void;
 }
 
@@ -91,9 +93,11 @@ export const relayMixin = (): Partial<ServiceSchema> =>
         logger: this.logger,
         nodeId: this.broker.nodeID,
       });
+      this.monitor = new ProgressMonitor(backboneOf(this), this.relay, this.logger);
     },
     async started(this: RelayService) {
       this.relay.start();
+      this.monitor.start();
       const { metrics } = this.broker.backbone;
       this.endSamples = metrics.sample(async () =>
         sampleRelay(metrics, await this.relay.status()),
@@ -101,6 +105,7 @@ export const relayMixin = (): Partial<ServiceSchema> =>
     },
     async stopped(this: RelayService) {
       this.endSamples?.();
+      this.monitor.stop();
       await this.relay.stop();
     },
   });

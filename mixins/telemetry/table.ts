@@ -2,6 +2,13 @@
 import { type MetricsOf, type MetricTable, SECONDS } from "./metric-table.ts";
 
 export const METRICS = {
+  "health.problems": {
+    type: "gauge",
+    shared: true,
+    labels: ["kind", "code", "subject"],
+    description:
+      "1 for each problem that the health check of this node reports, and 0 once it has ended. The kind is outage, stall or warning.",
+  },
   "consumer.messages.total": {
     type: "counter",
     labels: ["consumer", "result"],

@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import type { ServiceBroker } from "moleculer";
 import { NotFoundError } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
-import { checkHealth, listConsoleFiles } from "#backbone/operations";
+import { checkHealth, type Health, listConsoleFiles } from "#backbone/operations";
 import { amqpUrls, callOf } from "#backbone/support";
 import { LANGUAGE_CODES } from "#shared/languages";
 import { asyncApi } from "./asyncapi.ts";
@@ -31,6 +31,16 @@ export interface PagesOptions {
 const CSS = "text/css; charset=utf-8";
 const SCRIPT = "text/javascript; charset=utf-8";
 
+/**
+ * 503 removes this node from the load balancer, so it is used only if the node can't serve requests. While MongoDB only
+ * confirms no writes, all nodes are alike, and still serve reads.
+ */
+const isServing = ({ status, dependencies: { mongodb, services } }: Health): boolean =>
+  status === "unavailable"
+    ? mongodb.state === "stalled" &&
+      Object.values(services).every(({ state }) => state === "up")
+    : status !== "stopping";
+
 /** Pages by path, for GET and HEAD. */
 export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
   const { registry, env } = broker.backbone;
@@ -41,9 +51,7 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
       "/health/ready",
       async (req, res) => {
         const state = await checkHealth(broker, isStopping());
-        // 503 removes this node from the load balancer, so it is used only if the node can't serve requests.
-        const serves = state.status === "ready" || state.status === "degraded";
-        sendJson(req, res, serves ? 200 : 503, state);
+        sendJson(req, res, isServing(state) ? 200 : 503, state);
       },
     ],
     [

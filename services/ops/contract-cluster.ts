@@ -63,6 +63,13 @@ const Node = Type.Object({
   ),
 });
 
+const Problem = Type.Object({
+  code: Type.String(),
+  subject: Type.String({ description: "The queue, service or server." }),
+  message: Type.String(),
+  remedy: Type.String(),
+});
+
 const JobOwner = Type.String({
   minLength: 1,
   maxLength: 60,
@@ -127,6 +134,13 @@ export const clusterActions = {
     params: { minutes: Type.Optional(Type.Integer({ minimum: 1, maximum: 1_440 })) },
     result: Type.Object({ items: Type.Array(Minute) }),
     rest: { method: "GET", path: "/ops/metrics" },
+  }),
+  problems: action({
+    summary: "List the work that does not move, each with its cause and its remedy",
+    access: "observer",
+    params: {},
+    result: Type.Object({ items: Type.Array(Problem) }),
+    rest: { method: "GET", path: "/ops/problems" },
   }),
   nodes: action({
     summary: "List the nodes of the cluster with version, memory, uptime and services",

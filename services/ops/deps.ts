@@ -1,7 +1,7 @@
 import type { ServiceBroker } from "moleculer";
 import type { Call } from "#backbone";
 import type { Clock } from "#backbone/basics";
-import type { BulkDoc } from "#backbone/operations";
+import type { BulkDoc, Health } from "#backbone/operations";
 import { callOf } from "#backbone/support";
 import type { NodeView } from "./nodes.ts";
 import type { Teams } from "./teams/teams.ts";
@@ -12,6 +12,7 @@ declare module "#shared/contract" {
       /** Calls with the identity of the operation's initiator, who appears in the audit. */
       callFor: (operation: BulkDoc) => Call;
       clock: Clock;
+      health: () => Promise<Health>;
       /** Includes nodes that have left recently. */
       nodes: () => Promise<NodeView[]>;
       teams: Teams;

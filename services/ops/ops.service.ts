@@ -1,5 +1,10 @@
 import type { Service, ServiceSchema } from "moleculer";
-import { createBulkJob, ensureBulkIndexes, queueDepths } from "#backbone/operations";
+import {
+  checkHealth,
+  createBulkJob,
+  ensureBulkIndexes,
+  queueDepths,
+} from "#backbone/operations";
 import { mixinOf } from "#backbone/support";
 import type { DepsOf } from "#shared/contract";
 import { domain } from "#shared/domain/domain";
@@ -30,6 +35,7 @@ const service = domain(ops, {
   deps: (broker) => ({
     callFor: callForStarter(broker),
     clock: broker.backbone.clock,
+    health: () => checkHealth(broker),
     nodes: () => nodesOf(broker),
     teams: new Teams(broker.backbone, broker.getLogger("TEAMS")),
   }),

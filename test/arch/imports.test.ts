@@ -47,7 +47,7 @@ const crossDomain = (all: readonly Import[]): Import[] =>
 /** The library's rooms, from the bottom. */
 const ROOMS =
   `util contracts mongo amqp telemetry outbox idempotency options.ts settings.ts installation backbone.ts
-  jobs dead-letters consumer relay service db operations testing index.ts entries internal`.split(
+  jobs dead-letters consumer relay progress service db operations testing index.ts entries internal`.split(
     /\s+/,
   );
 const levelOf = (file: string): number => ROOMS.indexOf(file.split("/")[1]);

@@ -13,6 +13,7 @@ const answers: Record<string, () => Promise<unknown>> = {
     tenure: { stalled: true },
   }),
   "ops.queues": async () => ({ items: [queue] }),
+  "ops.problems": async () => ({ items: [] }),
   "ops.groupDeadLetters": async () => ({ items: [], unavailable: [] }),
 };
 async function told(): Promise<string> {
@@ -56,6 +57,18 @@ describe("health", () => {
       items: [queue, { name: "lab.dlq", ...idle }],
     });
     expect(await told()).toMatch(/queues +look +3 messages; no consumer for lab.dlq/);
+  });
+
+  it("gives each problem a line with its remedy", async () => {
+    expect(await told()).toMatch(/progress +ok +all work moves/);
+    const items = ["a.q", "b.q"].map((name) => ({
+      message: `${name} stands`,
+      remedy: "push",
+    }));
+    answers["ops.problems"] = async () => ({ items });
+    expect(await told()).toMatch(
+      /progress +look +a.q stands; remedy: push.\nprogress +look +b.q stands/,
+    );
   });
 
   it("says when the relay does not get on", async () => {

@@ -72,16 +72,22 @@ describe("a fault", () => {
 
   it("is each problem of the health check, which is not told a second time as a service that is not ready", () => {
     const problem = {
-      code: "stalled",
+      code: "no_consumer",
       subject: "ai.q",
       message: "It stands",
       remedy: "push",
     };
-    const health = { status: "degraded", problems: [problem] };
+    const up = { state: "up" };
+    const dependencies = { mongodb: up, rabbitmq: up, relay: up, services: {} };
+    const health = { status: "degraded", problems: [problem], dependencies };
     expect(judgeProgress(health)).toEqual([
       expect.objectContaining({ detail: expect.stringMatching(/It stands.+push/) }),
     ]);
-    expect(judgeService(health)).toBeUndefined();
+    expect(judgeService(health)).toEqual([]);
+    // An outage gets the grace period of a service that is not ready.
+    problem.code = "events_refused";
+    expect(judgeProgress(health)).toEqual([]);
+    expect(judgeService(health)).toMatchObject([{ detail: "It stands; remedy: push" }]);
     expect(judgeService(undefined)).toMatchObject([{ code: "not_ready" }]);
   });
 });

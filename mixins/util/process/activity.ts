@@ -12,10 +12,29 @@ export interface Worker {
 }
 
 /** What a worker tells the other nodes with every heartbeat. */
-export interface WorkerReport {
+export type WorkerReport = ConsumerReport | RunnerReport;
+
+export interface ConsumerReport {
   consumer: string;
   /** How long it has had its oldest unacknowledged message. RabbitMQ does not tell. */
   holdsForMs: number;
+  /** Attempts that have ended since the start, in any way. */
+  results: number;
+  /** A handler runs within its time limit, or an event waits for its retry or for a larger batch. */
+  isWithinLimits: boolean;
+  /** Its database takes no writes. */
+  isPaused: boolean;
+  /** It keeps postponing events, last for an error with this code. */
+  postponed?: { code: string; forMs: number } | undefined;
+}
+
+export interface RunnerReport {
+  database: string;
+  /** As they are stored. */
+  kinds: string[];
+  lanes: string[];
+  /** The code of the error with which its last claim has failed. */
+  fault?: string | undefined;
 }
 
 interface Row {

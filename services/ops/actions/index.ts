@@ -7,6 +7,7 @@ export * from "./names.ts";
 export * from "./nodes.ts";
 export * from "./outboxes.ts";
 export * from "./overview.ts";
+export * from "./problems.ts";
 export * from "./queues.ts";
 export * from "./replay-selection.ts";
 export * from "./retention.ts";

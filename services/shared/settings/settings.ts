@@ -133,7 +133,7 @@ export const SETTINGS = {
   RABBITMQ_MANAGEMENT_URL: {
     read: text(""),
     help: [
-      "RabbitMQ's management URL, if AMQP_URL is set. With it, queue lengths include the retries that RabbitMQ holds.",
+      "RabbitMQ's management URL, if AMQP_URL is set. With it, health counts the replicas of the queues, and queue lengths include held retries.",
       "The login of AMQP_URL is used, and needs the tag `management`.",
     ],
     example: "http://host:15672",

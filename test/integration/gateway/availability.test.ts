@@ -115,6 +115,7 @@ describe("health", () => {
     );
     expect(state).toEqual({
       status: "ready",
+      problems: [],
       dependencies: {
         mongodb: { state: "up" },
         rabbitmq: { state: "up" },
@@ -177,6 +178,7 @@ describe("health", () => {
       await lease.renew(undefined, reportAfter(STANDSTILL_MS));
       expect(await becomes("degraded")).toMatchObject({
         code: 200,
+        problems: [{ code: "relay_stalled" }],
         dependencies: {
           mongodb: { state: "up" },
           rabbitmq: { state: "up" },

@@ -41,6 +41,7 @@ export const opsRows: Record<string, Row> = {
   "ops.stopBulk": { gets: ADMIN.replace("ok", "404"), asks: () => ({ id: newId() }) },
   "ops.audit": { gets: ADMIN },
   "ops.retention": { gets: ADMIN },
+  "ops.problems": { gets: ADMIN },
   "ops.queues": { gets: ADMIN },
   "ops.metrics": { gets: ADMIN },
   "ops.overview": { gets: ADMIN },

@@ -1,6 +1,6 @@
 /** The sections that show the state of the backbone. */
 import { queryOf } from "./client.js";
-import { html, nothing } from "./lit-html.js";
+import { html } from "./lit-html.js";
 import {
   agoOf,
   badge,
@@ -26,6 +26,7 @@ const isKept = (name) => name.includes(".retry.") || `.${name}`.endsWith(".parke
 /** @param {any} state */
 export function drawHealth({
   status,
+  problems = [],
   dependencies: { mongodb, rabbitmq, relay, services, ...others },
 }) {
   const away = Object.entries(services).filter(([, { state }]) => state !== "up");
@@ -44,8 +45,12 @@ export function drawHealth({
     )}
     ${factsOf(others).map(([name, value]) => tile(name, value))}
   </div>
-  ${relay.streamFault ? html`<p class="trouble" role="alert">${relay.streamFault}</p>` : nothing}`;
+  ${problems.map(drawProblem)}`;
 }
+
+/** @param {{ message: string, remedy: string }} problem */
+const drawProblem = ({ message, remedy }) =>
+  html`<p class="trouble" role="alert"><strong>${message}.</strong> Remedy: ${remedy}.</p>`;
 
 /** @param {string} name @param {import("./ui.js").Content | import("./ui.js").Content[]} value */
 export const tile = (name, value) =>

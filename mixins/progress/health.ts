@@ -1,38 +1,26 @@
-/** Whether a node can serve requests, and whether their events are delivered. */
+/** Whether a node can serve requests, and whether the work of the installation moves. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
 import type { Backbone } from "../backbone.ts";
 import { nameOf } from "../contracts/schema/checked-action.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
+import { LEASE_ID } from "../relay/lease-rules.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
+import { CURRENT_PROBLEMS, type LeaseWithProblems } from "./monitor.ts";
+import { type Dependencies, type DependencyState, findOutages } from "./outages.ts";
+import { classify, type Problem, toProblemKey } from "./problem.ts";
 
 const PROBE_MS = 1_000;
 
-export type DependencyState = "up" | "down" | "blocked" | "stalled" | "unused";
-
 export interface Health {
   /**
-   * `degraded`: requests are served and events stored, but not delivered at the moment (RabbitMQ unavailable, no relay,
-   * or a stalled one). `unavailable`: requests can't be served.
+   * `degraded`: requests are served and events stored, but some work does not move. `unavailable`: nothing can be
+   * stored, or a service runs nowhere.
    */
   status: "ready" | "degraded" | "unavailable" | "stopping";
-  dependencies: {
-    mongodb: { state: DependencyState };
-    /** `stalled`: connected, but a request has had no reply for some seconds. `unused`: `amqpUrl` is false. */
-    rabbitmq: { state: DependencyState };
-    /** `stalled`: a relay holds the lease, but its change stream fails, or rows wait and nothing was published for a while. */
-    relay: {
-      state: DependencyState;
-      holder: string | null;
-      oldestWaitingSeconds: number | null;
-      /** Set while a full queue refuses events with these routing keys. */
-      refusedKeys?: string[];
-      /** Why the change stream does not work, with the remedy. */
-      streamFault?: string;
-    };
-    services: Record<string, { state: DependencyState }>;
-  };
+  /** Each with its cause and its remedy. */
+  problems: Problem[];
+  dependencies: Dependencies;
 }
 
 /** Answers within 1.5 s, also during an outage. @param stopping the node takes no more requests */
@@ -46,27 +34,46 @@ export async function checkHealth(
       "checkHealth() needs a broker with a backbone",
       "add backbone() to its middlewares, or call operations.health",
     );
-  const [mongodb, relay] = await Promise.all([
-    mongoState(backbone),
-    relayState(backbone),
+  const deadline = delay(PROBE_MS * 1.5, undefined, { ref: false });
+  const within = <T>(probe: Promise<T>): Promise<T | undefined> =>
+    Promise.race([probe.catch(() => undefined), deadline]);
+  const [pong, lease] = await Promise.all([
+    within(backbone.client.db("admin").command({ ping: 1 }, { timeoutMS: PROBE_MS })),
+    within(readLease(backbone)),
   ]);
-  const dependencies: Health["dependencies"] = {
-    mongodb: { state: mongodb },
+  // A lease that is held proves that a majority has just confirmed a write.
+  if (pong && !lease) await within(backbone.reports.beat());
+  const isStalled = !lease && backbone.reports.isUnconfirmed;
+  const dependencies: Dependencies = {
+    mongodb: { state: !pong ? "down" : isStalled ? "stalled" : "up" },
     rabbitmq: { state: rabbitState(backbone) },
-    relay,
+    relay: toRelayState(lease),
     services: serviceStates(broker),
   };
-  const status = verdict(dependencies, stopping);
+  const problems = [...findOutages(dependencies), ...(lease?.problems ?? [])];
+  const status = stopping ? "stopping" : verdict(dependencies, problems);
   // This node does not depend on them, so they do not decide its status.
   dependencies.services = { ...recordedStates(backbone), ...dependencies.services };
-  return { status, dependencies };
+  return { status, problems, dependencies };
+}
+
+/** Keeps the metric of the problems up to date, for as long as the broker exists. */
+export function sampleProblems(broker: ServiceBroker): void {
+  const { metrics } = broker.backbone;
+  const known = new Map<string, Problem>();
+  metrics.sampleForReaders(async () => {
+    const { problems } = await checkHealth(broker);
+    for (const problem of problems) known.set(toProblemKey(problem), problem);
+    for (const problem of known.values()) {
+      const { code, subject } = problem;
+      const labels = { kind: classify(problem), code, subject };
+      metrics.set("health.problems", problems.includes(problem) ? 1 : 0, labels);
+    }
+  });
 }
 
 /** The consumers in the record that this node has no contract for, such as those of a later release. */
-function recordedStates({
-  record,
-  registry,
-}: Backbone): Health["dependencies"]["services"] {
+function recordedStates({ record, registry }: Backbone): Dependencies["services"] {
   const others = record.releases.filter(
     ({ service, handles }) => handles && !registry.contract(service),
   );
@@ -78,28 +85,12 @@ function recordedStates({
 }
 
 function verdict(
-  { mongodb, rabbitmq, relay, services }: Health["dependencies"],
-  stopping: boolean,
+  { mongodb, services }: Dependencies,
+  problems: readonly Problem[],
 ): Health["status"] {
-  if (stopping) return "stopping";
-  if (
-    mongodb.state !== "up" ||
-    Object.values(services).some(({ state }) => state !== "up")
-  )
+  if ([mongodb, ...Object.values(services)].some(({ state }) => state !== "up"))
     return "unavailable";
-  return ["up", "unused"].includes(rabbitmq.state) && relay.state === "up"
-    ? "ready"
-    : "degraded";
-}
-
-async function mongoState({ client }: Backbone): Promise<DependencyState> {
-  return within(
-    client
-      .db("admin")
-      .command({ ping: 1 }, { timeoutMS: PROBE_MS })
-      .then(() => "up" as const),
-    "down",
-  );
+  return problems.every((one) => classify(one) === "warning") ? "ready" : "degraded";
 }
 
 function rabbitState({ connection, consuming, settings }: Backbone): DependencyState {
@@ -109,14 +100,16 @@ function rabbitState({ connection, consuming, settings }: Backbone): DependencyS
   return connection.stalled || consuming.stalled ? "stalled" : "up";
 }
 
-/** The holder of the relay's lease by MongoDB's clock, with its state at the last renewal. */
-async function relayState(backbone: Backbone): Promise<Health["dependencies"]["relay"]> {
-  const leases = ownCollection<LeaseDoc>(backbone.database("relay"), "leases");
-  const held = leases.findOne(
+/** The relay's lease, if it is held by MongoDB's clock. */
+const readLease = (backbone: Backbone): Promise<LeaseWithProblems | null> =>
+  ownCollection<LeaseWithProblems>(backbone.database("relay"), "leases").findOne(
     { _id: LEASE_ID, $expr: { $gt: ["$expiresAt", "$$NOW"] } },
-    { projection: { holder: 1, report: 1 }, timeoutMS: PROBE_MS },
+    { projection: { holder: 1, report: 1, ...CURRENT_PROBLEMS }, timeoutMS: PROBE_MS },
   );
-  const lease = await within(held, null);
+
+function toRelayState(
+  lease: LeaseWithProblems | null | undefined,
+): Dependencies["relay"] {
   if (!lease?.holder) return { state: "down", holder: null, oldestWaitingSeconds: null };
   const { holder, report } = lease;
   return {
@@ -127,13 +120,6 @@ async function relayState(backbone: Backbone): Promise<Health["dependencies"]["r
     ...(report?.refusedKeys?.length ? { refusedKeys: report.refusedKeys } : {}),
   };
 }
-
-/** Every check has its own deadline, and its failure is a result. */
-const within = <T>(probe: Promise<T>, otherwise: T): Promise<T> =>
-  Promise.race([
-    probe.catch(() => otherwise),
-    delay(PROBE_MS * 1.5, otherwise, { ref: false }),
-  ]);
 
 /** Whether each service in the contracts is available on any node. */
 function serviceStates(

@@ -1,0 +1,44 @@
+/** What health reports. Anybody may read it, so it has names, numbers and error codes, but never the text of an error. */
+
+/**
+ * - `outage`: a server or the relay fails now. It is reported at once, and often ends by itself within seconds.
+ * - `stall`: work has not moved for a while, although the servers answer.
+ * - `warning`: work moves, so the status stays `ready`.
+ */
+const KINDS = {
+  mongodb_unavailable: "outage",
+  writes_unconfirmed: "outage",
+  rabbitmq_unavailable: "outage",
+  rabbitmq_blocked: "outage",
+  no_relay: "outage",
+  relay_stalled: "outage",
+  stream_failing: "outage",
+  events_refused: "outage",
+  no_consumer: "stall",
+  consumer_stalled: "stall",
+  events_postponed: "stall",
+  jobs_unclaimed: "stall",
+  queue_growing: "stall",
+  outbox_growing: "stall",
+  letters_parked: "warning",
+  too_few_replicas: "warning",
+  check_failed: "warning",
+} as const;
+
+export type ProblemCode = keyof typeof KINDS;
+
+export interface Problem {
+  /** Later releases may add codes. */
+  code: ProblemCode;
+  /** The queue, service or server. Together with `code`, it identifies the problem. */
+  subject: string;
+  /** What does not move, and why. It has no full stop, so that it can begin a longer sentence. */
+  message: string;
+  remedy: string;
+}
+
+/** The relay may run a later release, which knows more codes. */
+export const classify = ({ code }: Problem): (typeof KINDS)[ProblemCode] =>
+  KINDS[code] ?? "warning";
+
+export const toProblemKey = ({ code, subject }: Problem): string => `${code} ${subject}`;

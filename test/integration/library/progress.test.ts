@@ -1,0 +1,125 @@
+/** Health says when work does not move, and only then. A lease of 500 ms makes every time a tenth as long. */
+import { expect, it } from "@jest/globals";
+import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { checkHealth } from "#backbone/operations";
+import { RateGate } from "#backbone/support";
+import { withFailCommand } from "../../../proof/world/fail-point.ts";
+import { testServers } from "../../../proof/world/servers.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const defer = deferPerTest();
+const QUICK = { relayOptions: { leaseMs: 500 } };
+const consumer = (name, handler: unknown = () => {}) => ({
+  name,
+  mixins: [consumerMixin()],
+  consumes: { "order.placed": handler },
+});
+const worker = (name, kind, pools = undefined) => ({
+  name,
+  mixins: [
+    jobsMixin({ kinds: [{ kind: "print", run: async () => {}, ...kind }], pools }),
+  ],
+});
+const toNames = ({ problems }) =>
+  problems.map(({ code, subject }) => `${code} ${subject}`).sort();
+
+it("names each stall with its cause on every node, no slow work, and nothing after the remedy", async () => {
+  const ground = await libraryGround(defer);
+  const slow = Promise.withResolvers();
+  defer(() => slow.resolve());
+  const fail = () => Promise.reject(new Error("no"));
+  const gate = new RateGate(ground.client.db(ground.options.database("limited")), "x", 0);
+  await gate.pause(600_000);
+  const shop = await ground.start(
+    [
+      { name: "orders", mixins: [outboxMixin()] },
+      consumer("slow", { handle: () => slow.promise, batch: false }),
+      consumer("ordered", { handle: fail, retryDelaysSeconds: [600] }),
+      consumer("calling", () => shop.call("stock.count")),
+      worker("long", { run: () => slow.promise, concurrency: 1 }),
+      worker("retrying", { run: fail, retryAfter: () => 600_000 }),
+      worker("limited", {}, () => [{ concurrency: 1, lanes: { mail: 1 }, gate }]),
+    ],
+    {
+      ...QUICK,
+      ordered: ["ordered"],
+      prefetch: 1,
+      managementUrl: testServers().managementUrl,
+    },
+    { metrics: true },
+  );
+  const others = { ...QUICK, ordered: ["ordered"], relay: false };
+  await (await ground.start([consumer("stopped")], others)).stop();
+  const writer = await ground.start([{ name: "printing", mixins: [outboxMixin()] }], {
+    ...QUICK,
+    amqpUrl: false,
+  });
+  const twice = async (broker, service, work) => {
+    for (const key of ["a", "b"])
+      await broker
+        .getLocalService(service)
+        .transaction(null, async (tx) => work(tx, key));
+  };
+  const print = (lane) => (tx, key) =>
+    tx.schedule({ kind: "print", key, data: {}, lane });
+  await twice(shop, "orders", (tx) => tx.publish("order.placed", {}));
+  for (const service of ["long", "retrying"])
+    await twice(shop, service, print(undefined));
+  await twice(shop, "limited", print("mail"));
+  await twice(writer, "printing", print(undefined));
+
+  const stalls = [
+    "events_postponed calling.q",
+    "jobs_unclaimed printing",
+    "no_consumer stopped.q",
+  ];
+  const health = await waitFor(
+    async () => {
+      const found = await checkHealth(writer);
+      return stalls.every((one) => toNames(found).includes(one)) && found;
+    },
+    { message: "the stalls", deadlineMs: 90_000 },
+  );
+  expect([health.status, ...toNames(health)]).toEqual(["degraded", ...stalls]);
+  expect(health.problems.map(({ message }) => message).sort()).toEqual([
+    "Events of calling keep waiting for something that is unavailable (ServiceNotFoundError)",
+    "Jobs of the kind print are due and nobody takes them, because no node runs that kind",
+    "stopped.q holds 2 events and has no consumer, because no node runs stopped",
+  ]);
+  const readGauge = async () => {
+    await shop.backbone.metrics.sampleNow();
+    const labels = { kind: "stall", code: "no_consumer", subject: "stopped.q" };
+    return shop.metrics.getMetric("backbone_health_problems").get(labels)?.value;
+  };
+  await waitFor(async () => (await readGauge()) === 1, { message: "the metric" });
+
+  await ground.start([consumer("stopped"), worker("printing", {})], others);
+  await waitFor(async () => toNames(await checkHealth(writer)).join() === stalls[0], {
+    message: "the end of two stalls",
+  });
+  expect(await readGauge()).toBe(0);
+});
+
+it("is unavailable while MongoDB answers but confirms no write", async () => {
+  const ground = await libraryGround(defer);
+  const node = await ground.start([{ name: "orders", mixins: [outboxMixin()] }], QUICK);
+  const becomes = (status) =>
+    waitFor(
+      async () => {
+        const health = await checkHealth(node);
+        return health.status === status && health;
+      },
+      { message: status },
+    );
+  const failing = {
+    failCommands: ["update", "findAndModify"],
+    errorCode: 64,
+    appName: node.nodeID,
+  };
+  await withFailCommand(ground.client, "alwaysOn", failing, async () => {
+    expect(toNames(await becomes("unavailable"))).toEqual(["writes_unconfirmed mongodb"]);
+  });
+  await becomes("ready");
+});
