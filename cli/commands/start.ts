@@ -8,8 +8,7 @@ import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
 import { homeUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
 import { needsFirstAdmin } from "../../services/iam/accounts/first-admin.ts";
-import { demoAccounts, demoPassword, seedDemo } from "../demo/demo.ts";
-import { PENDING_FILE, scheduleHistory, seedHistory } from "../demo/history.ts";
+import { completeDemo, demoLoginsOf, demoOf } from "../demo/start.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { BIN_DIR, IS_BUILT, ROOT, WORK_DIR } from "../installation/folders.ts";
 import { addressOf, portOf, refuseForeignAddresses } from "../installation/listen.ts";
@@ -25,7 +24,9 @@ import { updatePrograms } from "../servers/updates.ts";
 import {
   compileCacheOf,
   knownServices,
+  NODE_FLAGS,
   Nodes,
+  PRELOAD,
   planNodes,
   stopLeftOverNodes,
 } from "../supervisor/nodes.ts";
@@ -34,7 +35,7 @@ import { reloadOnSave } from "../supervisor/reload.ts";
 import { sandboxOf } from "../supervisor/sandbox.ts";
 import { keepRotating } from "../system/logs.ts";
 import { freePorts } from "../system/ports.ts";
-import { run, say, seconds, warn } from "../terminal/say.ts";
+import { run, say, seconds } from "../terminal/say.ts";
 
 /** Time limit per node. With 6 s for the servers afterwards, a shutdown takes 15 s. Killing a process loses nothing. */
 const STOP_MS = 8_000;
@@ -167,7 +168,8 @@ async function supervise(
         [...payments, ...demo],
         since,
       );
-      await completeDemo(env, url, dataDir, stopped.promise);
+      const node = { flags: [...NODE_FLAGS, ...PRELOAD], env: specs[0]?.env };
+      await completeDemo(env, url, dataDir, node, stopped.promise);
     }
     await stopped.promise;
     say("stopping");
@@ -246,66 +248,6 @@ function nodeEnv(
     ADMIN_PASSWORD: node.adminPassword,
     ...node.more,
   };
-}
-
-/** The demo accounts are verified with the stored e-mails, so there must be no mail server. */
-const hasDemo = (env: Env): boolean =>
-  env.NODE_ENV === "development" && env.SEED_DEMO && !env.SMTP_URL;
-
-function demoLoginsOf(env: Env, dataDir: string): NodeJS.ProcessEnv {
-  if (!hasDemo(env)) return {};
-  const password = demoPassword(dataDir);
-  const logins = demoAccounts.map(({ role, email }) => `${role}:${email}:${password}`);
-  return { DEMO_LOGINS: logins.join(",") };
-}
-
-async function demoOf(
-  env: Env,
-  url: string,
-  dataDir: string,
-  adminPassword: string,
-): Promise<string[][]> {
-  if (!hasDemo(env)) return [];
-  const password = demoPassword(dataDir);
-  try {
-    const made = await seedDemo({
-      url,
-      admin: { email: env.ADMIN_EMAIL, password: adminPassword },
-      password,
-    });
-    if (made) {
-      scheduleHistory(dataDir);
-      say(
-        "demo building: created; more flats, tickets and fees follow (SEED_DEMO=false disables it)",
-      );
-    }
-  } catch (error) {
-    warn(
-      `The demo building could not be created: ${error instanceof Error ? error.message : String(error)}`,
-    );
-    return [];
-  }
-  return demoAccounts.map(({ role, email }) => [
-    `demo ${role}`,
-    `${email}  password ${password}`,
-  ]);
-}
-
-async function completeDemo(
-  env: Env,
-  url: string,
-  dataDir: string,
-  stopped: Promise<void>,
-): Promise<void> {
-  if (!hasDemo(env)) return;
-  try {
-    if (await Promise.race([seedHistory(url, demoPassword(dataDir), dataDir), stopped]))
-      say("demo building: complete, with 20 flats and three months of fees and payments");
-  } catch (error) {
-    warn(
-      `The demo building is incomplete. The next start continues it, unless you delete ${join(dataDir, PENDING_FILE)}. ${String(error)}`,
-    );
-  }
 }
 
 function printLinks(

@@ -1,6 +1,7 @@
 /** Notices, files, posts with comments, a report and a conversation in the demo building. */
 import { drawPdf } from "#shared/documents/pdf";
 import { type Account, eventually } from "./client.ts";
+import type { People } from "./today.ts";
 
 const HOUSE_RULES = `House rules
 
@@ -21,16 +22,12 @@ const pdf = (title: string, text: string) =>
     sheet.addPage().font("regular").text(text);
   });
 
-type People = Record<"manager" | "staff" | "resident" | "neighbour", Account>;
-
-export async function community({
-  manager,
-  staff,
-  resident,
-  neighbour,
-}: People): Promise<void> {
+export async function community(
+  { manager, staff, resident, neighbour }: People,
+  buildingId: string,
+): Promise<void> {
   const write = (by: Account, fields: object): Promise<{ id: string }> =>
-    by.call("POST", "/posts", fields);
+    by.call("POST", "/posts", { buildingId, ...fields });
   const comment = (by: Account, { id }: { id: string }, fields: object) =>
     by.call("POST", `/posts/${id}/comments`, fields);
   const plan = await manager.call(
@@ -50,13 +47,15 @@ export async function community({
     title: "Keys of the party room",
     body: "The second key hangs in the office now.",
   });
-  const [{ id: buildingId }] = (await manager.call("GET", "/buildings")).items;
   const rules = await pdf("House rules", HOUSE_RULES);
   const about = "title=House%20rules&kind=house_rules&name=rules.pdf";
   await manager.call("POST", `/buildings/${buildingId}/documents?${about}`, rules);
   // The directory learns about people through events.
   await eventually("The directory", async () => {
-    const { items } = await manager.call("GET", "/members?limit=100");
+    const { items } = await manager.call(
+      "GET",
+      `/members?buildingId=${buildingId}&limit=100`,
+    );
     return items.length >= 4 ? items : undefined;
   });
   const bikes = await write(resident, {

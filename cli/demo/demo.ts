@@ -9,8 +9,10 @@ import { bookings } from "./bookings.ts";
 import { type Account, eventually, login, register } from "./client.ts";
 import { community } from "./community.ts";
 import { desk } from "./desk.ts";
+import { BIRCH, type House, LINDEN } from "./houses.ts";
 import { market, PROVIDERS } from "./market.ts";
 import { office } from "./office.ts";
+import { reportToday } from "./today.ts";
 
 export interface DemoAccount {
   role: string;
@@ -22,6 +24,13 @@ export const PEOPLE = {
   staff: { email: "sam.staff@example.com", displayName: "Sam Staff" },
   resident: { email: "rita.resident@example.com", displayName: "Rita Resident" },
   neighbour: { email: "ned.neighbour@example.com", displayName: "Ned Neighbour" },
+} as const;
+
+/** May look into the console, and change nothing. */
+export const OBSERVER = {
+  role: "observer",
+  email: "otis.observer@example.com",
+  displayName: "Otis Observer",
 } as const;
 
 export const demoAccounts: readonly DemoAccount[] = Object.entries({
@@ -43,38 +52,51 @@ export interface DemoOptions {
   url: string;
   admin: { email: string; password: string };
   password: string;
+  /** Prepares for history.ts: the second building, and the observer. */
+  hasHistory?: boolean;
 }
 
 /** @returns true if it was created, false if the database was not empty @throws Error of the API */
-export async function seedDemo({ url, admin, password }: DemoOptions): Promise<boolean> {
+export async function seedDemo({
+  url,
+  admin,
+  password,
+  hasHistory,
+}: DemoOptions): Promise<boolean> {
   const root = await login(url, admin.email, admin.password);
   if ((await root.call("GET", "/buildings?limit=1")).items.length > 0) return false;
   const join = (person: { email: string; displayName: string }) =>
     register(url, root, { ...person, password });
-  const [managing, working, resident, neighbour] = await Promise.all([
+  const { role, ...observer } = OBSERVER;
+  const [managing, working, resident, neighbour, watching] = await Promise.all([
     join(PEOPLE.manager),
     join(PEOPLE.staff),
     join(PEOPLE.resident),
     join(PEOPLE.neighbour),
+    hasHistory ? join(observer) : undefined,
   ]);
-  const place = {
-    name: "Linden Court",
-    address: "12 Linden Street, Berlin",
-    timeZone: "Europe/Berlin",
-    contact: "Linden Property Management, +49 30 901820",
-  };
-  const { id: buildingId } = await root.call("POST", "/buildings", {
-    ...place,
-    managerId: managing.id,
-  });
-  await root.call("POST", `/users/${managing.id}/roles`, { role: "manager", buildingId });
-  await root.call("POST", `/users/${working.id}/roles`, { role: "staff", buildingId });
+  if (watching) await root.call("POST", `/users/${watching.id}/roles`, { role });
+  async function build({ place }: House): Promise<string> {
+    const { id: buildingId } = await root.call("POST", "/buildings", {
+      ...place,
+      managerId: managing.id,
+    });
+    await root.call("POST", `/users/${managing.id}/roles`, {
+      role: "manager",
+      buildingId,
+    });
+    await root.call("POST", `/users/${working.id}/roles`, { role: "staff", buildingId });
+    return buildingId;
+  }
+  if (hasHistory) await build(BIRCH);
+  // Last, because lists and the portal begin with the newest building.
+  const buildingId = await build(LINDEN);
   // Changing the roles ends the session.
   const [manager, staff] = await Promise.all([
     login(url, PEOPLE.manager.email, password),
     login(url, PEOPLE.staff.email, password),
   ]);
-  const home = await moveIn(
+  await moveIn(
     manager,
     buildingId,
     { name: "A 1.01", floor: 1, share: 310 },
@@ -93,18 +115,14 @@ export async function seedDemo({ url, admin, password }: DemoOptions): Promise<b
     name: "Nora Newcomer",
     email: "nora.newcomer@example.com",
   });
-  const { stairwayId } = await desk(manager, staff, buildingId);
-  await tickets(
-    { manager, staff, resident, neighbour },
-    buildingId,
-    home,
-    next,
-    stairwayId,
-  );
+  await desk(manager, staff, buildingId);
+  // After a history, so that they have the highest numbers.
+  if (!hasHistory) await reportToday({ manager, staff, resident, neighbour }, buildingId);
   await bookings({ manager, resident, neighbour }, buildingId);
-  await community({ manager, staff, resident, neighbour });
+  await community({ manager, staff, resident, neighbour }, buildingId);
   await market({ url, root, password, buildingId }, { manager, resident, neighbour });
   await office({ url, root, password, buildingId }, manager);
+  if (hasHistory) await manager.call("POST", "/notifications/read-all");
   return true;
 }
 
@@ -128,42 +146,4 @@ async function moveIn(
     async () => (await person.call("GET", "/buildings")).items[0],
   );
   return unitId;
-}
-
-async function tickets(
-  { manager, staff, resident, neighbour }: Record<keyof typeof PEOPLE, Account>,
-  buildingId: string,
-  home: string,
-  next: string,
-  stairway: string,
-): Promise<void> {
-  const report = (by: Account, unitId: string, fields: object): Promise<{ id: string }> =>
-    by.call("POST", "/tickets", { unitId, ...fields });
-  const step = (by: Account, { id }: { id: string }, body: object) =>
-    by.call("POST", `/tickets/${id}/transitions`, body);
-  await report(resident, home, {
-    category: "plumbing",
-    title: "Leaking tap in the kitchen",
-    description: "Water drips under the sink, more at night.",
-  });
-  const radiator = await report(neighbour, next, {
-    category: "heating",
-    priority: "high",
-    title: "Radiator stays cold",
-    description: "The radiator in the bedroom does not get warm any more.",
-  });
-  await manager.call("POST", `/tickets/${radiator.id}/assign`, { assigneeId: staff.id });
-  await step(staff, radiator, { to: "in_progress" });
-  await staff.call("POST", `/buildings/${buildingId}/incidents`, {
-    title: "The heating is weak",
-    text: "A pump in the boiler room has failed. The spare part is ordered.",
-    ticketIds: [radiator.id],
-  });
-  const lamp = await report(resident, stairway, {
-    category: "electrical",
-    title: "Lamp in the stairway is broken",
-    description: "First floor, next to the elevator.",
-  });
-  await step(staff, lamp, { to: "in_progress" });
-  await step(staff, lamp, { to: "resolved", resolution: "The lamp was replaced." });
 }

@@ -5,7 +5,7 @@ export async function desk(
   manager: Account,
   staff: Account,
   buildingId: string,
-): Promise<{ stairwayId: string }> {
+): Promise<void> {
   await manager.call("PATCH", `/buildings/${buildingId}/service`, {
     week: [
       { days: [1, 2, 3, 4, 5], from: "08:00", to: "18:00" },
@@ -22,11 +22,9 @@ export async function desk(
     ...team,
     assigns: true,
   });
-  const { id: stairwayId } = await manager.call(
-    "POST",
-    `/buildings/${buildingId}/common-areas`,
-    { name: "Stairway" },
-  );
+  await manager.call("POST", `/buildings/${buildingId}/common-areas`, {
+    name: "Stairway",
+  });
   const view = {
     name: "Late or urgent",
     filter: { priority: ["urgent", "high"], status: ["open", "in_progress"] },
@@ -37,5 +35,4 @@ export async function desk(
     sort: "due",
     shared: true,
   });
-  return { stairwayId };
 }

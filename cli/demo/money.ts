@@ -1,22 +1,29 @@
-/**
- * Three months of house fees and bank statements in the demo building. Periods and payments lie in the past, but the API
- * dates an invoice itself, so only the debtor's opening balance is overdue at first.
- */
+/** Three months of house fees and bank statements in a building of the demo. */
 import type { DateTime } from "luxon";
-import { type Account, eventually } from "./client.ts";
+import type { Account } from "./client.ts";
 import { PEOPLE } from "./demo.ts";
+import type { House } from "./houses.ts";
+import type { Past } from "./past.ts";
 
-const OPENING_BALANCE = 1_840_000;
-const PLAN = { name: "House fee", basis: "share", amount: 550_000, interval: "month" };
-/** Dieter Falk brings this debt along, and pays nothing. */
-const DEBT = { unit: "A 3.02", name: "Dieter Falk", amount: 41_800 };
-/** In the last month these payers quote no reference, so their transfers wait for the manager. */
-const VAGUE_TEXTS: Record<string, string> = {
-  "Jonas Weber": "Flat",
-  "Sofia Rossi": "House money, thank you",
-};
+const PLAN = { name: "House fee", basis: "share", interval: "month", dueDay: 10 };
+
+/** With their shares of the monthly fee. */
+const EXPENSES = [
+  { day: 8, name: "City Utilities", text: "Heating and water", share: 0.482 },
+  { day: 15, name: "Spree Insurance", text: "Building insurance", share: 0.0885 },
+  { day: 31, name: "Linden Property Management", text: "Management", share: 0.116 },
+];
+
+interface Books {
+  past: Past;
+  manager: Account;
+  house: House;
+  buildingId: string;
+}
 
 interface Invoice {
+  id: string;
+  status: string;
   buyer: { name: string };
   total: number;
   reference: string;
@@ -29,99 +36,111 @@ interface BankEntry {
   amount: number;
 }
 
-const EXPENSES: readonly BankEntry[] = [
-  { day: 8, name: "City Utilities", text: "Heating and water", amount: -265_000 },
-  { day: 15, name: "Spree Insurance", text: "Building insurance", amount: -48_650 },
-  { day: 31, name: "Linden Property Management", text: "Management", amount: -64_000 },
-];
-
 /** Adds only what is missing. */
-export async function seedMoney(
-  manager: Account,
-  buildingId: string,
-  today: DateTime,
-): Promise<void> {
+export async function seedMoney(books: Books, today: DateTime): Promise<void> {
+  const { past, manager, house, buildingId } = books;
   const building = `/buildings/${buildingId}`;
   const first = today.startOf("month").minus({ months: 2 });
-  const planId = await ensurePlan(manager, building, first.toFormat("yyyy-MM-dd"));
+  const planId = await ensurePlan(books, first.toFormat("yyyy-MM-dd"));
   const { items: uploaded } = await manager.call("GET", `${building}/statements`);
-  let balance = OPENING_BALANCE;
-  for (const months of [0, 1, 2]) {
+  let balance = house.openingBalance;
+  for (let months = 0; months < house.months; months++) {
     const month = first.plus({ months });
-    const period = month.toFormat("yyyy-MM");
-    const isLast = month.hasSame(today, "month");
-    const lastDay = (isLast ? today : month.endOf("month")).day;
-    const invoices = await chargeFees(manager, planId, period);
+    const isCurrent = month.hasSame(today, "month");
+    const lastDay = (isCurrent ? today : month.endOf("month")).day;
+    const invoices = await chargeFees(books, planId, month);
     const lines = ["day;name;text;amount;balance"];
-    for (const { day, name, text, amount } of listEntries(invoices, isLast)) {
+    for (const { day, name, text, amount } of listEntries(
+      house,
+      invoices,
+      months === house.months - 1,
+    )) {
       balance += amount;
       const date = month.set({ day: Math.min(day, lastDay) }).toISODate();
       lines.push([date, name, text, formatEuros(amount), formatEuros(balance)].join(";"));
     }
-    const file = `statement-${period}.csv`;
-    if (uploaded.some(({ name }: { name: string }) => name === file)) continue;
-    await manager.call(
-      "POST",
-      `${building}/statements?name=${file}`,
-      Buffer.from(lines.join("\n")),
-    );
+    const name = `statement-${month.toFormat("yyyy-MM")}.csv`;
+    if (uploaded.some((one: { name: string }) => one.name === name)) continue;
+    const at = month.plus({ months: 1, hours: 8 });
+    const file = Buffer.from(lines.join("\n"));
+    await past.call({ at, by: manager, file }, "billing.importStatement", {
+      id: buildingId,
+      name,
+    });
   }
+  // Last, so that nobody is reminded whose payment was not yet entered.
+  await manager.call("PATCH", `${building}/billing`, { reminderDays: [7, 21] });
 }
 
 const formatEuros = (cents: number): string => (cents / 100).toFixed(2).replace(".", ",");
 
 /** The plan is made last, so where it exists, the books are set up. @returns its id */
 async function ensurePlan(
-  { call }: Account,
-  building: string,
+  { manager: { call }, house, buildingId }: Books,
   firstDay: string,
 ): Promise<string> {
+  const building = `/buildings/${buildingId}`;
   const { items } = await call("GET", `${building}/charge-plans`);
   const known = items.find(({ name }: typeof PLAN) => name === PLAN.name);
   if (known) return known.id;
+  const { place, iban, prefix, openingBalance, debtor, monthlyFee: amount } = house;
   await call("PATCH", `${building}/billing`, {
-    ownerName: "Linden Court Owners",
+    ownerName: `${place.name} Owners`,
     country: "DE",
     currency: "EUR",
-    iban: "DE89370400440532013000",
-    reminderDays: [7, 21],
+    iban,
+    prefix,
   });
-  await call("PUT", `${building}/bank-account`, {
-    firstDay,
-    openingBalance: OPENING_BALANCE,
-  });
+  await call("PUT", `${building}/bank-account`, { firstDay, openingBalance });
   await call("POST", `${building}/opening-balances/import?day=${firstDay}`, {
-    rows: [DEBT],
+    rows: [debtor],
   });
-  return (await call("POST", `${building}/charge-plans`, { ...PLAN, from: firstDay })).id;
+  return (
+    await call("POST", `${building}/charge-plans`, { ...PLAN, amount, from: firstDay })
+  ).id;
 }
 
+/** One by one, because the job that issues a whole run may be taken by a running node, whose day is today. */
 async function chargeFees(
-  { call }: Account,
+  { past, manager, buildingId }: Books,
   planId: string,
-  period: string,
+  month: DateTime,
 ): Promise<Invoice[]> {
-  const { id, buildingId } = await call("POST", `/charge-plans/${planId}/runs`, {
-    period,
+  const when = { at: month.plus({ hours: 9 }), by: manager };
+  const run = await past.call(when, "billing.createRun", {
+    id: planId,
+    period: month.toFormat("yyyy-MM"),
   });
-  await call("POST", `/charge-runs/${id}/issue`);
-  const isIssued = async () =>
-    (await call("GET", `/charge-runs/${id}`)).status === "issued" || undefined;
-  await eventually(`The last invoice of ${period}`, isIssued, 120);
-  return (await call("GET", `/invoices?buildingId=${buildingId}&runId=${id}&limit=100`))
-    .items;
+  const list = async (): Promise<Invoice[]> =>
+    (
+      await manager.call(
+        "GET",
+        `/invoices?buildingId=${buildingId}&runId=${run.id}&limit=100`,
+      )
+    ).items;
+  for (const { id, status } of (await list()).toReversed())
+    if (status === "draft") await past.call(when, "billing.issueInvoice", { id });
+  return list();
 }
 
-function listEntries(invoices: readonly Invoice[], isLast: boolean): BankEntry[] {
+function listEntries(
+  { debtor, vagueTexts, monthlyFee }: House,
+  invoices: readonly Invoice[],
+  isLast: boolean,
+): BankEntry[] {
   // The resident's newest invoice is left for whoever tries the demo to pay.
-  const unpaid = isLast ? [DEBT.name, PEOPLE.resident.displayName] : [DEBT.name];
+  const unpaid = isLast ? [debtor.name, PEOPLE.resident.displayName] : [debtor.name];
   const payments = invoices
     .filter(({ buyer }) => !unpaid.includes(buyer.name))
     .map(({ buyer: { name }, total, reference }, index) => ({
       day: 2 + Math.floor(index / 4),
       name,
-      text: (isLast && VAGUE_TEXTS[name]) || reference,
+      text: (isLast && vagueTexts[name]) || reference,
       amount: total,
     }));
-  return [...payments, ...EXPENSES];
+  const expenses = EXPENSES.map(({ share, ...entry }) => ({
+    ...entry,
+    amount: -Math.round(share * monthlyFee),
+  }));
+  return [...payments, ...expenses];
 }

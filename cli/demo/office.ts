@@ -50,7 +50,10 @@ export async function office(
   });
   const leo = await acceptInvitation(url, root, { ...LEO, password });
   await eventually("The new member", async () => {
-    const { items } = await manager.call("GET", "/members?limit=100");
+    const { items } = await manager.call(
+      "GET",
+      `/members?buildingId=${buildingId}&limit=100`,
+    );
     return items.find(({ displayName }: typeof LEO) => displayName === LEO.displayName);
   });
   await manager.call("PUT", `${building}/silences/${leo.id}`, {

@@ -1,203 +1,98 @@
-/** A quarter's worth of repairs in the demo building. The API dates a ticket itself, so they are all of one day. */
+/** Enters the demo's repairs on their days. */
+import type { DateTime } from "luxon";
+import { partOf } from "#backbone/basics";
 import type { Account } from "./client.ts";
+import { type House, LINDEN } from "./houses.ts";
+import type { Past } from "./past.ts";
+import { REPORTS, type Report, STATUSES } from "./reports.ts";
+import { loadPlaces, type People } from "./today.ts";
 
-const STATUSES = ["open", "in_progress", "resolved", "closed"] as const;
+/** Hours from the report to each status. */
+const HOURS = { in_progress: 2, resolved: 25, closed: 73 };
 
-interface Report {
-  /** A flat, or else a common area. */
-  place: string;
-  category: string;
+interface Ticket {
+  id: string;
   title: string;
-  description: string;
-  status: (typeof STATUSES)[number];
-  resolution?: string;
-  priority?: string;
+  status: string;
+  assigneeId: string | null;
 }
 
-const REPORTS: readonly Report[] = [
-  {
-    place: "B 0.02",
-    category: "plumbing",
-    title: "Toilet keeps running",
-    description: "The cistern refills every few minutes.",
-    status: "closed",
-    resolution: "The valve was replaced.",
-  },
-  {
-    place: "Entrance",
-    category: "security",
-    title: "Front door does not latch",
-    description: "It has to be pulled shut.",
-    status: "closed",
-    resolution: "The door closer was adjusted.",
-  },
-  {
-    place: "A 4.01",
-    category: "heating",
-    title: "Radiators gurgle",
-    description: "Mostly in the morning.",
-    status: "closed",
-    resolution: "All radiators were bled.",
-  },
-  {
-    place: "Yard",
-    category: "cleaning",
-    title: "Old mattress by the bins",
-    description: "It has been there for a week.",
-    status: "closed",
-    resolution: "The city has fetched it.",
-  },
-  {
-    place: "B 2.01",
-    category: "electrical",
-    title: "Doorbell is silent",
-    description: "Parcels go to the neighbours.",
-    status: "closed",
-    resolution: "A loose contact was fixed.",
-  },
-  {
-    place: "Laundry",
-    category: "appliance",
-    title: "Washing machine does not spin",
-    description: "The left one stops with error 18.",
-    status: "closed",
-    resolution: "A sock was taken out of the pump.",
-  },
-  {
-    place: "A 0.01",
-    category: "structural",
-    title: "Roller shutter is jammed",
-    description: "The one in the living room.",
-    status: "closed",
-    resolution: "It has a new belt.",
-  },
-  {
-    place: "B 3.02",
-    category: "plumbing",
-    title: "Shower drains slowly",
-    description: "A plunger has not helped.",
-    status: "resolved",
-    resolution: "The trap was cleaned.",
-  },
-  {
-    place: "Entrance",
-    category: "other",
-    title: "Name missing on a letter box",
-    description: "It should say Silva.",
-    status: "resolved",
-    resolution: "The new sign is up.",
-  },
-  {
-    place: "Lift",
-    category: "elevator",
-    title: "Lift door closes too fast",
-    description: "It is hard to get in with a pram.",
-    status: "in_progress",
-    priority: "high",
-  },
-  {
-    place: "B 4.01",
-    category: "structural",
-    title: "Damp patch on the ceiling",
-    description: "It grows after heavy rain.",
-    status: "in_progress",
-    priority: "high",
-  },
-  {
-    place: "A 3.01",
-    category: "electrical",
-    title: "Intercom is too quiet",
-    description: "Visitors are hard to understand.",
-    status: "in_progress",
-  },
-  {
-    place: "B 1.02",
-    category: "plumbing",
-    title: "Low pressure in the bathroom",
-    description: "The kitchen tap is fine.",
-    status: "open",
-  },
-  {
-    place: "A 3.02",
-    category: "structural",
-    title: "Draught at the balcony door",
-    description: "The seal has come off.",
-    status: "open",
-  },
-  {
-    place: "B 4.02",
-    category: "noise",
-    title: "Fan on the roof hums",
-    description: "It can be heard in the bedroom.",
-    status: "open",
-  },
-  {
-    place: "Yard",
-    category: "cleaning",
-    title: "Paper bin is always full",
-    description: "A second one would help.",
-    status: "open",
-    priority: "low",
-  },
-  {
-    place: "Laundry",
-    category: "appliance",
-    title: "Dryer takes no coins",
-    description: "They fall straight through.",
-    status: "open",
-    priority: "low",
-  },
-];
-
-/** Adds only the tickets and steps that are missing. */
+/** Adds only the tickets and steps that are missing, the oldest first. */
 export async function seedTickets(
-  manager: Account,
-  staff: Account,
-  buildingId: string,
-  owners: readonly { unit: string; name: string }[],
+  past: Past,
+  people: People,
+  buildingIds: ReadonlyMap<House, string>,
+  today: DateTime,
 ): Promise<void> {
-  const places = await ensurePlaces(manager, `/buildings/${buildingId}`);
-  const { items } = await manager.call(
-    "GET",
-    `/tickets?buildingId=${buildingId}&limit=100`,
-  );
-  for (const { place, status, resolution, ...report } of REPORTS) {
-    const owner = owners.find(({ unit }) => unit === place);
+  const { manager, staff } = people;
+  const places = new Map<House, Map<string, string>>();
+  for (const [house, id] of buildingIds)
+    places.set(house, await ensurePlaces(manager, house, id));
+  const known: Ticket[] = (await manager.call("GET", "/tickets?limit=100")).items;
+  const inOrder = REPORTS.toSorted((a, b) => b.daysAgo - a.daysAgo);
+  for (const [index, report] of inOrder.entries()) {
+    const { daysAgo, house = LINDEN, place, status: _, resolution: __, ...text } = report;
+    const unitId = places.get(house)?.get(place);
+    if (!unitId) continue;
+    const at = today
+      .minus({ days: daysAgo })
+      .set({ hour: 8 })
+      .plus({ minutes: 17 * index });
+    const name = house.owners.find(([unit]) => unit === place)?.[2];
+    const caller = name && { name, phone: `030 23125 ${100 + index}` };
     const ticket =
-      items.find(({ title }: Report) => title === report.title) ??
-      (await manager.call("POST", "/tickets", {
-        ...report,
-        unitId: places.get(place),
-        ...(owner && { caller: { name: owner.name } }),
+      known.find(({ title }) => title === text.title) ??
+      (await past.call({ at, by: caller ? manager : staff }, "tickets.create", {
+        ...text,
+        unitId,
+        ...(caller && { caller }),
       }));
-    const reached = STATUSES.indexOf(ticket.status);
-    // Somebody has deferred or cancelled it.
-    if (reached < 0) continue;
-    const path = `/tickets/${ticket.id}`;
-    for (const to of STATUSES.slice(reached + 1, STATUSES.indexOf(status) + 1)) {
-      if (to === "in_progress" && !ticket.assigneeId)
-        await manager.call("POST", `${path}/assign`, { assigneeId: staff.id });
-      await (to === "closed" ? manager : staff).call("POST", `${path}/transitions`, {
-        to,
-        ...(to === "resolved" && { resolution }),
-      });
-    }
+    await advance(past, people, ticket, report, at);
   }
 }
 
-/** @returns the ids of flats and common areas, by name */
+async function advance(
+  past: Past,
+  { manager, staff }: People,
+  { id, status, assigneeId }: Ticket,
+  report: Report,
+  reportedAt: DateTime,
+): Promise<void> {
+  const reached = STATUSES.indexOf(status as Report["status"]);
+  // Somebody has deferred or cancelled it.
+  if (reached < 0) return;
+  for (const to of STATUSES.slice(reached + 1, STATUSES.indexOf(report.status) + 1)) {
+    const at = reportedAt.plus({ hours: HOURS[to as keyof typeof HOURS] });
+    if (to === "in_progress" && !assigneeId)
+      await past.call({ at, by: manager }, "tickets.assign", {
+        id,
+        assigneeId: staff.id,
+      });
+    const step = {
+      id,
+      to,
+      ...(to === "resolved" && { resolution: report.resolution ?? "" }),
+    };
+    await past
+      .call({ at, by: to === "closed" ? manager : staff }, "tickets.transition", step)
+      .catch((error: unknown) => {
+        // The running nodes close an old resolved ticket by themselves.
+        if (to !== "closed" || partOf(error, "status") !== 409) throw error;
+      });
+  }
+}
+
 async function ensurePlaces(
   manager: Account,
-  building: string,
+  house: House,
+  buildingId: string,
 ): Promise<Map<string, string>> {
-  const places = new Map<string, string>();
-  for (const kind of ["units", "common-areas"]) {
-    const { items } = await manager.call("GET", `${building}/${kind}?limit=100`);
-    for (const { name, id } of items) places.set(name, id);
-  }
-  for (const { place: name } of REPORTS) {
-    if (places.has(name)) continue;
-    const { id } = await manager.call("POST", `${building}/common-areas`, { name });
+  const places = await loadPlaces(manager, buildingId);
+  for (const { place: name, house: own = LINDEN } of REPORTS) {
+    if (own !== house || places.has(name)) continue;
+    const { id } = await manager.call("POST", `/buildings/${buildingId}/common-areas`, {
+      name,
+    });
     places.set(name, id);
   }
   return places;

@@ -40,7 +40,7 @@ export const NODE_FLAGS = [
 ] as const;
 
 /** An installed package needs its overrides in the nodes too. */
-const PRELOAD = IS_BUILT
+export const PRELOAD = IS_BUILT
   ? [`--import=${new URL("../installation/overrides.ts", import.meta.url)}`]
   : [];
 

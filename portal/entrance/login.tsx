@@ -1,4 +1,3 @@
-import { useQuery } from "@tanstack/preact-query";
 import { KeyRound } from "lucide-preact";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -6,6 +5,7 @@ import { useLocation } from "preact-iso/router";
 import { api, type Tokens } from "../api/api.ts";
 import { ApiError } from "../api/problem.ts";
 import { beginSession } from "../api/session.ts";
+import { EventLink, useDemoLogins } from "../demo/demo.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { Field } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
@@ -104,18 +104,9 @@ async function withPasskey(): Promise<Tokens> {
   return api.post("/auth/passkey/login", { body: { credential: credential as never } });
 }
 
-interface DemoLogin {
-  role: string;
-  email: string;
-  password: string;
-}
-
 function Demo({ enter }: { enter: (tokens: Tokens) => void }): VNode | null {
-  const { data = [] } = useQuery({
-    queryKey: ["demo"],
-    queryFn: async (): Promise<DemoLogin[]> => (await fetch("/app/demo.json")).json(),
-    staleTime: "static",
-  });
+  // The observer's place is the console.
+  const data = useDemoLogins().filter(({ role }) => role !== "observer");
   if (data.length === 0) return null;
   return (
     <Card title={t.demo}>
@@ -130,6 +121,7 @@ function Demo({ enter }: { enter: (tokens: Tokens) => void }): VNode | null {
           </ActionButton>
         ))}
       </div>
+      <EventLink />
     </Card>
   );
 }

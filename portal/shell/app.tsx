@@ -6,7 +6,7 @@ import { queries } from "../api/hooks.ts";
 import { isLoggedIn } from "../api/session.ts";
 import { entrance, LOGIN } from "../entrance/index.ts";
 import { language } from "../language/language.ts";
-import { FirmFooter, firm, Logo } from "../ui/firm.tsx";
+import { FirmFooter, Logo, SITE_NAME } from "../ui/firm.tsx";
 import { Toasts } from "../ui/toast.tsx";
 import { Inside } from "./inside.tsx";
 import { Lazy } from "./lazy.tsx";
@@ -51,7 +51,10 @@ function Current(): VNode {
     <main class="entrance mx-auto px-3 pt-5">
       <div class="d-flex flex-wrap align-items-center gap-2 fw-semibold mb-3">
         <Logo height={48} />
-        {firm.name}
+        <div>
+          <div class="fs-5">{SITE_NAME}</div>
+          <div class="small fw-normal text-body-secondary">{t.tagline}</div>
+        </div>
       </div>
       <Lazy key={`${found.view.path} ${language()}`} {...found} />
       <FirmFooter />

@@ -3,6 +3,7 @@ import { Bell, Wrench } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Start } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
+import { EventLink } from "../demo/demo.tsx";
 import { ago } from "../language/format.ts";
 import { Marks } from "../posts/marks.tsx";
 import { SetupPrompt } from "../setup/prompt.tsx";
@@ -18,11 +19,12 @@ import { t } from "./words.ts";
 import { Work } from "./work.tsx";
 
 export default function StartView(): VNode {
-  const { me, isResident } = usePerson();
+  const { me, isResident, isStaff } = usePerson();
   const start = useApi("/start");
   return (
     <Page
       title={t.hello({ name: me.displayName })}
+      wide={isStaff}
       actions={<Unread count={start.data?.unread?.notifications ?? 0} />}
     >
       <SetupPrompt />
@@ -50,7 +52,7 @@ const Unread = ({ count }: { count: number }): VNode => (
 );
 
 function Summary({ of }: { of: Start }): VNode {
-  const { building, isProvider } = usePerson();
+  const { building, isProvider, isStaff } = usePerson();
   return (
     <>
       {of.incomplete && (
@@ -59,14 +61,21 @@ function Summary({ of }: { of: Start }): VNode {
         </p>
       )}
       <Homes of={of} />
-      <Work of={of} />
-      <Awaiting of={of.awaiting} />
-      {of.tickets.length > 0 && (
-        <Section title={terms.own}>
-          <TicketRows of={of.tickets} />
-        </Section>
-      )}
-      {(building || of.posts.length > 0) && <News of={of.posts} />}
+      <div class={isStaff ? "two-columns" : ""}>
+        <div>
+          <Work of={of} />
+          <Awaiting of={of.awaiting} />
+          {isStaff && <EventLink />}
+        </div>
+        <div>
+          {of.tickets.length > 0 && (
+            <Section title={terms.own}>
+              <TicketRows of={of.tickets} />
+            </Section>
+          )}
+          {(building || of.posts.length > 0) && <News of={of.posts} />}
+        </div>
+      </div>
       {!building && !isProvider && <FirstSteps />}
     </>
   );

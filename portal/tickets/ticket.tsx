@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
 import { useAll, useApi } from "../api/hooks.ts";
+import { EventLink } from "../demo/demo.tsx";
 import { deskAddress } from "../desk/address.ts";
 import { moment } from "../language/format.ts";
 import { Gallery } from "../photos/gallery.tsx";
@@ -58,6 +59,7 @@ function Whole({ ticket }: { ticket: Ticket }): VNode {
         )}
         <Comments ticket={ticket} isStaff={isStaff} />
       </div>
+      <EventLink ticketId={ticket.id} />
     </Page>
   );
 }

@@ -11,7 +11,6 @@ export const asyncApi = (
   asyncApiOf(contracts, {
     service,
     vhost,
-    title:
-      service === undefined ? "Events of the residential community platform" : undefined,
+    title: service === undefined ? "Events of Residents" : undefined,
     description: contracts.find((contract) => contract.service === service)?.summary,
   });

@@ -34,7 +34,7 @@ export function openApi(contracts: readonly Contract[]): JsonObject {
   return {
     openapi: "3.1.0",
     info: {
-      title: "Residential community platform",
+      title: "Residents",
       version: "1",
       description:
         "Lists use cursors for paging. Errors are problem+json (RFC 9457) with a fixed `code` and the `requestId`. " +

@@ -24,45 +24,47 @@ export default function Plan({ id }: { id: string }): VNode {
   const found = useApi("/charge-plans/{id}", { path: { id } });
   const settings = useSettings(found.data?.buildingId);
   return (
-    <Page title={found.data?.name ?? t.plans} back="/app/money/fees">
+    <Page title={found.data?.name ?? t.plans} back="/app/money/fees" wide>
       <Loaded from={found}>
         {(plan) => (
           <Loaded from={settings}>
             {({ currency }) =>
               currency && (
-                <>
-                  <Card>
-                    <Facts
-                      of={[
-                        [t.amount, termsOf(plan, currency)],
-                        [
-                          t.earlierRates,
-                          plan.earlierRates
-                            .map(
-                              ({ amount, until }) =>
-                                `${money(amount, currency)} ${t.until({ day: day(until) })}`,
-                            )
-                            .join(", "),
-                        ],
-                        [t.whoPays, payers[plan.payer]],
-                        [t.automatic, automatic[plan.automatic ?? "none"]],
-                      ]}
-                    />
-                    <div class="d-flex flex-wrap gap-2 mt-2">
-                      <EditPlan of={plan} />
-                      {plan.basis === "unit" && (
-                        <a
-                          class="btn btn-secondary"
-                          href={`/app/money/plans/${id}/import`}
-                        >
-                          {sheets.importAmounts}
-                        </a>
-                      )}
-                    </div>
-                  </Card>
+                <div class="with-side">
+                  <div>
+                    <Card>
+                      <Facts
+                        of={[
+                          [t.amount, termsOf(plan, currency)],
+                          [
+                            t.earlierRates,
+                            plan.earlierRates
+                              .map(
+                                ({ amount, until }) =>
+                                  `${money(amount, currency)} ${t.until({ day: day(until) })}`,
+                              )
+                              .join(", "),
+                          ],
+                          [t.whoPays, payers[plan.payer]],
+                          [t.automatic, automatic[plan.automatic ?? "none"]],
+                        ]}
+                      />
+                      <div class="d-flex flex-wrap gap-2 mt-2">
+                        <EditPlan of={plan} />
+                        {plan.basis === "unit" && (
+                          <a
+                            class="btn btn-secondary"
+                            href={`/app/money/plans/${id}/import`}
+                          >
+                            {sheets.importAmounts}
+                          </a>
+                        )}
+                      </div>
+                    </Card>
+                    <OwnAmounts of={plan} currency={currency} />
+                  </div>
                   <Period of={plan} currency={currency} />
-                  <OwnAmounts of={plan} currency={currency} />
-                </>
+                </div>
               )
             }
           </Loaded>

@@ -28,6 +28,7 @@ export default function Account({ id }: { id: string }): VNode {
     <Page
       title={found.data?.name ?? tabs.payers}
       back="/app/money/payers"
+      wide
       actions={
         found.data && manages(me, found.data.buildingId) && <Contacting of={found.data} />
       }
@@ -38,37 +39,49 @@ export default function Account({ id }: { id: string }): VNode {
             {manages(me, one.buildingId) && (
               <WaitingReminders buildingId={one.buildingId} accountId={id} />
             )}
-            <Card>
-              <Balance of={one} />
-              <Facts
-                of={[
-                  [fees.unit, flats.length > 0 && <FlatLinks key="flats" of={flats} />],
-                  [t.address, one.address],
-                  [
-                    t.login,
-                    <div key="login" class="d-flex flex-wrap align-items-baseline gap-2">
-                      {one.payerId ? t.hasLogin : t.hasNoLogin}
-                      {manages(me, one.buildingId) && <LinkButton of={one} />}
-                    </div>,
-                  ],
-                  [t.email, one.email],
-                  ["IBAN", one.ibans.map(grouped).join(", ")],
-                ]}
-              />
-              {manages(me, one.buildingId) && <Recording of={one} />}
-            </Card>
-            <Loaded from={unpaid}>
-              {(items) =>
-                items.length > 0 && (
-                  <>
-                    <h2 class="h5">{invoices.open}</h2>
-                    <InvoiceRows of={items} />
-                  </>
-                )
-              }
-            </Loaded>
-            <Statements of={[one]} />
-            {manages(me, one.buildingId) && <Recorded of={one} />}
+            <div class="with-side">
+              <div>
+                <Card>
+                  <Balance of={one} />
+                  <Facts
+                    of={[
+                      [
+                        fees.unit,
+                        flats.length > 0 && <FlatLinks key="flats" of={flats} />,
+                      ],
+                      [t.address, one.address],
+                      [
+                        t.login,
+                        <div
+                          key="login"
+                          class="d-flex flex-wrap align-items-baseline gap-2"
+                        >
+                          {one.payerId ? t.hasLogin : t.hasNoLogin}
+                          {manages(me, one.buildingId) && <LinkButton of={one} />}
+                        </div>,
+                      ],
+                      [t.email, one.email],
+                      ["IBAN", one.ibans.map(grouped).join(", ")],
+                    ]}
+                  />
+                  {manages(me, one.buildingId) && <Recording of={one} />}
+                </Card>
+                <Loaded from={unpaid}>
+                  {(items) =>
+                    items.length > 0 && (
+                      <>
+                        <h2 class="h5">{invoices.open}</h2>
+                        <InvoiceRows of={items} />
+                      </>
+                    )
+                  }
+                </Loaded>
+              </div>
+              <div>
+                <Statements of={[one]} />
+                {manages(me, one.buildingId) && <Recorded of={one} />}
+              </div>
+            </div>
           </>
         )}
       </Loaded>

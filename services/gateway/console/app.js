@@ -51,6 +51,20 @@ const references = html`<nav aria-label="References">
     <p>All times are UTC.</p>
   </nav>`;
 
+/** A link from the demo needs no password. Only a developer's own browser is offered these accounts. */
+async function logInToDemo() {
+  history.replaceState(null, "", location.pathname + location.hash);
+  // A login from an earlier demo on this address may have ended.
+  if (isLoggedIn()) await api("GET", "/users/me").catch(() => {});
+  if (isLoggedIn()) return;
+  /** @type {{ role: string, email: string, password: string }[]} */
+  const logins = await (await fetch("/app/demo.json")).json();
+  const observer = logins.find(({ role }) => role === "observer");
+  if (observer) await logIn(observer.email, observer.password);
+}
+
+// If it fails, the form asks for a login.
+if (location.search === "?demo") await logInToDemo().catch(() => {});
 session.onChange(visit);
 startConsole({
   menu: MENU,

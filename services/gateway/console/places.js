@@ -6,7 +6,7 @@ import { deliveries } from "./views/deliveries.js";
 import { event } from "./views/event.js";
 import { events } from "./views/events.js";
 import { failedDeliveries } from "./views/failed-deliveries.js";
-import { find } from "./views/find.js";
+import { find, newest } from "./views/find.js";
 import { maintenance } from "./views/maintenance.js";
 import { nodes } from "./views/nodes.js";
 import { overview } from "./views/overview.js";
@@ -69,4 +69,5 @@ export const INNER = [
   { path: "/events/", title: "Event", view: event, everyMs: LIST_MS },
   { path: "/sagas/", title: "Process", view: saga, everyMs: LIST_MS },
   { path: "/find/", title: "Find", view: find },
+  { path: "/newest/", title: "Event", view: newest, everyMs: 1_000 },
 ];

@@ -17,8 +17,19 @@ const momentsOf = ({ committed, published, consumers, replays, history }) => [
   {
     at: committed?.at,
     what: html`Committed by <strong>${committed?.service}</strong>`,
+    detail: "The change and the event's row in the outbox, in one transaction.",
   },
-  { at: published.at, what: "Published and confirmed by RabbitMQ" },
+  {
+    // The relay writes its receipt a moment later, when a consumer may be done already.
+    at:
+      published.at &&
+      [
+        published.at,
+        ...consumers.flatMap((/** @type {any} */ way) => way.handledAt ?? []),
+      ].sort()[0],
+    what: "Published and confirmed by RabbitMQ",
+    detail: "The relay has read the outbox, and each consumer's queue has got a copy.",
+  },
   ...consumers.flatMap((/** @type {any} */ way) => [
     ...way.failures.map((/** @type {any} */ failure) => ({
       at: failure.at,
@@ -102,6 +113,7 @@ export async function event({ id }) {
       told.consumers,
       [
         ["Consumer", (/** @type {any} */ way) => way.service],
+        ["Queue", (way) => html`<code>${way.service}.q</code>`],
         ["State", (way) => badge(way.state)],
         ["Attempts", (way) => way.attempt ?? way.failures.length, "number"],
         ["Dead letter", (way) => (way.deadLetter ? linkOf(way.deadLetter) : "–")],

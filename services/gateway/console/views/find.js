@@ -34,6 +34,14 @@ export async function find({ id }) {
     consumer.</p>`;
 }
 
+/** Opens the latest event of a type. @param {{ id: string, query: Record<string, string> }} visit */
+export async function newest({ id: eventType, query }) {
+  const { items } = await api("GET", `/ops/events${queryOf({ ...query, eventType })}`);
+  if (items.length > 0) return go(`/events/${items[0].eventId}`);
+  return html`<h1>${eventType}</h1>
+    <p>The event log has no such event yet. This page opens it when it arrives.</p>`;
+}
+
 /** Replaces the history entry, so that the browser's back button skips this page. @param {string} place */
 function go(place) {
   location.replace(`#${place}`);

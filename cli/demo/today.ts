@@ -1,0 +1,57 @@
+/** The tickets of the day on which the demo begins. */
+import type { Account } from "./client.ts";
+
+export type People = Record<"manager" | "staff" | "resident" | "neighbour", Account>;
+
+const TAP = "Leaking tap in the kitchen";
+
+/** @returns the ids of flats and common areas, by name */
+export async function loadPlaces(
+  { call }: Account,
+  buildingId: string,
+): Promise<Map<string, string>> {
+  const places = new Map<string, string>();
+  for (const kind of ["units", "common-areas"]) {
+    const { items } = await call("GET", `/buildings/${buildingId}/${kind}?limit=100`);
+    for (const { name, id } of items) places.set(name, id);
+  }
+  return places;
+}
+
+export async function reportToday(
+  { manager, staff, resident, neighbour }: People,
+  buildingId: string,
+): Promise<void> {
+  const { items } = await resident.call("GET", "/tickets");
+  if (items.some(({ title }: { title: string }) => title === TAP)) return;
+  const places = await loadPlaces(manager, buildingId);
+  const report = (by: Account, place: string, fields: object): Promise<{ id: string }> =>
+    by.call("POST", "/tickets", { unitId: places.get(place), ...fields });
+  const step = (by: Account, { id }: { id: string }, body: object) =>
+    by.call("POST", `/tickets/${id}/transitions`, body);
+  await report(resident, "A 1.01", {
+    category: "plumbing",
+    title: TAP,
+    description: "Water drips under the sink, more at night.",
+  });
+  const radiator = await report(neighbour, "A 1.02", {
+    category: "heating",
+    priority: "high",
+    title: "Radiator stays cold",
+    description: "The radiator in the bedroom does not get warm any more.",
+  });
+  await manager.call("POST", `/tickets/${radiator.id}/assign`, { assigneeId: staff.id });
+  await step(staff, radiator, { to: "in_progress" });
+  await staff.call("POST", `/buildings/${buildingId}/incidents`, {
+    title: "The heating is weak",
+    text: "A pump in the boiler room has failed. The spare part is ordered.",
+    ticketIds: [radiator.id],
+  });
+  const lamp = await report(resident, "Stairway", {
+    category: "electrical",
+    title: "Lamp in the stairway is broken",
+    description: "First floor, next to the elevator.",
+  });
+  await step(staff, lamp, { to: "in_progress" });
+  await step(staff, lamp, { to: "resolved", resolution: "The lamp was replaced." });
+}

@@ -1,0 +1,61 @@
+/** The first minutes in the demo. */
+import { expect, it } from "@jest/globals";
+import { OBSERVER, PEOPLE, seedDemo } from "../../../cli/demo/demo.ts";
+import { ADMIN, createProductWorld, startProduct } from "../../../proof/world/product.ts";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
+import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";
+import { button, link, sees } from "../../support/fixtures/portal-steps.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { allowServerErrors } from "../../support/server-errors.ts";
+
+// There is no payment provider, which the demo finds out by trying to pay.
+allowServerErrors(503);
+
+const password = "a password of the demo";
+const { rest, open } = await setUp(async (defer) => {
+  const world = await createProductWorld({
+    NODE_ENV: "development",
+    PUBLIC_URL: "",
+    DEMO_LOGINS: [
+      `manager:${PEOPLE.manager.email}:${password}`,
+      `observer:${OBSERVER.email}:${password}`,
+    ],
+  });
+  defer(() => world.dispose());
+  const { rest } = await startProduct(world);
+  await seedDemo({ url: rest.url, admin: ADMIN, password, hasHistory: true });
+  return { rest, ...(await openBrowser(defer, rest.url)) };
+});
+
+describeInChromium("the demo", () => {
+  it("names the product, and leads with one click to the way of a ticket's event", async () => {
+    const rita = rest.as(await rest.login(PEOPLE.resident.email, password));
+    const [{ unitId }] = (await rita.get("/residencies")).body.items;
+    await rita.post("/tickets", {
+      unitId,
+      category: "other",
+      title: "A tap",
+      description: "It drips.",
+    });
+    await rest.settled();
+    const page = await open("/app/", { viewport: DESK });
+    await sees(page, "Residents");
+    await button(page, "Manager").waitFor();
+    await look(page, "demo-login");
+    await button(page, "Manager").click();
+    await page.getByRole("heading", { name: "News from the house" }).waitFor();
+    await look(page, "demo-start");
+    const [console] = await Promise.all([
+      page.context().waitForEvent("page"),
+      link(page, /^Follow a ticket/).click(),
+    ]);
+    await sees(console, "search.q");
+    const steps = await console.locator(".timeline li").allInnerTexts();
+    expect(steps.slice(0, 3)).toEqual(
+      ["outbox", "RabbitMQ", "handled it"].map((word) => expect.stringContaining(word)),
+    );
+    expect(
+      (await (await fetch(`${rest.url}/api/v1/openapi.json`)).json()).info.title,
+    ).toBe("Residents");
+  });
+});
