@@ -1,5 +1,6 @@
 /** Timers of bookings, stored as jobs that run on any node. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { DAY_MS, later } from "#backbone/basics";
 import { publishStep } from "./facts.ts";
 import { type BookingDoc, dueOf, step } from "./model.ts";
 import { BOOKINGS, saveBooking } from "./repository.ts";
@@ -25,7 +26,11 @@ export async function stepIfDue(tx: Tx<"booking">, bookingId: string): Promise<v
   const due = booking && dueOf(booking);
   if (!due) return;
   const isDue = due.at <= tx.now;
-  const after = isDue ? step(booking, due.to, due.reason, tx.now) : booking;
+  // Nobody can check in during an outage, which is what makes a timer this late.
+  const isExcused =
+    due.to === "no_show" && later(due.at, DAY_MS) < tx.now && booking.to < tx.now;
+  const { to, reason } = isExcused ? ({ to: "completed", reason: null } as const) : due;
+  const after = isDue ? step(booking, to, reason, tx.now) : booking;
   if (isDue) {
     await saveBooking(tx, after);
     publishStep(tx, booking, after, SYSTEM);

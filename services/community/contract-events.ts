@@ -32,6 +32,7 @@ const postText = {
   mentions,
   revision,
   version,
+  expiresAt: Type.Optional(described(Time, "Nothing about it need be sent later.")),
   undoUntil: Type.Optional(
     described(
       Time,

@@ -55,7 +55,13 @@ export function publishPost(
   const batch = post.batchId !== undefined && { batchId: post.batchId };
   tx.publish(
     `post.${change}`,
-    { ...head, ...text, ...batch, ...(until && { undoUntil: until.toISOString() }) },
+    {
+      ...head,
+      ...text,
+      ...batch,
+      ...(post.expiresAt && { expiresAt: post.expiresAt.toISOString() }),
+      ...(until && { undoUntil: until.toISOString() }),
+    },
     aggregateOf(post),
   );
 }

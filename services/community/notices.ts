@@ -90,6 +90,9 @@ export const expire = (post: PostDoc, now: Date): PostDoc => ({
   expired: true,
 });
 
+export const isOver = ({ expiresAt }: PostDoc, now: Date): boolean =>
+  expiresAt !== undefined && expiresAt <= now;
+
 /** The next automatic change. undefined: there is none. */
 export function dueOf({ status, publishAt, expiresAt, expired, pinnedUntil }: PostDoc) {
   if (status === "removed" || expired) return undefined;

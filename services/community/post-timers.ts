@@ -4,7 +4,7 @@ import { newId } from "#backbone/basics";
 import { publishExpired, publishMentions, publishPost } from "./facts.ts";
 import { resolveMentions } from "./mentions.ts";
 import type { PostDoc } from "./model.ts";
-import { dueOf, expire, publish, unpin } from "./notices.ts";
+import { dueOf, expire, isOver, publish, unpin } from "./notices.ts";
 import { CONTENT, posts } from "./repository.ts";
 
 const KIND = "post";
@@ -48,14 +48,17 @@ export const postJob: JobKind<"community", { postId: string }> = {
       const due = post && dueOf(post);
       if (!due) return;
       if (due.at > tx.now) return setPostTimer(tx, post);
+      // After an outage, a planned notice may be over before it was published. Then nobody is told of it.
+      const step = due.step === "publish" && isOver(post, tx.now) ? "miss" : due.step;
       const after = {
+        miss: () => expire(publish(post, newId(), tx.now), tx.now),
         publish: () => publish(post, newId(), tx.now),
         unpin: () => unpin(post, tx.now),
         expire: () => expire(post, tx.now),
-      }[due.step]();
+      }[step]();
       await savePost(tx, after);
-      if (due.step === "expire") publishExpired(tx, after);
-      if (due.step === "publish" && after.authorId !== null) {
+      if (after.expired) publishExpired(tx, after);
+      if (step === "publish" && after.authorId !== null) {
         publishPost(tx, "created", after, after.authorId);
         publishMentions(tx, after, after, after.authorId, told);
       }

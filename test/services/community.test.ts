@@ -1,7 +1,7 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import schema from "../../services/community/community.service.ts";
-import { newResident } from "../support/services/actors.ts";
+import { newActor, newResident } from "../support/services/actors.ts";
 import { residentVerified, userCreated } from "../support/services/events.ts";
 import { setUpService } from "../support/services/service.ts";
 
@@ -75,4 +75,19 @@ it("opens a case for what only the language model flags, and hides nothing", asy
   });
   expect((await community.as(ben)("community.getPost", { id })).status).toBe("visible");
   expect(await community.published("moderation_case.created")).toHaveLength(before + 1);
+});
+
+it("tells nobody of a notice that has expired before its late timer runs", async () => {
+  const inDays = (days) =>
+    new Date(community.clock().getTime() + days * 86_400_000).toISOString();
+  const { id } = await community.as(newActor("manager", buildingId))(
+    "community.createPost",
+    {
+      ...{ buildingId, kind: "announcement", title: "No water", body: "Tomorrow." },
+      ...{ publishAt: inDays(1), expiresAt: inDays(4) },
+    },
+  );
+  await community.clock.advance(35 * 86_400_000);
+  expect(await community.published("post.created", { postId: id })).toEqual([]);
+  expect(await community.published("post.expired", { postId: id })).toHaveLength(1);
 });

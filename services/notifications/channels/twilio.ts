@@ -30,8 +30,8 @@ export interface TwilioSettings {
   clock: Clock;
 }
 
-/** Invalid, not a mobile number, unreachable, or the owner has replied STOP. */
-const DEAD = new Set([21211, 21214, 21217, 21610, 21614]);
+/** Invalid, unreachable, a short code, our own, a landline, or the owner has replied STOP. */
+const DEAD = new Set([21211, 21214, 21217, 21265, 21266, 21610, 21614, 21635]);
 /**
  * Final for this message. After any other code of https://www.twilio.com/docs/api/errors, it waits until an operator has
  * corrected the settings or the account.

@@ -103,7 +103,7 @@ async function attempt(
   const unheard = !person || (person.email === "" && !person.deleted);
   if (unheard)
     throw new AddressUnknownError("This person has no address for this channel.");
-  if (!(await isWanted(db, doc, person, preferences)))
+  if (!(await isWanted(db, doc, person, preferences, clock())))
     return { ids, outcome: { status: "dropped" } };
   const isAtOnce = isCritical(TEMPLATES[doc.template].topic);
   if (!isAtOnce) keepQuiet(preferences?.quietHours ?? null, person.timeZone, clock());
@@ -141,13 +141,14 @@ async function isWanted(
   doc: NotificationDoc,
   person: PersonDoc,
   preferences: PreferencesDoc | null,
+  now: Date,
 ): Promise<boolean> {
   if (
     person.deleted ||
     !wants(preferences ?? undefined, TEMPLATES[doc.template].topic, doc.channel)
   )
     return false;
-  return (await obsoleteOf(db, [doc])).size === 0;
+  return (await obsoleteOf(db, [doc], now)).size === 0;
 }
 
 /** Secrets are requested just before sending, and never stored. */

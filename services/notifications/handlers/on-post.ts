@@ -18,7 +18,7 @@ export const onPost = {
   /** Notifies the whole audience except the author. */
   "post.created": async (event, tx) => {
     const { postId, buildingId, authorId, kind, audience, title, body } = event.payload;
-    const { undoUntil, batchId } = event.payload;
+    const { undoUntil, batchId, expiresAt } = event.payload;
     const isEmergency = kind === "emergency";
     const waiting = isEmergency ? await claimantsOf(tx, buildingId) : [];
     const everybody = new Set([
@@ -28,7 +28,12 @@ export const onPost = {
     const readers = [...everybody].filter((userId) => userId !== authorId);
     const known = await findBuilding(tx, buildingId);
     const building = known?.name ?? null;
-    const variables = { building, title, text: excerpt(body, EXCERPT) };
+    const variables = {
+      building,
+      title,
+      text: excerpt(body, EXCERPT),
+      ...(expiresAt && { expiresAt }),
+    };
     await broadcast(tx, event, readers, {
       template: TEMPLATE_OF[kind],
       variables,

@@ -107,7 +107,12 @@ export interface TemplateVariables
   ticket_merged: { number: number; into: number };
   incident_resolved: { title: string; text: string };
   emergency: { building: string | null; title: string; text: string };
-  announcement: { building: string | null; title: string; text: string };
+  announcement: {
+    building: string | null;
+    title: string;
+    text: string;
+    expiresAt?: string;
+  };
   /** `text`: the manager's description. */
   document_published: {
     building: string | null;

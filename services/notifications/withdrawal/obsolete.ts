@@ -12,8 +12,10 @@ import { hiddenOf } from "./hidden-content.ts";
 export async function obsoleteOf(
   reader: Reader,
   docs: readonly NotificationDoc[],
+  now: Date,
 ): Promise<Set<NotificationDoc>> {
   const obsolete = await hiddenOf(reader, docs);
+  for (const doc of docs) if (hasLapsed(doc, now)) obsolete.add(doc);
   const ofHouses = docs.filter(({ buildingId }) => buildingId !== undefined);
   const belongs = await belonging(
     reader,
@@ -30,4 +32,15 @@ export async function obsoleteOf(
     )
       obsolete.add(doc);
   return obsolete;
+}
+
+/** A message may have waited through quiet hours or an outage. */
+function hasLapsed(
+  { template, subject, variables = {} }: NotificationDoc,
+  now: Date,
+): boolean {
+  const { expiresAt, until } = variables as { expiresAt?: string; until?: string };
+  const end =
+    subject?.type === "post" ? expiresAt : template === "booking_offered" && until;
+  return !!end && new Date(end) <= now;
 }

@@ -73,9 +73,12 @@ export const moveIn: JobKind<"residency", StayData> = {
       const unit =
         old && (await tx.collection<UnitDoc>(UNITS).findOne({ _id: old.unitId }));
       if (old?.status !== "upcoming" || !unit) return;
+      const timeZone = await zoneOf(tx, old);
+      // After an outage, the whole stay may be over. The other timer ends it.
+      if (old.to && endOf(old.to, timeZone) <= tx.now) return;
       const next = step(old, "verified", { actorId: BY_CALENDAR }, tx.now);
       await saveResidency(tx, next, old);
-      publishAdmitted(tx, next, unit, await zoneOf(tx, next));
+      publishAdmitted(tx, next, unit, timeZone);
     },
   ...untilDone,
 };

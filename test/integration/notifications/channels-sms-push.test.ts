@@ -63,6 +63,7 @@ describe("text messages by Twilio", () => {
     ["invalid", "21211, no number", AddressDeadError],
     ["stopped", "21610, its owner wants nothing from us", AddressDeadError],
     ["landline", "21614, no mobile", AddressDeadError],
+    ["foreign landline", "21635, no mobile", AddressDeadError],
     ["region", "21408, not allowed there", ChannelAwayError],
     ["sender", "21606, our number is wrong", ChannelAwayError],
     ["busy", "429", ThrottledError],

@@ -27,6 +27,7 @@ export type Fate =
   | "invalid"
   | "stopped"
   | "landline"
+  | "foreign landline"
   | "region"
   | "sender"
   | "busy"
@@ -115,6 +116,8 @@ export class TwilioPeer {
       return error(400, 21610, "Attempt to send to unsubscribed recipient");
     if (fate === "landline")
       return error(400, 21614, "'To' number is not a valid mobile number");
+    if (fate === "foreign landline")
+      return error(400, 21635, "'To' number cannot be a landline");
     if (fate === "region")
       return error(
         400,
