@@ -68,6 +68,11 @@ export const money: Feature = {
       load: () => import("./providers/providers.tsx"),
       inBuilding: true,
     },
+    {
+      path: "/money/debtors",
+      load: () => import("./books/debtors.tsx"),
+      inBuilding: true,
+    },
     { path: "/money/books", load: () => import("./books/books.tsx"), inBuilding: true },
     {
       path: "/money/settings",

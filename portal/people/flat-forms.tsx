@@ -40,6 +40,19 @@ const AreaField = ({
   />
 );
 
+export const ValidFromField = (
+  props: Pick<Parameters<typeof Field>[0], "onChange">,
+): VNode => (
+  <Field
+    name="validFrom"
+    label={t.validFrom}
+    help={t.validFromHelp}
+    type="date"
+    optional
+    {...props}
+  />
+);
+
 function Fields({ of }: { of?: Household }): VNode {
   const feeShare = fromHundredths(of?.billing?.feeShare);
   // An import may have multiplied the shares, so their scale can differ from the manager's list.
@@ -55,6 +68,13 @@ function Fields({ of }: { of?: Household }): VNode {
         initial={of?.floor}
         min={-20}
         max={300}
+        optional
+      />
+      <Field
+        name="staircase"
+        label={t.staircase}
+        initial={of?.staircase ?? undefined}
+        maxLength={60}
         optional
       />
       <NumberField
@@ -77,6 +97,15 @@ function Fields({ of }: { of?: Household }): VNode {
         />
       )}
       <AreaField name="area" label={t.area} of={of} />
+      {of && <ValidFromField />}
+      <Field
+        name="firstDay"
+        label={t.feesFrom}
+        help={t.feesFromHelp}
+        type="date"
+        initial={of?.firstDay ?? undefined}
+        optional
+      />
     </>
   );
 }
@@ -88,14 +117,18 @@ async function saveMeasures(
 ): Promise<void> {
   const area = readNumber(values, "area", 100) ?? null;
   const share = readNumber(values, "feeShare", 100) ?? null;
+  const from = values.optional("validFrom");
+  // With a day, a value that was entered before is dated back.
+  const isNew = (value: number | null, stored: number | null = null): boolean =>
+    value !== stored || (from !== undefined && value !== null);
   const changes = {
-    ...(area !== (billing?.area ?? null) && { area }),
-    ...(share !== (billing?.feeShare ?? null) && { share }),
+    ...(isNew(area, billing?.area) && { area }),
+    ...(isNew(share, billing?.feeShare) && { share }),
   };
   if (Object.keys(changes).length > 0)
     await api.put("/buildings/{id}/fee-units", {
       path: { id },
-      body: { units: [{ unitId, ...changes }] },
+      body: { units: [{ unitId, ...changes }], from },
     });
 }
 
@@ -109,6 +142,8 @@ export function AddFlat(): VNode {
         name: values.text("name"),
         floor: readNumber(values, "floor"),
         share: readNumber(values, "share"),
+        staircase: values.optional("staircase"),
+        firstDay: values.optional("firstDay"),
       },
     });
     await saveMeasures(id, { unitId }, values);
@@ -136,6 +171,9 @@ export function EditFlat({
         name: values.text("name"),
         floor: readNumber(values, "floor") ?? null,
         share: readNumber(values, "share") ?? null,
+        shareFrom: values.optional("validFrom"),
+        staircase: values.optional("staircase") ?? null,
+        firstDay: values.optional("firstDay") ?? null,
       },
     });
     await saveMeasures(buildingId, of, values);
@@ -161,7 +199,10 @@ export function EnterAreas({ of: flats }: { of: readonly Household[] }): VNode {
       return area === (billing?.area ?? null) ? [] : { unitId, area };
     });
     if (units.length > 0)
-      await api.put("/buildings/{id}/fee-units", { path: { id }, body: { units } });
+      await api.put("/buildings/{id}/fee-units", {
+        path: { id },
+        body: { units, from: values.optional("validFrom") },
+      });
   }
   return (
     <DialogButton
@@ -181,6 +222,7 @@ export function EnterAreas({ of: flats }: { of: readonly Household[] }): VNode {
           />
         ))}
       </div>
+      <ValidFromField />
     </DialogButton>
   );
 }

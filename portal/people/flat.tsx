@@ -75,7 +75,7 @@ export default function Flat({ buildingId, unitId }: Place): VNode {
   );
 }
 
-function Figures({ of: { floor, share, billing } }: { of: Household }): VNode {
+function Figures({ of: { floor, share, staircase, billing } }: { of: Household }): VNode {
   const balances = billing?.balances.map(({ balance, currency }) =>
     standing(balance, currency),
   );
@@ -86,6 +86,7 @@ function Figures({ of: { floor, share, billing } }: { of: Household }): VNode {
     [t.area, fromHundredths(billing?.area)],
     [t.floor, floor],
   ];
+  if (staircase) figures.push([t.staircase, staircase]);
   if (feeShare !== undefined) figures.push([t.feeShare, feeShare]);
   return (
     <Card>

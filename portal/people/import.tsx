@@ -1,4 +1,5 @@
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { type Answer, api, download } from "../api/api.ts";
 import { useBuilding } from "../shell/person.ts";
@@ -6,6 +7,7 @@ import { TableImport } from "../tables/table-import.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { Facts, Page } from "../ui/page.tsx";
 import { tell } from "../ui/toast.tsx";
+import { ValidFromField } from "./flat-forms.tsx";
 import { columns, importing } from "./import-words.ts";
 import { t } from "./words.ts";
 
@@ -16,6 +18,7 @@ export default function Import(): VNode {
   const back = query.from === "setup" ? "/app/setup" : "/app/people";
   const { id, name } = useBuilding();
   const path = { id };
+  const [validFrom, setValidFrom] = useState<string>();
   function done({ units, people }: Result): void {
     tell(importing.done({ flats: units.added, people: people.added }));
     route(back);
@@ -29,10 +32,20 @@ export default function Import(): VNode {
       actions={<ActionButton onClick={save}>{importing.export}</ActionButton>}
     >
       <p>{importing.intro({ building: name })}</p>
+      {query.from !== "setup" && (
+        <ValidFromField
+          onChange={({ currentTarget }) => setValidFrom(currentTarget.value || undefined)}
+        />
+      )}
       <TableImport
         request={(file, query) =>
-          api.post("/buildings/{id}/import", { path, query, file })
+          api.post("/buildings/{id}/import", {
+            path,
+            query: { ...query, validFrom },
+            file,
+          })
         }
+        dependsOn={validFrom ?? ""}
         columns={columns}
         several={["email", "phone"]}
         help={importing.help}
@@ -40,11 +53,12 @@ export default function Import(): VNode {
         canSkip
         onDone={done}
       >
-        {({ units, people, residenciesChanged, shareFactor }) => (
+        {({ units, people, residenciesChanged, shareFactor, areas }) => (
           <Facts
             of={[
               [t.flats, importing.counts(units)],
               [t.people, importing.counts(people)],
+              [importing.areas, areas || undefined],
               [importing.residencies, residenciesChanged || undefined],
               [
                 columns.share,

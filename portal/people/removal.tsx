@@ -6,6 +6,7 @@ import { useApi } from "../api/hooks.ts";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
+import { Field } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Facts } from "../ui/page.tsx";
@@ -19,12 +20,19 @@ export function RemoveFlat({ id }: { id: string }): VNode {
   const remove = (values: Values): Promise<unknown> =>
     api.post("/units/{id}/retire", {
       path: { id },
-      body: { affected: readAffected(values) },
+      body: { affected: readAffected(values), lastDay: values.optional("lastDay") },
     });
   return (
     <DialogButton title={t.removeFlat} kind="danger" explain={explain} onSubmit={remove}>
       <p>{t.removeFlatHelp}</p>
       <p>{t.removeFlatShare}</p>
+      <Field
+        name="lastDay"
+        label={t.feesUntil}
+        help={t.feesUntilHelp}
+        type="date"
+        optional
+      />
       <Affected among="units" id={id} />
     </DialogButton>
   );

@@ -38,7 +38,7 @@ export function privacyPage(contracts: readonly Contract[]): string {
       "the effect.",
     expiring(keeping),
     "Everything else is kept until the person or a manager deletes it. Invoices, payments, the ledger and audit logs are never deleted " +
-      "automatically, because the law prescribes how long they must be kept.",
+      "automatically, because the law prescribes how long they must be kept. `retentionYears` in a building's billing settings is only a note: nothing is deleted when those years have passed.",
     "",
   ].join("\n\n");
 }

@@ -26,6 +26,7 @@ import { billing } from "./contract.ts";
 import { chargeByItself } from "./house-fees/automatic-runs.ts";
 import { checkRuns, onOccupancy } from "./house-fees/check-runs.ts";
 import { issueRun } from "./house-fees/issue-run.ts";
+import { onAreas } from "./house-fees/measures.ts";
 import { ensureFeeIndexes } from "./house-fees/repository.ts";
 import { creditRun } from "./house-fees/undo-run.ts";
 import { onBuilding } from "./invoices/handlers/on-building.ts";
@@ -90,6 +91,7 @@ export default domain(billing, {
     ...onWebhookReceived,
     ...onBuilding,
     ...onOccupancy,
+    ...onAreas,
     ...onResident,
     ...onQuoteAccepted,
     ...onJob,

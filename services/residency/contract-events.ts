@@ -48,6 +48,17 @@ export const events = {
   "unit.updated": event({ ...unit, changed: Changed }),
   "unit.retired": event(unit),
   "unit.restored": event(unit),
+  /** A list of units has brought their areas, which billing keeps. */
+  "unit_areas.imported": event({
+    buildingId: Id,
+    units: Type.Array(
+      Type.Object({
+        unitId: Id,
+        area: Type.Integer({ description: "In hundredths of a square metre." }),
+      }),
+    ),
+    from: nullable(Type.String({ format: "date" })),
+  }),
   "unit_code.created": event({
     codeId: Id,
     unitId: Id,

@@ -3,8 +3,17 @@
 import Type from "typebox";
 import { BusinessHoursSchema } from "#shared/business-time";
 import { action } from "#shared/contract";
+import { historySchema } from "#shared/dated";
 import { byId, described, Id, NameSchema, nullable, Time } from "#shared/fields";
 import { RelationSchema, ResidencySchema } from "./schemas.ts";
+
+const DatedUnitSchema = Type.Object({
+  id: Id,
+  name: Type.String(),
+  share: nullable(Type.Integer()),
+  shares: Type.Optional(historySchema(nullable(Type.Integer()))),
+  inUse: Type.Optional(historySchema(Type.Boolean())),
+});
 
 const OccupantSchema = Type.Object({
   unitId: Id,
@@ -53,9 +62,8 @@ export const internalActions = {
     access: "internal",
     params: { buildingId: Id },
     result: Type.Object({
-      units: Type.Array(
-        Type.Object({ id: Id, name: Type.String(), share: nullable(Type.Integer()) }),
-      ),
+      units: Type.Array(DatedUnitSchema),
+      retiredUnits: Type.Optional(Type.Array(DatedUnitSchema)),
       people: Type.Array(OccupantSchema),
     }),
   }),

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { type Actor, isManagerOf, isPerson } from "#shared/actor";
 import { type BusinessHours, DEFAULT_HOURS } from "#shared/business-time";
+import type { Change, History } from "#shared/dated";
 import type { ResourceDoc } from "#shared/fields";
 import { typedCode } from "#shared/formats/typed-code";
 import type { StateOf } from "#shared/states";
@@ -42,6 +43,13 @@ export interface UnitDoc extends ResourceDoc {
   share?: number | null;
   /** By how much an import has multiplied the share to make it whole. Absent: 1. */
   shareFactor?: number;
+  /** Absent while the share has never changed. */
+  shareHistory?: History<number | null>;
+  staircase?: string | null;
+  /** The first day for which it is charged, if a manager has named one. */
+  firstDay?: string | null;
+  /** Its removals and their undos. Absent in what earlier releases have removed. */
+  useChanges?: Change<boolean>[];
   /** null or absent: the unit is in use. */
   retiredAt?: Date | null;
 }
@@ -192,6 +200,8 @@ export const viewBuilding = viewOf(BuildingSchema, (doc: BuildingDoc) => ({
   retiredAt: doc.retiredAt?.toISOString() ?? null,
 }));
 export const viewUnit = viewOf(UnitSchema, (doc: UnitDoc) => ({
+  staircase: doc.staircase ?? null,
+  firstDay: doc.firstDay ?? null,
   share: doc.share ?? null,
   retiredAt: doc.retiredAt?.toISOString() ?? null,
 }));

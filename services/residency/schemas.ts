@@ -51,6 +51,18 @@ export const Share = Type.Integer({
     "The unit's share of common costs, in the unit that the building uses: thousandths, m².",
 });
 
+export const MAX_STAIRCASE = 60;
+export const Staircase = line(MAX_STAIRCASE);
+/** A day from or until which a fact about a unit counts for its fees. */
+export const feeDay = (description: string) =>
+  Type.String({
+    format: "date",
+    pattern: "^(19|20|21)",
+    errorMessage: "must be a day between 1900 and 2199, as 2026-01-31",
+    description,
+    examples: ["2026-01-01"],
+  });
+
 /** Parameters for people who do not live in the building yet. */
 export const doorParams = {
   contact: Type.Optional(
@@ -90,6 +102,8 @@ export const UnitSchema = Type.Object({
   name: Type.String(),
   floor: nullable(Type.Integer()),
   share: nullable(Type.Integer()),
+  staircase: nullable(Type.String()),
+  firstDay: nullable(Type.String({ format: "date" })),
   retiredAt: nullable(Time),
 });
 export const CodeSchema = Type.Object({

@@ -103,7 +103,7 @@ it("names every wrong cell, and imports the other rows only if asked", async () 
     "Objekt;Was;Wieviel;Wann",
     `A1;Key;11,90;${YEAR}-01-31`,
     `Z9;Key;1;${YEAR}-01-31`,
-    `A1;;-5;${YEAR}-02-30`,
+    `A1;;five;${YEAR}-02-30`,
     `Empty;Key;1;${YEAR}-01-31`,
   ].join("\n");
   expect((await house.send(file)).status).toBe(422);

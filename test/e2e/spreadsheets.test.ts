@@ -65,8 +65,13 @@ describe("a manager's spreadsheet", () => {
       shareFactor: 100,
       rejected: [],
       table: { format: "xlsx", headerLine: 2 },
-      leftOut: [{ path: "line 1" }, { path: "line 5" }, { path: "line 4, column B" }],
-      leftOutCount: 3,
+      leftOut: [
+        { path: "column I" },
+        { path: "line 1" },
+        { path: "line 5" },
+        { path: "line 4, column B" },
+      ],
+      leftOutCount: 4,
     });
     expect(dry.table.columns.at(-1)).toMatchObject({ heading: "Saldo", readAs: null });
     expect(await items("units?q=W")).toEqual([]);

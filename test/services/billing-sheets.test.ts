@@ -197,3 +197,130 @@ it("gives each unit its own fees, and counts the rest of a payer's debt for one 
     7_000, 10_500, 10_000,
   ]);
 });
+
+describe("a table with several columns of money", () => {
+  it("is refused until the sender has chosen, with the columns named", async () => {
+    const { sendBalances, plan, asManager } = await openHouse();
+    const csv = "Nr;Wohnung;Soll;Ist;Differenz\n7;1;3000;2750;250";
+    const refusal = await sendBalances(csv).catch(({ data }) => data);
+    expect(refusal.errors).toMatchObject([
+      { code: "COLUMN_UNDECIDED", values: { columns: "D (Ist), E (Differenz)" } },
+    ]);
+    expect(refusal.table.columns.map(({ readAs }) => readAs)).toEqual([
+      null,
+      "unit",
+      null,
+      null,
+      null,
+    ]);
+    expect((await sendBalances(csv, { columns: "amount:E" })).debt).toBe(25_000);
+    const amounts = {
+      id: plan.id,
+      period: "2026-03",
+      csv: "Wohnung;Fläche;Hausgeld;Hausgeld neu\n1;72,5;240,00;270,00",
+    };
+    await expect(asManager("billing.importUnitAmounts", amounts)).rejects.toThrow(
+      /in D \(Hausgeld neu\);/,
+    );
+  });
+
+  it("has its balance checked by debit and credit", async () => {
+    const { sendBalances } = await openHouse();
+    const send = (balance) =>
+      sendBalances(`Wohnung;Soll;Haben;Saldo\n1;3.000,00;2.750,00;${balance}`, {
+        dryRun: true,
+      });
+    for (const balance of ["250,00", "-250,00"])
+      expect((await send(balance)).debt).toBe(25_000);
+    await expect(send("300,00")).rejects.toThrow(/may be one of several/);
+  });
+});
+
+it("keeps the opening balances of two accounts that were merged", async () => {
+  const { id, asManager, addUnit, sendBalances, balances } = await openHouse();
+  for (const unit of ["3", "4"]) addUnit(unit, { name: "Ida Test" });
+  const csv = "unit,amount\n3,100\n4,200";
+  await sendBalances(csv);
+  const [one, other] = (await asManager("billing.listPayerAccounts", { id })).items;
+  await asManager("billing.mergePayerAccounts", { id: one.id, accountId: other.id });
+  for (const file of [csv, "unit,amount\n4,200"])
+    expect((await sendBalances(file)).changes).toEqual([]);
+  const { changes } = await sendBalances("unit,amount\n3,100\n4,250", { replace: true });
+  expect(changes).toMatchObject([{ before: 30_000, amount: 35_000 }]);
+  expect((await balances()).receivable).toBe(35_000);
+});
+
+it("issues the refunds in a list of charges as credit notes, and takes them back with their run", async () => {
+  const { id, asManager, balances, listAccounts } = await openHouse();
+  const csv =
+    "unit,text,amount,due\n1,Heating,-45.00,2026-03-31\n1,Key,10.00,2026-03-31\n2,Heating,60.00,2026-03-31";
+  const send = () => asManager("billing.importCharges", { id, csv, taxRate: 1900 });
+  const { runId, total } = await send();
+  expect([total, (await asManager("billing.getRun", { id: runId })).draftTotal]).toEqual([
+    2_500, 2_500,
+  ]);
+  await asManager("billing.issueRun", { id: runId });
+  expect(await listAccounts()).toEqual(["Ann Müller -3500", "Bob Baker 6000"]);
+  expect(await balances()).toEqual({ receivable: 2_500, revenue: -2_100, tax: -400 });
+  expect(await send()).toMatchObject({ added: 0, unchanged: 3 });
+  await asManager("billing.creditRun", { id: runId, reason: "The wrong year." });
+  expect(await balances()).toEqual({});
+  expect(await send()).toMatchObject({ added: 3 });
+});
+
+it("lists the debtors of a past day, and a flat's invoices with those that name no flat", async () => {
+  const { id, asManager, occupancy, sendBalances, charge } = await openHouse();
+  await sendBalances("unit,amount\n1,300\nGarage,-20");
+  const accounts = (await asManager("billing.listPayerAccounts", { id })).items;
+  const ann = accounts.find(({ name }) => name === "Ann Müller").id;
+  await asManager("billing.createAccountReceipt", {
+    id: ann,
+    way: "cash",
+    day: "2026-04-01",
+    amount: 30_000,
+  });
+  const invoice = await charge(2_500, "Ann Müller", { accountId: ann });
+  expect(
+    await asManager("billing.listDebtors", { id, date: "2026-03-31" }),
+  ).toMatchObject({
+    items: [{ accountId: ann, open: 30_000, overdue: 30_000 }],
+    totals: [{ balance: 28_000, open: 30_000, credit: 2_000, prepaid: 0 }],
+  });
+  const tomorrow = new Date(billing.clock().getTime() + 86_400_000)
+    .toISOString()
+    .slice(0, 10);
+  expect(await asManager("billing.listDebtors", { id, date: tomorrow })).toEqual(
+    await asManager("billing.listDebtors", { id }),
+  );
+  const list = async ({ id: unitId }) =>
+    (await asManager("billing.listInvoices", { buildingId: id, unitId })).items;
+  expect([await list(occupancy.units[0]), await list(occupancy.units[1])]).toMatchObject([
+    [{ id: invoice.id }],
+    [],
+  ]);
+});
+
+it("charges a period that waits for an area, also after the plan has got a last day", async () => {
+  const { id, asManager, addUnit } = await billing.openHouse();
+  const unitId = addUnit("1", { name: "Ida Test" });
+  const plan = await asManager("billing.createPlan", {
+    id,
+    ...FEE,
+    basis: "area",
+    automatic: "draft",
+  });
+  const now = billing.clock();
+  await billing.clock.advance(
+    Date.UTC(now.getUTCFullYear(), now.getUTCMonth() + 1, 3) - now.getTime(),
+  );
+  await billing.deliver("unit_areas.imported", {
+    buildingId: id,
+    units: [{ unitId, area: 7_250 }],
+    from: null,
+  });
+  await asManager("billing.updatePlan", { id: plan.id, to: "2099-12-31" });
+  await billing.clock.advance(2 * 86_400_000);
+  expect((await asManager("billing.listRuns", { id })).items).toMatchObject([
+    { draftTotal: 725_000 },
+  ]);
+});

@@ -258,12 +258,15 @@ it("opens a bill that was settled by hand when its payment is withdrawn", async 
     upload(amounts.map((amount) => ({ amount, day: day(-1), direction: "DBIT" })));
   const readStatus = async () =>
     (await call("billing.listJobBills", { id: buildingId })).items[0].status;
-  const [parts, other] = [await spend("4.00", "5.00"), await spend("1.00")];
+  const [parts, other] = [await spend("4.00", "5.00"), await spend("10.00")];
   await call("billing.settleJobBill", { id });
   await billing.clock.advance(DAY_MS);
-  await withdraw(other);
+  await withdraw(await spend("1.00"));
   expect(await readStatus()).toBe("paid");
   await withdraw(parts);
   expect(await readStatus()).toBe("open");
+  await call("billing.settleJobBill", { id });
+  expect((await call("billing.reopenJobBill", { id })).status).toBe("open");
+  await withdraw(other);
   expect(await balances(day(-1))).toEqual({});
 });

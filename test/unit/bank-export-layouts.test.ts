@@ -154,8 +154,11 @@ describe("an export", () => {
   it("asks about a direct debit without a minus, unless the balances prove it a credit", async () => {
     const rows = ["2.3.26;Gutschrift;5,00;5,00", "3.3.26;Lastschrift;2,00;7,00"];
     const unsigned = ["Datum;Umsatzart;Betrag;Other", ...rows];
-    await expect(read(unsigned)).rejects.toThrow(/Line 3.*columns=direction:B/);
-    expect((await read(unsigned, "direction:B")).entries[1]?.amount).toBe(-200);
+    await expect(read(unsigned)).rejects.toThrow(/not understood in D \(Other\)/);
+    await expect(read(unsigned, "ignore:D")).rejects.toThrow(
+      /Line 3.*columns=direction:B/,
+    );
+    expect((await read(unsigned, "direction:B,ignore:D")).entries[1]?.amount).toBe(-200);
     expect((await read(unsigned, "balance:D")).entries[1]?.amount).toBe(200);
   });
 });

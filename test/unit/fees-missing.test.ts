@@ -11,9 +11,11 @@ import {
   type Charge,
   chargesOf,
   newPlan,
-  type Standing,
-  type UnitFacts,
 } from "../../services/billing/house-fees/plan.ts";
+import type {
+  Standing,
+  UnitFacts,
+} from "../../services/billing/house-fees/unit-history.ts";
 import { wrongAmong } from "../../services/billing/house-fees/wrong-payers.ts";
 
 const MARCH = { from: "2027-03-01", to: "2027-03-31" };

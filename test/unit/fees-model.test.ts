@@ -18,8 +18,8 @@ import {
   chargesOf,
   newPlan,
   type PlanDoc,
-  type UnitFacts,
 } from "../../services/billing/house-fees/plan.ts";
+import type { UnitFacts } from "../../services/billing/house-fees/unit-history.ts";
 
 const NOW = new Date("2026-12-18T10:00:00Z");
 const plan = (more: Partial<PlanDoc> = {}): PlanDoc => ({
@@ -284,5 +284,97 @@ describe("a charge plan", () => {
     expect(dueOn(span, 1, "Europe/Berlin").toISOString()).toBe(
       "2027-03-01T22:59:59.999Z",
     );
+  });
+});
+
+describe("a unit that changes", () => {
+  const change = (value, enteredOn: string, from: string | null = null) => ({
+    value,
+    from,
+    enteredOn,
+    at: `${enteredOn}T10:00:00.000Z`,
+  });
+  const always = (first, ...changes) => ({ first, changes });
+  const flat = (name: string, history = {}) =>
+    unit([holder(name)], {
+      unitId: name,
+      history: {
+        inUse: always(true),
+        part: always(1),
+        share: always(null),
+        area: always(null),
+        ...history,
+      },
+    });
+  const shared = plan({ basis: "share", amount: 90_000 });
+  const invoice = (unitId: string) => ({
+    ...{
+      _id: unitId,
+      unitId,
+      payerId: unitId,
+      number: "1",
+      buyer: { name: unitId },
+      total: 30_000,
+    },
+    period: { from: "2027-04-01", to: "2027-04-30" },
+    issuedAt: new Date("2027-04-01T06:00Z"),
+  });
+  const issued = ["a", "b", "c"].map(invoice);
+  const owed = (of, period, third, standing = []) =>
+    chargesOf(of, period, [flat("a"), flat("b"), third], standing).charges.map(
+      ({ amount }) => amount,
+    );
+
+  it("without a day leaves past and issued periods as they are", () => {
+    const removed = {
+      ...flat("c", { inUse: always(true, change(false, "2027-04-20")) }),
+      isRetired: true,
+    };
+    expect(owed(shared, "2027-03", removed)).toEqual([30_000, 30_000, 30_000]);
+    expect(owed(shared, "2027-04", { ...removed, holders: [] }, issued)).toEqual([
+      30_000, 30_000, 30_000,
+    ]);
+    expect(owed(shared, "2027-04", removed)).toEqual([45_000, 45_000]);
+    const grown = flat("c", { part: always(1, change(4, "2027-04-20")) });
+    expect(owed(shared, "2027-04", grown, issued)).toEqual([30_000, 30_000, 30_000]);
+    expect(owed(shared, "2027-05", grown)).toEqual([15_000, 15_000, 60_000]);
+  });
+
+  it("owes nothing from before it was added, unless that is dated back", () => {
+    const added = (from = null) =>
+      flat("c", { inUse: always(false, change(true, "2027-04-21", from)) });
+    expect(owed(plan(), "2027-03", added())).toEqual([30_000, 30_000]);
+    expect(owed(plan(), "2027-04", added())).toEqual([30_000, 30_000, 10_000]);
+    expect(owed(shared, "2027-04", added(), issued.slice(0, 2))).toEqual([
+      45_000, 45_000,
+    ]);
+    expect(owed(shared, "2027-04", added("2027-04-16"))).toEqual([
+      37_500, 37_500, 15_000,
+    ]);
+  });
+
+  it("keeps an invoice that an earlier release has issued for its past", () => {
+    const added = flat("c", { inUse: always(false, change(true, "2027-06-01")) });
+    for (const one of [plan(), shared])
+      expect(owed(one, "2027-04", added, issued)).toEqual([30_000, 30_000, 30_000]);
+  });
+
+  it("has its first area from the beginning, and a later one from its day", () => {
+    const area = always(
+      null,
+      change(5_000, "2027-06-01"),
+      change(10_000, "2027-06-02", "2027-04-16"),
+    );
+    const { charges } = chargesOf(plan({ basis: "area", amount: 300 }), "2027-04", [
+      flat("a", { area }),
+    ]);
+    expect(charges).toMatchObject([{ amount: 22_500 }]);
+  });
+
+  it("lacks no tenant while its owner is known", () => {
+    const units = [unit([], { owners: [holder("ida", "2027-04-11")] })];
+    expect(chargesOf(plan({ payer: "tenant" }), "2027-04", units).open).toMatchObject([
+      { days: 10 },
+    ]);
   });
 });

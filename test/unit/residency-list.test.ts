@@ -4,6 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { contactKey } from "../../services/residency/contacts/contacts.ts";
 import type { PlacedRow } from "../../services/residency/spreadsheets/list-rows.ts";
+import { readList } from "../../services/residency/spreadsheets/list-table.ts";
 import { contact, house, plan, unit } from "../support/fixtures/residency-list.ts";
 
 describe("a list", () => {
@@ -231,4 +232,32 @@ describe("a list", () => {
       }),
     );
   });
+});
+
+describe("a file with an owner and a tenant in one row", () => {
+  const read = (csv: string) =>
+    readList(csv, { required: ["unit"], now: new Date() }, { country: "DE" });
+
+  it.each([
+    "Wohnung;Eigentümer;E-Mail Eigentümer;Mieter;Mieter E-Mail;Wohnfläche;Aufgang;Hausgeld",
+    "Wohnung;Eigentümer;E-Mail;Mieter;E-Mail;Fläche (m²);Treppenhaus;Hausgeld",
+  ])(
+    "brings both addresses, area and staircase, and names what it leaves out: %s",
+    async (header) => {
+      const { rows, leftOut } = await read(
+        `${header}\n1;Ida;ida@example.com;Tom;tom@example.com;72,505;A;250,00`,
+      );
+      expect(leftOut).toMatchObject([{ path: "column H", code: "COLUMN_LEFT_OUT" }]);
+      expect(plan(rows.map(({ row }) => row))).toMatchObject({
+        units: { added: [{ staircase: "A" }] },
+        areas: [{ area: 7_251 }],
+        people: {
+          added: [
+            { name: "Ida", email: "ida@example.com", relation: "owner" },
+            { name: "Tom", email: "tom@example.com", relation: "tenant" },
+          ],
+        },
+      });
+    },
+  );
 });

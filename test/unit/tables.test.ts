@@ -52,9 +52,15 @@ describe("the cells of a column", () => {
     ["decimal", ["1.234", "2.5"], { decimalMark: "comma" }, ["1234", fault("number")]],
     [
       "decimal",
-      ["1/3", "1E+3", "1.2.3", "#NV"],
+      ["1/3", "1E+", "1.2.3", "#NV"],
       {},
       [fault("number"), fault("number"), fault("number"), fault("#NV")],
+    ],
+    [
+      "amount",
+      ["2,5E+02", "-1.2345e3", "1,234E+01", "5E-2", "1,23E+03", "1E-3"],
+      {},
+      [25_000, -123_450, 1_234, 5, fault("rounded"), fault("decimal places")],
     ],
     ["integer", ["1'200", "-3", "4,0", "4,5"], {}, [1200, -3, 4, fault("whole")]],
     [

@@ -1,5 +1,6 @@
 /** Closing the month, and the journal for the accountant. */
 import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
 import { download } from "../../api/api.ts";
 import { useList } from "../../api/hooks.ts";
 import { today } from "../../invoices/fields.tsx";
@@ -27,6 +28,7 @@ export default function Books(): VNode {
 function Periods(): VNode {
   const { id, timeZone } = useBuilding();
   const path = { id };
+  const { route } = useLocation();
   const periods = useList("/buildings/{id}/periods", { path });
   const monthEnd = endOfLastMonth(today(timeZone));
   const journal = (from: string | null, to: string): Promise<void> =>
@@ -88,6 +90,15 @@ function Periods(): VNode {
             />
             <Field name="to" label={t.to} type="date" initial={monthEnd} />
           </div>
+        </Form>
+      </Card>
+      <Card title={t.debtors}>
+        <Form
+          submit={t.showDebtors}
+          kind="secondary"
+          onSubmit={({ text }) => route(`/app/money/debtors?date=${text("date")}`)}
+        >
+          <Field name="date" label={t.debtorsDay} type="date" initial={monthEnd} />
         </Form>
       </Card>
     </>

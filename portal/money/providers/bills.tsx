@@ -73,6 +73,21 @@ function Bill({ of }: { of: JobBill }): VNode {
               <p>{t.settleHelp}</p>
             </DialogButton>
           )}
+          {status === "paid" && (
+            <DialogButton
+              title={t.reopen}
+              class="btn-sm"
+              onSubmit={() =>
+                api.post("/job-bills/{id}/reopen", { path: { id }, version })
+              }
+              onDone={() => tell(common.saved)}
+            >
+              <p class="fw-semibold">
+                {title}: {sum}
+              </p>
+              <p>{t.reopenHelp}</p>
+            </DialogButton>
+          )}
         </>
       }
     >

@@ -6,6 +6,7 @@ import { TRANSFERS } from "../bank-files/repository.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { INVOICES } from "../invoices/repository.ts";
 import { isBankDebit, pairJob } from "../job-bills/debits.ts";
+import { reopenBills } from "../job-bills/settle.ts";
 import { bank, cash, outgoing } from "../ledger/accounts.ts";
 import { type Entry, postEntries } from "../ledger/postings.ts";
 import { receivableOf } from "../payers/account.ts";
@@ -224,6 +225,16 @@ export class Desk {
       .bulkWrite(transfers.changed.map(replacing));
     const all = [...this.#arrivals, ...entries];
     await postEntries(this.#tx, all);
+    const unspent = this.#decisions.filter(
+      ({ transfer, decided }) =>
+        decided.what === "released" && decided.account === outgoing(transfer.buildingId),
+    );
+    if (unspent[0])
+      await reopenBills(
+        this.#tx,
+        unspent[0].transfer.buildingId,
+        unspent.map(({ transfer }) => transfer._id),
+      );
     const spent = all.find(({ buildingId, lines }) => isBankDebit(buildingId, lines));
     if (spent) await this.#tx.schedule(pairJob(spent.buildingId, spent.cause));
   }

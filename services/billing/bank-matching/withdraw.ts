@@ -4,7 +4,6 @@ import { StatementWithdrawnError } from "../bank-files/errors.ts";
 import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
 import { lockBankAccount, STATEMENTS, TRANSFERS } from "../bank-files/repository.ts";
 import { releasePayout } from "../connected-accounts/on-statement.ts";
-import { reopenBills } from "../job-bills/settle.ts";
 import { Desk } from "./desk.ts";
 import { matchJob } from "./match-job.ts";
 
@@ -95,7 +94,7 @@ async function handOver(
 }
 
 async function withdrawBatch(tx: Tx<"billing">, data: Data): Promise<void> {
-  const { statementId, buildingId } = data;
+  const { statementId } = data;
   const transfers = tx.collection<TransferDoc>(TRANSFERS);
   const batch = await transfers.find({ statementId }, { limit: BATCH }).toArray();
   const own = await handOver(tx, batch);
@@ -113,7 +112,6 @@ async function withdrawBatch(tx: Tx<"billing">, data: Data): Promise<void> {
   }
   await desk.close();
   const ids = own.map(({ _id }) => _id);
-  await reopenBills(tx, buildingId, ids);
   await transfers.deleteMany({ _id: { $in: ids } });
   const last = batch[BATCH - 1];
   if (last) return tx.schedule({ kind: KIND, key: `${statementId}/${last._id}`, data });

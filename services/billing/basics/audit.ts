@@ -19,6 +19,7 @@ export type CorrectionStep =
   | "write_off_restored"
   | "payment_refunded"
   | "bill_settled"
+  | "bill_reopened"
   | "providers_paid"
   | "run_redrafted"
   | "run_discarded"

@@ -2,15 +2,16 @@
 import type { Db } from "mongodb";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { sumOf } from "../bank-files/credit.ts";
-import { prorated, type Span, without } from "../house-fees/calendar.ts";
+import { without } from "../house-fees/calendar.ts";
 import {
   type Comparison,
   compareRun,
   type PlanPeriod,
 } from "../house-fees/compare-run.ts";
 import { listPeriods } from "../house-fees/open-periods.ts";
-import { parsePeriod, type Standing, windowOf } from "../house-fees/plan.ts";
+import { listUnitsIn, parsePeriod, windowOf } from "../house-fees/plan.ts";
 import { plans, runs, standingIn } from "../house-fees/repository.ts";
+import type { Standing } from "../house-fees/unit-history.ts";
 import { occupancyOf } from "../house-fees/units.ts";
 import { wrongAmong } from "../house-fees/wrong-payers.ts";
 import type { Asking } from "../invoices/load-settings.ts";
@@ -37,23 +38,18 @@ function tryToCompare(of: PlanPeriod, issued: readonly Standing[]): Comparison |
 
 function sumMissing(
   compared: Comparison | null,
-  whole: Span,
   issued: readonly Standing[],
 ): Pick<Uncharged[number], "amount" | "withoutPayer"> {
   if (!compared) return { amount: null };
-  const { missing, open, span, prices } = compared;
-  const covered = Map.groupBy(
-    [...missing, ...issued.map(({ unitId, period: days }) => ({ unitId, days }))],
-    ({ unitId }) => unitId,
-  );
+  const { missing, open, openDays, priceOf } = compared;
+  const covered = Map.groupBy(issued, ({ unitId }) => unitId);
   const unowed = open
     .flatMap((unit) =>
-      without(span, covered.get(unit.unitId)?.map(({ days }) => days) ?? []).map(
-        (days) => ({
-          unit,
-          amount: prorated(prices.get(unit.unitId) ?? 0, whole, days),
-        }),
-      ),
+      (openDays.get(unit.unitId) ?? [])
+        .flatMap((days) =>
+          without(days, covered.get(unit.unitId)?.map(({ period }) => period) ?? []),
+        )
+        .map((days) => ({ unit, amount: priceOf(unit.unitId, days) })),
     )
     .filter(({ amount }) => amount > 0);
   return {
@@ -117,13 +113,13 @@ export async function checkFees(
       const window = windowOf(plan, span);
       feeCorrections += wrongAmong(
         issued.filter(hasOpenDay),
-        units,
+        listUnitsIn(plan, span, units, issued),
         window,
         knownAs,
       ).length;
       if (!due.includes(period)) continue;
       const compared = tryToCompare({ plan, period, units, knownAs }, issued);
-      const missing = sumMissing(compared, span, issued);
+      const missing = sumMissing(compared, issued);
       if (missing.amount !== 0)
         unchargedFees.push({ planId, name, period, runId: run?._id ?? null, ...missing });
       if (compared?.mispriced.length)

@@ -3,6 +3,7 @@
  * says so. A blocking problem is reported once, and the job retries every morning until the period ends.
  */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { JOBS, type JobDoc } from "#backbone/operations";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import type { Asking } from "../invoices/load-settings.ts";
 import { SETTINGS } from "../invoices/repository.ts";
@@ -18,6 +19,7 @@ import {
 import { charge } from "./charge.ts";
 import { beginIssuing } from "./issue-run.ts";
 import type { PlanDoc } from "./plan.ts";
+import { windowOf } from "./plan.ts";
 import { PLANS, plans } from "./repository.ts";
 import { type Charging, draftsOf, writeRun } from "./run.ts";
 
@@ -44,6 +46,20 @@ type Timers = Pick<Tx<"billing">, "now" | "reschedule" | "unschedule">;
 export function chargeNext(tx: Timers, plan: PlanDoc, timeZone: string): Promise<void> {
   const today = localDay(tx.now.toISOString(), timeZone);
   return chargeFrom(tx, plan, timeZone, nextBegin(plan.interval, today));
+}
+
+/** After a change of the plan, a period that is due or waits for something stays the next one. */
+export async function followPlan(
+  tx: Tx<"billing">,
+  plan: PlanDoc,
+  timeZone: string,
+): Promise<void> {
+  const timer = await tx
+    .collection<JobDoc<Data>>(JOBS)
+    .findOne({ _id: `${KIND}/${plan._id}` });
+  const span = timer && spanOf(plan.interval, timer.data.period);
+  if (!plan.automatic || !span || !windowOf(plan, span))
+    await chargeNext(tx, plan, timeZone);
 }
 
 /** @param day the first day of a period; in the past when catching up after downtime */

@@ -3,7 +3,9 @@
 import { checkPlausibleDay } from "../basics/plausible-days.ts";
 import { CurrencyMissingError } from "../invoices/errors.ts";
 import { type Asking, knownSettings } from "../invoices/load-settings.ts";
+import { invoices } from "../invoices/repository.ts";
 import { chargesOf, type PlanDoc } from "./plan.ts";
+import { runs, standingIn } from "./repository.ts";
 import { type Charging, namesOf } from "./run.ts";
 import { occupancyOf } from "./units.ts";
 
@@ -31,7 +33,13 @@ export async function charge(
   checkPlausibleDay("/period", period, asking.now);
   const { settings, currency, occupancy } = await houseFor(asking, plan.buildingId);
   const units = occupancy.unitsFor(plan.payer);
-  const { charges } = chargesOf(plan, period, units);
+  const run = await runs(asking.db).findOne({ planId: plan._id, period });
+  const { charges } = chargesOf(
+    plan,
+    period,
+    units,
+    await standingIn(invoices(asking.db), run),
+  );
   const names = await namesOf(asking.call, charges);
   return {
     plan,

@@ -36,6 +36,8 @@ export const onOccupancy = {
   "resident.unverified": checkSoon,
   "residency.updated": checkSoon,
   "contact_list.updated": checkSoon,
+  "unit.updated": checkSoon,
+  "unit.retired": checkSoon,
 } satisfies HandlersOf<"billing">;
 
 export const checkRuns: JobKind<"billing", Data> = {

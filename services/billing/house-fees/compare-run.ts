@@ -1,13 +1,7 @@
 /** Compares the invoices and drafts of a run with what its plan says. Previews, drafting and issuing all use it. Pure. */
-import { daysOf, prorated } from "./calendar.ts";
-import {
-  type Charges,
-  chargesOf,
-  type PlanDoc,
-  parsePeriod,
-  type Standing,
-  type UnitFacts,
-} from "./plan.ts";
+import { daysOf, without } from "./calendar.ts";
+import { type Charges, chargesOf, type PlanDoc, parsePeriod } from "./plan.ts";
+import type { Standing, UnitFacts } from "./unit-history.ts";
 import type { Occupancy } from "./units.ts";
 import { wrongAmong } from "./wrong-payers.ts";
 
@@ -35,10 +29,13 @@ export function compareRun(
   const whole = parsePeriod(plan, period);
   const all = chargesOf(plan, period, units, standing);
   const wrong = new Set(
-    wrongAmong(standing, units, all.span, knownAs).map(({ invoice }) => invoice),
+    wrongAmong(standing, all.units, all.span, knownAs).map(({ invoice }) => invoice),
   );
-  const price = ({ unitId, period: days }: Standing): number =>
-    prorated(all.prices.get(unitId) ?? 0, whole, days);
+  const price = ({ unitId, period: days }: Standing): number => all.priceOf(unitId, days);
+  const inUse = new Map(all.units.map((unit) => [unit.unitId, unit.inUse]));
+  // Days on which the plan or the unit was not in force make an invoice wrong instead.
+  const isInForce = ({ unitId, period: days }: Standing): boolean =>
+    without(days, [inUse.get(unitId) ?? []].flat()).length === 0;
   const isOutdated = (one: Standing): boolean =>
     one.number === null && (wrong.has(one) || one.total !== price(one));
   const isMispriced = (one: Standing): boolean => {
@@ -53,6 +50,6 @@ export function compareRun(
     ...(outdated.length > 0 ? chargesOf(plan, period, units, kept) : all),
     wrong: [...wrong],
     outdated,
-    mispriced: kept.filter((one) => all.prices.has(one.unitId) && isMispriced(one)),
+    mispriced: kept.filter((one) => isInForce(one) && isMispriced(one)),
   };
 }

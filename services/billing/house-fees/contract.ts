@@ -2,8 +2,8 @@
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
-import { byId, command, creation, Id, nullable } from "#shared/fields";
-import { Amount, Currency, Reason } from "../basics/schemas.ts";
+import { byId, command, creation, described, Id, nullable } from "#shared/fields";
+import { Amount, Currency, Day, Reason } from "../basics/schemas.ts";
 import { InvoiceSchema, LanguageSchema } from "../invoices/schemas.ts";
 import {
   correctionFields,
@@ -68,6 +68,9 @@ export const feeConsumes = [
   "resident.unverified",
   "residency.updated",
   "contact_list.updated",
+  "unit.updated",
+  "unit.retired",
+  "unit_areas.imported",
 ] as const;
 
 const forPeriod = { id: Id, period: Period };
@@ -233,6 +236,12 @@ export const feeActions = {
     params: {
       id: Id,
       units: Type.Array(FeeUnitInputSchema, { minItems: 1, maxItems: 1_000 }),
+      from: Type.Optional(
+        described(
+          Day,
+          "The first day of the shares and areas. Default: the first period that has neither ended nor been issued.",
+        ),
+      ),
     },
     result: Type.Object({ changed: Type.Integer() }),
     rest: { method: "PUT", path: "/buildings/{id}/fee-units" },

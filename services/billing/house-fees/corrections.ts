@@ -6,7 +6,7 @@ import { INVOICES, saveInvoice } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
 import { issueCredits } from "../issuing/issue-credit.ts";
 import { spanOf } from "./calendar.ts";
-import { type PlanDoc, windowOf } from "./plan.ts";
+import { listUnitsIn, type PlanDoc, windowOf } from "./plan.ts";
 import { type Finder, PLANS, RUNS, type RunDoc, standingIn } from "./repository.ts";
 import { type Billing, draftsOf, reviseRun } from "./run.ts";
 import type { Occupancy } from "./units.ts";
@@ -49,7 +49,7 @@ export async function correctionsIn(
     const standing = await standingIn(finder<InvoiceDoc>(INVOICES), run);
     const wrong = wrongAmong(
       standing,
-      unitsFor(plan.payer),
+      listUnitsIn(plan, span, unitsFor(plan.payer), standing),
       windowOf(plan, span),
       knownAs,
     );
@@ -59,7 +59,7 @@ export async function correctionsIn(
 }
 
 /**
- * An issued invoice is credited and its replacements are issued; a draft is replaced by drafts.
+ * An issued invoice is credited and its replacements are issued, all booked on its day; a draft is replaced by drafts.
  * @returns the credit notes and the replacements
  */
 export async function correct(
@@ -99,13 +99,15 @@ async function replaceDraft(
 async function replaceInvoice(
   tx: Tx<"billing">,
   wrong: InvoiceDoc,
-  drafts: InvoiceDoc[],
+  replacements: InvoiceDoc[],
   { settings }: Billing,
 ): Promise<InvoiceDoc[]> {
   const reason = invoiceWords(wrong.language).otherDays({
     fee: wrong.lines[0]?.text ?? "",
   });
-  const notes = await issueCredits(tx, [wrong], { reason });
+  const notes = await issueCredits(tx, [wrong], { reason, isMistake: true });
+  const bookedLike = `invoice.issued/${wrong._id}`;
+  const drafts = replacements.map((draft) => ({ ...draft, bookedLike }));
   if (drafts.length === 0) return notes;
   return [...notes, ...(await issueAll(tx, { settings, kind: "invoice", drafts }))];
 }

@@ -53,7 +53,8 @@ export async function issueBatch(
     .toArray();
   if (drafts.length === 0) return false;
   const settings = await findSettings(tx, buildingId);
-  await issueAll(tx, { settings, kind: "invoice", drafts });
+  for (const [kind, some] of Map.groupBy(drafts, (draft) => draft.kind))
+    await issueAll(tx, { settings, kind, drafts: some });
   return true;
 }
 

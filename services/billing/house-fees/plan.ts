@@ -26,6 +26,12 @@ import { type Holder, within } from "./holders.ts";
 import { findRate, type Rate, type Rates } from "./rates.ts";
 import { type PlanInputSchema, PlanSchema } from "./schemas.ts";
 import { findUnitAmounts, type UnitAmount } from "./unit-amounts.ts";
+import {
+  listStretches,
+  type Standing,
+  type UnitFacts,
+  withDaysInUse,
+} from "./unit-history.ts";
 
 export interface PlanDoc extends ResourceDoc, Rates {
   buildingId: string;
@@ -45,21 +51,6 @@ export interface PlanDoc extends ResourceDoc, Rates {
   unitAmounts?: UnitAmount[];
 }
 
-/** The data that a unit's charges depend on. */
-export interface UnitFacts {
-  unitId: string;
-  name: string;
-  /** The unit's share of the building in basis points, if a manager has set one for fees. */
-  share: number | null;
-  /** The unit's share from the list of residents, on the building's own scale. */
-  part: number | null;
-  /** Hundredths of a square metre. */
-  area: number | null;
-  holders: readonly Holder[];
-  /** Who owns or rents it together with the holders. */
-  joint?: readonly Holder[];
-}
-
 export interface Charge {
   unitId: string;
   unitName: string;
@@ -70,14 +61,18 @@ export interface Charge {
 
 export interface Charges {
   span: Span;
-  /** What each unit costs for the whole period, by its id. */
-  prices: Map<string, number>;
+  /** The units, with their days in the period. */
+  units: UnitFacts[];
+  /** What some days of a unit cost. */
+  priceOf(unitId: string, days: Span): number;
   /** Everything that is owed. */
   charges: Charge[];
   /** What of it no invoice covers yet. */
   missing: Charge[];
   /** Units with days for which no payer is known. */
   open: { unitId: string; unitName: string; days: number }[];
+  /** These days, by the unit's id. */
+  openDays: Map<string, Span[]>;
 }
 
 export const newPlan = (
@@ -98,18 +93,6 @@ export const newPlan = (
   createdAt: now,
   updatedAt: now,
 });
-
-/** A draft or an invoice of a run that is neither discarded nor fully credited. */
-export interface Standing {
-  _id: string;
-  unitId: string;
-  period: Span;
-  number: string | null;
-  payerId: string | null;
-  buyer: { name: string };
-  total: number;
-  credited?: number;
-}
 
 /** The days of a period on which the plan is in force. */
 export const windowOf = ({ from, to }: PlanDoc, span: Span): Span | undefined =>
@@ -168,40 +151,79 @@ function fullAmounts(
 export function chargesOf(
   plan: PlanDoc,
   period: string,
-  units: readonly UnitFacts[],
+  all: readonly UnitFacts[],
   standing: readonly Standing[] = [],
 ): Charges {
   const span = parsePeriod(plan, period);
   const window = windowOf(plan, span);
   if (!window) throw new PlanNotDueError(plan.from, plan.to);
-  if (units.length === 0) throw new PlanWithoutUnitsError();
+  if (all.length === 0) throw new PlanWithoutUnitsError();
   const own = findUnitAmounts(plan.unitAmounts ?? [], span.from);
-  const byPlan = units.filter(({ unitId }) => (own.get(unitId) ?? null) === null);
-  const full = fullAmounts(plan, findRate(plan, span.from), units, byPlan);
+  const stretches = listStretches(window, all, standing, plan.basis === "share");
+  const priced = stretches.map(({ days, units }) => {
+    const byPlan = units.filter(({ unitId }) => (own.get(unitId) ?? null) === null);
+    const full = fullAmounts(plan, findRate(plan, span.from), units, byPlan);
+    const prices = units.map(
+      ({ unitId }, at) => [unitId, own.get(unitId) ?? full[at] ?? 0] as const,
+    );
+    return { days, prices: new Map(prices) };
+  });
+  const priceOf = (unitId: string, asked: Span): number =>
+    priced.reduce((sum, { days, prices }) => {
+      const some = common(days, asked);
+      return some ? sum + prorated(prices.get(unitId) ?? 0, span, some) : sum;
+    }, 0);
   const coveredIn = Map.groupBy(standing, ({ unitId }) => unitId);
-  const prices = new Map(
-    units.map(({ unitId }, index) => [unitId, own.get(unitId) ?? full[index] ?? 0]),
-  );
-  const result: Charges = { span: window, prices, charges: [], missing: [], open: [] };
-  units.forEach(({ unitId, name: unitName, holders }) => {
+  const units = withDaysInUse(all, stretches, standing);
+  const result: Charges = {
+    span: window,
+    units,
+    priceOf,
+    charges: [],
+    missing: [],
+    open: [],
+    openDays: new Map(),
+  };
+  for (const { unitId, name: unitName, holders, owners = [], inUse } of units) {
+    if (!inUse) continue;
     const taken = (coveredIn.get(unitId) ?? []).map(({ period: days }) => days);
     const chargeOf = (holder: Holder, days: Span): Charge[] => {
-      const amount = prorated(prices.get(unitId) ?? 0, span, days);
+      const amount = priceOf(unitId, days);
       return amount > 0 ? [{ unitId, unitName, holder, days, amount }] : [];
     };
-    let open = daysOf(window);
-    for (const { holder, days } of within(holders, window)) {
-      open -= daysOf(days);
+    for (const { holder, days } of within(holders, inUse)) {
       result.charges.push(...chargeOf(holder, days));
       result.missing.push(
         ...without(days, taken).flatMap((some) => chargeOf(holder, some)),
       );
     }
-    if (open > 0 && own.get(unitId) !== 0)
-      result.open.push({ unitId, unitName, days: open });
-  });
+    const open = without(
+      inUse,
+      within([...holders, ...owners], inUse).map(({ days }) => days),
+    );
+    if (open.length === 0 || own.get(unitId) === 0) continue;
+    result.open.push({
+      unitId,
+      unitName,
+      days: open.reduce((sum, some) => sum + daysOf(some), 0),
+    });
+    result.openDays.set(unitId, open);
+  }
   return result;
 }
+
+/** The units with their days in a period. Unlike `chargesOf`, it needs no shares or areas. */
+export const listUnitsIn = (
+  plan: PlanDoc,
+  span: Span,
+  units: readonly UnitFacts[],
+  standing: readonly Standing[],
+): UnitFacts[] =>
+  withDaysInUse(
+    units,
+    listStretches(span, units, standing, plan.basis === "share"),
+    standing,
+  );
 
 export const viewPlan = viewOf(
   PlanSchema,

@@ -3,11 +3,13 @@ import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
+import type { History } from "#shared/dated";
 import type { ResourceDoc } from "#shared/fields";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { INVOICES } from "../invoices/repository.ts";
-import type { Charges, PlanDoc, Standing } from "./plan.ts";
+import type { Charges, PlanDoc } from "./plan.ts";
 import type { FeeUnitSchema, RunStatusSchema } from "./schemas.ts";
+import type { Standing } from "./unit-history.ts";
 
 export const PLANS = "charge_plans";
 export const RUNS = "charge_runs";
@@ -16,6 +18,7 @@ export const FEE_UNITS = "fee_units";
 /** `_id` is the unit's id. */
 export interface FeeUnitDoc extends Omit<Static<typeof FeeUnitSchema>, "unitId"> {
   _id: string;
+  history?: Partial<Record<"share" | "area", History<number | null>>>;
 }
 
 export interface RunDoc extends ResourceDoc {
@@ -50,6 +53,7 @@ export async function standingIn(
     "buyer.name": 1,
     total: 1,
     credited: 1,
+    issuedAt: 1,
   };
   const found = await invoices
     .find({ runId: run._id, status: { $ne: "void" } }, { projection, sort: { _id: 1 } })

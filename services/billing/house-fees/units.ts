@@ -1,12 +1,16 @@
 /** Loads a building's units with the data that their charges depend on. */
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
+import { type History, unchanged } from "#shared/dated";
+import { invoices } from "../invoices/repository.ts";
 import { holdersOf, jointWith } from "./holders.ts";
-import type { PlanDoc, UnitFacts } from "./plan.ts";
+import { listMeasures } from "./measures.ts";
+import type { PlanDoc } from "./plan.ts";
 import { feeUnits } from "./repository.ts";
+import type { FeeHistory, UnitFacts } from "./unit-history.ts";
 
 export interface Occupancy {
-  /** In the order of their names. */
+  /** In the order of their names, also those that were removed. */
   unitsFor(payer: PlanDoc["payer"]): UnitFacts[];
   /** The names under which people with an account are known, by user id. */
   knownAs: ReadonlyMap<string, readonly string[]>;
@@ -20,21 +24,59 @@ export async function occupancyOf(
   buildingId: string,
   timeZone: string,
 ): Promise<Occupancy> {
-  const [{ units, people }, known] = await Promise.all([
+  const [{ units, retiredUnits = [], people }, known, firstFee] = await Promise.all([
     call("residency.occupancy", { buildingId }),
     feeUnits(db).find({ buildingId }).toArray(),
+    invoices(db).findOne(
+      {
+        buildingId,
+        issuedAt: { $gt: new Date(0) },
+        runId: { $exists: true },
+        period: { $ne: null },
+        status: { $ne: "void" },
+      },
+      { sort: { issuedAt: 1 }, projection: { issuedAt: 1 } },
+    ),
   ]);
+  const setUpUntil = firstFee?.issuedAt?.toISOString();
+  const toDay = new Intl.DateTimeFormat("sv", { timeZone }).format;
+  const withDays = <T>({ first, changes }: History<T>): FeeHistory<T> => ({
+    first,
+    changes: changes.map((one) => ({
+      ...one,
+      enteredOn: setUpUntil && one.at > setUpUntil ? toDay(new Date(one.at)) : "",
+    })),
+  });
+  const retired = new Set(retiredUnits.map(({ id }) => id));
   const byUnit = Map.groupBy(people, ({ unitId }) => unitId);
   const byId = new Map(known.map((unit) => [unit._id, unit]));
   const factsFor = (payer: PlanDoc["payer"]): UnitFacts[] =>
-    units
-      .map(({ id, name, share: part }) => {
-        const { share = null, area = null, holders: set = null } = byId.get(id) ?? {};
-        const own = byUnit.get(id) ?? [];
-        const holders = set ?? holdersOf(own, payer, timeZone);
-        const joint = set ? [] : jointWith(holders, own, payer, timeZone);
-        return { unitId: id, name, share, part, area, holders, joint };
-      })
+    [...units, ...retiredUnits]
+      .map(
+        ({
+          id,
+          name,
+          share: part,
+          shares = unchanged(part),
+          inUse = unchanged(true),
+        }) => {
+          const { share = null, area = null, holders: set = null } = byId.get(id) ?? {};
+          const own = byUnit.get(id) ?? [];
+          const holders = set ?? holdersOf(own, payer, timeZone);
+          const joint = set ? [] : jointWith(holders, own, payer, timeZone);
+          const history = {
+            inUse: withDays(inUse),
+            part: withDays(shares),
+            share: withDays(listMeasures(byId.get(id), "share")),
+            area: withDays(listMeasures(byId.get(id), "area")),
+          };
+          return {
+            ...{ unitId: id, name, share, part, area, holders, joint, history },
+            ...(payer === "tenant" && { owners: holdersOf(own, "owner", timeZone) }),
+            isRetired: retired.has(id),
+          };
+        },
+      )
       .toSorted((a, b) => byName.compare(a.name, b.name));
   const facts: Partial<Record<PlanDoc["payer"], UnitFacts[]>> = {};
   const knownAs = new Map<string, string[]>();

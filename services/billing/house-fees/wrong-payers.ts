@@ -2,7 +2,8 @@
 import { nameKey } from "#shared/text/name-key";
 import { common, prorated, type Span, without } from "./calendar.ts";
 import { type Holder, within } from "./holders.ts";
-import type { Charge, Standing, UnitFacts } from "./plan.ts";
+import type { Charge } from "./plan.ts";
+import type { Standing, UnitFacts } from "./unit-history.ts";
 import type { Occupancy } from "./units.ts";
 
 export interface Wrong {
@@ -36,10 +37,10 @@ export function wrongAmong(
   return standing.flatMap((invoice) => {
     const { unitId, period, total } = invoice;
     const unit = byId.get(unitId);
-    // Nothing is known about a retired unit.
     if (!unit) return [];
-    const { name: unitName, holders, joint = [] } = unit;
-    const inForce = window && common(period, window);
+    const { name: unitName, holders, joint = [], inUse = period } = unit;
+    const charged = window && common(period, window);
+    const inForce = charged && inUse && common(charged, inUse);
     const partsOf = (some: readonly Holder[]) => (inForce ? within(some, inForce) : []);
     const own = [...holders, ...joint].filter((one) => isFor(invoice, one, knownAs));
     const theirs = partsOf(own).map(({ days }) => days);

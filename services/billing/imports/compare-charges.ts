@@ -6,7 +6,10 @@ import type { Holder } from "../house-fees/holders.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import type { ChargeRow } from "./read-charges.ts";
 
-export type Imported = Pick<InvoiceDoc, "source" | "status" | "total" | "number">;
+export type Imported = Pick<
+  InvoiceDoc,
+  "kind" | "source" | "status" | "total" | "number"
+>;
 
 export interface NewCharge extends ChargeRow {
   holder: Holder;
@@ -43,7 +46,9 @@ export function compare(
     const all = earlier.get(prefix) ?? [];
     const unmatched = all.filter(({ status }) => status !== "void");
     const fresh = alike.filter(({ amount }) => {
-      const at = unmatched.findIndex(({ total }) => total === amount);
+      const at = unmatched.findIndex(
+        ({ kind, total }) => (kind === "invoice" ? total : -total) === amount,
+      );
       if (at >= 0) unmatched.splice(at, 1);
       return at < 0;
     });

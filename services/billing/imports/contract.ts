@@ -160,9 +160,9 @@ const RowSchema = Type.Object(
     unit: line(200),
     text: line(MAX_CHARGE_TEXT),
     amount: Type.Integer({
-      minimum: 1,
+      minimum: -MAX_AMOUNT,
       maximum: MAX_AMOUNT,
-      description: "In minor units, tax included.",
+      description: "In minor units, tax included. Below 0 for a refund.",
     }),
     due: Day,
   },
@@ -187,7 +187,10 @@ export const chargeActions = {
       ),
       added: Type.Integer(),
       unchanged: Type.Integer({ description: "Rows that were imported before." }),
-      total: described(Amount, "The sum of the added charges, in minor units."),
+      total: described(
+        Amount,
+        "The sum of the added charges less refunds, in minor units.",
+      ),
       charges: Type.Array(
         Type.Object({
           line: Type.Integer(),

@@ -17,7 +17,8 @@ export interface Opening {
   rows: PayerRow[];
   /** Above 0 for a debt. */
   amount: number;
-  stored: ItemDoc | undefined;
+  /** Several after a merge. */
+  stored: ItemDoc[];
   isChanged: boolean;
 }
 
@@ -44,15 +45,36 @@ export async function loadOpenings(
     isManual: true,
     takenBack: 0,
   });
-  const storedByAccount = new Map(items.map((item) => [item.accountId, item]));
+  const storedByAccount = Map.groupBy(items, ({ accountId }) => accountId);
   return [...byAccount].map(([accountId, rows]) => {
     const amount = rows.reduce((sum, row) => sum + row.amount, 0);
-    const stored = storedByAccount.get(accountId);
-    const isChanged = stored
-      ? stored.day !== day || -signed(stored) !== amount
-      : amount !== 0;
-    return { accountId, rows, amount, stored, isChanged };
+    const stored = storedByAccount.get(accountId) ?? [];
+    const isSum =
+      sumBalances(stored) === amount && stored.every((one) => one.day === day);
+    return {
+      accountId,
+      rows,
+      amount,
+      stored,
+      isChanged: !isSum && !hasEach(stored, rows, day),
+    };
   });
+}
+
+/** Above 0 for a debt. */
+export const sumBalances = (items: readonly ItemDoc[]): number =>
+  items.reduce((sum, item) => sum - signed(item), 0);
+
+/** The balances of two accounts that are merged by now may have come in two files. */
+function hasEach(
+  stored: readonly ItemDoc[],
+  rows: readonly PayerRow[],
+  day: string,
+): boolean {
+  const left = stored.flatMap((item) => (item.day === day ? -signed(item) : []));
+  return rows.every(
+    ({ amount }) => left.includes(amount) && left.splice(left.indexOf(amount), 1),
+  );
 }
 
 export async function bookOpenings(
@@ -64,14 +86,14 @@ export async function bookOpenings(
   await loadAllocations(
     tx,
     book,
-    openings.flatMap(({ stored }) => stored?._id ?? []),
+    openings.flatMap(({ stored }) => stored.map(({ _id }) => _id)),
   );
   const entries: Entry[] = [];
   for (const { accountId, amount, stored } of openings) {
     const account = book.accounts.get(accountId);
-    if (stored) {
-      book.cancel(stored._id);
-      entries.push(entryOfManual(stored, account, "reversed"));
+    for (const old of stored) {
+      book.cancel(old._id);
+      entries.push(entryOfManual(old, account, "reversed"));
     }
     if (amount === 0) continue;
     const side = amount > 0 ? "debt" : "credit";

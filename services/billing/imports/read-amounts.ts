@@ -34,17 +34,20 @@ const BALANCES = {
     headings: "",
     otherwise: `amount, balance, opening balance, Betrag, Saldo, Anfangssaldo, Saldovortrag, Kontostand, сума, сальдо,
       початкове сальдо, залишок`,
+    unlessNamed: ["debt", "credit"],
   },
   debt: {
     type: "amount",
     headings: "",
     vague:
-      "arrears, owed, outstanding, debit, Rückstand, Forderung, offener Betrag, Soll, борг, заборгованість",
+      "arrears, owed, outstanding, debit, Rückstand, Nachzahlung, Forderung, offener Betrag, Soll, борг, заборгованість",
+    unlessNamed: ["amount"],
   },
   credit: {
     type: "amount",
     headings: "",
     otherwise: "credit, prepaid, Guthaben, Haben, переплата",
+    unlessNamed: ["amount"],
   },
   direction: {
     type: "text",
@@ -125,15 +128,28 @@ function findUnits(
   return { ...sheet, rows };
 }
 
+/** Beside debit and credit, a balance is their difference, either way round. @returns what it is above 0 */
+function provePositive(sheet: Sheet<Cells>): "debt" | "credit" {
+  const fits = (sign: number): boolean =>
+    sheet.rows.every(
+      ({ values: { amount, debt = 0, credit = 0 }, faults }) =>
+        faults || amount === undefined || sign * amount === debt - Math.abs(credit),
+    );
+  if (fits(1)) return "debt";
+  if (fits(-1)) return "credit";
+  return refuseAmounts(sheet, finding("COLUMN_AMBIGUOUS", "may be one of several"));
+}
+
 /** An amount above 0 is a debt. @param positive what that is in the file @throws as `openSheet` */
 export async function readBalances(
   sent: Sent<typeof BALANCES>,
   house: House,
-  positive: "debt" | "credit",
+  positive: "debt" | "credit" | undefined,
 ): Promise<Sheet<AmountRow>> {
   const sheet = await openSheet(sent, house, {
     columns: BALANCES,
     required: ["unit"],
+    money: { names: ["amount", "debt", "credit"] },
     maxRows: MAX_SHEET_ROWS,
   });
   const read = sheet.table?.columns.map(({ readAs }) => readAs) ?? ["amount"];
@@ -153,7 +169,10 @@ export async function readBalances(
       };
   // Beside a column of debts, credit may have a minus or not. A single column needs it for debts.
   const size = read.includes("debt") ? Math.abs : (credit: number): number => credit;
-  const sign = positive === "debt" ? 1 : -1;
+  const hasSides = read.includes("debt") && !read.includes("direction");
+  const sign = { debt: 1, credit: -1 }[
+    positive ?? (hasSides ? provePositive(sheet) : "debt")
+  ];
   return findUnits(sheet, house, ({ amount, debt, credit, direction }) => {
     if (amount && direction) return Math.abs(amount) * (DEBT.test(direction) ? 1 : -1);
     if (amount !== undefined) return sign * amount;
@@ -171,6 +190,7 @@ export async function readAmounts(
   const opened = await openSheet(sent, house, {
     columns: AMOUNTS,
     required: ["unit", "amount"],
+    money: { names: ["amount"] },
     maxRows: MAX_SHEET_ROWS,
   });
   const sheet = findUnits(opened, house, ({ amount = null }) => amount);

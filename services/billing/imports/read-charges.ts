@@ -52,6 +52,7 @@ export interface ChargeRow {
   /** undefined: nobody is known for the due day. */
   holder: Holder | undefined;
   text: string;
+  /** Below 0 for a refund. */
   amount: number;
   due: string;
   /** The same for equal due days, units and texts. It begins with the due day. */
@@ -66,6 +67,7 @@ export async function readCharges(
   const { rows, ...sheet } = await openSheet(sent, house, {
     columns: CHARGES,
     required: REQUIRED,
+    money: { names: ["amount"] },
     maxRows: MAX_CHARGES,
   });
   const findUnit = createUnitFinder(house.units);
@@ -101,10 +103,8 @@ function faultsOf(
           })
         : findTextFault(oneLine(text)),
     amount:
-      amount < 0
-        ? finding("CHARGE_NEGATIVE", "must not be negative; issue a credit note instead")
-        : amount > MAX_AMOUNT &&
-          finding("AMOUNT_TOO_LARGE", "is more than an invoice can have"),
+      Math.abs(amount) > MAX_AMOUNT &&
+      finding("AMOUNT_TOO_LARGE", "is more than an invoice can have"),
     due:
       !isPlausibleDay(due, now) &&
       finding(

@@ -4,11 +4,12 @@ import { type FieldError, InvalidInputError } from "#backbone/basics";
 import type { ColumnDef, Columns } from "#shared/tables/columns";
 import { countryOfZone } from "#shared/tables/conventions";
 import { finding } from "#shared/tables/findings";
-import { type Row, readTable } from "#shared/tables/read-table";
+import type { MoneyRule } from "#shared/tables/money-columns";
+import { type Row, readTable, type TableDef } from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { unitKey } from "#shared/text/name-key";
 import { TooMuchWorkError } from "#shared/workers/errors";
-import type { UnitFacts } from "../house-fees/plan.ts";
+import type { UnitFacts } from "../house-fees/unit-history.ts";
 
 export const UNIT_COLUMN = {
   type: "text",
@@ -51,7 +52,7 @@ export async function openSheet<C extends Columns>(
   {
     maxRows,
     ...def
-  }: { columns: C; required: readonly (keyof C & string)[]; maxRows: number },
+  }: Pick<TableDef<C>, "columns" | "required"> & { money: MoneyRule; maxRows: number },
 ): Promise<Sheet<Row<C>>> {
   const content = file === undefined ? csv : Buffer.from(file, "base64");
   if (content !== undefined) {

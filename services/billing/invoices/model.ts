@@ -124,8 +124,8 @@ export interface InvoiceDoc extends ResourceDoc {
   feeOf?: { invoiceIds: string[]; remindedAt: Date };
   /** A reminder's fee that was credited because the money had come. */
   isDisproved?: true;
-  /** The ledger's cause of the credit note that this invoice takes back. It is booked on that one's day. */
-  restores?: string;
+  /** The ledger's cause of the document that it replaces or takes back. It is booked on that one's day. */
+  bookedLike?: string;
   /** When a payment that had settled it was last taken back. */
   reopenedAt?: Date;
   /** When a card payment was last started. Writing it forces a write conflict with any concurrent settlement. */
@@ -154,7 +154,7 @@ export type Content = Pick<
       | "soldBy"
       | "refundIds"
       | "feeOf"
-      | "restores"
+      | "bookedLike"
       | "period"
       | "note"
     >

@@ -256,7 +256,12 @@ export const searchParams = {
   ),
   kind: Type.Optional(KindSchema),
   subjectId: Type.Optional(Id),
-  unitId: Type.Optional(described(Id, "The flat for which house fees were charged.")),
+  unitId: Type.Optional(
+    described(
+      Id,
+      "The flat's fees, and the other invoices of the payers whose first flat it is.",
+    ),
+  ),
   payerId: Type.Optional(Id),
   accountId: Type.Optional(described(Id, "The payer account.")),
   runId: Type.Optional(described(Id, "The charge run that drafted them.")),

@@ -15,12 +15,11 @@ const containing = (text: string) => ({
 });
 
 export const filtersOf = (
-  asked: Static<TObject<typeof searchParams>>,
+  asked: Omit<Static<TObject<typeof searchParams>>, "unitId">,
 ): Filter<InvoiceDoc>[] => [
   ...given(asked.status, (status) => ({ status: { $in: [status].flat() } })),
   ...given(asked.kind, (kind) => ({ kind })),
   ...given(asked.subjectId, (id) => ({ "subject.id": id })),
-  ...given(asked.unitId, (unitId) => ({ unitId })),
   ...given(asked.payerId, (payerId) => ({ payerId })),
   ...given(asked.accountId, (accountId) => ({ accountId })),
   ...given(asked.runId, (runId) => ({ runId })),

@@ -23,7 +23,7 @@ export function entryOf(invoice: InvoiceDoc): Entry {
       ];
   const undoes = invoice.isMistake
     ? `invoice.issued/${invoice.corrects?.id}`
-    : invoice.restores;
+    : invoice.bookedLike;
   return {
     cause: `${kind}.issued/${_id}`,
     lines,

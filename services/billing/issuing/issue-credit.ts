@@ -8,6 +8,7 @@ import { findSettings, INVOICES } from "../invoices/repository.ts";
 import { closeBook } from "../payers/close.ts";
 import { openBook } from "../payers/open.ts";
 import { issueAll } from "./issue.ts";
+import { draftReversal, isRefund } from "./refunds.ts";
 
 interface Crediting {
   reason: string;
@@ -19,9 +20,45 @@ interface Crediting {
 
 /**
  * @param stored of one building and one series of numbers
- * @returns their credit notes @throws NotIssuedError, CreditAboveRestError
+ * @returns their credit notes, and an invoice for each refund among them @throws NotIssuedError, CreditAboveRestError
  */
 export async function issueCredits(
+  tx: Tx<"billing">,
+  stored: readonly InvoiceDoc[],
+  crediting: Crediting,
+): Promise<InvoiceDoc[]> {
+  const isReversible = (one: InvoiceDoc): boolean =>
+    isRefund(one) &&
+    one.status === "issued" &&
+    (crediting.amount ?? one.total) === one.total;
+  return [
+    ...(await creditInvoices(
+      tx,
+      stored.filter((one) => !isReversible(one)),
+      crediting,
+    )),
+    ...(await reverseRefunds(tx, stored.filter(isReversible), crediting)),
+  ];
+}
+
+async function reverseRefunds(
+  tx: Tx<"billing">,
+  refunds: readonly InvoiceDoc[],
+  crediting: Crediting,
+): Promise<InvoiceDoc[]> {
+  if (!refunds[0]) return [];
+  const settings = await findSettings(tx, refunds[0].buildingId);
+  await tx
+    .collection<InvoiceDoc>(INVOICES)
+    .updateMany(
+      { _id: { $in: refunds.map(({ _id }) => _id) } },
+      { $set: { status: "void", updatedAt: tx.now }, $inc: { version: 1 } },
+    );
+  const drafts = refunds.map((one) => draftReversal(one, settings, crediting, tx.now));
+  return issueAll(tx, { settings, kind: "invoice", drafts });
+}
+
+async function creditInvoices(
   tx: Tx<"billing">,
   stored: readonly InvoiceDoc[],
   { reason, amount: part, isMistake }: Crediting,

@@ -15,6 +15,7 @@ import { postEntries } from "../ledger/postings.ts";
 import { chargeAccounts } from "../payers/charge.ts";
 import { entryOf } from "./entries.ts";
 import { scheduleDue } from "./overdue.ts";
+import { creditAccounts, isRefund } from "./refunds.ts";
 import { withUniqueReferences } from "./unique-reference.ts";
 
 const pdfOf = inWorker<typeof renderPdf>(
@@ -79,6 +80,7 @@ export async function issueAll(
     })),
   );
   await postEntries(tx, done.map(entryOf));
+  await creditAccounts(tx, done.filter(isRefund), timeZone);
   for (const invoice of done) publishIssued(tx, invoice);
   await scheduleDue(tx, done);
   return done;

@@ -55,4 +55,11 @@ export const billActions = {
     result: BillSchema,
     rest: command("/job-bills/{id}/settle"),
   }),
+  reopenJobBill: action({
+    summary: "Say that a job on account is not paid after all",
+    access: "manager",
+    params: byId,
+    result: BillSchema,
+    rest: command("/job-bills/{id}/reopen"),
+  }),
 };

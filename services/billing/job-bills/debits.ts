@@ -14,3 +14,14 @@ export const pairJob = (buildingId: string, key: string) => ({
   key,
   data: { buildingId },
 });
+
+/** Of a payment in more parts than this, only the whole is recognised. */
+const MAX_PARTS = 12;
+
+/** Whether some of the debits make up the amount. */
+export function addsUpTo(debits: readonly { amount: number }[], amount: number): boolean {
+  const sums = new Set([0]);
+  for (const [at, debit] of debits.entries())
+    for (const sum of at < MAX_PARTS ? [...sums] : [0]) sums.add(sum + debit.amount);
+  return sums.has(amount);
+}

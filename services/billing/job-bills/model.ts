@@ -29,6 +29,8 @@ export interface BillDoc extends ResourceDoc {
   jobVersion: number;
   /** The ledger entry of the bank debit that has settled it. */
   paidBy?: string;
+  /** Those of which a manager has said that they are not its payment. */
+  notPaidBy?: string[];
 }
 
 type Step = PayloadOf<"job.status_changed">;

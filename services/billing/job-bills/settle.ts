@@ -5,10 +5,11 @@ import type { TransferDoc } from "../bank-files/model.ts";
 import { TRANSFERS } from "../bank-files/repository.ts";
 import { outgoing } from "../ledger/accounts.ts";
 import { POSTINGS, type PostingDoc, postEntry } from "../ledger/postings.ts";
+import { replacing } from "../payers/load.ts";
 import { ACCOUNTS } from "../payouts/repository.ts";
 import type { AccountDoc } from "../payouts/run.ts";
-import { PAIR, pairJob } from "./debits.ts";
-import { BillNotDebitedError, BillNotOpenError } from "./errors.ts";
+import { addsUpTo, PAIR, pairJob } from "./debits.ts";
+import { BillNotDebitedError, BillNotOpenError, BillNotPaidError } from "./errors.ts";
 import { type BillDoc, entryOfReopening, entryOfSettling } from "./model.ts";
 import { BILLS, saveBill } from "./repository.ts";
 
@@ -52,7 +53,7 @@ export async function settleByHand(tx: Tx<"billing">, bill: BillDoc): Promise<Bi
   return settle(tx, bill);
 }
 
-/** A bill that was settled by hand names no debit. It has lost its payment if one had its amount, or too little is left. */
+/** A bill that was settled by hand names no debit. It has lost its payment if some to one payee made up its amount, or too little is left. */
 async function hasLostPayment(
   tx: Tx<"billing">,
   bill: BillDoc,
@@ -62,12 +63,14 @@ async function hasLostPayment(
     ({ day = "", at }) => day >= bill.orderedOn && at <= bill.updatedAt,
   );
   return (
-    possible.some(({ amount }) => amount === bill.amount) ||
+    [...Map.groupBy(possible, ({ name }) => name).values()].some((some) =>
+      addsUpTo(some, bill.amount),
+    ) ||
     (possible.length > 0 && (await sumSpent(tx, bill)) < 0)
   );
 }
 
-/** Opens the bills that these transfers have settled. Call it after their entries are reversed. */
+/** Opens the bills that these transfers have settled. Call it after they have ceased to be outgoing money. */
 export async function reopenBills(
   tx: Tx<"billing">,
   buildingId: string,
@@ -82,38 +85,48 @@ export async function reopenBills(
     })
     .toArray();
   if (debits.length === 0) return;
-  const bills = tx.collection<BillDoc>(BILLS);
   const $or = [
     { paidBy: { $in: debits.map(({ entryId }) => entryId) } },
     { paidBy: { $exists: false } },
   ];
-  const paid = await bills
+  const paid = await tx
+    .collection<BillDoc>(BILLS)
     .find({ buildingId, status: "paid", $or }, { sort: { paidBy: -1, updatedAt: -1 } })
     .toArray();
   const unpaired = debits.filter(
     ({ entryId }) => !paid.some(({ paidBy }) => paidBy === entryId),
   );
   for (const bill of paid) {
-    const { _id, paidBy, version } = bill;
-    if (!paidBy && !(await hasLostPayment(tx, bill, unpaired))) continue;
-    await bills.updateOne(
-      { _id },
-      {
-        $set: { status: "open", updatedAt: tx.now },
-        $unset: { paidBy: "" },
-        $inc: { version: 1 },
-      },
-    );
-    const settled = await postings.findOne(
-      { "subject.id": bill.quoteId, cause: /^job\.settled\// },
-      { sort: { _id: -1 } },
-    );
-    await postEntry(tx, {
-      ...entryOfReopening(bill),
-      ...(settled && { undoes: settled.cause }),
-    });
-    await tx.schedule(pairJob(buildingId, `${_id}/reopened/${version}`));
+    if (bill.paidBy || (await hasLostPayment(tx, bill, unpaired))) await reopen(tx, bill);
   }
+}
+
+/** A debit that has settled it does not do so again. @throws BillNotPaidError */
+export function reopenByHand(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
+  const { status, paidBy, notPaidBy = [] } = bill;
+  if (status !== "paid") throw new BillNotPaidError(status);
+  return reopen(tx, { ...bill, ...(paidBy && { notPaidBy: [...notPaidBy, paidBy] }) });
+}
+
+async function reopen(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
+  const { paidBy: _, ...unpaid } = bill;
+  const { _id, buildingId, quoteId, version } = bill;
+  const after: BillDoc = {
+    ...unpaid,
+    status: "open",
+    version: version + 1,
+    updatedAt: tx.now,
+  };
+  await tx.collection<BillDoc>(BILLS).bulkWrite([replacing(after)]);
+  const settled = await tx
+    .collection<PostingDoc>(POSTINGS)
+    .findOne({ "subject.id": quoteId, cause: /^job\.settled\// }, { sort: { _id: -1 } });
+  await postEntry(tx, {
+    ...entryOfReopening(bill),
+    ...(settled && { undoes: settled.cause }),
+  });
+  await tx.schedule(pairJob(buildingId, `${_id}/reopened/${version}`));
+  return after;
 }
 
 /** The amount alone is no proof: a provider would go unpaid because of a standing order to somebody else. */
@@ -123,7 +136,14 @@ async function debitOf(
 ): Promise<PostingDoc | undefined> {
   const debits = await tx
     .collection<PostingDoc>(POSTINGS)
-    .find({ ...spentSince(bill), amount: bill.amount }, { sort: { _id: 1 } })
+    .find(
+      {
+        ...spentSince(bill),
+        amount: bill.amount,
+        entryId: { $nin: bill.notPaidBy ?? [] },
+      },
+      { sort: { _id: 1 } },
+    )
     .toArray();
   if (debits.length === 0) return undefined;
   const payee = await tx

@@ -37,6 +37,7 @@ export async function ensurePayerIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, ibans: 1 } },
       { key: { buildingId: 1, _id: -1 } },
       { key: { payerId: 1, _id: -1 } },
+      { key: { unitIds: 1 } },
       whereSet("rejectedIds"),
     ]),
     items(db).createIndexes([

@@ -64,8 +64,8 @@ export const ItemSchema = Type.Object({
   buildingId: Id,
   accountId: Id,
   kind: described(
-    oneOf("receipt", "opening", "repayment", "return", "write_off"),
-    "Money that came, a balance from the earlier system, credit that was paid back, a debt that was written off, or returned money that reopens no invoice.",
+    oneOf("receipt", "opening", "repayment", "return", "write_off", "credit_note"),
+    "Money that came, a balance from the earlier system, credit that was paid back, a debt that was written off, returned money that reopens no invoice, or a refund from a list of charges.",
   ),
   side: oneOf("credit", "debt"),
   way: nullable(oneOf("card", "cash", "transfer", "cheque")),

@@ -3,6 +3,7 @@ import type { Tx } from "#backbone";
 import type { TransferDoc } from "../bank-files/model.ts";
 import { TRANSFERS } from "../bank-files/repository.ts";
 import { loadChain } from "../bank-matching/reconcile.ts";
+import { dayPlus } from "../basics/days.ts";
 import { holdOf, type PaymentDoc } from "../card-payments/model.ts";
 import { PAYMENTS } from "../card-payments/repository.ts";
 import { type InvoiceDoc, restOf } from "../invoices/model.ts";
@@ -24,9 +25,10 @@ async function loadBankState(
   { _id: buildingId, remindersWaitForBank = true }: SettingsDoc,
 ): Promise<BankState | null> {
   if (!remindersWaitForBank) return null;
-  const { bankDays, transfers, breaks } = await loadChain(tx, buildingId);
+  const { opening, bankDays, transfers, breaks } = await loadChain(tx, buildingId);
   const lastDays = [bankDays.at(-1), transfers.at(-1)].flatMap((one) => one?.day ?? []);
-  const bookedUntil = lastDays.sort().at(-1);
+  // Whoever has set the first day of the bank account is going to import its statements.
+  const bookedUntil = lastDays.sort().at(-1) ?? (opening && dayPlus(opening.day, -1));
   if (!bookedUntil) return null;
   const undecided = await tx
     .collection<TransferDoc>(TRANSFERS)

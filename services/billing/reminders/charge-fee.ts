@@ -84,7 +84,7 @@ export async function chargeAgain(tx: Tx<"billing">, fee: InvoiceDoc): Promise<v
       lines: lines.map((line) => ({ ...line, unitPrice: note?.total ?? line.unitPrice })),
       source: `${fee.source}/again`,
       feeOf: fee.feeOf ?? { invoiceIds: listRemindedIds(fee), remindedAt: fee.createdAt },
-      restores: `credit_note.issued/${note?._id}`,
+      bookedLike: `credit_note.issued/${note?._id}`,
       paymentDays: settings.paymentDays,
       seller: sellerOf(settings),
     },

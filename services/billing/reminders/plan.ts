@@ -12,7 +12,7 @@ export type Wait = Static<typeof WaitSchema>;
 /** An overdue invoice, or a debt that is no invoice. */
 export interface Overdue extends Reminded {
   id: string;
-  kind: "invoice" | Exclude<ItemDoc["kind"], "receipt">;
+  kind: "invoice" | Exclude<ItemDoc["kind"], "receipt" | "credit_note">;
   accountId: string;
   currency: string;
   rest: number;

@@ -3,7 +3,7 @@
 /** The part of billing's contract for reports: the overview, debtors, balances and the journal. */
 import Type, { type Static } from "typebox";
 import { action } from "#shared/contract";
-import { byId, described, Id, nullable, oneOf, patterned, Time } from "#shared/fields";
+import { described, Id, nullable, oneOf, patterned, Time } from "#shared/fields";
 import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import { UnitFiguresSchema } from "#shared/unit-figures";
 import { Amount, Currency, Day, PayerId } from "../basics/schemas.ts";
@@ -110,7 +110,15 @@ export const reportActions = {
   listDebtors: action({
     summary: "A building's debtors and what they owe, overdue ones first",
     access: "manager",
-    params: byId,
+    params: {
+      id: Id,
+      date: Type.Optional(
+        described(
+          Day,
+          "At the end of this day of the journal; `reminders` is then 0. Default: now.",
+        ),
+      ),
+    },
     result: Type.Object({
       items: Type.Array(DebtorSchema),
       totals: Type.Array(BalanceSchema, {

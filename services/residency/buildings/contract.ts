@@ -10,9 +10,11 @@ import {
   BuildingSchema,
   doorParams,
   Floor,
+  feeDay,
   Name,
   Part,
   Share,
+  Staircase,
   UnitSchema,
 } from "../schemas.ts";
 
@@ -20,6 +22,10 @@ const Retired = Type.Optional(
   Type.Boolean({
     description: "true: only retired ones. Default: only active ones.",
   }),
+);
+
+const FirstDay = feeDay(
+  "The first day for which it is charged. Default: any day if the building has not issued fees yet, and else no past day.",
 );
 
 export const buildingActions = {
@@ -105,6 +111,8 @@ export const buildingActions = {
       name: Name,
       floor: Type.Optional(Floor),
       share: Type.Optional(Share),
+      staircase: Type.Optional(Staircase),
+      firstDay: Type.Optional(FirstDay),
     },
     result: UnitSchema,
     rest: creation("/buildings/{id}/units", "/units/{id}"),
@@ -117,6 +125,13 @@ export const buildingActions = {
       name: Type.Optional(Name),
       floor: Type.Optional(nullable(Floor)),
       share: Type.Optional(nullable(Share)),
+      shareFrom: Type.Optional(
+        feeDay(
+          "The first day of the share. Default: the first period that has neither ended nor been issued.",
+        ),
+      ),
+      staircase: Type.Optional(nullable(Staircase)),
+      firstDay: Type.Optional(nullable(FirstDay)),
     },
     result: UnitSchema,
     rest: { method: "PATCH", path: "/units/{id}" },

@@ -29,10 +29,12 @@ import {
   ContactRowSchema,
   ContactSchema,
   Floor,
+  feeDay,
   MAX_CSV,
   PersonName,
   RelationSchema,
   Share,
+  Staircase,
   stayParams,
 } from "../schemas.ts";
 
@@ -77,6 +79,14 @@ const HouseRowSchema = Type.Object(
     unit: Type.String({ maxLength: 200 }),
     floor: Type.Optional(Floor),
     share: Type.Optional(Share),
+    area: Type.Optional(
+      Type.Number({
+        minimum: 0.01,
+        maximum: 1_000_000,
+        description: "In square metres.",
+      }),
+    ),
+    staircase: Type.Optional(Staircase),
   },
   closed,
 );
@@ -94,6 +104,11 @@ const importOptions = {
     }),
   ),
   ...tableOptions,
+  validFrom: Type.Optional(
+    feeDay(
+      "The first day of new units, and of changed shares and areas. Default: as for a change without a day.",
+    ),
+  ),
   shareFactor: Type.Optional(
     Type.Integer({
       minimum: 1,
@@ -111,6 +126,7 @@ const importResult = {
     description:
       "People who have joined, and get another relation, first day or last day.",
   }),
+  areas: Type.Integer({ description: "The units whose area the list gives." }),
   shareFactor: Type.Integer({ description: "By how much the shares were multiplied." }),
   rejected: RejectedSchema,
   ...tableResult,
@@ -171,7 +187,7 @@ export const listActions = {
   }),
   importHouse: action({
     summary:
-      "Import units and people of a building, as JSON, CSV or .xlsx with the columns unit, floor, share, name, email, phone, relation, from, to. Rows add or change data; nothing is deleted",
+      "Import units and people of a building, as JSON, CSV or .xlsx with the columns unit, floor, share, area, staircase, name, email, phone, relation, from, to. Rows add or change data; nothing is deleted",
     access: "manager",
     params: {
       id: Id,

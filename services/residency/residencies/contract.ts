@@ -27,6 +27,8 @@ export const HouseholdSchema = Type.Object({
   unitId: Id,
   unitName: Type.String(),
   floor: nullable(Type.Integer()),
+  staircase: nullable(Type.String()),
+  firstDay: nullable(Type.String({ format: "date" })),
   share: nullable(Type.Integer()),
   people: Type.Array(PersonSchema),
   billing: Type.Optional(UnitFiguresSchema),

@@ -2,7 +2,7 @@
 import Type from "typebox";
 import { action } from "#shared/contract";
 import { byId, closed, command, Id } from "#shared/fields";
-import { BuildingSchema, UnitSchema } from "../schemas.ts";
+import { BuildingSchema, feeDay, UnitSchema } from "../schemas.ts";
 
 const count = (description: string) => Type.Integer({ minimum: 0, description });
 const Affected = Type.Object({
@@ -38,14 +38,26 @@ export const retirementActions = {
     summary:
       "Retire a unit: all residents move out, its history remains readable, and its name can be used again",
     access: "manager",
-    params: confirmed,
+    params: {
+      ...confirmed,
+      lastDay: Type.Optional(
+        feeDay(
+          "The last day for which it is charged. Default: the last that has ended or is issued, by whole periods.",
+        ),
+      ),
+    },
     result: UnitSchema,
     rest: command("/units/{id}/retire"),
   }),
   restoreUnit: action({
     summary: "Restore a retired unit, without residents",
     access: "manager",
-    params: byId,
+    params: {
+      id: Id,
+      firstDay: Type.Optional(
+        feeDay("The day from which it is charged again. Default: no past day."),
+      ),
+    },
     result: UnitSchema,
     rest: command("/units/{id}/restore"),
   }),

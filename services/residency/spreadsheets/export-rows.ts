@@ -33,13 +33,13 @@ export function rowsOfHouse({
   const residentsOf = Map.groupBy(residents, ({ unitId }) => unitId);
   return units
     .toSorted((a, b) => byName.compare(a.name, b.name))
-    .flatMap(({ _id, name, floor, share = null }): HouseRow[] => {
+    .flatMap(({ _id, name, floor, share = null, staircase }): HouseRow[] => {
       const people = peopleOf(
         entriesOf.get(_id) ?? [],
         residentsOf.get(_id) ?? [],
         accounts,
       );
-      const unit = { unit: name, floor, share };
+      const unit = { unit: name, floor, share, staircase };
       return people.length > 0 ? people.map(({ row }) => ({ ...unit, ...row })) : [unit];
     });
 }

@@ -51,6 +51,7 @@ type Answer = ImportPlan["told"] & {
   units: ImportPlan["units"]["counts"];
   people: ImportPlan["people"]["counts"];
   residenciesChanged: number;
+  areas: number;
 };
 
 const joinedIn = (buildingId: string) => ({
@@ -77,12 +78,13 @@ export async function importList<R>(
     const plan = await planOf(list, house, { ...kind, now: tx.now, partial });
     if (plan.faults > 0 && !partial && !dryRun)
       throw new ContactsInvalidError(plan.told.rejected, plan.faults, plan.told.table);
-    if (!dryRun) await write(tx, plan, buildingId, actor.userId);
+    if (!dryRun) await write(tx, plan, buildingId, actor.userId, list.validFrom ?? null);
     return answer({
       dryRun,
       units: plan.units.counts,
       people: plan.people.counts,
       residenciesChanged: plan.stays.length,
+      areas: plan.areas.length,
       ...plan.told,
     });
   });
@@ -112,6 +114,7 @@ async function write(
   plan: ImportPlan,
   buildingId: string,
   actorId: string,
+  from: string | null,
 ): Promise<void> {
   const { replaced } = plan;
   const units = await put(tx, UNITS, plan.units);
@@ -121,7 +124,10 @@ async function write(
   for await (const some of inPieces(units.added))
     for (const unit of some) publishUnitStep(tx, "unit.created", unit, actorId);
   for await (const some of inPieces(units.changed))
-    for (const unit of some) publishUnitUpdated(tx, unit, actorId, ["floor", "share"]);
+    for (const unit of some)
+      publishUnitUpdated(tx, unit, actorId, ["floor", "share", "staircase"]);
+  for await (const some of inPieces(plan.areas))
+    tx.publish("unit_areas.imported", { buildingId, units: [...some], from });
   for (const { residencyId, changes } of plan.stays) {
     const old = await tx
       .collection<ResidencyDoc>(RESIDENCIES)

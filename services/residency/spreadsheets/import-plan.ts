@@ -8,7 +8,7 @@ import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas"
 import { type Packed, pack, unpack } from "#shared/workers/packed";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import type { UnitDoc } from "../model.ts";
-import { type Changes, planList, type Rules } from "./list-plan.ts";
+import { type Changes, type ListPlan, planList, type Rules } from "./list-plan.ts";
 import type { PlacedRow } from "./list-rows.ts";
 import type { Joined, StayPlan } from "./list-stays.ts";
 import { type ReadList, readList } from "./list-table.ts";
@@ -21,6 +21,7 @@ export interface SentList extends TableOptions {
   /** In base64. */
   file?: string;
   shareFactor?: number;
+  validFrom?: string;
 }
 
 export interface PackedHouse {
@@ -42,6 +43,7 @@ export interface ImportPlan {
   people: PackedChanges<ContactDoc>;
   replaced: string[];
   stays: StayPlan[];
+  areas: ListPlan["areas"];
   faults: number;
   /** For the answer, with the beginning of each list. */
   told: {
@@ -74,6 +76,7 @@ export async function planImport(
     {
       ...rules,
       newId,
+      validFrom: list.validFrom,
       phoneOf: await phoneReader(country),
       today: DateTime.fromJSDate(rules.now, { zone: timeZone }).toISODate() ?? "",
       // In JSON, shares are on the scale in which they are stored.
@@ -86,6 +89,7 @@ export async function planImport(
     people: await packed(plan.people),
     replaced: plan.replaced,
     stays: plan.stays,
+    areas: plan.areas,
     faults: plan.faults.length,
     told: {
       rejected: plan.faults.slice(0, TABLE_LIMITS.maxTold),

@@ -20,7 +20,7 @@ const isAlone = ({ values }: Line): boolean => Object.keys(values).length === 1;
 
 function canBeFooter(line: Line): boolean {
   const label = readLabel(line);
-  if (["share", "floor", "relation"].some((column) => column in line.values))
+  if (["share", "floor", "area", "relation"].some((column) => column in line.values))
     return false;
   return (
     LETTERHEAD.test(label) ||

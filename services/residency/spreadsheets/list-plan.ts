@@ -13,16 +13,19 @@ import { nameKey, unitKey } from "#shared/text/name-key";
 import { contactKey } from "../contacts/contact-key.ts";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import type { UnitDoc } from "../model.ts";
+import { MAX_STAIRCASE } from "../schemas.ts";
+import { changeShare } from "../units/history.ts";
 import { UnitsByName } from "../units/units-by-name.ts";
 import {
   type Column,
   type PlacedRow,
   placeOf,
   type RowPerson,
+  readLine,
   readPerson,
   textOf,
 } from "./list-rows.ts";
-import { factorBeside, factorOf, readShare } from "./list-shares.ts";
+import { factorBeside, factorOf, readArea, readShare } from "./list-shares.ts";
 import { type Joined, type StayPlan, Stays } from "./list-stays.ts";
 
 export interface House {
@@ -44,6 +47,8 @@ export interface Rules {
   partial: boolean;
   /** Absent: it follows from the shares. */
   shareFactor?: number | undefined;
+  /** The first day of new units, and of changed shares. */
+  validFrom?: string | undefined;
 }
 /** The documents in their new state. */
 export interface Changes<D> {
@@ -57,6 +62,7 @@ export interface ListPlan {
   /** Keys of contacts that get a new key because their address has become known. */
   replaced: string[];
   stays: StayPlan[];
+  areas: { unitId: string; area: number }[];
   shareFactor: number;
   faults: FieldError[];
   leftOut: LeftOut[];
@@ -117,6 +123,7 @@ function planWith(
     people: people.changes(),
     replaced: [...people.replaced],
     stays: stays.changes(),
+    areas: units.areas(),
     shareFactor: units.shareFactor,
     faults,
     leftOut,
@@ -161,7 +168,7 @@ function differing<D extends object>(doc: D, said: Partial<D>): Partial<D> | und
   return other.length > 0 ? (Object.fromEntries(other) as Partial<D>) : undefined;
 }
 
-type Said = Partial<Pick<UnitDoc, "floor" | "share">>;
+type Said = Partial<{ floor: number; share: number; area: number; staircase: string }>;
 /** A unit as described by its row. */
 interface ReadUnit {
   unit: UnitDoc;
@@ -169,10 +176,7 @@ interface ReadUnit {
 }
 
 /** Rows of the same unit must not contradict each other. */
-function consistent(
-  number: Read<number>,
-  before: number | null | undefined,
-): Read<number> {
+function consistent<T>(number: Read<T>, before: T | undefined): Read<T> {
   return "value" in number && (before ?? number.value) !== number.value
     ? { fault: finding("VALUE_CONFLICT", "differs from an earlier row") }
     : number;
@@ -201,12 +205,12 @@ class Units {
     const unit = row.faults?.unit ?? this.#unitOf(row);
     if ("message" in unit) faults.push({ path: placeOf(row, "unit"), ...unit });
     const before = "message" in unit ? undefined : this.#said.get(unit._id);
-    for (const column of ["floor", "share"] as const) {
-      const found = this.#numberOf(row, column);
+    for (const column of ["floor", "share", "area", "staircase"] as const) {
+      const found = this.#valueOf(row, column);
       if (!found) continue;
       const number = consistent(found, before?.[column]);
       if ("fault" in number) faults.push({ path: placeOf(row, column), ...number.fault });
-      else if ("value" in number) said[column] = number.value;
+      else if ("value" in number) Object.assign(said, { [column]: number.value });
     }
     return "message" in unit || faults.length > 0
       ? { faults }
@@ -217,7 +221,12 @@ class Units {
     const isThere = this.#known.wasThere(unit._id);
     if (!this.#known.get(unit._id)) this.#byName.add(unit);
     this.#said.set(unit._id, { ...this.#said.get(unit._id), ...said });
-    const other = differing<UnitDoc>(unit, said);
+    const { area: _, share, ...plain } = said;
+    const { validFrom, now } = this.#rules;
+    const shares = isThere
+      ? changeShare(unit, share, validFrom, now)
+      : share && { share };
+    const other = differing<UnitDoc>(unit, { ...plain, ...shares });
     const next: UnitDoc = {
       ...unit,
       ...other,
@@ -234,6 +243,9 @@ class Units {
 
   changes = (): Changes<UnitDoc> => this.#known.changes();
 
+  areas = (): ListPlan["areas"] =>
+    [...this.#said].flatMap(([unitId, { area }]) => (area ? { unitId, area } : []));
+
   /** Units in use that have a share, and get none from the rows. */
   withOldShares = (): UnitDoc[] =>
     this.#house.units.filter(
@@ -241,10 +253,12 @@ class Units {
     );
 
   /** undefined: the field is blank. */
-  #numberOf(row: PlacedRow, column: keyof Said): Read<number> | undefined {
+  #valueOf(row: PlacedRow, column: keyof Said): Read<number | string> | undefined {
     const [text, fault] = [textOf(row, column), row.faults?.[column]];
     if (fault) return { fault };
     if (text === "") return undefined;
+    if (column === "area") return readArea(text);
+    if (column === "staircase") return readLine(text, MAX_STAIRCASE);
     return column === "floor" ? readFloor(text) : readShare(text, this.shareFactor);
   }
 
@@ -262,7 +276,7 @@ class Units {
   }
 
   #made(name: string): UnitDoc {
-    const { now, newId } = this.#rules;
+    const { now, newId, validFrom } = this.#rules;
     const head = { _id: newId(), version: 1, createdAt: now, updatedAt: now };
     const { buildingId } = this.#house;
     return {
@@ -272,6 +286,7 @@ class Units {
       nameKey: unitKey(name),
       floor: null,
       share: null,
+      ...(validFrom && { firstDay: validFrom }),
     };
   }
 }

@@ -21,8 +21,10 @@ export const COLUMNS = [
   "relation",
   "from",
   "to",
+  "staircase",
 ] as const;
-export type Column = (typeof COLUMNS)[number];
+/** Billing keeps the area, so an export lacks it. */
+export type Column = (typeof COLUMNS)[number] | "area";
 
 /** A row and its position: `/contacts/3` or `line 4`. */
 export interface PlacedRow {
@@ -68,12 +70,12 @@ function emailOf(text: string): Read<string> {
 
 const MAX_NAME = 80;
 
-function nameOf(text: string): Read<string> {
+export function readLine(text: string, max: number): Read<string> {
   const value = tidyLine(text);
   const fault =
-    value.length > MAX_NAME
-      ? finding("TEXT_TOO_LONG", `has more than ${MAX_NAME} characters`, {
-          max: MAX_NAME,
+    value.length > max
+      ? finding("TEXT_TOO_LONG", `has more than ${max} characters`, {
+          max,
         })
       : findTextFault(value);
   return fault ? { fault } : { value };
@@ -102,7 +104,7 @@ function addressFault(text: string): Finding {
 }
 
 const readersOf = (phoneOf: ReadPhone, now: Date) => ({
-  name: nameOf,
+  name: (text: string) => readLine(text, MAX_NAME),
   email: emailOf,
   phone: phoneOf,
   relation: relationOf,

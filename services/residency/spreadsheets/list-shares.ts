@@ -11,6 +11,7 @@ import type { UnitDoc } from "../model.ts";
 import { type PlacedRow, textOf } from "./list-rows.ts";
 
 const MAX_SHARE = 100_000_000;
+const MAX_AREA = 100_000_000;
 const MAX_PLACES = 5;
 const DECIMAL = /^\d{1,9}(\.\d+)?$/;
 
@@ -41,6 +42,14 @@ export function readShare(text: string, factor: number): Read<number> {
       { min: 1 / factor, max: MAX_SHARE / factor },
     ),
   };
+}
+
+/** @returns hundredths of a square metre. A plan's third decimal place is rounded. */
+export function readArea(text: string): Read<number> {
+  const value = DECIMAL.test(text) ? Math.round(Number(`${text}e2`)) : 0;
+  return value >= 1 && value <= MAX_AREA
+    ? { value }
+    : { fault: finding("AREA_INVALID", "must be a number of square metres above 0") };
 }
 
 /**

@@ -17,6 +17,17 @@ const isName = (text: string): boolean =>
 const NAMES = ["name", "firstName", "lastName"];
 const VACANT = /^(vacant|empty|leer|leerstand|leerstehend|unbewohnt|вільна|порожня)$/i;
 
+const MAIL = "email, mail, email address, E-Mail-Adresse, пошта";
+const PHONE = "phone, telephone, mobile, tel, Telefon, Handy, Mobil, телефон";
+const OWNER = "owner, owner's, of owner, Eigentümer, des Eigentümers, власника";
+const TENANT = "tenant, tenant's, of tenant, Mieter, des Mieters, орендаря";
+/** `E-Mail Mieter` and `Mieter E-Mail`. */
+const withRole = (words: string, roles: string): string =>
+  words
+    .split(",")
+    .flatMap((word) => roles.split(",").flatMap((role) => [word + role, role + word]))
+    .join();
+
 const HOUSE = {
   unit: {
     type: "text",
@@ -38,6 +49,18 @@ const HOUSE = {
     headings: "Anteil, Miteigentumsanteil, MEA, частка",
     otherwise: `shares, ownership share, Anteile, Miteigentumsanteile, MEA-Anteil, MEA/1000, MEA/10000, Tausendstel,
       частка власності`,
+  },
+  area: {
+    type: "decimal",
+    headings: "living area, Wohnfläche, площа",
+    otherwise: `floor area, size, m², sqm, qm, Fläche, Größe, Wfl, Wohn-/Nutzfläche, Nutzfläche, загальна площа`,
+    // `Area` may also name a part of the estate.
+    misfits: (text) => !/^\d/.test(text),
+  },
+  staircase: {
+    type: "text",
+    headings: "stairwell, entrance, Treppenhaus, Aufgang, Stiege, під'їзд",
+    otherwise: "stair, Eingang, Hauseingang, Treppe, секція",
   },
   name: {
     type: "text",
@@ -64,6 +87,10 @@ const HOUSE = {
     fits: isName,
     unless: NAMES,
   },
+  ownerEmail: { type: "text", headings: withRole(MAIL, OWNER) },
+  tenantEmail: { type: "text", headings: withRole(MAIL, TENANT) },
+  ownerPhone: { type: "phone", headings: withRole(PHONE, OWNER) },
+  tenantPhone: { type: "phone", headings: withRole(PHONE, TENANT) },
   email: {
     type: "text",
     headings: "mail, E-Mail-Adresse, пошта, електронна пошта",
@@ -114,16 +141,49 @@ export async function readList(
   { required, now }: { required: readonly Column[]; now: Date },
   options: TableOptions = {},
 ): Promise<ReadList> {
-  const { rows, report, leftOut } = await readTable(
-    file,
-    { columns: HOUSE, required, now },
-    options,
-  );
+  const read = (used: TableOptions) =>
+    readTable(file, { columns: HOUSE, required, now }, used);
+  const first = await read(options);
+  const columns = options.columns ? undefined : assignByPlace(first.report);
+  const { rows, report, leftOut } = columns ? await read({ ...options, columns }) : first;
+  for (const {
+    column,
+    heading,
+    readAs,
+    code,
+    samples = [],
+  } of report.columns.toReversed())
+    if (!readAs && code !== "COLUMN_IGNORED" && samples.length > 0)
+      leftOut.unshift(
+        toLeftOut(
+          `column ${column}`,
+          finding("COLUMN_LEFT_OUT", `is not imported: ${heading}`, { heading }),
+        ),
+      );
   const flats = withoutSubheadings(
     withoutFooter(rows.map(withPlainBlanks), leftOut),
     leftOut,
   );
   return { rows: flats.flatMap((row) => placed(row, leftOut)), leftOut, table: report };
+}
+
+/** In `Owner;E-mail;Tenant;E-mail`, each address is that of the name before it. @returns a mapping, if the table is like that */
+function assignByPlace({ columns }: TableReport): string | undefined {
+  let role = "";
+  const found = columns.flatMap(({ column, readAs }) => {
+    if (readAs === "ownerName" || readAs === "tenantName")
+      role = readAs.replace("Name", "");
+    if (readAs === "email" || readAs?.endsWith("Email"))
+      return { column, role, field: "Email", readAs };
+    return readAs === "phone" || readAs?.endsWith("Phone")
+      ? { column, role, field: "Phone", readAs }
+      : [];
+  });
+  const roles = new Set(found.map((one) => one.role));
+  const pairs = found.flatMap(({ column, role, field, readAs }) =>
+    readAs === field.toLowerCase() ? `${role}${field}:${column}` : [],
+  );
+  return roles.size === 2 && !roles.has("") ? pairs.join() || undefined : undefined;
 }
 
 /** A line break, a tab or a no-break space in a cell only lays it out. */
@@ -143,17 +203,17 @@ function placed(
   leftOut: LeftOut[],
 ): PlacedRow[] {
   const place = `line ${line}`;
-  const { firstName, lastName, ownerName, tenantName, name, ...row } = values;
+  const { firstName, lastName, ownerName, tenantName, name, ...rest } = values;
+  const { ownerEmail, ownerPhone, tenantEmail, tenantPhone, ...row } = rest;
   const faults: PlacedRow["faults"] = {};
   for (const column of namesOf(all))
-    faults[column.endsWith("Name") ? "name" : (column as Column)] = all[
-      column
-    ] as Finding;
-  const people = [
+    faults[(/(Name|Email|Phone)$/.exec(column)?.[0].toLowerCase() ?? column) as Column] =
+      all[column] as Finding;
+  const people = joinRoles(row, [
     { name: wholeName(firstName, name, lastName) },
-    { name: ownerName, relation: "owner" },
-    { name: tenantName, relation: "tenant" },
-  ].filter((person) => {
+    { name: ownerName, email: ownerEmail, phone: ownerPhone, relation: "owner" },
+    { name: tenantName, email: tenantEmail, phone: tenantPhone, relation: "tenant" },
+  ]).filter((person) => {
     const isVacant = VACANT.test(person.name ?? "");
     if (isVacant)
       leftOut.push(
@@ -162,7 +222,7 @@ function placed(
           finding("UNIT_VACANT", "says that nobody lives there"),
         ),
       );
-    return person.name && !isVacant;
+    return (person.name || person.email || person.phone) && !isVacant;
   });
   if (people.length < 2) return [{ place, row: { ...people[0], ...row }, faults }];
   const personal = (["email", "phone", "relation", "from", "to"] as const).find(
@@ -175,6 +235,27 @@ function placed(
     "may be the owner's or the tenant's; use one row for each, or leave one out with columns=ignore:…",
   );
   return [{ place, row, faults }];
+}
+
+type Person = Partial<
+  Record<"name" | "email" | "phone" | "relation", string | undefined>
+>;
+
+/** An address of the owner or the tenant that has no name of its own is that of the row's person, if they are that. */
+function joinRoles(
+  { relation = "tenant" }: { relation?: string },
+  [named, ...roles]: [Person, ...Person[]],
+): Person[] {
+  const own = relationOf(relation);
+  const same = roles.find(
+    (one) =>
+      named.name &&
+      !one.name &&
+      (one.email || one.phone) &&
+      "value" in own &&
+      own.value === one.relation,
+  );
+  return [{ ...same, ...named }, ...roles.filter((one) => one !== same)];
 }
 
 /** `Name` is the surname beside `Vorname`, the first name beside `Прізвище`, or holds both already. */

@@ -174,6 +174,8 @@ const READERS: { [T in keyof Values]: Reader<Values[T]> } = {
       readFloor(number ?? text),
 };
 
+const NUMERIC: readonly (keyof Values)[] = ["integer", "decimal", "amount"];
+
 export function readerOf<T extends keyof Values>(
   type: T,
   column: readonly Cell[],
@@ -182,6 +184,13 @@ export function readerOf<T extends keyof Values>(
   const read = READERS[type](column, setting);
   return (cell) => {
     if (cell.fault) return { fault: cell.fault };
+    if (NUMERIC.includes(type) && !cell.number && writtenOf(cell.text)?.isRounded)
+      return {
+        fault: finding(
+          "NUMBER_ROUNDED",
+          "may have been rounded by the spreadsheet program; format it as a number and save it again",
+        ),
+      };
     if (cell.day && type !== "date")
       return {
         fault: finding(

@@ -35,6 +35,8 @@ export interface ColumnDef {
   joined?: true;
   /** It is not looked for if the table has one of these columns. */
   unless?: readonly string[];
+  /** It is not looked for if the sender has named one of these columns. */
+  unlessNamed?: readonly string[];
   /** If it is missing and the table has that column twice, it is the first of the two. */
   firstOfTwo?: string;
 }

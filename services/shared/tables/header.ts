@@ -12,6 +12,8 @@ export interface Header extends Line {
   places: Map<string, number[]>;
   /** Why a place is not read, unless its heading is simply unknown. */
   reasons: Map<number, Finding>;
+  /** The columns that the sender has named. */
+  mapped: Set<string>;
   /** What the sender has to decide. */
   questions: FieldError[];
 }
@@ -82,14 +84,17 @@ function isCalled(
 /** @returns false if another column is read instead */
 function assign(
   header: Header,
-  { name, several, unless = [] }: Sought,
+  { name, several, unless = [], unlessNamed = [] }: Sought,
   found: number[],
   isMapped: boolean,
 ): boolean {
   const { places, reasons } = header;
   const before = places.get(name);
   const rival =
-    before && (!several || isMapped) ? name : unless.find((one) => places.has(one));
+    before && (!several || isMapped)
+      ? name
+      : (unless.find((one) => places.has(one)) ??
+        unlessNamed.find((one) => header.mapped.has(one)));
   if (!rival) places.set(name, [...(before ?? []), ...found]);
   else
     for (const at of found)
@@ -174,6 +179,7 @@ export class HeaderFinder {
       ...line,
       places: new Map(),
       reasons: new Map(),
+      mapped: new Set(this.#mapping.map(([name]) => name)),
       questions: [],
     };
     const { places } = header;
@@ -190,7 +196,6 @@ export class HeaderFinder {
       headings.map(({ key }) => key),
       head,
     );
-    const mapped = new Set(places.keys());
     const below = head.filter((one) => one.line > line.line);
     const seek = (sought: Sought, rank: number): void => {
       const { name, several, fits, misfits } = sought;
@@ -206,7 +211,8 @@ export class HeaderFinder {
           (at) =>
             rank < 2 || !fits || below.some(({ cells }) => fits(cells[at]?.text ?? "")),
         );
-      if (found.length === 0 || !assign(header, sought, found, mapped.has(name))) return;
+      if (found.length === 0 || !assign(header, sought, found, header.mapped.has(name)))
+        return;
       if (found.length > 1 && rank > 0 && !several)
         header.questions.push(choiceOf(line, name, found));
       for (const at of found) taken.add(at);

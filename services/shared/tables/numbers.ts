@@ -8,11 +8,31 @@ export interface Written {
   digits: string;
   /** What stands before or after the number, in lower case: `€`, `m2`, `/1000`. */
   unit: string;
+  /** It was written with an exponent, and lacks digits that a spreadsheet may have cut off. */
+  isRounded?: true;
 }
 
 const MAX_LENGTH = 60;
 const NUMBER = /^([^\d.,]*)([.,]?\d(?:[\d.,' ]*\d)?)(\D.*)?$/s;
 const MINUS = /[-\u2010-\u2015\u2212]/g;
+
+const EXPONENT = /^([-+]?)(\d)(?:([.,])(\d+))?e([-+]?\d\d?)$/i;
+
+/** Spreadsheets round to `1.23E+03` or `1.23457E+11`. Only a program that drops needless zeros writes `2.5E+3`. */
+function withoutExponent(text: string): Written {
+  const [, sign, first = "", mark = ".", rest = "", exponent] = EXPONENT.exec(text) ?? [];
+  const shift = Number(exponent);
+  const all = ("0".repeat(Math.max(0, -shift)) + first + rest).padEnd(shift + 1, "0");
+  const point = Math.max(0, shift) + 1;
+  const [whole, fraction] = [all.slice(0, point), all.slice(point)];
+  return {
+    sign: sign === "-" ? "-" : "",
+    // Three places could be taken for thousands.
+    digits: fraction ? whole + mark + fraction.padEnd(4, "0") : whole,
+    unit: "",
+    ...(rest.length > 1 && rest.length < shift && { isRounded: true }),
+  };
+}
 
 /** @returns undefined if it is no number */
 export function writtenOf(text: string): Written | undefined {
@@ -22,6 +42,7 @@ export function writtenOf(text: string): Written | undefined {
     .replaceAll("’", "'")
     // 250,- is a round amount, not a negative one.
     .replace(/(?<=\d)[.,]-{1,2}/, "");
+  if (EXPONENT.test(plain)) return withoutExponent(plain);
   const inBrackets = plain.startsWith("(") && plain.endsWith(")");
   const [, before = "", digits, after = ""] =
     NUMBER.exec(inBrackets ? plain.slice(1, -1) : plain) ?? [];

@@ -13,10 +13,12 @@ import { phoneReader } from "../formats/phone.ts";
 import { TooMuchWorkError } from "../workers/errors.ts";
 import { isNothing, type ReadCell, readerOf, type Setting } from "./cells.ts";
 import type { Columns, Read, Values } from "./columns.ts";
+import type { FindingCode } from "./finding-codes.ts";
 import { type Finding, finding, toLeftOut } from "./findings.ts";
 import { type Cell, type Line, letterOf } from "./grid.ts";
 import { type Header, HeaderFinder } from "./header.ts";
 import { TABLE_LIMITS } from "./limits.ts";
+import { askAboutMoney, findUnreadMoney, type MoneyRule } from "./money-columns.ts";
 import { type Opened, openTable } from "./open.ts";
 import { otherLines } from "./other-lines.ts";
 import type { LeftOut, TableOptions, TableReport } from "./schemas.ts";
@@ -29,6 +31,8 @@ export interface TableDef<C extends Columns> {
   now: Date;
   /** Required for columns of the type `amount`. */
   currency?: string;
+  /** Set it if the table has amounts. */
+  money?: MoneyRule;
   /** Lines with content. */
   maxLines?: number;
   /** The import itself judges the rows of a CSV file that have more cells than the header. */
@@ -71,6 +75,7 @@ export async function readTable<C extends Columns>(
     required,
     now,
     currency,
+    money,
     allowsLongRows,
     maxLines = TABLE_LIMITS.maxLines,
   }: TableDef<C>,
@@ -98,6 +103,7 @@ export async function readTable<C extends Columns>(
     return !reason;
   });
   const report = reportOf(opened, data, options.country);
+  if (money) refuseUnreadMoney(header, data, money, report);
   const phoneOf = await phoneReader(options.country);
   const setting = { ...options, now, currency, delimiter, phoneOf };
   const rows = rowsOf(data, header, columns, setting, leftOut);
@@ -236,6 +242,32 @@ function refuse(faults: readonly FieldError[], seen: () => TableReport): void {
         table: seen(),
       },
     );
+}
+
+/** The report has none of the columns of money as read, so that a screen offers no guess either. */
+function refuseUnreadMoney(
+  header: Header,
+  data: readonly Line[],
+  rule: MoneyRule,
+  report: TableReport,
+): void {
+  const unread = findUnreadMoney(header, data, rule);
+  if (unread.length === 0) return;
+  const letters = unread.map(letterOf);
+  const columns = report.columns.map((one) =>
+    letters.includes(one.column) || rule.names.includes(one.readAs ?? "")
+      ? {
+          ...one,
+          readAs: null,
+          code: "COLUMN_UNCHOSEN" satisfies FindingCode,
+          reason: "it may hold the amounts",
+        }
+      : one,
+  );
+  refuse(
+    [{ path: `line ${header.line}`, ...askAboutMoney(header, unread, rule) }],
+    () => ({ ...report, columns }),
+  );
 }
 
 function missingColumns(

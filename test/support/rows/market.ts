@@ -303,6 +303,10 @@ export const marketRows = {
     gets: MANAGER.replaceAll("ok", "409"),
     asks: orderedOnAccount,
   },
+  "billing.reopenJobBill": {
+    gets: MANAGER.replaceAll("ok", "409"),
+    asks: orderedOnAccount,
+  },
   "billing.previewPayoutRun": { gets: MANAGER, asks: building },
   "billing.listPayoutRuns": { gets: MANAGER, asks: building },
   "billing.getPayoutRun": NO_RUN,

@@ -72,6 +72,11 @@ async function open(
       {
         columns: EXPORT,
         required: ["day"],
+        money: {
+          names: ["amount", "credit", "debit"],
+          provenBy: "balance",
+          needsCents: true,
+        },
         now,
         currency: currency ?? "EUR",
         maxLines: MAX_EXPORT_LINES,

@@ -23,7 +23,7 @@ export const issueInvoice = implement(
         const settings = await findSettings(tx, draft.buildingId);
         const [invoice] = await issueAll(tx, {
           settings,
-          kind: "invoice",
+          kind: draft.kind,
           drafts: [draft],
         });
         publishCorrection(tx, "invoice_issued", draft, {

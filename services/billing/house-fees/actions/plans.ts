@@ -5,7 +5,7 @@ import { publishCorrection } from "../../basics/audit.ts";
 import { checkPlausibleDay, checkPlausibleTerm } from "../../basics/plausible-days.ts";
 import { PeriodBackwardsError, TaxRateError } from "../../invoices/errors.ts";
 import { checkManages, findSettings, invoices } from "../../invoices/repository.ts";
-import { chargeNext } from "../automatic-runs.ts";
+import { chargeNext, followPlan } from "../automatic-runs.ts";
 import { charge, settingsFor } from "../charge.ts";
 import { compareRun } from "../compare-run.ts";
 import { AmountMissingError } from "../errors.ts";
@@ -70,7 +70,7 @@ export const updatePlan = implement(
       await collection.updateOne({ _id }, { $set: fields });
       if (after.automatic !== plan.automatic || after.to !== plan.to) {
         const { house } = await findSettings(tx, plan.buildingId);
-        await chargeNext(tx, after, house.timeZone);
+        await followPlan(tx, after, house.timeZone);
       }
       if (day || after.amount !== plan.amount)
         publishCorrection(tx, "plan_amount_changed", plan, {

@@ -25,6 +25,7 @@ interface Count {
 async function viewRuns(db: Db, found: readonly RunDoc[]) {
   const isDraft = { $cond: [{ $eq: ["$status", "draft"] }, 1, 0] };
   const isIssued = { $cond: [{ $ne: ["$number", null] }, 1, 0] };
+  const sign = { $cond: [{ $eq: ["$kind", "invoice"] }, 1, -1] };
   const counts = await invoices(db)
     .aggregate<Count>([
       { $match: { runId: { $in: found.map(({ _id }) => _id) } } },
@@ -34,7 +35,7 @@ async function viewRuns(db: Db, found: readonly RunDoc[]) {
           drafts: { $sum: isDraft },
           issued: { $sum: isIssued },
           credited: { $sum: { $cond: [{ $eq: ["$status", "void"] }, isIssued, 0] } },
-          draftTotal: { $sum: { $multiply: [isDraft, "$total"] } },
+          draftTotal: { $sum: { $multiply: [isDraft, sign, "$total"] } },
         },
       },
     ])

@@ -9,7 +9,8 @@ import { checkManages } from "../../invoices/repository.ts";
 import { strangerAmong } from "../../invoices/strangers.ts";
 import { HoldersOverlapError, UnitUnknownError } from "../errors.ts";
 import { overlap } from "../holders.ts";
-import { FEE_UNITS, type FeeUnitDoc, feeUnits } from "../repository.ts";
+import { saveFeeUnits } from "../measures.ts";
+import { type FeeUnitDoc, feeUnits } from "../repository.ts";
 
 const NOBODY = { payerId: null, name: null, address: null, from: null, to: null };
 
@@ -39,10 +40,13 @@ async function checkPayers(
 export const putFeeUnits = implement(
   "billing.putFeeUnits",
   async ({ params, actor, store, call, now }) => {
-    const { id: buildingId, units } = params;
+    const { id: buildingId, units, from = null } = params;
     checkManages(actor, buildingId);
+    checkPlausibleTerm("", { from }, now);
     const house = await call("residency.occupancy", { buildingId });
-    const known = new Set(house.units.map(({ id }) => id));
+    const known = new Set(
+      [...house.units, ...(house.retiredUnits ?? [])].map(({ id }) => id),
+    );
     const changes = units.map(({ unitId, holders, ...rest }, index) => {
       if (!known.has(unitId)) throw new UnitUnknownError(index);
       const whole = holders?.map((holder) => ({ ...NOBODY, ...holder }));
@@ -52,21 +56,13 @@ export const putFeeUnits = implement(
       if (day) throw new HoldersOverlapError(index, day);
       return {
         unitId,
-        fields: { ...rest, ...(holders !== undefined && { holders: whole ?? null }) },
+        ...rest,
+        ...(holders !== undefined && { holders: whole ?? null }),
       };
     });
     await checkPayers({ db: store.db, call }, buildingId, units);
     return store.inTransaction(async (tx) => {
-      const empty = { share: null, area: null, holders: null };
-      await tx.collection<FeeUnitDoc>(FEE_UNITS).bulkWrite(
-        changes.map(({ unitId, fields }) => {
-          const missing = Object.fromEntries(
-            Object.entries(empty).filter(([name]) => !(name in fields)),
-          );
-          const update = { $set: { ...fields, buildingId }, $setOnInsert: missing };
-          return { updateOne: { filter: { _id: unitId }, update, upsert: true } };
-        }),
-      );
+      await saveFeeUnits(tx, buildingId, changes, { at: tx.now.toISOString(), from });
       return { changed: changes.length };
     });
   },
@@ -76,7 +72,10 @@ export const listFeeUnits = implement(
   "billing.listFeeUnits",
   async ({ params, actor, store }) => {
     checkManages(actor, params.id);
-    const view = ({ _id: unitId, ...rest }: FeeUnitDoc) => ({ unitId, ...rest });
+    const view = ({ _id: unitId, history: _, ...rest }: FeeUnitDoc) => ({
+      unitId,
+      ...rest,
+    });
     return findPage(feeUnits(store.db), { buildingId: params.id }, params, view);
   },
 );

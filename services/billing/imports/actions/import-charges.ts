@@ -46,7 +46,7 @@ export const importCharges = implement(
       id,
     );
     const { timeZone } = settings.house;
-    const units = occupancy.unitsFor(payer);
+    const units = occupancy.unitsFor(payer).filter(({ isRetired }) => !isRetired);
     const { rows, table, leftOut, ...file } = await read(sent, {
       units,
       currency,
@@ -110,7 +110,10 @@ async function importedBefore(
     .collection<InvoiceDoc>(INVOICES)
     .find(
       { source: { $gte: first, $lt: `${sources.at(-1)}~` } },
-      { projection: { source: 1, status: 1, total: 1, number: 1 }, batchSize: PIECE },
+      {
+        projection: { kind: 1, source: 1, status: 1, total: 1, number: 1 },
+        batchSize: PIECE,
+      },
     )
     .toArray();
 }
@@ -141,7 +144,16 @@ async function write(
         const dueAt = ends.get(charge.due) ?? endOfDay(charge.due, house.timeZone);
         ends.set(charge.due, dueAt);
         return {
-          ...draftOf(billing, { ...charge, ...tax, days: null, dueAt }, tx.now),
+          ...draftOf(
+            billing,
+            { ...charge, ...tax, amount: Math.abs(charge.amount), days: null, dueAt },
+            tx.now,
+          ),
+          ...(charge.amount < 0 && {
+            kind: "credit_note" as const,
+            paymentDays: null,
+            dueAt: null,
+          }),
           runId,
         };
       }),

@@ -8,9 +8,8 @@ import { namesOf } from "../../house-fees/run.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { checkDay } from "../../invoices/settings.ts";
 import { Book } from "../../payers/book.ts";
-import { signed } from "../../payers/item.ts";
 import { findPayers } from "../opening-payers.ts";
-import { bookOpenings, loadOpenings } from "../openings.ts";
+import { bookOpenings, loadOpenings, sumBalances } from "../openings.ts";
 import type { readBalances } from "../read-amounts.ts";
 import { reportOrRefuse } from "../report.ts";
 
@@ -28,7 +27,7 @@ export const importOpeningBalances = implement(
       dryRun = false,
       replace,
       payer = "owner",
-      positive = "debt",
+      positive,
       ...sent
     } = params;
     checkManages(actor, buildingId);
@@ -40,7 +39,12 @@ export const importOpeningBalances = implement(
     const { timeZone } = settings.house;
     const file = await read(
       sent,
-      { units: occupancy.unitsFor(payer), currency, timeZone, now },
+      {
+        units: occupancy.unitsFor(payer).filter(({ isRetired }) => !isRetired),
+        currency,
+        timeZone,
+        now,
+      },
       positive,
     );
     const names = await namesOf(
@@ -60,7 +64,7 @@ export const importOpeningBalances = implement(
       const all = await loadOpenings(tx, book, about, sheet.rows);
       const changed = all.filter(({ isChanged }) => isChanged);
       const kept = changed
-        .filter(({ stored }) => stored && !replace)
+        .filter(({ stored }) => stored.length > 0 && !replace)
         .map(({ rows }) => ({
           path: `line ${rows[0]?.line}, column amount`,
           ...finding(
@@ -89,8 +93,8 @@ export const importOpeningBalances = implement(
         changes: changed.map(({ accountId, rows, amount, stored }) => ({
           unitNames: rows.map(({ unitName }) => unitName),
           name: book.accounts.get(accountId).name,
-          before: stored ? -signed(stored) : null,
-          ...(stored && { beforeDay: stored.day }),
+          before: stored.length > 0 ? sumBalances(stored) : null,
+          ...(stored[0] && { beforeDay: stored[0].day }),
           amount,
         })),
       };

@@ -32,7 +32,7 @@ export const importUnitAmounts = implement(
       { db: store.db, call, now },
       found.buildingId,
     );
-    const units = occupancy.unitsFor(found.payer);
+    const units = occupancy.unitsFor(found.payer).filter(({ isRetired }) => !isRetired);
     const sheet = await read(sent, {
       units,
       currency,

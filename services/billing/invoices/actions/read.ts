@@ -2,23 +2,12 @@ import type { Readable } from "node:stream";
 import type { Db } from "mongodb";
 import { excerpt, NotFoundError } from "#backbone/basics";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { findPage } from "#shared/mongo/find-page";
 import { NotElectronicError } from "../errors.ts";
 import { openFile } from "../files.ts";
 import { linkToken, loadSecret, readLink } from "../link.ts";
 import { type InvoiceDoc, restOf, type StoredFile } from "../model.ts";
-import { findInvoice, invoices, readInvoice, visibleInvoices } from "../repository.ts";
-import { filtersOf } from "../search.ts";
+import { findInvoice, readInvoice } from "../repository.ts";
 import { viewInvoice } from "../view.ts";
-
-export const listInvoices = implement(
-  "billing.listInvoices",
-  async ({ params, actor, store }) => {
-    const visible = visibleInvoices(actor, params.buildingId);
-    const filter = { $and: [visible, ...filtersOf(params)] };
-    return findPage(invoices(store.db), filter, params, viewInvoice);
-  },
-);
 
 export const getInvoice = implement(
   "billing.getInvoice",

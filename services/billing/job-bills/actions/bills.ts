@@ -1,12 +1,13 @@
+import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { publishCorrection } from "../../basics/audit.ts";
-import { checkManages } from "../../invoices/repository.ts";
+import { type CorrectionStep, publishCorrection } from "../../basics/audit.ts";
+import { checkManages, type ManagedChange } from "../../invoices/repository.ts";
 import { type BillDoc, viewBill } from "../model.ts";
 import { BILLS, jobBills } from "../repository.ts";
-import { settleByHand } from "../settle.ts";
+import { reopenByHand, settleByHand } from "../settle.ts";
 
 export const listJobBills = implement(
   "billing.listJobBills",
@@ -18,16 +19,34 @@ export const listJobBills = implement(
   },
 );
 
+/** Loads a bill for a manager's step, and tells the audit log. @throws NotFoundError, VersionMismatchError */
+async function beginStep(
+  tx: Tx<"billing">,
+  step: CorrectionStep,
+  { id, actor, ifMatch }: ManagedChange,
+): Promise<BillDoc> {
+  const bill = await tx.collection<BillDoc>(BILLS).findOne({ _id: id });
+  if (!bill || !isManagerOf(actor, bill.buildingId)) throw new NotFoundError("The bill");
+  checkVersion(bill, ifMatch);
+  const { amount, currency } = bill;
+  publishCorrection(tx, step, bill, { amount, currency });
+  return bill;
+}
+
 export const settleJobBill = implement(
   "billing.settleJobBill",
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const bill = await tx.collection<BillDoc>(BILLS).findOne({ _id: id });
-      if (!bill || !isManagerOf(actor, bill.buildingId))
-        throw new NotFoundError("The bill");
-      checkVersion(bill, ifMatch);
-      const { amount, currency } = bill;
-      publishCorrection(tx, "bill_settled", bill, { amount, currency });
+      const bill = await beginStep(tx, "bill_settled", { id, actor, ifMatch });
       return viewBill(await settleByHand(tx, bill));
+    }),
+);
+
+export const reopenJobBill = implement(
+  "billing.reopenJobBill",
+  ({ params: { id }, actor, ifMatch, store }) =>
+    store.inTransaction(async (tx) => {
+      const bill = await beginStep(tx, "bill_reopened", { id, actor, ifMatch });
+      return viewBill(await reopenByHand(tx, bill));
     }),
 );

@@ -1,19 +1,29 @@
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { checkManages } from "../../invoices/repository.ts";
+import { completePostingsOf } from "../../ledger/complete-postings.ts";
+import { readCalendar } from "../../ledger/periods.ts";
 import { balancesOf } from "../../ledger/trial-balance.ts";
 import { accounts } from "../../payers/repository.ts";
 import { type Standing, standingsOf } from "../../payers/standing.ts";
+import { standingsOn } from "../standings-on.ts";
 
 const worstFirst = (a: Standing, b: Standing): number =>
   b.overdue - a.overdue || b.open - a.open || (a.accountId < b.accountId ? -1 : 1);
 
 export const listDebtors = implement(
   "billing.listDebtors",
-  async ({ params: { id: buildingId }, actor, store: { db } }) => {
+  async ({ params: { id: buildingId, date }, actor, store: { db } }) => {
     checkManages(actor, buildingId);
+    if (date) await completePostingsOf(db, buildingId);
+    const { timeZone } = await readCalendar(db, buildingId);
     const [standings, lines] = await readSnapshot(db, (db) =>
-      Promise.all([standingsOf({ db }, { buildingId }), balancesOf(db, buildingId)]),
+      Promise.all([
+        date
+          ? standingsOn(db, buildingId, date, timeZone)
+          : standingsOf({ db }, { buildingId }),
+        balancesOf(db, buildingId, date),
+      ]),
     );
     const debts = standings.filter(({ open }) => open > 0).sort(worstFirst);
     const found = await accounts(db)

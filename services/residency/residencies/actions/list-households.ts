@@ -15,7 +15,10 @@ import { type Occupant, peopleOf } from "../../spreadsheets/export-rows.ts";
 import { accountsOf } from "../claimants.ts";
 import { dayOf } from "../stay.ts";
 
-type Unit = Pick<UnitDoc, "_id" | "name" | "floor" | "share"> & {
+type Unit = Pick<
+  UnitDoc,
+  "_id" | "name" | "floor" | "share" | "staircase" | "firstDay"
+> & {
   key: string;
   place: string;
 };
@@ -62,18 +65,22 @@ export const listHouseholds = implement(
     const entriesOf = Map.groupBy(listed, (one) => one.unitId);
     const residentsOf = Map.groupBy(residents, (one) => one.unitId);
     return {
-      items: items.map(({ _id, name, floor, share }) => ({
-        unitId: _id,
-        unitName: name,
-        floor: floor ?? null,
-        share: share ?? null,
-        ...figures?.get(_id),
-        people: peopleOf(
-          entriesOf.get(_id) ?? [],
-          residentsOf.get(_id) ?? [],
-          accounts,
-        ).map((person) => viewPerson(person, today)),
-      })),
+      items: items.map(
+        ({ _id, name, floor, share, staircase = null, firstDay = null }) => ({
+          unitId: _id,
+          unitName: name,
+          floor: floor ?? null,
+          staircase,
+          firstDay,
+          share: share ?? null,
+          ...figures?.get(_id),
+          people: peopleOf(
+            entriesOf.get(_id) ?? [],
+            residentsOf.get(_id) ?? [],
+            accounts,
+          ).map((person) => viewPerson(person, today)),
+        }),
+      ),
       nextCursor,
       totals: { units: all.length, ...totals },
     };
@@ -106,10 +113,13 @@ async function loadFigures(
 async function unitsInOrder(db: Db, buildingId: string): Promise<Unit[]> {
   const found = units(db).find(
     { buildingId, retiredAt: null },
-    { projection: { name: 1, floor: 1, share: 1 }, batchSize: PIECE },
+    {
+      projection: { name: 1, floor: 1, share: 1, staircase: 1, firstDay: 1 },
+      batchSize: PIECE,
+    },
   );
   const all: Unit[] = [];
-  for await (const { _id, name, floor, share = null } of found) {
+  for await (const { _id, name, floor, share = null, ...more } of found) {
     const key = unitKey(name);
     const padded = key.replace(/\d+/g, (digits) => digits.padStart(6, "0"));
     all.push({
@@ -117,6 +127,7 @@ async function unitsInOrder(db: Db, buildingId: string): Promise<Unit[]> {
       name,
       floor,
       share,
+      ...more,
       key,
       place: `${padded.slice(0, 100).toWellFormed()} ${_id}`,
     });

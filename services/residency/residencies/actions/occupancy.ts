@@ -1,13 +1,23 @@
 import { implement } from "#shared/domain/implement";
+import type { UnitDoc } from "../../model.ts";
 import { contacts, residencies, units } from "../../repository.ts";
+import { listShares, listUse } from "../../units/history.ts";
 import { accountsOf } from "../claimants.ts";
 import { occupantsOf } from "../occupants.ts";
+
+const withHistory = (unit: UnitDoc) => ({
+  id: unit._id,
+  name: unit.name,
+  share: unit.share ?? null,
+  shares: listShares(unit),
+  inUse: listUse(unit),
+});
 
 export const occupancy = implement(
   "residency.occupancy",
   async ({ params: { buildingId }, store: { db }, call }) => {
     const [found, residents, listed] = await Promise.all([
-      units(db).find({ buildingId, retiredAt: null }).toArray(),
+      units(db).find({ buildingId }).toArray(),
       residencies(db)
         .find({
           buildingId,
@@ -25,7 +35,8 @@ export const occupancy = implement(
       residents.map(({ userId }) => userId),
     );
     return {
-      units: found.map(({ _id: id, name, share = null }) => ({ id, name, share })),
+      units: found.filter(({ retiredAt }) => !retiredAt).map(withHistory),
+      retiredUnits: found.filter(({ retiredAt }) => retiredAt).map(withHistory),
       people: occupantsOf(residents, listed, accounts),
     };
   },

@@ -1,5 +1,6 @@
 /** Retires a unit, for example after merging it with another one. Its history remains readable. */
 
+import { DateTime } from "luxon";
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { unitKey } from "#shared/text/name-key";
@@ -13,6 +14,7 @@ import {
   replaceUnit,
 } from "../../repository.ts";
 import { unitOf } from "../../residencies/decide.ts";
+import { changeUse } from "../../units/history.ts";
 import { ownKey } from "../../units/unit-names.ts";
 import { affectedBy, checkConfirmed, clear, openTickets } from "../affected.ts";
 
@@ -42,6 +44,13 @@ export const retireUnit = implement(
         ...unit,
         nameKey: ownKey(unit),
         retiredAt: tx.now,
+        ...changeUse(
+          unit,
+          false,
+          params.lastDay &&
+            DateTime.fromISO(params.lastDay).plus({ days: 1 }).toFormat("yyyy-MM-dd"),
+          tx.now,
+        ),
         ...edited(unit, tx.now),
       };
       await replaceUnit(tx, next);
@@ -66,6 +75,7 @@ export const restoreUnit = implement(
         ...unit,
         nameKey: unitKey(unit.name),
         retiredAt: null,
+        ...changeUse(unit, true, params.firstDay, tx.now),
         ...edited(unit, tx.now),
       };
       await replaceUnit(tx, next);

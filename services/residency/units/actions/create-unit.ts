@@ -16,6 +16,8 @@ export const createUnit = implement(
       nameKey: unitKey(params.name),
       floor: params.floor ?? null,
       share: params.share ?? null,
+      staircase: params.staircase ?? null,
+      firstDay: params.firstDay ?? null,
       version: 1,
       createdAt: now,
       updatedAt: now,

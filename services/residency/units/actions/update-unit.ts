@@ -5,11 +5,12 @@ import { publishUnitUpdated } from "../../facts.ts";
 import { type UnitDoc, viewUnit } from "../../model.ts";
 import { findOpenUnit, replaceUnit } from "../../repository.ts";
 import { unitOf } from "../../residencies/decide.ts";
+import { changeShare } from "../history.ts";
 
 export const updateUnit = implement(
   "residency.updateUnit",
   async ({ params, actor, ifMatch, store }) => {
-    const { id, name, ...numbers } = params;
+    const { id, name, share, shareFrom, ...others } = params;
     await findOpenUnit(store.db, id, actor);
     return store.inTransaction(async (tx) => {
       const unit = await unitOf(tx, id);
@@ -20,13 +21,19 @@ export const updateUnit = implement(
       };
       const next: UnitDoc = {
         ...unit,
-        ...numbers,
+        ...others,
+        ...changeShare(
+          unit,
+          share === undefined && shareFrom ? unit.share : share,
+          shareFrom,
+          tx.now,
+        ),
         ...named,
         version: unit.version + 1,
         updatedAt: tx.now,
       };
       await replaceUnit(tx, next);
-      const fields = ["name", "floor", "share"] as const;
+      const fields = ["name", "floor", "share", "staircase", "firstDay"] as const;
       const changed = fields.filter(
         (field) => (next[field] ?? null) !== (unit[field] ?? null),
       );

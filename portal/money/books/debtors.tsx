@@ -1,0 +1,74 @@
+/** Who owed what at the end of a day, for the accountant. */
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { useApi } from "../../api/hooks.ts";
+import { type Column, DataTable } from "../../data-table/data-table.tsx";
+import { today } from "../../invoices/fields.tsx";
+import { t as invoices } from "../../invoices/words.ts";
+import { day, money } from "../../language/format.ts";
+import { useBuilding } from "../../shell/person.ts";
+import { Loaded } from "../../ui/loaded.tsx";
+import { Card, Facts, Page } from "../../ui/page.tsx";
+import { t as payers, sides } from "../payers/words.ts";
+import { t } from "./words.ts";
+
+export default function Debtors(): VNode {
+  const { id, timeZone } = useBuilding();
+  const { date = today(timeZone) } = useLocation().query;
+  const debtors = useApi("/buildings/{id}/debtors", { path: { id }, query: { date } });
+  type Debtor = NonNullable<typeof debtors.data>["items"][number];
+  const currency = (row: Debtor): string => row.currency;
+  const columns: Column<Debtor>[] = [
+    {
+      id: "name",
+      header: payers.name,
+      value: ({ name }) => name,
+      cell: (row) => <a href={`/app/money/payers/${row.accountId}`}>{row.name}</a>,
+    },
+    {
+      id: "address",
+      header: payers.address,
+      wideOnly: true,
+      value: (row) => row.address,
+    },
+    { id: "open", header: sides.debt, value: ({ open }) => open, currency },
+    {
+      id: "overdue",
+      header: invoices.overdue,
+      value: (row) => row.overdue || null,
+      currency,
+    },
+  ];
+  return (
+    <Page title={t.debtors} back="/app/money/books">
+      <Loaded from={debtors}>
+        {({ items, totals }) => (
+          <>
+            <p>{t.debtorsOn({ day: day(date) })}</p>
+            {totals.map(({ currency, open, credit, prepaid, balance }) => (
+              <Card key={currency}>
+                <Facts
+                  of={[
+                    [sides.debt, money(open, currency)],
+                    [sides.credit, money(credit + prepaid, currency)],
+                    [t.receivables, money(balance, currency)],
+                  ]}
+                />
+              </Card>
+            ))}
+            {items.length > 0 ? (
+              <DataTable
+                label={t.debtors}
+                rows={items}
+                rowId={(row) => row.accountId + row.currency}
+                columns={columns}
+              />
+            ) : (
+              <p>{payers.noDebtors}</p>
+            )}
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

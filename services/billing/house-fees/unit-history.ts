@@ -1,0 +1,181 @@
+/**
+ * What a unit was on the days of one period. A change with a day holds from that day. One without a day holds from the
+ * first period that had neither ended nor been issued when it was made, so it never alters what was owed. Pure.
+ */
+import type { Change, History } from "#shared/dated";
+import { common, dayBefore, type Span } from "./calendar.ts";
+import type { Holder } from "./holders.ts";
+
+export interface FeeChange<T> extends Change<T> {
+  /** The building's day on which it was entered. Empty before its first fee, when a change completes the set-up. */
+  enteredOn: string;
+}
+
+export interface FeeHistory<T> extends History<T> {
+  changes: FeeChange<T>[];
+}
+
+export interface UnitHistory {
+  inUse: FeeHistory<boolean>;
+  share: FeeHistory<number | null>;
+  part: FeeHistory<number | null>;
+  area: FeeHistory<number | null>;
+}
+
+/** Days on which no unit changes, with the units that are in use. */
+export interface Stretch {
+  days: Span;
+  units: UnitFacts[];
+}
+
+/** The first day of a change in a period; undefined if it does not count there. */
+type FirstDay = (change: FeeChange<unknown>) => string | undefined;
+
+function valueOn<T>(
+  { first, changes }: FeeHistory<T>,
+  day: string,
+  firstDay: FirstDay,
+): T {
+  const last = changes.findLast((change) => (firstDay(change) ?? "9") <= day);
+  return last ? last.value : first;
+}
+
+/** A share or an area that was only missing holds for the earlier days too. */
+const firstKnown = ({ changes }: FeeHistory<number | null>): number | null =>
+  changes.find(({ value }) => value !== null)?.value ?? null;
+
+/**
+ * @param standing the period's invoices and drafts
+ * @param isShared the units divide one amount, so that adding one changes what the others owe
+ */
+export function listStretches(
+  span: Span,
+  units: readonly UnitFacts[],
+  standing: readonly Standing[],
+  isShared: boolean,
+): Stretch[] {
+  const issued = standing.filter(({ issuedAt }) => issuedAt);
+  const [issuedAt] = issued.flatMap((one) => one.issuedAt?.toISOString() ?? []).sort();
+  const charged = new Set(issued.map(({ unitId }) => unitId));
+  const firstDay: FirstDay = ({ from, at, enteredOn }) =>
+    from ?? (enteredOn <= span.to && !(issuedAt && issuedAt < at) ? "" : undefined);
+  const firstDayOfUse =
+    (unitId: string): FirstDay =>
+    (change) => {
+      if (change.from !== null || !change.value) return firstDay(change);
+      // Earlier releases charged a new unit for past periods too.
+      if (isShared) return charged.has(unitId) ? "" : firstDay(change);
+      const own = issued.flatMap((one) => (one.unitId === unitId ? one.period.from : []));
+      return charged.has(unitId)
+        ? [change.enteredOn, ...own].sort()[0]
+        : change.enteredOn;
+    };
+  const starts = new Set([span.from]);
+  for (const { unitId, history } of units) {
+    if (!history) continue;
+    const { inUse, share, part, area } = history;
+    const days = [
+      ...inUse.changes.map(firstDayOfUse(unitId)),
+      ...[share, part, area].flatMap(({ changes }) => changes.map(firstDay)),
+    ];
+    for (const day of days) if (day && day > span.from && day <= span.to) starts.add(day);
+  }
+  return [...starts].sort().map((from, index, all) => {
+    const next = all[index + 1];
+    return {
+      days: { from, to: next ? dayBefore(next) : span.to },
+      units: units.flatMap((unit) => {
+        if (!unit.history) return unit;
+        const { inUse, share, part, area } = unit.history;
+        if (!valueOn(inUse, from, firstDayOfUse(unit.unitId))) return [];
+        const own = valueOn(part, from, firstDay) ?? firstKnown(part);
+        return {
+          ...unit,
+          part: own,
+          share:
+            valueOn(share, from, firstDay) ?? (own === null ? firstKnown(share) : null),
+          area: valueOn(area, from, firstDay) ?? firstKnown(area),
+        };
+      }),
+    };
+  });
+}
+
+/** The units with the days of a period on which they are in use. Those with none are there too. */
+export function withDaysInUse(
+  units: readonly UnitFacts[],
+  stretches: readonly Stretch[],
+  standing: readonly Standing[],
+): UnitFacts[] {
+  const used = Map.groupBy(
+    stretches.flatMap(({ days, units }) => units.map(({ unitId }) => ({ unitId, days }))),
+    ({ unitId }) => unitId,
+  );
+  return units.map((unit) => {
+    const days = used.get(unit.unitId)?.map((one) => one.days) ?? [];
+    const [first, last] = [days[0], days.at(-1)];
+    const inUse = first && last ? { from: first.from, to: last.to } : null;
+    return {
+      ...unit,
+      inUse,
+      ...(unit.isRetired && { holders: listFormerHolders(unit, standing) }),
+    };
+  });
+}
+
+/** Removing a unit ends its residencies and deletes its contacts, so its invoices say who has owed their days. */
+function listFormerHolders(
+  { unitId, holders }: UnitFacts,
+  standing: readonly Standing[],
+): readonly Holder[] {
+  const own = standing.filter((one) => one.unitId === unitId && one.number !== null);
+  if (own.length === 0) return holders;
+  const isCharged = ({ from, to }: Holder): boolean =>
+    own.some(({ period }) =>
+      common(period, { from: from ?? period.from, to: to ?? period.to }),
+    );
+  return [
+    ...own.map(({ payerId, buyer: { name }, period }) => ({
+      payerId,
+      name,
+      address: null,
+      ...period,
+    })),
+    ...holders.filter((one) => !isCharged(one)),
+  ];
+}
+
+/** The data that a unit's charges depend on. */
+export interface UnitFacts {
+  unitId: string;
+  name: string;
+  /** The unit's share of the building in basis points, if a manager has set one for fees. */
+  share: number | null;
+  /** The unit's share from the list of residents, on the building's own scale. */
+  part: number | null;
+  /** Hundredths of a square metre. */
+  area: number | null;
+  holders: readonly Holder[];
+  /** Who owns or rents it together with the holders. */
+  joint?: readonly Holder[];
+  /** In a plan for tenants. Where an owner is known, days without a tenant are nobody's to pay. */
+  owners?: readonly Holder[];
+  isRetired?: boolean;
+  /** Absent: it has always been as it is. */
+  history?: UnitHistory;
+  /** Its days in one period; null: none. Absent: all. */
+  inUse?: Span | null;
+}
+
+/** A draft or an invoice of a run that is neither discarded nor fully credited. */
+export interface Standing {
+  _id: string;
+  unitId: string;
+  period: Span;
+  number: string | null;
+  payerId: string | null;
+  buyer: { name: string };
+  total: number;
+  credited?: number;
+  issuedAt?: Date | null;
+}

@@ -1,0 +1,53 @@
+/** Since when a unit is in use, and which share it had when. Billing charges by these. Pure. */
+import { type History, newestIn, unchanged, withChange } from "#shared/dated";
+import type { UnitDoc } from "../model.ts";
+
+export function listUse(unit: UnitDoc): History<boolean> {
+  const { createdAt, firstDay = null, retiredAt } = unit;
+  const later =
+    unit.useChanges ??
+    (retiredAt ? [{ at: retiredAt.toISOString(), from: null, value: false }] : []);
+  return {
+    first: false,
+    changes: [{ at: createdAt.toISOString(), from: firstDay, value: true }, ...later],
+  };
+}
+
+/** For a removal or its undo. @param from default: now */
+export const changeUse = (
+  unit: UnitDoc,
+  value: boolean,
+  from: string | undefined,
+  now: Date,
+): Pick<UnitDoc, "useChanges"> => ({
+  useChanges: [
+    ...listUse(unit).changes.slice(1),
+    { at: now.toISOString(), from: from ?? null, value },
+  ],
+});
+
+/** A node of an earlier release changes the share without its history, which is then outdated. */
+export const listShares = ({
+  share = null,
+  shareHistory,
+}: UnitDoc): History<number | null> =>
+  shareHistory && newestIn(shareHistory) === share ? shareHistory : unchanged(share);
+
+/** @param from default: now @returns nothing if that says nothing new */
+export function changeShare(
+  unit: UnitDoc,
+  value: number | null | undefined,
+  from: string | undefined,
+  now: Date,
+): Pick<UnitDoc, "share" | "shareHistory"> {
+  if (value === undefined || (!from && value === (unit.share ?? null))) return {};
+  const before = listShares(unit);
+  const isKnown = before.changes.some((one) => one.from === from && one.value === value);
+  if (isKnown || (before.changes.length === 0 && before.first === value)) return {};
+  const shareHistory = withChange(before, {
+    at: now.toISOString(),
+    from: from ?? null,
+    value,
+  });
+  return { share: newestIn(shareHistory), shareHistory };
+}

@@ -1,0 +1,12 @@
+/** A few stories with a fixed seed. test/system/any-order.test.ts plays more. */
+import { it } from "@jest/globals";
+import fc from "fast-check";
+import { playInAnyOrder, story } from "../../support/services/any-order.ts";
+import { setUpBilling } from "../../support/services/billing.ts";
+
+const billing = await setUpBilling();
+
+it.each(fc.sample(story, { seed: 1, numRuns: 3 }))(
+  "the same facts give the same balances in any order, story %#",
+  (told) => playInAnyOrder(billing, told),
+);

@@ -1,0 +1,239 @@
+/**
+ * Buildings live through the same ten weeks. The first learns each fact on its day, the others later and in another
+ * order. In the end, their books must agree on every open day.
+ */
+import { expect } from "@jest/globals";
+import fc from "fast-check";
+import { DAY_MS, newId } from "#backbone/basics";
+import { dayIn, dayPlus } from "../../../services/billing/basics/days.ts";
+import {
+  dayAfter,
+  nextBegin,
+  periodOf,
+} from "../../../services/billing/house-fees/calendar.ts";
+
+const DAYS = 70;
+const FEE = 31_000;
+/** Sam sells his flat to Bea. Pia has a login, so reminders cost her a fee, and she pays in time. */
+const NAMES = ["Sam Seller", "Bea Buyer", "Olaf Other", "Pia Punctual"];
+const [SAM, BEA, , PIA] = NAMES;
+const OPENING_DAY = 3;
+const FEE_DAYS = [5, 35];
+const CLOSE = { on: 45, until: 20 };
+const reason = "As decided.";
+
+const delays = fc.array(fc.integer({ min: 0, max: DAYS }), {
+  minLength: 2,
+  maxLength: 2,
+});
+const dated = (from = 0) => ({
+  day: fc.integer({ min: from, max: DAYS - 1 }),
+  name: fc.constantFrom(...NAMES.slice(0, 3)),
+  delays,
+});
+const amount = fc.oneof(
+  fc.constant(FEE),
+  fc.integer({ min: 1, max: 500 }).map((n) => n * 100),
+);
+
+export const story = fc.record({
+  openings: fc.array(fc.record({ amount: fc.integer({ min: -200, max: 600 }), delays }), {
+    minLength: 3,
+    maxLength: 3,
+  }),
+  payments: fc.array(
+    fc.record({
+      ...dated(),
+      amount,
+      kind: fc.constantFrom("cash", "bank", "mistaken cash", "mistaken bank"),
+    }),
+    { minLength: 3, maxLength: 8 },
+  ),
+  punctual: fc.array(fc.record({ kind: fc.constantFrom("cash", "bank"), delays }), {
+    minLength: 2,
+    maxLength: 2,
+  }),
+  writeOffs: fc.uniqueArray(fc.record(dated(OPENING_DAY)), {
+    maxLength: 2,
+    selector: ({ name }) => name,
+  }),
+  sale: fc.record({ day: fc.integer({ min: 1, max: DAYS - 1 }), delays }),
+  closes: fc.boolean(),
+});
+
+function listFacts({ openings, payments, punctual, writeOffs, sale }) {
+  return [
+    ...openings.flatMap((one, at) =>
+      one.amount === 0
+        ? []
+        : {
+            ...one,
+            kind: "opening",
+            day: OPENING_DAY,
+            name: NAMES[at],
+            amount: one.amount * 100,
+          },
+    ),
+    { ...sale, kind: "sale" },
+    // Distinct amounts, because equal ones on one day are taken for the same money.
+    ...payments.map((one, at) => ({ ...one, amount: one.amount + at })),
+    ...punctual.map((one, at) => ({
+      ...one,
+      name: PIA,
+      day: FEE_DAYS[at] + 1,
+      amount: FEE,
+    })),
+    ...writeOffs.map((one) => ({ ...one, kind: "write-off" })),
+  ];
+}
+
+/** A write-off is a decision about known debts, so it waits for the opening balances and the sale. */
+function schedule(facts, house: number) {
+  const arrival = ({ day, delays }) =>
+    Math.min(DAYS, day + (house === 0 ? 0 : delays[house - 1]));
+  const debts = facts.filter(({ kind }) => kind === "opening" || kind === "sale");
+  const debtsKnown = Math.max(...debts.map(arrival));
+  return facts
+    .map((fact) => ({
+      ...fact,
+      arrives:
+        fact.kind === "write-off" ? Math.max(arrival(fact), debtsKnown) : arrival(fact),
+      rank: fact.kind === "write-off" ? DAYS + 1 : house && fact.delays[house - 1],
+    }))
+    .sort((a, b) => a.rank - b.rank);
+}
+
+async function open(billing, toDay) {
+  const house = await billing.openHouse();
+  const { id, asManager, addUnit, occupancy, upload } = house;
+  const call = (action, params = {}) => asManager(`billing.${action}`, { id, ...params });
+  await call("updateBillingSettings", {
+    paymentDays: 2,
+    reminderDays: [3],
+    reminderFees: [500],
+  });
+  const userId = newId();
+  billing.users.set(userId, { displayName: PIA, email: null });
+  const units = [addUnit("1", { name: SAM }), addUnit("2", { name: NAMES[2] })];
+  addUnit("3", { userId });
+  const payers = [
+    { name: SAM, unitId: units[0] },
+    { name: BEA, unitId: units[0] },
+    { name: NAMES[2], unitId: units[1] },
+    { payerId: userId },
+  ];
+  const accounts = {};
+  for (const [at, payer] of payers.entries())
+    accounts[NAMES[at]] = (await call("createPayerAccount", payer)).id;
+  const plan = await call("createPlan", {
+    name: "Fee",
+    basis: "unit",
+    amount: FEE,
+    interval: "month",
+    from: "2020-01-01",
+  });
+
+  const cash = ({ name, day, amount }) =>
+    call("createAccountReceipt", {
+      id: accounts[name],
+      way: "cash",
+      day: toDay(day),
+      amount,
+      separate: true,
+    });
+  async function bank({ name, day, amount }) {
+    const statement = await upload([
+      {
+        amount: (amount / 100).toFixed(2),
+        day: toDay(day),
+        text: newId(),
+        name: "A bank",
+      },
+    ]);
+    for (const transfer of (await call("listTransfers", { status: "open" })).items)
+      await call("assignTransfer", {
+        id: transfer.id,
+        parts: [{ accountId: accounts[name] }],
+      });
+    return statement;
+  }
+  const steps = {
+    cash,
+    bank,
+    "mistaken cash": async (fact) =>
+      call("reverseAccountItem", { id: (await cash(fact)).id, reason }),
+    "mistaken bank": async (fact) =>
+      call("withdrawStatement", { id: (await bank(fact)).id, reason }),
+    opening: ({ name, day, amount }) =>
+      call("createOpeningBalance", { id: accounts[name], day: toDay(day), amount }),
+    "write-off": ({ name, day }) =>
+      call("createWriteOff", { id: accounts[name], day: toDay(day), reason }).catch(
+        (error) => expect(["INVOICE_PAID", "WRITE_OFF_ABOVE_DEBT"]).toContain(error.code),
+      ),
+    async sale({ day }) {
+      const [sam] = occupancy.people;
+      occupancy.people.push({ ...sam, name: BEA, from: toDay(day) });
+      sam.to = toDay(day - 1);
+      await call("correctFees");
+    },
+  };
+  return {
+    call,
+    enter: (fact) => steps[fact.kind](fact),
+    charge: async (period) =>
+      call("issueRun", { id: (await call("createRun", { id: plan.id, period })).id }),
+    /** What moves on each open day, by payer and by the other accounts of the ledger. */
+    async readBooks(firstOpenDay) {
+      const sums = {};
+      const add = (day, name, amount) => {
+        const key = `${[day, firstOpenDay].sort()[1]} ${name}`;
+        sums[key] = (sums[key] ?? 0) + amount;
+        if (sums[key] === 0) delete sums[key];
+      };
+      for (const name of NAMES)
+        for (const line of (await call("getAccountStatement", { id: accounts[name] }))
+          .lines)
+          add(line.day, name, line.amount);
+      for (const { day, account, amount } of await billing.db
+        .collection("postings")
+        .find({ buildingId: id })
+        .toArray())
+        add(day, account.split(":")[0], amount);
+      return sums;
+    },
+  };
+}
+
+export async function playInAnyOrder(billing, told): Promise<void> {
+  const first = dayIn(billing.clock(), "Europe/Berlin");
+  const toDay = (day: number) => dayPlus(first, day);
+  const periods = [first, nextBegin("month", first)].map((day) => periodOf("month", day));
+  const facts = listFacts(told);
+  const houses = [];
+  for (const at of [0, 1, 2])
+    houses.push({ ...(await open(billing, toDay)), facts: schedule(facts, at) });
+  const days = new Set([
+    ...FEE_DAYS,
+    CLOSE.on,
+    ...houses.flatMap(({ facts }) => facts.map(({ arrives }) => arrives)),
+  ]);
+  for (const day of [...days].sort((a, b) => a - b)) {
+    await billing.clock.advance(
+      Math.max(0, Date.parse(`${toDay(day)}T12:00Z`) - billing.clock().getTime()),
+    );
+    for (const { call, charge, enter, facts } of houses) {
+      if (FEE_DAYS.includes(day)) await charge(periods[FEE_DAYS.indexOf(day)]);
+      for (const fact of facts) if (fact.arrives === day) await enter(fact);
+      if (told.closes && day === CLOSE.on)
+        await call("closePeriod", { until: toDay(CLOSE.until) });
+    }
+  }
+  await billing.clock.advance(DAY_MS);
+  const books = [];
+  for (const { call, readBooks } of houses) {
+    await call("updateBillingSettings", { reminderDays: [] });
+    books.push(await readBooks(told.closes ? dayAfter(toDay(CLOSE.until)) : ""));
+  }
+  expect(books[1]).toEqual(books[0]);
+  expect(books[2]).toEqual(books[0]);
+}

@@ -1,0 +1,245 @@
+/**
+ * Fourteen months of one building, against a model that only adds up who was charged and who has paid. In the end,
+ * hledger reads the journal, and must find the model's balances for the end of every month.
+ */
+import { execFileSync } from "node:child_process";
+import { expect, it } from "@jest/globals";
+import { DateTime } from "luxon";
+import { aptInstall } from "../../cli/system/apt.ts";
+import { which } from "../../cli/system/processes.ts";
+import { type BankLine, setUpBookkeeper } from "../support/fixtures/bookkeeper.ts";
+
+if (!which("hledger")) await aptInstall("hledger");
+
+const desk = await setUpBookkeeper("2089-12-28");
+const { house, ann, building, on, get, send, post, upload, mailsTo } = desk;
+
+const MONTHS = Array.from({ length: 14 }, (_, at) =>
+  DateTime.fromISO("2090-01-01").plus({ months: at }).toFormat("yyyy-MM"),
+);
+const lastDayOf = (month) => DateTime.fromISO(month).endOf("month").toISODate();
+const BUDGET = 120_000;
+const REMINDER_FEE = 500;
+
+/** Who owns which share in a month. Sam sells from May on, and Rita's flat is joined to Dirk's from October on. */
+const sharesIn = (month) => ({
+  Ann: 100,
+  [month < "2090-05" ? "Sam" : "Bea"]: 200,
+  ...(month < "2090-10" ? { Dirk: 200, Rita: 100 } : { Dirk: 300 }),
+  ...(month >= "2091-01" && { Nora: 200 }),
+});
+function feesIn(month) {
+  const shares = Object.entries(sharesIn(month));
+  const whole = shares.reduce((sum, [, share]) => sum + share, 0);
+  return Object.fromEntries(
+    shares.map(([name, share]) => [name, (BUDGET * share) / whole]),
+  );
+}
+/** Above 0 a charge. */
+const model = [];
+const note = (day, name, amount) => model.push({ day, name, amount });
+function owedOn(day) {
+  const owed = {};
+  for (const one of model)
+    if (one.day <= day) owed[one.name] = (owed[one.name] ?? 0) + one.amount;
+  return Object.fromEntries(Object.entries(owed).filter(([, sum]) => sum !== 0));
+}
+
+await send("PATCH", `${building}/billing`, {
+  country: "DE",
+  reminderDays: [7],
+  reminderFees: [REMINDER_FEE],
+});
+await send("PUT", `${building}/bank-account`, {
+  firstDay: "2089-12-28",
+  openingBalance: 0,
+});
+await send("PATCH", `/units/${house.unitId}`, { share: 100 });
+await send("PUT", `${building}/fee-units`, {
+  units: [{ unitId: house.unitId, holders: [{ payerId: ann.id }] }],
+});
+const [units, contacts] = [{}, {}];
+async function addFlat(name, share, more = {}) {
+  units[name] = (
+    await post(`${building}/units`, { name: `Flat of ${name}`, share, ...more })
+  ).id;
+  const owner = { name, email: `${name.toLowerCase()}@example.com`, relation: "owner" };
+  contacts[name] = (await post(`/units/${units[name]}/contacts`, owner)).id;
+}
+for (const [name, share] of Object.entries({ Sam: 200, Dirk: 200, Rita: 100 }))
+  await addFlat(name, share);
+await post(`${building}/charge-plans`, {
+  ...{ name: "House fee", basis: "share", amount: BUDGET, interval: "month" },
+  ...{ dueDay: 10, from: "2090-01-01", automatic: "issue" },
+});
+const accountOf = async (name) =>
+  (await get(`${building}/payer-accounts`)).items.find((one) => one.name === name).id;
+
+/** What the bank knows, and the manager not yet. */
+let unbooked: BankLine[] = [];
+function transfer(day, name, amount) {
+  unbooked.push([day, amount, `House fee of ${name}, ${day}`]);
+  note(day, name, -amount);
+}
+async function bookBank() {
+  await upload("csv", unbooked);
+  unbooked = [];
+  for (const { id, text } of (await get(`${building}/transfers?status=open`)).items)
+    await post(`/transfers/${id}/assign`, {
+      parts: [{ accountId: await accountOf(/of (\w+)/.exec(text)[1]) }],
+    });
+}
+
+/** What the manager enters on the 5th of a month. */
+const LATE_FACTS = {
+  "2090-02": async () => {
+    await post(
+      `${building}/opening-balances/import?day=2090-01-01`,
+      "Wohnung;Rückstand\nFlat of Dirk;750,00",
+      "text/csv",
+    );
+    note("2090-01-01", "Dirk", 75_000);
+  },
+  // Her fee for February was not paid, so the reminder of the day before yesterday was right.
+  "2090-03": () => note("2090-03-03", "Ann", REMINDER_FEE),
+  "2090-04": async () => {
+    const sheet =
+      "unit,text,amount,due\nFlat of Sam,Heating,60.00,2090-04-28\nFlat of Rita,Heating,-45.00,2090-04-28";
+    await post(
+      `/charge-runs/${(await post(`${building}/charges/import`, sheet, "text/csv")).runId}/issue`,
+    );
+    note("2090-04-05", "Sam", 6_000);
+    note("2090-04-05", "Rita", -4_500);
+  },
+  // The cash that she has brought in June disproves the fee of the day before yesterday.
+  "2090-07": async () =>
+    post(`/payer-accounts/${await accountOf("Ann")}/receipts`, {
+      way: "cash",
+      day: "2090-06-08",
+      amount: feesIn("2090-06").Ann,
+    }),
+  "2090-12": async () => {
+    await post(`/payer-accounts/${await accountOf("Dirk")}/write-offs`, {
+      day: "2090-11-30",
+      reason: "Insolvent.",
+    });
+    note("2090-11-30", "Dirk", -owedOn("2090-11-30").Dirk);
+  },
+};
+/** And what she enters on the 2nd, before the statement. */
+const EARLY_FACTS = {
+  "2090-06": async () => {
+    await send("PATCH", `/contacts/${contacts.Sam}`, { to: "2090-04-30" });
+    await post(`/units/${units.Sam}/contacts`, {
+      name: "Bea",
+      relation: "owner",
+      from: "2090-05-01",
+    });
+    await post(`${building}/fee-corrections`);
+  },
+};
+/** And on the 20th, when the month is issued. These name no day. */
+const UNDATED_FACTS = {
+  "2090-09": async () => {
+    await post(`/units/${units.Rita}/retire`, { affected: { contacts: 1 } });
+    await send("PATCH", `/units/${units.Dirk}`, { share: 300 });
+  },
+  "2090-12": () => addFlat("Nora", 200),
+};
+/** The server is off from 28 October to 2 December, so November is issued late. */
+const OFF = "2090-11";
+
+async function close(month) {
+  const until = lastDayOf(month);
+  const check = await get(`${building}/period-check?until=${until}`);
+  expect([month, check.warnings.filter((one) => one !== "bank_unproven")]).toEqual([
+    month,
+    [],
+  ]);
+  await post(`${building}/periods`, { until });
+  const debts = Object.entries(owedOn(until)).filter(([, sum]) => sum > 0);
+  const { items } = await get(`${building}/debtors?date=${until}`);
+  expect(Object.fromEntries(items.map(({ name, open }) => [name, open]))).toEqual(
+    Object.fromEntries(debts),
+  );
+}
+
+it.each(MONTHS)("%s", async (month) => {
+  const at = MONTHS.indexOf(month);
+  for (const [name, fee] of Object.entries(feesIn(month)))
+    note(month === OFF ? "2090-12-02" : `${month}-02`, name, fee);
+  if (month !== OFF) {
+    await on(`${month}-02`);
+    await EARLY_FACTS[month]?.();
+    if (at > 0) await bookBank();
+    await on(`${month}-03`);
+    await on(`${month}-05`);
+    await LATE_FACTS[month]?.();
+    // A month stays open for the next one, in which its late facts arrive.
+    if (at > 1) await close(MONTHS[at - 2]);
+    await on(`${month}-20`);
+    await UNDATED_FACTS[month]?.();
+    if (month === "2090-10") await on("2090-10-28");
+  }
+  for (const [name, fee] of Object.entries(feesIn(month))) {
+    if (name === "Dirk" || (name === "Ann" && month === "2090-02")) continue;
+    if (name === "Ann" && month === "2090-06") note("2090-06-08", name, -fee);
+    else
+      transfer(
+        `${month}-08`,
+        name,
+        name === "Ann" && month === "2090-03" ? 2 * fee + REMINDER_FEE : fee,
+      );
+  }
+  unbooked.push([`${month}-27`, -9_000 - at, "Water"]);
+});
+
+it("a debtor gets about one reminder a month, and a punctual payer none", async () => {
+  const count = async (email) =>
+    (await mailsTo(email)).filter((subject) => subject.startsWith("Reminder")).length;
+  expect(await count("dirk@example.com")).toBeGreaterThan(9);
+  expect(await count("dirk@example.com")).toBeLessThan(16);
+  expect(await count("rita@example.com")).toBe(0);
+});
+
+it("hledger finds the model's balances in the journal", async () => {
+  await on("2091-03-02");
+  await bookBank();
+  const rows = desk.rowsOf(
+    await get(`${building}/journal.csv?from=2090-01-01&to=2091-02-28`),
+  );
+  const journal = [...Map.groupBy(rows, ({ entry }) => entry).values()]
+    .map((lines) =>
+      [
+        `${lines[0].day} ${lines[0].what}`,
+        ...lines.map(
+          ({ account, name, debit, credit }) =>
+            `  ${account}${account === "receivable" ? `:${name}` : ""}  ${debit || `-${credit}`}`,
+        ),
+      ].join("\n"),
+    )
+    .join("\n\n");
+  // It refuses an entry that does not add up.
+  const balances = (account, day) => {
+    const asked = ["-f", "-", "balance", account, "--flat", "-N", "-O", "csv"];
+    const end = DateTime.fromISO(day).plus({ days: 1 }).toISODate();
+    const found = desk.rowsOf(
+      execFileSync("hledger", [...asked, "-e", end], {
+        input: journal,
+        encoding: "utf8",
+      }),
+    );
+    return Object.fromEntries(
+      found.map((row) => [
+        row.account.replace("receivable:", ""),
+        Math.round(Number(row.balance) * 100),
+      ]),
+    );
+  };
+  for (const day of MONTHS.map(lastDayOf))
+    expect([day, balances("receivable", day)]).toEqual([day, owedOn(day)]);
+  expect(balances("revenue", "2091-02-28")).toEqual({
+    revenue: -(MONTHS.length * BUDGET + REMINDER_FEE + 6_000 - 4_500),
+  });
+  expect(balances("unallocated", "2091-02-28")).toEqual({});
+});
