@@ -70,6 +70,21 @@ export function Managing({ of }: { of: Invoice }): VNode {
           <ClosedNotice on={of.issuedAt && localDay(of.issuedAt, zone)} />
         </DialogButton>
       )}
+      {of.kind === "credit_note" && of.status === "issued" && !of.corrects && (
+        <DialogButton
+          title={t.reverseRefund}
+          explain={explain}
+          onSubmit={({ text }) =>
+            api.post("/invoices/{id}/credit-notes", {
+              path,
+              body: { reason: text("reason"), isMistake: true },
+            })
+          }
+        >
+          <p>{t.reverseRefundHelp}</p>
+          <TextArea name="reason" label={t.reason} help={t.printed} rows={2} />
+        </DialogButton>
+      )}
       {accountId && isOwed(of) && (
         <WriteOff
           accountId={accountId}

@@ -48,7 +48,7 @@ export function describeStatus({
   writtenOff,
   rest,
 }: Invoice): string {
-  if (kind === "credit_note") return t.creditNote;
+  if (kind === "credit_note" && status === "issued") return t.creditNote;
   if (status === "void" && number === null) return t.discarded;
   if (writtenOff === 0 || status === "overdue") return statuses[status];
   return rest === 0 && paid === writtenOff ? lineKinds.write_off : t.partlyWrittenOff;

@@ -139,6 +139,23 @@ describe("a reminder's fee", () => {
     expect([await owed(chargedOn), await owed()]).toEqual([0, 0]);
   });
 
+  it("of an earlier release is revised with the payer's next invoice", async () => {
+    const { accountId, payByBank, charge, owed, end } = await open();
+    const paidOn = day();
+    await wait(13);
+    await end();
+    // Hidden from the revision, it stays as that release has left it.
+    const invoices = billing.db.collection("invoices");
+    const fee = await invoices.findOne({ accountId, feeOf: { $exists: true } });
+    await invoices.updateOne({ _id: fee._id }, { $unset: { feeOf: "", source: "" } });
+    await payByBank(paidOn);
+    await invoices.updateOne({ _id: fee._id }, { $set: { source: fee.source } });
+    await wait(10);
+    expect(await owed()).toBe(500);
+    await charge(100);
+    expect(await owed()).toBe(100);
+  });
+
   it("stays for a part, and for money that came after the reminder", async () => {
     const { payByBank, owed, end } = await open();
     const issuedOn = day();

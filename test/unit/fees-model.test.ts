@@ -353,6 +353,13 @@ describe("a unit that changes", () => {
     ]);
   });
 
+  it("owes nothing if it is added by mistake and removed again", () => {
+    const inUse = always(false, change(true, "2027-04-20"), change(false, "2027-04-21"));
+    expect(owed(plan(), "2027-04", flat("c", { inUse }), issued.slice(0, 2))).toEqual([
+      30_000, 30_000,
+    ]);
+  });
+
   it("keeps an invoice that an earlier release has issued for its past", () => {
     const added = flat("c", { inUse: always(false, change(true, "2027-06-01")) });
     for (const one of [plan(), shared])

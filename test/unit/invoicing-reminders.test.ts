@@ -2,12 +2,14 @@
 import { describe, expect, it } from "@jest/globals";
 import { draft, line } from "../../proof/world/invoice.ts";
 import { aged, issue, receive } from "../../services/billing/invoices/model.ts";
+import { renderReminders } from "../../services/billing/reminders/letter.ts";
 import {
   nextReminder,
   type Reminded,
 } from "../../services/billing/reminders/next-reminder.ts";
 import { createPlanner, findWait } from "../../services/billing/reminders/plan.ts";
 import { listPaidBy } from "../../services/billing/revisions/paid-by.ts";
+import { textOfPdf } from "../support/documents.ts";
 
 const ZONE = "Europe/Berlin";
 const at = (time: string): Date => new Date(time);
@@ -106,4 +108,19 @@ describe("what was paid by a day", () => {
     expect(paid("2030-01-02")).toEqual(["january"]);
     expect(paid("2030-02-11")).toEqual([]);
   });
+});
+
+it("a letter has each debt with its whole day, their sum and the bank account", async () => {
+  const debt = { kind: "opening", number: null, text: "", period: null, rest: 125_000 };
+  const party = { name: "Ida Müller", address: "1 Elm Street" };
+  const pdf = await renderReminders([
+    {
+      ...{ language: "de", today: "2027-01-09", from: party, to: party, currency: "EUR" },
+      ...{ total: 250_000, iban: "DE89370400440532013000", reference: "Ida Müller" },
+      debts: ["2026-11-19", "2027-01-02"].map((dueOn) => ({ ...debt, dueOn })),
+    },
+  ]);
+  const text = await textOfPdf(pdf);
+  for (const part of ["19. Nov. 2026", "2. Jan. 2027", "2.500,00", "DE89 3704"])
+    expect(text).toContain(part);
 });

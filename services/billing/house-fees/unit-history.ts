@@ -56,26 +56,25 @@ export function listStretches(
 ): Stretch[] {
   const issued = standing.filter(({ issuedAt }) => issuedAt);
   const [issuedAt] = issued.flatMap((one) => one.issuedAt?.toISOString() ?? []).sort();
-  const charged = new Set(issued.map(({ unitId }) => unitId));
+  const charged = Map.groupBy(issued, ({ unitId }) => unitId);
   const firstDay: FirstDay = ({ from, at, enteredOn }) =>
     from ?? (enteredOn <= span.to && !(issuedAt && issuedAt < at) ? "" : undefined);
-  const firstDayOfUse =
-    (unitId: string): FirstDay =>
-    (change) => {
-      if (change.from !== null || !change.value) return firstDay(change);
-      // Earlier releases charged a new unit for past periods too.
-      if (isShared) return charged.has(unitId) ? "" : firstDay(change);
-      const own = issued.flatMap((one) => (one.unitId === unitId ? one.period.from : []));
-      return charged.has(unitId)
-        ? [change.enteredOn, ...own].sort()[0]
-        : change.enteredOn;
-    };
+  function findUseDay(unitId: string, change: FeeChange<unknown>): string | undefined {
+    const { from, enteredOn, value: isAdded } = change;
+    const days = (charged.get(unitId) ?? []).map(({ period }) => period.from);
+    if (from !== null) return from;
+    // Earlier releases charged a new unit for past periods too, and those invoices stand.
+    if (isAdded && !isShared) return [enteredOn, ...days].sort()[0];
+    if (isAdded && days.length > 0) return "";
+    if (isShared || days.length > 0) return firstDay(change);
+    return enteredOn <= span.to ? "" : undefined;
+  }
   const starts = new Set([span.from]);
   for (const { unitId, history } of units) {
     if (!history) continue;
     const { inUse, share, part, area } = history;
     const days = [
-      ...inUse.changes.map(firstDayOfUse(unitId)),
+      ...inUse.changes.map((change) => findUseDay(unitId, change)),
       ...[share, part, area].flatMap(({ changes }) => changes.map(firstDay)),
     ];
     for (const day of days) if (day && day > span.from && day <= span.to) starts.add(day);
@@ -87,7 +86,7 @@ export function listStretches(
       units: units.flatMap((unit) => {
         if (!unit.history) return unit;
         const { inUse, share, part, area } = unit.history;
-        if (!valueOn(inUse, from, firstDayOfUse(unit.unitId))) return [];
+        if (!valueOn(inUse, from, (change) => findUseDay(unit.unitId, change))) return [];
         const own = valueOn(part, from, firstDay) ?? firstKnown(part);
         return {
           ...unit,

@@ -140,11 +140,11 @@ function provePositive(sheet: Sheet<Cells>): "debt" | "credit" {
   return refuseAmounts(sheet, finding("COLUMN_AMBIGUOUS", "may be one of several"));
 }
 
-/** An amount above 0 is a debt. @param positive what that is in the file @throws as `openSheet` */
+/** An amount above 0 is a debt. @param positive what that is in a file that does not prove it @throws as `openSheet` */
 export async function readBalances(
   sent: Sent<typeof BALANCES>,
   house: House,
-  positive: "debt" | "credit" | undefined,
+  positive: "debt" | "credit",
 ): Promise<Sheet<AmountRow>> {
   const sheet = await openSheet(sent, house, {
     columns: BALANCES,
@@ -170,9 +170,7 @@ export async function readBalances(
   // Beside a column of debts, credit may have a minus or not. A single column needs it for debts.
   const size = read.includes("debt") ? Math.abs : (credit: number): number => credit;
   const hasSides = read.includes("debt") && !read.includes("direction");
-  const sign = { debt: 1, credit: -1 }[
-    positive ?? (hasSides ? provePositive(sheet) : "debt")
-  ];
+  const sign = { debt: 1, credit: -1 }[hasSides ? provePositive(sheet) : positive];
   return findUnits(sheet, house, ({ amount, debt, credit, direction }) => {
     if (amount && direction) return Math.abs(amount) * (DEBT.test(direction) ? 1 : -1);
     if (amount !== undefined) return sign * amount;

@@ -42,6 +42,9 @@ export const matchFees = (invoiceId = "") => ({
 });
 export const ARE_FEES = matchFees();
 
-/** The invoices for whose lateness a fee was charged. */
-export const listRemindedIds = ({ feeOf, source = "" }: InvoiceDoc): string[] =>
-  feeOf?.invoiceIds ?? source.split("/").slice(1, 2);
+export const findFeeBasis = ({
+  feeOf,
+  source = "",
+  createdAt,
+}: InvoiceDoc): NonNullable<InvoiceDoc["feeOf"]> =>
+  feeOf ?? { invoiceIds: source.split("/").slice(1, 2), remindedAt: createdAt };

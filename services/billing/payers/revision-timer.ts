@@ -9,6 +9,9 @@ import { ITEMS } from "./repository.ts";
 
 export const REVISE = "revise-account";
 
+/** Earlier releases revised no fee, so each of theirs is looked at once. */
+const UNREVISED = { feeOf: { $exists: false }, status: { $ne: "void" } } as const;
+
 export interface Revising {
   buildingId: string;
   accountId: string;
@@ -27,7 +30,7 @@ export async function scheduleRevisions(
   const issuedAt = { $gte: new Date(Date.parse(firstDay) - DAY_MS) };
   const fees = await tx
     .collection<InvoiceDoc>(INVOICES)
-    .find({ accountId, ...ARE_FEES, issuedAt }, options)
+    .find({ accountId, ...ARE_FEES, $or: [{ issuedAt }, UNREVISED] }, options)
     .toArray();
   const writeOffs = await tx
     .collection<ItemDoc>(ITEMS)

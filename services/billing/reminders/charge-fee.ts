@@ -5,7 +5,7 @@ import { type InvoiceDoc, newDraft } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import {
   FEE_KIND,
-  listRemindedIds,
+  findFeeBasis,
   type ReminderFee,
   sourceOfFee,
 } from "../invoices/reminder-fee.ts";
@@ -83,7 +83,7 @@ export async function chargeAgain(tx: Tx<"billing">, fee: InvoiceDoc): Promise<v
       ...(accountId && { accountId }),
       lines: lines.map((line) => ({ ...line, unitPrice: note?.total ?? line.unitPrice })),
       source: `${fee.source}/again`,
-      feeOf: fee.feeOf ?? { invoiceIds: listRemindedIds(fee), remindedAt: fee.createdAt },
+      feeOf: findFeeBasis(fee),
       bookedLike: `credit_note.issued/${note?._id}`,
       paymentDays: settings.paymentDays,
       seller: sellerOf(settings),

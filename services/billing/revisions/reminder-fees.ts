@@ -4,7 +4,7 @@ import { publishCorrection } from "../basics/audit.ts";
 import { dayIn } from "../basics/days.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
-import { isReminderFee, listRemindedIds } from "../invoices/reminder-fee.ts";
+import { findFeeBasis, isReminderFee } from "../invoices/reminder-fee.ts";
 import { findSettings, INVOICES } from "../invoices/repository.ts";
 import { issueCredits } from "../issuing/issue-credit.ts";
 import { type AllocationDoc, type ItemDoc, netOf } from "../payers/item.ts";
@@ -47,7 +47,9 @@ export async function reviseFees(tx: Tx<"billing">, accountId: string): Promise<
 
   for (const fee of fees) {
     const { _id, currency, total: amount, isDisproved = false } = fee;
-    const remindedAt = fee.feeOf?.remindedAt ?? fee.createdAt;
+    const feeOf = findFeeBasis(fee);
+    if (!fee.feeOf) await collection.updateOne({ _id }, { $set: { feeOf } });
+    const { remindedAt, invoiceIds } = feeOf;
     const day = dayIn(remindedAt, house.timeZone);
     const { debt = [], credit = [] } = Object.groupBy(
       dated.filter(
@@ -56,9 +58,7 @@ export async function reviseFees(tx: Tx<"billing">, accountId: string): Promise<
       ({ side }) => side,
     );
     const paid = listPaidBy(day, debt, credit, allocations);
-    const unpaid = debt.filter(
-      ({ id }) => listRemindedIds(fee).includes(id) && !paid.includes(id),
-    );
+    const unpaid = debt.filter(({ id }) => invoiceIds.includes(id) && !paid.includes(id));
     const isWrong =
       unpaid.length === 0 && credit.some(({ createdAt }) => createdAt >= remindedAt);
     if (isWrong && !isDisproved) {

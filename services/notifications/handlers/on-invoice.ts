@@ -7,7 +7,9 @@ export const onInvoice = {
     const { invoiceId, kind, number, payerId, buildingId, currency, isPaid, dueAt } =
       payload;
     const timeZone = (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
-    const status = kind === "credit_note" ? kind : isPaid ? "paid" : "due";
+    // A credit note that corrects no invoice is its own subject.
+    const ofNote = payload.subject?.id === invoiceId ? "credit" : "credit_note";
+    const status = kind === "credit_note" ? ofNote : isPaid ? "paid" : "due";
     const total = { amount: payload.total, currency };
     const notice = {
       template: "invoice_issued",

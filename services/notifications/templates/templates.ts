@@ -142,7 +142,7 @@ export interface TemplateVariables
   invoice_issued: {
     number: string;
     total: Money;
-    status: "paid" | "due" | "credit_note";
+    status: "paid" | "due" | "credit_note" | "credit";
     /** null: there is nothing to pay. */
     dueAt: string | null;
     timeZone: string;

@@ -5,6 +5,7 @@ import { loadFonts } from "./fonts.ts";
 import { type Run, runsOf } from "./runs.ts";
 
 type TextOptions = PDFKit.Mixins.TextOptions;
+type Bounds = ReturnType<PDFKit.PDFDocument["boundsOfString"]>;
 
 declare global {
   namespace PDFKit.Mixins {
@@ -30,6 +31,8 @@ declare global {
 /** Text that DejaVu Sans prints by itself: Latin, Greek, Cyrillic. Most documents have nothing else. */
 const IS_PLAIN =
   /^[\s\u0020-\u007e\u00a0-\u02e9\u0370-\u0525\u2010-\u2027\u2030-\u2044\u20ac]*$/;
+/** Points. */
+const HAIR = 0.01;
 const SHIFT = { left: 0, justify: 0, center: 0.5, right: 1 };
 
 /** Fonts: `regular` and `bold`. */
@@ -46,6 +49,13 @@ export class Paper extends PDFDocument {
       (all, width) => all + width,
       0,
     );
+  }
+
+  /** A table wraps a cell's text again at the width that this returns. The words' widths may add up to a hair more, which would cut it off. */
+  override boundsOfString(text: string, ...rest: unknown[]): Bounds {
+    const bounds = Reflect.apply(super.boundsOfString, this, [text, ...rest]) as Bounds;
+    const { width: most = Number.POSITIVE_INFINITY } = Object(rest.at(-1)) as TextOptions;
+    return { ...bounds, width: Math.min(most, bounds.width + HAIR) };
   }
 
   override _fragment(

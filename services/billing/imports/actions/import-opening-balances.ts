@@ -27,7 +27,7 @@ export const importOpeningBalances = implement(
       dryRun = false,
       replace,
       payer = "owner",
-      positive,
+      positive = "debt",
       ...sent
     } = params;
     checkManages(actor, buildingId);

@@ -167,7 +167,7 @@ export const PARTS: {
   invoice_issued: (variables, w) => {
     const { status, total, dueAt, timeZone } = variables;
     if (status === "paid") return paidInvoice(variables, w);
-    if (status === "credit_note")
+    if (status !== "due")
       return { lead: w.text.body, facts: invoiceFacts(w), rest: [pdfOf(w)] };
     const bank = bankFacts(w);
     const left = w.invoice?.rest ?? 0;
