@@ -1,6 +1,6 @@
 /** Finds the fees of a building that went to the wrong payer, and replaces them. */
 import type { Tx } from "#backbone";
-import { discard, type InvoiceDoc } from "../invoices/model.ts";
+import { discard, findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { INVOICES, saveInvoice } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
@@ -107,7 +107,8 @@ async function replaceInvoice(
   });
   const notes = await issueCredits(tx, [wrong], { reason, isMistake: true });
   const bookedLike = `invoice.issued/${wrong._id}`;
-  const drafts = replacements.map((draft) => ({ ...draft, bookedLike }));
+  const owedSince = findOwedSince(wrong) ?? tx.now;
+  const drafts = replacements.map((draft) => ({ ...draft, bookedLike, owedSince }));
   if (drafts.length === 0) return notes;
   return [...notes, ...(await issueAll(tx, { settings, kind: "invoice", drafts }))];
 }

@@ -126,6 +126,8 @@ export interface InvoiceDoc extends ResourceDoc {
   isDisproved?: true;
   /** The ledger's cause of the document that it replaces or takes back. It is booked on that one's day. */
   bookedLike?: string;
+  /** When the invoice that it replaces after a move was issued. Its debt is as old as that. */
+  owedSince?: Date;
   /** When a payment that had settled it was last taken back. */
   reopenedAt?: Date;
   /** When a card payment was last started. Writing it forces a write conflict with any concurrent settlement. */
@@ -262,6 +264,10 @@ const changed = (invoice: InvoiceDoc, now: Date): InvoiceDoc => ({
   version: invoice.version + 1,
   updatedAt: now,
 });
+
+/** null for a draft. */
+export const findOwedSince = ({ owedSince, issuedAt }: InvoiceDoc): Date | null =>
+  owedSince ?? issuedAt;
 
 /** The payment from which it was made, as for a booking. */
 export const paymentIdOf = ({ source }: InvoiceDoc): string | undefined =>

@@ -4,7 +4,13 @@
  * same few commands. Pure.
  */
 import { newId } from "#backbone/basics";
-import { credit, type InvoiceDoc, receive, restOf } from "../invoices/model.ts";
+import {
+  credit,
+  findOwedSince,
+  type InvoiceDoc,
+  receive,
+  restOf,
+} from "../invoices/model.ts";
 import type { AccountDoc } from "./account.ts";
 import { type AllocationDoc, type ItemDoc, netOf } from "./item.ts";
 
@@ -53,7 +59,7 @@ const debtOfInvoice = (invoice: InvoiceDoc): Debt => ({
   accountId: invoice.accountId,
   currency: invoice.currency,
   open: invoice.kind === "invoice" && invoice.number !== null ? restOf(invoice) : 0,
-  age: `${invoice.issuedAt?.toISOString()} ${invoice._id}`,
+  age: `${findOwedSince(invoice)?.toISOString()} ${invoice._id}`,
 });
 
 const ageOf = ({ day, _id }: ItemDoc): string => `${day} ${_id}`;

@@ -4,6 +4,7 @@ import type { Tx } from "#backbone";
 import { sumByDay } from "../bank-files/chain.ts";
 import { sumOf } from "../bank-files/credit.ts";
 import { dayIn } from "../basics/days.ts";
+import { findOwedSince } from "../invoices/model.ts";
 import { POSTINGS, type PostingDoc, postEntries } from "../ledger/postings.ts";
 import type { Book, Debt } from "./book.ts";
 import { WriteOffAboveDebtError } from "./errors.ts";
@@ -65,7 +66,7 @@ export async function loadDebtsOn(
   const since = await loadItems(tx, book, {
     accountId,
     side: "credit",
-    kind: "receipt",
+    kind: { $ne: "write_off" },
     day: { $gt: day },
   });
   const ids = since.map(({ _id }) => _id);
@@ -76,8 +77,9 @@ export async function loadDebtsOn(
   );
   return [...new Set([...book.debts().map(({ target }) => target.id), ...later.keys()])]
     .filter((id) => {
-      const issuedAt = book.invoices.find(id)?.issuedAt;
-      return (issuedAt ? dayIn(issuedAt, timeZone) : book.items.get(id).day) <= day;
+      const invoice = book.invoices.find(id);
+      const since = invoice && findOwedSince(invoice);
+      return (since ? dayIn(since, timeZone) : book.items.get(id).day) <= day;
     })
     .map((id) => {
       const [debt, paid] = [book.debt(id), later.get(id) ?? []];

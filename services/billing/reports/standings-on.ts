@@ -72,7 +72,7 @@ export async function standingsOn(
           $in: balances.flatMap(({ accountId, owed }) => (owed > 0 ? accountId : [])),
         },
         status: { $ne: "void" },
-        issuedAt: { $lte: end },
+        $or: [{ issuedAt: { $lte: end } }, { owedSince: { $lte: end } }],
         dueAt: { $ne: null },
       },
       { projection: { accountId: 1, currency: 1, total: 1, dueAt: 1 } },

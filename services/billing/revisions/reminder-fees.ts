@@ -3,6 +3,7 @@ import type { Tx } from "#backbone";
 import { publishCorrection } from "../basics/audit.ts";
 import { dayIn } from "../basics/days.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
+import { findOwedSince } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { findFeeBasis, isReminderFee } from "../invoices/reminder-fee.ts";
 import { findSettings, INVOICES } from "../invoices/repository.ts";
@@ -23,8 +24,8 @@ export async function reviseFees(tx: Tx<"billing">, accountId: string): Promise<
   );
   if (!fees[0]) return;
   const { house } = await findSettings(tx, fees[0].buildingId);
-  const issuedOn = ({ issuedAt, createdAt }: InvoiceDoc): string =>
-    dayIn(issuedAt ?? createdAt, house.timeZone);
+  const issuedOn = (invoice: InvoiceDoc): string =>
+    dayIn(findOwedSince(invoice) ?? invoice.createdAt, house.timeZone);
   const items = await tx.collection<ItemDoc>(ITEMS).find({ accountId }).toArray();
   const allocations = await tx
     .collection<AllocationDoc>(ALLOCATIONS)

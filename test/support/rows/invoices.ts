@@ -90,7 +90,7 @@ export const received = async (house: House) =>
       .as("managerA")
       .post(`/invoices/${(await issued(house)).id}/receipts`, RECEIPT)
   ).body;
-const RECEIPT = { way: "cash", day: "2026-01-31", amount: 1 };
+const RECEIPT = { way: "cash", day: "2026-01-31", amount: 1, separate: true };
 let closedDays = 0;
 /** Each closing needs a later day than the one before. */
 const nextOldDay = (): string =>
