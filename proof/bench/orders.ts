@@ -1,12 +1,17 @@
-import type { Bench } from "./lib/bench.ts";
+import type { Bench, Figures } from "./lib/bench.ts";
 import { figure } from "./lib/summary.ts";
 import {
+  AS_WRITTEN,
   BY_DEBEZIUM,
   CHANNELS,
+  IN_BULK,
   LIBRARY,
+  type Measured,
   openShops,
   POLLING,
+  READING_BY_HAND,
   WITH_KEYS,
+  WITH_OPTIONS,
 } from "./shop/shops.ts";
 
 const LOAD = { orders: 2_000, customers: 32 };
@@ -27,10 +32,16 @@ const compare = (
   atLeast,
 });
 
+const UNITS = { rate: "orders/s", node: "ms an order" };
+const toFigures = ({ milliseconds, nodeMs }: Measured): Figures => ({
+  rate: (LOAD.orders * 1_000) / milliseconds,
+  node: nodeMs / LOAD.orders,
+});
+
 export const orders: Bench = {
   id: "orders",
   title: `the first program of the library's README: ${LOAD.customers} customers place ${LOAD.orders.toLocaleString("en")} orders, until the last shipment is committed`,
-  units: { rate: "orders/s" },
+  units: UNITS,
   goals: [
     ...PEERS.map(([peer, atLeast]) => compare("relative to", LIBRARY, peer, atLeast)),
     compare("with keys, relative to", WITH_KEYS, POLLING, 1),
@@ -44,8 +55,27 @@ export const orders: Bench = {
       options,
       [LIBRARY, WITH_KEYS, ...PEERS.map(([peer]) => peer)],
       LOAD,
-      (measured) => ({
-        rate: (LOAD.orders * 1_000) / measured.milliseconds,
-      }),
+      toFigures,
+    ),
+};
+
+export const reading: Bench = {
+  id: "reading",
+  title:
+    "the same load for a program that reads: its action reads, updates and inserts, and three services consume its event",
+  units: UNITS,
+  goals: [
+    compare("as written, relative to", AS_WRITTEN, READING_BY_HAND, 1),
+    compare("with options, relative to", WITH_OPTIONS, READING_BY_HAND, 2.2),
+    compare("with options, relative to", WITH_OPTIONS, IN_BULK, 0.8),
+  ],
+  limit: "The number of commands to MongoDB.",
+  warmUp: false,
+  open: (options) =>
+    openShops(
+      options,
+      [AS_WRITTEN, WITH_OPTIONS, READING_BY_HAND, IN_BULK],
+      LOAD,
+      toFigures,
     ),
 };

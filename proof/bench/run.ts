@@ -25,7 +25,7 @@ import { readArguments } from "./lib/options.ts";
 import type { Report } from "./lib/report.ts";
 import { Session } from "./lib/session.ts";
 import { nodes } from "./nodes.ts";
-import { orders } from "./orders.ts";
+import { orders, reading } from "./orders.ts";
 import { portal } from "./portal.ts";
 import { burst, commands, idle, memory, reads, ticket } from "./product/benches.ts";
 import { codeOf } from "./product/checkout.ts";
@@ -37,6 +37,7 @@ const LIBRARY: readonly Bench[] = [
   { ...b1, id: "relay" },
   { ...b2, id: "latency" },
   orders,
+  reading,
   shards,
 ];
 /** They share installations that run until the end, so nothing follows them. */

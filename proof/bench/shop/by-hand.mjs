@@ -1,15 +1,13 @@
 // The shop with a hand-written outbox and inbox. RELAY says what carries the events: `stream`, `polling` or `debezium`.
+
 import { randomUUID } from "node:crypto";
-import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
 import amqp from "amqplib";
 import { ServiceBroker } from "moleculer";
 import { MongoClient, ObjectId } from "mongodb";
 import { drive, shipped } from "./drive.mjs";
+import { inBatches, poll } from "./hand-written.mjs";
 
 const { MONGO_URL, AMQP_URL, DB_PREFIX, RELAY } = process.env;
-const POLL_MS = 10;
-const POLL_BATCH = 500;
-const SHIP_BATCH = 64;
 const writeConcern = { w: "majority", journal: true };
 
 const client = await MongoClient.connect(MONGO_URL, { writeConcern });
@@ -91,23 +89,10 @@ async function ship(messages) {
   }
 }
 
-const backlog = [];
-let draining;
-
-async function drain() {
-  await nextTurn();
-  while (backlog.length > 0) {
-    const messages = backlog.splice(0, SHIP_BATCH);
-    await ship(messages);
-    consuming.ack(messages.at(-1), true);
-  }
-  draining = undefined;
-}
-
-function receive(message) {
-  backlog.push(message);
-  if (!draining) draining = drain();
-}
+const receive = inBatches(async (messages) => {
+  await ship(messages);
+  consuming.ack(messages.at(-1), true);
+});
 
 const publish = ({ _id, eventType, body }) =>
   publishing.publish(exchange, eventType, Buffer.from(body), {
@@ -128,25 +113,7 @@ const relays = {
     await first;
     return () => Promise.all([stream.close(), reading]);
   },
-  /** Deleting published rows is cheaper than marking them, and needs no index. */
-  async polling() {
-    let isRunning = true;
-    const polling = (async () => {
-      while (isRunning) {
-        const rows = await outbox.find().limit(POLL_BATCH).toArray();
-        if (rows.length > 0) {
-          rows.forEach(publish);
-          await publishing.waitForConfirms();
-          await outbox.deleteMany({ _id: { $in: rows.map(({ _id }) => _id) } });
-        }
-        if (rows.length < POLL_BATCH) await delay(POLL_MS);
-      }
-    })();
-    return () => {
-      isRunning = false;
-      return polling;
-    };
-  },
+  polling: async () => poll(outbox, publishing, publish),
   /** It is a process of its own. */
   async debezium() {
     return () => {};

@@ -41,9 +41,14 @@ export function drive({ broker, wake, rest, hasKeys }) {
     const all = new Promise((resolve) => {
       onShipment = () => latencies.length === count && resolve();
     });
-    const since = performance.now();
+    const [since, used] = [performance.now(), process.cpuUsage()];
     await Promise.all([place(), all]);
-    return { milliseconds: performance.now() - since, latencies };
+    const { user, system } = process.cpuUsage(used);
+    return {
+      milliseconds: performance.now() - since,
+      nodeMs: (user + system) / 1_000,
+      latencies,
+    };
   }
 
   function burst({ orders, customers }) {

@@ -16,8 +16,16 @@ export const CHANNELS = "@moleculer/channels (may lose or double)";
 export const BY_DEBEZIUM = "Debezium Server and a batching inbox (exactly once)";
 export const POLLING = "polling outbox and a batching inbox (exactly once)";
 export const BY_HAND = "change stream by hand and a batching inbox (a restart loses)";
+export const AS_WRITTEN = "this library, as written";
+export const WITH_OPTIONS = "this library, with group, handleAll, pure and later";
+export const READING_BY_HAND = "by hand: a polling outbox and batching inboxes";
+export const IN_BULK = "by hand, everything in bulk";
 
 const PROGRAMS = {
+  [AS_WRITTEN]: { file: "reading-library.mjs", key: "written" },
+  [WITH_OPTIONS]: { file: "reading-library.mjs", key: "options" },
+  [READING_BY_HAND]: { file: "reading-by-hand.mjs", key: "hand" },
+  [IN_BULK]: { file: "reading-by-hand.mjs", key: "bulk" },
   [LIBRARY]: { file: "library.mjs", key: "library" },
   [WITH_KEYS]: { file: "library.mjs", key: "keys" },
   [CHANNELS]: { file: "channels.mjs", key: "channels" },
@@ -32,6 +40,8 @@ export type Load = { orders: number } & ({ customers: number } | { perSecond: nu
 export interface Measured {
   /** From the first order to the last shipment. */
   milliseconds: number;
+  /** The processor time of the shop's process in that time. */
+  nodeMs: number;
   /** From the call of each order to the commit of its shipment, in milliseconds. */
   latencies: number[];
 }
@@ -48,24 +58,27 @@ export async function openShops(
 ): Promise<Opened> {
   const folder = await installShops();
   const lab = await openLab();
-  const debezium = await debeziumPeer(options, lab);
+  const debezium = names.includes(BY_DEBEZIUM)
+    ? await debeziumPeer(options, lab)
+    : undefined;
   const shops: Shop[] = [];
   const variants = [];
   for (const name of names) {
-    if (name === BY_DEBEZIUM && !debezium.runs) continue;
+    const beside = name === BY_DEBEZIUM ? debezium : undefined;
+    if (beside && !beside.runs) continue;
     const shop = await startShop(folder, lab, name);
     shops.push(shop);
     const serve = (load: Load): Promise<Measured> =>
-      name === BY_DEBEZIUM ? debezium.awake(() => shop.serve(load)) : shop.serve(load);
+      beside ? beside.awake(() => shop.serve(load)) : shop.serve(load);
     await serve(WARM_UP);
     variants.push({ name, measure: async () => figuresOf(await serve(load)) });
   }
   const close = async (): Promise<void> => {
     for (const shop of shops) await shop.stop();
-    await debezium.close();
+    await debezium?.close();
     await lab.close();
   };
-  return { variants, notes: debezium.notes, close };
+  return { variants, notes: debezium?.notes ?? [], close };
 }
 
 interface Shop {
