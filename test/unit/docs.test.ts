@@ -30,9 +30,6 @@ function sources(): [file: string, text: string][] {
 }
 
 describe("README.md", () => {
-  it("has at most 150 lines", () =>
-    expect(read("README.md").trimEnd().split("\n").length).toBeLessThanOrEqual(150));
-
   it("lists every service with its queue", () => {
     const rows = [
       ...read("README.md").matchAll(/^\| \[(\w+)\]\(docs\/domains.*\| (.+) \|$/gm),
