@@ -206,6 +206,19 @@ export class TransactionAttempt {
     );
   }
 
+  /** Whether the documents with these ids may be among those that the collected writes change. */
+  mayChange(collection: Collection, ids: Ids): boolean {
+    const writes = this.#collected.get(collection.namespace)?.writes ?? [];
+    return (
+      !ids ||
+      writes.length > MAX_DEFERRED ||
+      writes.some(
+        (write) =>
+          listWrittenIds(collection, write)?.some((id) => ids.includes(id)) ?? true,
+      )
+    );
+  }
+
   /** For a function that has thrown: had its inserts been immediate, one of them might have thrown first. */
   async sendDeferred(): Promise<void> {
     if (this.#deferredTo && !this.#failure) await this.send();
@@ -224,9 +237,14 @@ export class TransactionAttempt {
 
   /**
    * Runs an operation after all earlier ones.
-   * @param namespaces the collections whose collected writes it must see
+   * @param namespaces the collections that it uses
+   * @param seesWrites false: it reads other documents than those of the collected writes, which can go on waiting
    */
-  run<T>(namespaces: readonly string[] | "all", command: () => Promise<T>): Promise<T> {
+  run<T>(
+    namespaces: readonly string[] | "all",
+    command: () => Promise<T>,
+    seesWrites = true,
+  ): Promise<T> {
     try {
       this.assertOpen();
     } catch (error) {
@@ -236,7 +254,10 @@ export class TransactionAttempt {
     }
     this.#isBlind = false;
     if (namespaces !== "all") noteNamespaces(this.#client, this.#session, namespaces);
-    if (namespaces === "all" || namespaces.some((name) => this.#collected.has(name)))
+    if (
+      namespaces === "all" ||
+      (seesWrites && namespaces.some((name) => this.#collected.has(name)))
+    )
       this.#flush();
     return this.#enqueue(command);
   }

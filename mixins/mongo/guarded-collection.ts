@@ -8,7 +8,7 @@ import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { partOf } from "../util/values/part-of.ts";
 import { refusePromises } from "../util/values/promises.ts";
 import { findAttempt, type TransactionAttempt } from "./attempt.ts";
-import { type Batch, listInsertedIds, listMatchedIds } from "./batch.ts";
+import { type Batch, type Ids, listInsertedIds, listMatchedIds } from "./batch.ts";
 import { isOrdinary } from "./catalog.ts";
 import {
   keepBulkFilters,
@@ -69,6 +69,8 @@ export function guard<T extends Document>(collection: Collection<T>): Collection
       (isRead && attempt.watchesReads && !isOrdinary(collection as never))
         ? "all"
         : own;
+    const seesWrites = (attempt: TransactionAttempt, args: readonly unknown[]): boolean =>
+      name !== "findOne" || attempt.mayChange(collection as never, listIds(args));
     const admit = (attempt: TransactionAttempt, args: readonly unknown[]): void => {
       for (const one of args.slice(0, prepare.length - 1))
         refusePromises(one, `${name} on ${collectionName}`);
@@ -82,7 +84,7 @@ export function guard<T extends Document>(collection: Collection<T>): Collection
       const call = <R>(): R => Reflect.get(collection, name).apply(collection, args);
       if (!builder)
         return attempt
-          ? attempt.run(listRead(attempt), call)
+          ? attempt.run(listRead(attempt), call, seesWrites(attempt, args))
           : call<Promise<unknown>>().catch(rethrowFromBackbone);
       const cursor: AbstractCursor = call();
       const build: Method = Reflect.get(cursor, builder);
@@ -98,6 +100,9 @@ export function guard<T extends Document>(collection: Collection<T>): Collection
   return guarded;
 }
 
+const listIds = (args: readonly unknown[]): Ids =>
+  partOf(args.at(-1), "collation") ? undefined : listMatchedIds(args[0]);
+
 function noteInBatch(
   batch: Batch,
   collection: Collection,
@@ -108,8 +113,7 @@ function noteInBatch(
   if (method.startsWith("insert"))
     return batch.write(namespace, listInsertedIds([args[0]].flat()));
   const isKnown = method !== "aggregate" && isOrdinary(collection);
-  const ids =
-    isKnown && !partOf(args.at(-1), "collation") ? listMatchedIds(args[0]) : undefined;
+  const ids = isKnown ? listIds(args) : undefined;
   if (!READS.includes(method)) batch.write(namespace, ids);
   else if (isKnown) batch.read(namespace, ids);
   else batch.readAnything();

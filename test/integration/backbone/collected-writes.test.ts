@@ -1,9 +1,11 @@
 /** Writes whose result nobody reads share a command, and behave as if each had been sent at once. */
+
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import { type Document, MongoClient } from "mongodb";
 import { consumerMixin, type Tx } from "#backbone";
 import { isDuplicateKey } from "#backbone/support";
 import { isolate } from "#backbone/testing";
+import { readCatalog } from "../../../mixins/mongo/catalog.ts";
 import { isInfrastructureFailure } from "../../../mixins/util/errors/failure.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { testServers } from "../../../proof/world/servers.ts";
@@ -151,6 +153,23 @@ describe("collected writes", () => {
       }
     });
     expect(commands).toEqual(["find", "find", "find", "update"]);
+  });
+
+  it("stay together during reads of other documents by their ids, unless a collation makes them the same", async () => {
+    await db.createCollection("things");
+    await db.createCollection("names", { collation: { locale: "en", strength: 1 } });
+    await readCatalog(db);
+    const seen = await store.inTransaction(async (tx) => {
+      things(tx).later.insertOne({ _id: "a" });
+      const found = [
+        await things(tx).findOne({ _id: "b" }),
+        await things(tx).findOne({ _id: "a" }),
+      ];
+      tx.collection("names").later.insertOne({ _id: "Kim" });
+      return [...found, await tx.collection("names").findOne({ _id: "kim" })];
+    });
+    expect(seen).toEqual([null, { _id: "a" }, { _id: "Kim" }]);
+    expect(commands).toEqual(["find", "insert", "find", "insert", "find"]);
   });
 
   it("may be more than one command holds", async () => {

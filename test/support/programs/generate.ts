@@ -11,6 +11,7 @@ const THROUGH_TX = [
   "update",
   "remove",
   "read",
+  "readById",
   "readView",
   "changeInput",
   "changeTime",
@@ -115,7 +116,7 @@ export const everyStep = (way) => ({
       .map((step) => ({
         way,
         size: 3,
-        steps: [step === "readView" ? "insert" : "publish", step],
+        steps: [step.startsWith("read") ? "insert" : "publish", step],
         accidents: [
           ...(step === "callWriter" ? [] : [{ member: 1, at: 2, step: "conflict" }]),
           { member: 2, at: 2, step: "duplicate" },

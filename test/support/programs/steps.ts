@@ -20,6 +20,12 @@ export const STEPS = {
   update: (run) => rows(run).updateMany({ owner: run.owner }, { $inc: { n: 1 } }),
   remove: (run) => rows(run).deleteOne({ _id: `${run.owner}/0` }),
   read: async (run) => run.log(await rows(run).countDocuments({ owner: run.owner })),
+  async readById({ tx, owner, log }) {
+    const found = [0, 1].map((n) =>
+      tx.collection("rows").findOne({ _id: `${owner}/${n}` }),
+    );
+    log((await Promise.all(found)).map((row) => row?.n ?? null));
+  },
   readView: async ({ tx, owner, log }) =>
     log(await tx.collection("rows_view").countDocuments({ owner })),
 
