@@ -178,7 +178,7 @@ export class JobRun<O extends string> {
     );
   }
 
-  /** If `giveUp` fails, the job ends without it, and is kept in any case. During an outage of MongoDB, that fails too. */
+  /** If `giveUp` fails, the job ends without it, and is kept in any case. */
   async #giveUp(failures: number, error: unknown): Promise<void> {
     const { logger, store } = this.#tools;
     const job = this.#job;
@@ -196,6 +196,8 @@ export class JobRun<O extends string> {
       });
     } catch (again) {
       if (again instanceof JobLostError) return;
+      // The lease expires, and the job gets another run and another end.
+      if (isPassing(again) && (job.lapses ?? 0) < ACCIDENTS) throw again;
       logger.warn(`job ${job._id}: giveUp has failed too (${describeError(again)})`);
       await store.inTransaction(async (tx) => {
         await deleteClaimed(tx, [job]);
