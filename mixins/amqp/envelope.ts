@@ -109,16 +109,20 @@ export function decode(
   if (typeof body !== "object" || body === null || Array.isArray(body))
     return refuse("NO_ENVELOPE", "The body is not an object.");
   const envelope = body as Partial<Envelope>;
-  const missing = envelopeFault(envelope);
+  const time = timeOf(envelope.timestamp);
+  const missing = envelopeFault(envelope, time);
   if (missing) return refuse("NO_ENVELOPE", missing, envelope);
-  return checked(envelope as Envelope, meta, registry, takesUnknown);
+  return checked(envelope as Envelope, time as Date, meta, registry, takesUnknown);
 }
 
-function envelopeFault(envelope: Partial<Envelope>): string | undefined {
+function envelopeFault(
+  envelope: Partial<Envelope>,
+  time: Date | undefined,
+): string | undefined {
   if (!isId(envelope.eventId)) return "eventId is not a UUID.";
   if (typeof envelope.eventType !== "string") return "eventType is missing.";
   if (typeof envelope.version !== "string") return "version is missing.";
-  if (!timeOf(envelope.timestamp)) return "timestamp is not an ISO 8601 time.";
+  if (!time) return "timestamp is not an ISO 8601 time.";
   if (typeof envelope.payload !== "object" || envelope.payload === null)
     return "payload is missing.";
   return undefined;
@@ -126,6 +130,7 @@ function envelopeFault(envelope: Partial<Envelope>): string | undefined {
 
 function checked(
   envelope: Envelope,
+  timestamp: Date,
   meta: EventMeta,
   registry: Registry,
   takesUnknown?: TakesUnknown,
@@ -142,12 +147,11 @@ function checked(
     payload: envelope.payload,
   };
   if (!result.ok) return refuse(result.code, result.message, envelope);
-  const { version, timestamp } = envelope;
   const event = {
-    eventId: canonicalIds(envelope.eventId),
+    eventId: envelope.eventId.toLowerCase(),
     eventType: envelope.eventType as EventName,
-    version,
-    timestamp: timeOf(timestamp) as Date,
+    version: envelope.version,
+    timestamp,
     payload: result.payload as never,
     meta,
   };

@@ -118,7 +118,8 @@ export function metaOf(
     context: parseObject(headers[HEADER.context]),
     parentSpan: parseSpan(headers[HEADER.parentSpan]),
   };
-  return Object.fromEntries(
-    Object.entries(meta).filter(([, value]) => value !== undefined),
-  ) as EventMeta;
+  const present: Record<string, unknown> = {};
+  for (const name of Object.keys(meta) as (keyof EventMeta)[])
+    if (meta[name] !== undefined) present[name] = meta[name];
+  return present;
 }

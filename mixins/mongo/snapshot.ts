@@ -15,10 +15,13 @@ const MAX_DEPTH = 32;
 export function snapshot(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(snapshot);
-  if (value instanceof Date) return new Date(value);
+  if (value instanceof Date) return new Date(value.getTime());
   if (!isPlainObject(value)) return copyContainer(value);
   const copy: Record<string, unknown> = { ...value };
-  for (const key of Object.keys(copy)) copy[key] = snapshot(copy[key]);
+  for (const key in copy) {
+    const member = copy[key];
+    if (typeof member === "object") copy[key] = snapshot(member);
+  }
   return copy;
 }
 

@@ -23,6 +23,7 @@ import {
   DEFAULT_LANE,
   deleteJob,
   insertJobs,
+  type JobWriter,
   type NewJob,
   replaceJob,
 } from "./job-row.ts";
@@ -56,8 +57,6 @@ export type WakerOf = (
   kind?: string,
 ) => ((dueAt: Date, isDue: boolean) => void) | undefined;
 
-const nobody: WakerOf = () => undefined;
-
 /**
  * Runs `work` in a transaction with majority and journaled writes.
  */
@@ -80,11 +79,9 @@ export async function inTransaction<O extends string, R>(
   return result;
 }
 
-const attempts = new WeakMap<object, TransactionAttempt>();
-
 /** The attempt behind `tx`. It may have ended. */
 export const findTxAttempt = (tx: object | undefined): TransactionAttempt | undefined =>
-  tx && attempts.get(tx);
+  tx && ServiceTx.findAttempt(tx);
 
 export interface OpenTx<O extends string> {
   tx: Tx<O>;
@@ -102,83 +99,117 @@ export function openTx<O extends string>(
   attempt: TransactionAttempt,
   isShared = false,
 ): OpenTx<O> {
-  const { db, service, registry, now, cause, wakerOf = nobody } = options;
   const hooks: (() => void)[] = [];
-  const collection = <T extends Document>(name: string) =>
-    new SessionCollection<T>(db.collection<T>(name), session, isShared, attempt);
-  const writer = { db, now, cause, collection };
-  const wakeWhenDue = ({ kind, lane = DEFAULT_LANE, dueAt = now }: NewJob): void => {
-    const wake = wakerOf(lane, kind);
-    if (wake) hooks.push(() => wake(dueAt, dueAt <= now));
-  };
-  const enqueue = (row: OutboxRow): void => {
-    attempt.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
-    hooks.push(() => options.onCommitted?.(row));
-  };
-  /** A refusal fails the transaction even if the `await` is missing. */
-  const collecting =
-    <A extends readonly unknown[]>(collect: (...args: A) => void) =>
-    (...args: A): Promise<void> => {
-      try {
-        return Promise.resolve(collect(...args));
-      } catch (error) {
-        return attempt.track(Promise.reject(error));
-      }
-    };
-  const delay = (row: OutboxRow, dueAt: Date): void => {
-    const document = toDelayed(row, dueAt);
-    attempt.add(ownCollection(db, DELAYED), { name: "insertOne", document });
-    hooks.push(() => delayWakers.get(db)?.(document.dueAt));
-  };
-  const tx: Tx<O> = {
-    get session() {
-      return attempt.lendSession();
-    },
-    db,
-    collection,
-    // Copies, because other transactions and later runs have the same.
-    now: new Date(now),
-    cause: snapshot(cause) as EventMeta,
-    publish: (eventType, payload, factOptions = {}) => {
-      refuseLoss(payload, "JSON", `The payload of ${eventType}`);
-      const row = outboxRow(
-        { eventType, payload: payload as object, options: factOptions },
-        service,
-        now,
-        cause,
-        registry,
-      );
-      const { dueAt = now } = factOptions;
-      if (dueAt > now) delay(row, dueAt);
-      else enqueue(row);
-      return row.eventId;
-    },
-    schedule: collecting((...given) => {
-      const jobs = given.map(checkJob);
-      jobs.forEach(wakeWhenDue);
-      insertJobs(writer, jobs);
-    }),
-    reschedule: collecting((given) => {
-      const job = checkJob({ ...given, ...checkJobKey(given) });
-      wakeWhenDue(job);
-      replaceJob(writer, job);
-    }),
-    unschedule: collecting((job) => deleteJob(writer, checkJobKey(job))),
-    enqueue,
-    afterCommit: (hook) => {
-      attempt.assertOpen();
-      hooks.push(hook);
-    },
-  };
-  attempts.set(tx, attempt);
+  const tx = new ServiceTx<O>(options, session, attempt, isShared, hooks);
   return { tx, committed: () => hooks.forEach(runHook) };
 }
 
+/**
+ * A class, because a literal with a getter costs several times as much, and every event gets one. Programs take its functions
+ * apart from it, so they are fields.
+ */
+class ServiceTx<O extends string> implements Tx<O> {
+  readonly db: Db;
+  /** A copy, as is `cause`: other transactions and later runs have the same. */
+  readonly now: Date;
+  readonly cause: EventMeta;
+  readonly collection: Tx<O>["collection"];
+  readonly #options: TransactionOptions;
+  readonly #attempt: TransactionAttempt;
+  readonly #hooks: (() => void)[];
+
+  constructor(
+    options: TransactionOptions,
+    session: ClientSession,
+    attempt: TransactionAttempt,
+    isShared: boolean,
+    hooks: (() => void)[],
+  ) {
+    const { db, now, cause } = options;
+    this.db = db;
+    this.now = new Date(now.getTime());
+    this.cause = snapshot(cause) as EventMeta;
+    this.collection = <T extends Document>(name: string) =>
+      new SessionCollection<T>(db.collection<T>(name), session, isShared, attempt);
+    this.#options = options;
+    this.#attempt = attempt;
+    this.#hooks = hooks;
+  }
+
+  static findAttempt(tx: object): TransactionAttempt | undefined {
+    return #attempt in tx ? tx.#attempt : undefined;
+  }
+
+  get session(): ClientSession {
+    return this.#attempt.lendSession();
+  }
+
+  readonly publish: Tx<O>["publish"] = (eventType, payload, factOptions = {}) => {
+    const { db, service, now, cause, registry } = this.#options;
+    refuseLoss(payload, "JSON", `The payload of ${eventType}`);
+    const fact = { eventType, payload: payload as object, options: factOptions };
+    const row = outboxRow(fact, service, now, cause, registry);
+    const { dueAt } = factOptions;
+    if (dueAt && dueAt > now) {
+      const document = toDelayed(row, dueAt);
+      this.#attempt.add(ownCollection(db, DELAYED), { name: "insertOne", document });
+      this.#hooks.push(() => delayWakers.get(db)?.(document.dueAt));
+    } else this.enqueue(row);
+    return row.eventId;
+  };
+
+  readonly schedule: Tx<O>["schedule"] = (...given) =>
+    this.#writeJobs((writer) =>
+      insertJobs(writer, given.map(checkJob).map(this.#announce, this)),
+    );
+
+  readonly reschedule: Tx<O>["reschedule"] = (job) =>
+    this.#writeJobs((writer) =>
+      replaceJob(writer, this.#announce(checkJob({ ...job, ...checkJobKey(job) }))),
+    );
+
+  readonly unschedule: Tx<O>["unschedule"] = (job) =>
+    this.#writeJobs((writer) => deleteJob(writer, checkJobKey(job)));
+
+  readonly enqueue: Tx<O>["enqueue"] = (row) => {
+    const { db, onCommitted } = this.#options;
+    this.#attempt.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
+    this.#hooks.push(() => onCommitted?.(row));
+  };
+
+  readonly afterCommit: Tx<O>["afterCommit"] = (hook) => {
+    this.#attempt.assertOpen();
+    this.#hooks.push(hook);
+  };
+
+  /** A refusal fails the transaction even if the `await` is missing. */
+  #writeJobs(write: (writer: JobWriter) => void): Promise<void> {
+    const { db, now, cause } = this.#options;
+    try {
+      return Promise.resolve(write({ db, now, cause, collection: this.collection }));
+    } catch (error) {
+      return this.#attempt.track(Promise.reject(error));
+    }
+  }
+
+  /** Tells this node's runner of the job after the commit. */
+  #announce(job: NewJob): NewJob {
+    const { now, wakerOf } = this.#options;
+    const { kind, lane = DEFAULT_LANE, dueAt = now } = job;
+    const wake = wakerOf?.(lane, kind);
+    if (wake) this.#hooks.push(() => wake(dueAt, dueAt <= now));
+    return job;
+  }
+}
+
 /** A failing hook must not look like a failed transaction, which would be repeated although it was committed. */
-async function runHook(hook: () => unknown): Promise<void> {
-  try {
-    await leaveAmbient(() => leaveScope(hook));
-  } catch (error) {
+function runHook(hook: () => unknown): void {
+  const warn = (error: unknown): void =>
     process.emitWarning(`A hook after a commit has failed: ${messageOfError(error)}`);
+  try {
+    const result = leaveAmbient(() => leaveScope(hook));
+    if (result) Promise.resolve(result).catch(warn);
+  } catch (error) {
+    warn(error);
   }
 }
